@@ -18,7 +18,7 @@ import { silentLogger } from '../src/platform/logger.ts';
 import { createMetrics } from '../src/platform/metrics.ts';
 import { seededRandom } from '../src/platform/random.ts';
 import { createLocalTransport } from '../src/transport/local-transport.ts';
-import { commandSubject, shardOf } from '../src/transport/transport.ts';
+import { commandSubject, shardOf } from '../src/transport/subjects.ts';
 import type { Message } from '../src/transport/transport.ts';
 import { fixedMembership } from '../test/support/fixed-membership.ts';
 import { createSimulatedClock } from '../test/simulation/simulated-clock.ts';

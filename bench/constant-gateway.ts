@@ -8,7 +8,8 @@ import type { Node } from '../src/node/node.ts';
 import type { TrackerStore } from '../src/network/reporting/trackers/store.ts';
 import { built } from './built.ts';
 import { isEnded } from '../src/network/identity/accounts/ended-sessions.ts';
-import type { PushCounts, Throughput } from '../src/gateway/live/throughput.ts';
+import type { PushCounts } from '../src/gateway/live/push-counts.ts';
+import type { Throughput } from '../src/gateway/live/throughput.ts';
 import type { TimelinePages } from '../src/network/feeds/timelines/pages.ts';
 
 /** The floor of everything that goes through the gateway. */

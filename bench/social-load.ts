@@ -1,4 +1,4 @@
-import type { Wanted } from '../src/actors/command-client.ts';
+import type { Wanted } from '../src/actors/command-attempt.ts';
 import type { Command } from '../src/actors/decider.ts';
 import type { NonEmpty } from '../src/events/event-log.ts';
 import type { CommandId, UserId } from '../src/events/ids.ts';

@@ -2,7 +2,7 @@ import { accept, deciderOf, parsed, reject } from '../../src/actors/decider.ts';
 import type { ActorState, CommandEntry } from '../../src/actors/decider.ts';
 import { eventAbout, machineEvents } from '../../src/events/event-types.ts';
 import { parseHandle, userIdOf } from '../../src/events/ids.ts';
-import { sendCommand } from '../../src/gateway/context.ts';
+import { sendCommand } from '../../src/gateway/send-command.ts';
 import type { GatewayContext } from '../../src/gateway/context.ts';
 import { badUserInput } from '../../src/gateway/errors.ts';
 import type { Application } from '../../src/node/application.ts';

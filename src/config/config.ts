@@ -1,11 +1,11 @@
 import { hostname } from 'node:os';
 import { resolve } from 'node:path';
 import type { SiteKeySource } from '../platform/disk/site-key-file.ts';
-import type { Handle } from '../events/ids.ts';
+import type { Handle } from '../platform/handle.ts';
 import { limits } from './limits.ts';
 import type { LogLevel } from '../platform/logger.ts';
 import { defaultPostsMemoryMb, defaultTimelineMemoryMb } from '../platform/machine-memory.ts';
-import { completeDatabaseAddress } from '../projections/postgres/address.ts';
+import { completeDatabaseAddress } from './addresses/database.ts';
 import { parseProviderAddress } from './addresses/provider-address.ts';
 import type { ProviderAddress } from './addresses/provider-address.ts';
 import { parseRates } from './rate-settings.ts';
@@ -17,8 +17,8 @@ import type { OutsideSource } from './addresses/sources.ts';
 import type { LogEngine, Role, Setting, SettingName } from './settings.ts';
 import { parseMailServer } from './addresses/mail-server.ts';
 import type { MailServer } from './addresses/mail-server.ts';
-import { parseStoreAddress } from '../media/store/address.ts';
-import type { StoreAddress } from '../media/store/address.ts';
+import { parseStoreAddress } from './addresses/media-store.ts';
+import type { StoreAddress } from './addresses/media-store.ts';
 import {
   parseCores,
   parseCount,

@@ -1,9 +1,10 @@
 import { resolve } from 'node:path';
-import type { Handle } from '../events/ids.ts';
-import { parseOrigin, parsePublicUrl, parseTrustedProxies } from '../gateway/http/client-info.ts';
+import type { Handle } from '../platform/handle.ts';
+import { parseOrigin, parsePublicUrl } from './addresses/origin.ts';
+import { parseTrustedProxies } from './addresses/trusted-proxies.ts';
 import { limits } from './limits.ts';
 import { logLevels } from '../platform/logger.ts';
-import { parseDatabaseAddress } from '../projections/postgres/address.ts';
+import { parseDatabaseAddress } from './addresses/database.ts';
 import { logEngines, roles } from './settings.ts';
 import { handleMeantBy } from '../text/handles.ts';
 import { parseUrl } from '../text/parse-url.ts';

@@ -3,6 +3,9 @@ import { assertOfLog, LogCorrupt, LogEndLost } from './event-log.ts';
 import type { RecordedCommit } from './event-log.ts';
 import type { LogId } from './ids.ts';
 import type { Position } from './position.ts';
+import { commitsPerReadMax } from './batches.ts';
+import type { SizedCommit } from './batches.ts';
+import { createNewestCommits } from './newest-commits.ts';
 
 export interface CommitFeed {
   /** Number of the last commit that subscribers may see; 0 while the log is empty. */
@@ -91,81 +94,4 @@ function commitAfter(position: Position, logId: LogId, last: number): number {
   assertOfLog(logId, position);
   if (position.commit <= last) return position.commit + 1;
   throw new LogEndLost(position.commit, last);
-}
-
-/** Commits that are kept decoded for the subscribers that are up to date: some seconds of a busy system. */
-const newestCommitsMax = 2_048;
-const newestCommitsBytesMax = 4 * 1024 * 1024;
-
-export type NewestCommits = ReturnType<typeof createNewestCommits>;
-
-/** The newest commits of a log, decoded, bounded in number and bytes. */
-export function createNewestCommits() {
-  // A ring: a commit stands at its number modulo the length. A `Map` or a shifted array would keep dropped commits alive until a full garbage collection.
-  const ring = Array.from<SizedCommit | undefined>({ length: newestCommitsMax });
-  const slotOf = (commit: number) => commit % ring.length;
-  /** Numbers of the commits that are here: `first` included, `next` not. */
-  let first = 1;
-  let next = 1;
-  let bytes = 0;
-
-  function dropFirst(): void {
-    bytes -= ring[slotOf(first)]!.bytes;
-    ring[slotOf(first)] = undefined;
-    first += 1;
-  }
-
-  function* since(commit: number): Generator<SizedCommit> {
-    for (let at = commit; at < next; at += 1) yield ring[slotOf(at)]!;
-  }
-
-  return {
-    /** The commit after the last one that was added. */
-    add({ recorded, bytes: size }: SizedCommit): void {
-      if (first === next) first = next = recorded.commit;
-      if (next - first === ring.length) dropFirst();
-      // A new object, since the caller's may hold more, which would stay in memory as long.
-      ring[slotOf(next)] = { recorded, bytes: size };
-      next += 1;
-      bytes += size;
-      while (bytes > newestCommitsBytesMax) dropFirst();
-    },
-    /** A batch that begins with this commit, or undefined when it is no longer here. */
-    from(commit: number): readonly RecordedCommit[] | undefined {
-      return commit < first || commit >= next ? undefined : takeBatch(since(commit));
-    },
-  };
-}
-
-/** Commits of one batch that a read or a subscription hands out: bounds memory, and is enough to share the cost of a transaction. */
-export const commitsPerBatchMax = 2_048;
-
-/** Encoded bytes of one batch, unless a single commit is larger: some 2,048 commits of the usual size. */
-export const bytesPerBatchMax = 4 * 1024 * 1024;
-
-/** Commits that a subscriber gets in one turn of the event loop while it catches up: some 1 ms, since others wait. */
-export const commitsPerReadMax = 256;
-
-/** A commit, and the size of its encoding. */
-export interface SizedCommit {
-  readonly recorded: RecordedCommit;
-  readonly bytes: number;
-}
-
-/** The next batch: whole commits, at least one, bounded in number and bytes. A single commit may be larger. */
-export function takeBatch(commits: Iterable<SizedCommit>): RecordedCommit[] {
-  const batch: RecordedCommit[] = [];
-  let batchBytes = 0;
-  for (const { recorded, bytes } of commits) {
-    batchBytes += bytes;
-    if (batch.length > 0 && batchBytes > bytesPerBatchMax) break;
-    batch.push(recorded);
-    if (batch.length >= commitsPerBatchMax) break;
-  }
-  return batch;
-}
-
-/** The elements from an index on, without a copy. */
-export function* elementsFrom<T>(array: readonly T[], from: number): Generator<T> {
-  for (let at = from; at < array.length; at += 1) yield array[at] as T;
 }

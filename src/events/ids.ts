@@ -2,14 +2,11 @@ import { v4 as uuidV4, v5 as uuidV5, v7 as uuidV7 } from 'uuid';
 import type { Clock } from '../platform/clock.ts';
 import { limits } from '../config/limits.ts';
 import type { Random } from '../platform/random.ts';
-
-declare const brand: unique symbol;
-export type Branded<Base, Name extends string> = Base & { readonly [brand]: Name };
+import type { Branded } from '../platform/branded.ts';
+import type { Handle } from '../platform/handle.ts';
 
 /** UUIDv5 of a handle in the log's name space. So the stream of a user follows from the handle, and the first to register it owns the stream. */
 export type UserId = Branded<string, 'UserId'>;
-/** 1 to 30 of a-z 0-9 _; never renamed, never given again. */
-export type Handle = Branded<string, 'Handle'>;
 /** 1 to 100 printable characters, chosen by the client or made by the gateway. */
 export type CommandId = Branded<string, 'CommandId'>;
 export type RunId = Branded<string, 'RunId'>;

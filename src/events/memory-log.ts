@@ -1,18 +1,10 @@
 import type { Random } from '../platform/random.ts';
-import { createCommitFeed, elementsFrom, takeBatch } from './commit-feed.ts';
-import type { SizedCommit } from './commit-feed.ts';
+import { createCommitFeed } from './commit-feed.ts';
+import { elementsFrom, takeBatch } from './batches.ts';
+import type { SizedCommit } from './batches.ts';
 import { encodeCommit, recordedCommitOf } from './codec.ts';
-import {
-  LogUnavailable,
-  WrongExpectedVersion,
-  assertOfLog,
-  assertSize,
-  assertWellFormed,
-  headAfter,
-  headsOf,
-  inChain,
-  isExpected,
-} from './event-log.ts';
+import { LogUnavailable, WrongExpectedVersion, assertOfLog } from './event-log.ts';
+import { assertSize, assertWellFormed, headAfter, headsOf, inChain, isExpected } from './stream-chain.ts';
 import type { EventLog, ExpectedVersion, NewCommit, NonEmpty, StreamHead } from './event-log.ts';
 import { newLogId, newNamespace } from './ids.ts';
 import type { LogId, StreamName } from './ids.ts';

@@ -8,7 +8,7 @@ import { DatabaseUnavailable } from '../projections/postgres/database.ts';
 import { isMissingTable } from '../projections/postgres/failures.ts';
 import type { Random } from '../platform/random.ts';
 import { apiError, badUserInput, isErrorCode, retryAfterMs } from './errors.ts';
-import { limitReached } from './graphql/documents.ts';
+import { limitReached } from './graphql/query-limits.ts';
 import { createOutageLog } from './outage-log.ts';
 
 export type ErrorMask = (error: unknown) => GraphQLFormattedError;

@@ -1,4 +1,5 @@
-import type { Handle, UserId } from '../events/ids.ts';
+import type { Handle } from '../platform/handle.ts';
+import type { UserId } from '../events/ids.ts';
 import { userIdOf } from '../events/ids.ts';
 import { apiError } from './errors.ts';
 

@@ -3,7 +3,7 @@ import type { WriteStream } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import { finished } from 'node:stream/promises';
 import { Busboy } from '@fastify/busboy';
-import { normalizeNewlines } from '../platform/forms.ts';
+import { normalizeNewlines } from '../text/newlines.ts';
 import { limits } from '../config/limits.ts';
 import { MediaRefused } from './picture.ts';
 import type { RefusalCode } from './picture.ts';

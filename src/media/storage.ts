@@ -5,7 +5,7 @@ import type { Clock } from '../platform/clock.ts';
 import { freeBytes } from '../platform/disk/disk-space.ts';
 import { exists } from '../platform/disk/exists.ts';
 import { limits } from '../config/limits.ts';
-import type { StoreAddress } from './store/address.ts';
+import type { StoreAddress } from '../config/addresses/media-store.ts';
 import { diskFailure, fileStoreAt, openFileStore } from './store/in-files.ts';
 import { openS3Store } from './store/in-s3.ts';
 import { MediaStoreUnavailable } from './store/media-store.ts';

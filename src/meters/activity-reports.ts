@@ -1,7 +1,7 @@
 import type { Clock } from '../platform/clock.ts';
 import { isRecord } from '../platform/json.ts';
 import type { Metrics } from '../platform/metrics.ts';
-import { metersSubject } from '../transport/transport.ts';
+import { metersSubject } from '../transport/subjects.ts';
 import type { Message, Stop, Transport } from '../transport/transport.ts';
 
 // What each node has done since its start, out of its metrics, for the machine room of every gateway. Sums can be lost or come twice without harm.

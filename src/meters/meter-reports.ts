@@ -1,6 +1,6 @@
 import type { Clock } from '../platform/clock.ts';
 import { isRecord } from '../platform/json.ts';
-import { metersSubject } from '../transport/transport.ts';
+import { metersSubject } from '../transport/subjects.ts';
 import type { Message, Stop, Transport } from '../transport/transport.ts';
 
 /** How often a node reports its counts while they change: the shortest sample that a client may ask for. */

@@ -4,7 +4,7 @@ import type { UserId } from '../events/ids.ts';
 import { runAll } from '../projections/postgres/database.ts';
 import { inSchema } from '../projections/tables/table-sql.ts';
 import type { CleanUp } from '../projections/projection.ts';
-import { takeAway } from '../projections/tables/projection-of.ts';
+import { takeAway } from '../projections/tables/row-fold.ts';
 import type { Table } from '../projections/tables/table.ts';
 
 // Everybody stops seeing a deleted account at once (absences.ts). Its rows, which may be many, go in steps between the batches of the log: each step

@@ -5,7 +5,7 @@ import { postgresFolder } from '../platform/disk/data-directory.ts';
 import type { DataDirectory } from '../platform/disk/data-directory.ts';
 import type { Logger } from '../platform/logger.ts';
 import { startEmbeddedPostgres } from '../projections/postgres/embedded/server.ts';
-import type { DatabaseTarget } from '../projections/postgres/address.ts';
+import type { DatabaseTarget } from '../config/addresses/database.ts';
 import type { Role } from '../config/settings.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 

@@ -1,7 +1,3 @@
-import { hash } from 'node:crypto';
-import type { Clock } from '../platform/clock.ts';
-import type { Metrics } from '../platform/metrics.ts';
-
 /** Requests that one responder works on at the same time. Beyond it the sender hears at once that nobody is free. */
 export const requestsRunningMax = 16_384;
 
@@ -72,42 +68,4 @@ export class MessageTooLarge extends Error {
 export class TransportUnreachable extends Error {
   readonly code = 'TRANSPORT_UNREACHABLE';
   override readonly name = 'TransportUnreachable';
-}
-
-/** Users are spread over so many shards. Subjects and placement depend on the number, so it never changes. */
-export const shardCount = 256;
-
-/** The first byte of SHA-256 of the user's id: an even spread, and the same on every node. */
-export function shardOf(userId: string): number {
-  return hash('sha256', userId, 'binary').charCodeAt(0);
-}
-
-/** `space` separates systems that share one NATS. */
-export const commandSubject = (space: string, nodeId: string, shard: number | '*') => `starling.${space}.commands.${nodeId}.${shard}`;
-export const membersSubject = (space: string) => `starling.${space}.members`;
-export const metersSubject = (space: string) => `starling.${space}.meters`;
-
-/** Observes how long requests take: `transportSeconds` for the sender, and `actorSeconds` for the node that answers. */
-export function measureTransport(
-  transport: Transport,
-  clock: Clock,
-  metrics: Pick<Metrics, 'transportSeconds' | 'actorSeconds'>,
-): Transport {
-  const secondsSince = (begun: number) => (clock.monotonicMs() - begun) / 1_000;
-  return {
-    ...transport,
-    async request(...what) {
-      const begun = clock.monotonicMs();
-      const reply = await transport.request(...what);
-      metrics.transportSeconds.observe(secondsSince(begun));
-      return reply;
-    },
-    respond: (subject, queue, handler) =>
-      transport.respond(subject, queue, async (...received) => {
-        const begun = clock.monotonicMs();
-        const reply = await handler(...received);
-        metrics.actorSeconds.observe(secondsSince(begun));
-        return reply;
-      }),
-  };
 }

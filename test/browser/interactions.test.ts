@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { userIdOf } from '../../src/events/ids.ts';
-import type { Handle } from '../../src/events/ids.ts';
+import type { Handle } from '../../src/platform/handle.ts';
 import type { PostId } from '../../src/network/model/post-id.ts';
 import { findBrowser } from '../support/browser.ts';
 import { signUp } from '../support/people-online.ts';

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { Command, CommandFormats } from '../../src/actors/decider.ts';
-import { clocksOf, commandMessage, newestFormat } from '../../src/actors/messages.ts';
+import { clocksOf } from '../../src/actors/deadline.ts';
+import { commandMessage, newestFormat } from '../../src/actors/messages.ts';
 import { startActorHost } from '../../src/actors/runtime/host.ts';
 import type { ActorHost } from '../../src/actors/runtime/host.ts';
 import { startMembership } from '../../src/actors/cluster/membership.ts';
@@ -19,7 +20,7 @@ import { silentLogger } from '../../src/platform/logger.ts';
 import { createMetrics } from '../../src/platform/metrics.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { connectNats } from '../../src/transport/nats-transport.ts';
-import { commandSubject, membersSubject, shardCount, shardOf } from '../../src/transport/transport.ts';
+import { commandSubject, membersSubject, shardCount, shardOf } from '../../src/transport/subjects.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import { eventually } from '../support/wait-for.ts';
 import { decider } from '../../src/network/commands.ts';

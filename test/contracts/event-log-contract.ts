@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { commitsPerBatchMax } from '../../src/events/commit-feed.ts';
+import { commitsPerBatchMax } from '../../src/events/batches.ts';
 import { LogUnavailable, PositionOfAnotherLog, WrongExpectedVersion } from '../../src/events/event-log.ts';
 import type { EventLog, ExpectedVersion, NewCommit, NonEmpty, RecordedCommit, StreamHead } from '../../src/events/event-log.ts';
 import type { DomainEvent } from '../../src/events/event-types.ts';

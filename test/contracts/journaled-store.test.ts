@@ -4,19 +4,16 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { AppendOutcomeUnknown, LogCorrupt, LogUnavailable } from '../../src/events/event-log.ts';
 import type { StreamHead } from '../../src/events/event-log.ts';
-import type { EncodedCommit, LmdbStore } from '../../src/events/lmdb/store.ts';
+import type { EncodedCommit } from '../../src/events/lmdb/format.ts';
+import type { LmdbStore } from '../../src/events/lmdb/store.ts';
 import type { LogId, StreamName } from '../../src/events/ids.ts';
 import type { PostId } from '../../src/network/model/post-id.ts';
-import { frameAlignment, journalAreaBytes, openJournal, readJournal } from '../../src/events/lmdb/journal.ts';
-import type { Journal } from '../../src/events/lmdb/journal.ts';
-import {
-  createJournaledStore,
-  createReadingStore,
-  journalRestMs,
-  journalRetryMs,
-  recoverFrom,
-} from '../../src/events/lmdb/journaled-store.ts';
-import { decodeStored, encodedCommit, encodeHead } from '../../src/events/lmdb/store.ts';
+import { frameAlignment } from '../../src/events/lmdb/journal/frames.ts';
+import { journalAreaBytes, openJournal, readJournal } from '../../src/events/lmdb/journal/journal.ts';
+import type { Journal } from '../../src/events/lmdb/journal/journal.ts';
+import { createJournaledStore, journalRestMs, journalRetryMs } from '../../src/events/lmdb/journal/journaled-store.ts';
+import { createReadingStore, recoverFrom } from '../../src/events/lmdb/journal/recovery.ts';
+import { decodeStored, encodedCommit, encodeHead } from '../../src/events/lmdb/format.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { createManualClock } from '../support/manual-clock.ts';
 import { tempDir } from '../support/temp-dir.ts';

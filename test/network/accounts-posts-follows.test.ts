@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { parseTrustedProxies } from '../../src/gateway/http/client-info.ts';
+import { parseTrustedProxies } from '../../src/config/addresses/trusted-proxies.ts';
 import { apiError } from '../../src/gateway/errors.ts';
 import { createGateway } from '../../src/gateway/http/server.ts';
 import { createSchema } from '../../src/gateway/graphql/schema.ts';

@@ -5,7 +5,7 @@ import { WebSocket } from 'ws';
 import { openLogToFill } from '../../src/operations/log-copy/log-address.ts';
 import { readCommits } from '../../src/operations/log-copy/read-commits.ts';
 import { userIdOf } from '../../src/events/ids.ts';
-import type { Handle } from '../../src/events/ids.ts';
+import type { Handle } from '../../src/platform/handle.ts';
 import { hashPassword } from '../../src/gateway/sessions/passwords.ts';
 import { live } from '../../src/network/model/live-schema.ts';
 import { streamKinds } from '../../src/api/mastodon/streaming/streams.ts';

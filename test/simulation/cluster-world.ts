@@ -6,7 +6,7 @@ import { parseHandle, runsStream, userIdOf, userStreamOf } from '../../src/event
 import type { CommandId, StreamName, UserId } from '../../src/events/ids.ts';
 import { createMemoryLog } from '../../src/events/memory-log.ts';
 import { seededRandom } from '../../src/platform/random.ts';
-import { shardCount } from '../../src/transport/transport.ts';
+import { shardCount } from '../../src/transport/subjects.ts';
 import { createClusterNetwork } from './cluster-network.ts';
 import type { DeadlineMutant } from './cluster-network.ts';
 import { createNodes } from './cluster-nodes.ts';

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { ActorStream } from '../../src/actors/runtime/memory.ts';
+import { ActorStream } from '../../src/actors/runtime/actor-stream.ts';
 import { simulateCluster } from './cluster-world.ts';
 import type { Mutant } from './cluster-world.ts';
 import { allPass, firstFailure, fixedSeeds, isOneSeed, newSeeds } from './seeds.ts';

@@ -1,4 +1,5 @@
-import { clocksOf, newestFormat } from '../../src/actors/messages.ts';
+import { clocksOf } from '../../src/actors/deadline.ts';
+import { newestFormat } from '../../src/actors/messages.ts';
 import type { Membership } from '../../src/actors/cluster/members.ts';
 import type { Clock } from '../../src/platform/clock.ts';
 import { eventTypes } from '../../src/network/events.ts';

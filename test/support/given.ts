@@ -1,10 +1,11 @@
 import { expect } from 'vitest';
 import type { Command, Rejection } from '../../src/actors/decider.ts';
-import type { Deadline } from '../../src/actors/messages.ts';
-import { clocksOf } from '../../src/actors/messages.ts';
+import type { Deadline } from '../../src/actors/deadline.ts';
+import { clocksOf } from '../../src/actors/deadline.ts';
 import type { Clock } from '../../src/platform/clock.ts';
 import type { UserEvent } from '../../src/events/event-types.ts';
-import type { Handle, UserId } from '../../src/events/ids.ts';
+import type { Handle } from '../../src/platform/handle.ts';
+import type { UserId } from '../../src/events/ids.ts';
 import type { PostId } from '../../src/network/model/post-id.ts';
 import { decider } from '../../src/network/commands.ts';
 

@@ -7,8 +7,8 @@ import type { Database } from '../../src/projections/postgres/database.ts';
 import { startEmbeddedPostgres } from '../../src/projections/postgres/embedded/server.ts';
 import type { EmbeddedPostgres } from '../../src/projections/postgres/embedded/server.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
-import { parseDatabaseAddress } from '../../src/projections/postgres/address.ts';
-import type { DatabaseTarget } from '../../src/projections/postgres/address.ts';
+import { parseDatabaseAddress } from '../../src/config/addresses/database.ts';
+import type { DatabaseTarget } from '../../src/config/addresses/database.ts';
 import { copyPostgresTemplate } from './postgres-template.ts';
 
 export interface TestPostgres {

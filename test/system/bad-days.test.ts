@@ -14,7 +14,7 @@ import type { StubbornClient } from '../support/stubborn-client.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { readWholeLog } from '../support/whole-log.ts';
-import { journalAreaBytes } from '../../src/events/lmdb/journal.ts';
+import { journalAreaBytes } from '../../src/events/lmdb/journal/journal.ts';
 import { mkdir, open, readdir, rm } from 'node:fs/promises';
 import { formOf, sample, upload } from '../support/pictures.ts';
 

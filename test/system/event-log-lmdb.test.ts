@@ -17,8 +17,8 @@ import type { Logger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
-import { mainThreadCommitsMin } from '../../src/events/lmdb/journal.ts';
-import { streamHeadsHeldMax } from '../../src/events/lmdb/stored-log.ts';
+import { mainThreadCommitsMin } from '../../src/events/lmdb/journal/write-thread.ts';
+import { streamHeadsHeldMax } from '../../src/events/lmdb/stream-heads.ts';
 import { eventTypes } from '../../src/network/events.ts';
 
 const run = promisify(execFile);

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { Report } from '../../src/operations/verify/findings.ts';
 import { systemClock } from '../../src/platform/clock.ts';
 import { storeAt } from '../../src/media/storage.ts';
-import { parseStoreAddress } from '../../src/media/store/address.ts';
+import { parseStoreAddress } from '../../src/config/addresses/media-store.ts';
 import { freshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import { download, formOf, postPictures, sample, upload } from '../support/pictures.ts';

@@ -7,14 +7,8 @@ import { createMetrics } from '../../src/platform/metrics.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { connectNats } from '../../src/transport/nats-transport.ts';
 import type { NatsTransportOptions } from '../../src/transport/nats-transport.ts';
-import {
-  MessageTooLarge,
-  NoResponders,
-  RequestTimeout,
-  TransportClosed,
-  TransportUnreachable,
-  commandSubject,
-} from '../../src/transport/transport.ts';
+import { MessageTooLarge, NoResponders, RequestTimeout, TransportClosed, TransportUnreachable } from '../../src/transport/transport.ts';
+import { commandSubject } from '../../src/transport/subjects.ts';
 import type { Message, Transport } from '../../src/transport/transport.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import { startCuttableProxy } from '../support/cuttable-proxy.ts';

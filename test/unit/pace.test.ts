@@ -1,5 +1,6 @@
 import { expect, it, vi } from 'vitest';
-import type { CommandClient, Wanted } from '../../src/actors/command-client.ts';
+import type { CommandClient } from '../../src/actors/command-client.ts';
+import type { Wanted } from '../../src/actors/command-attempt.ts';
 import type { Answer } from '../../src/actors/messages.ts';
 import { syncAlong } from '../../src/operations/backup/share-disk.ts';
 import { createAbsent } from '../../src/operations/import/sending/absent.ts';

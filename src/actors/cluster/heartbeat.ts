@@ -1,7 +1,7 @@
 import type { RunId } from '../../events/ids.ts';
 import { isRecord } from '../../platform/json.ts';
 import type { Message } from '../../transport/transport.ts';
-import type { Deadline } from '../messages.ts';
+import type { Deadline } from '../deadline.ts';
 
 /** What a node can read: the generations of events (`events/event-types.ts`) and of messages (`messages.ts`). */
 export interface Generations {

@@ -1,5 +1,5 @@
 import type { RunId } from '../../events/ids.ts';
-import type { Deadline } from '../messages.ts';
+import type { Deadline } from '../deadline.ts';
 import type { Generations, Heartbeat } from './heartbeat.ts';
 
 /** A node that commands can be sent to. */

@@ -1,7 +1,7 @@
 import type { Clock } from '../../platform/clock.ts';
 import type { RunId } from '../../events/ids.ts';
 import { limits } from '../../config/limits.ts';
-import { clocksOf } from '../messages.ts';
+import { clocksOf } from '../deadline.ts';
 import type { Generations, Heartbeat, Phase } from './heartbeat.ts';
 import type { Load } from './members.ts';
 

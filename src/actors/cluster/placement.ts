@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { shardCount } from '../../transport/transport.ts';
+import { shardCount } from '../../transport/subjects.ts';
 
 const bytesOfWeight = 4;
 

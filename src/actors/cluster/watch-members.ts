@@ -1,10 +1,10 @@
 import type { Clock } from '../../platform/clock.ts';
 import { limits } from '../../config/limits.ts';
-import { membersSubject } from '../../transport/transport.ts';
+import { membersSubject } from '../../transport/subjects.ts';
 import type { Transport } from '../../transport/transport.ts';
-import { clocksOf } from '../messages.ts';
+import { clocksOf } from '../deadline.ts';
 import { parseHeartbeat } from './heartbeat.ts';
-import { MemberTable } from './membership.ts';
+import { MemberTable } from './member-table.ts';
 import type { Member } from './members.ts';
 
 /** The nodes of a system, oldest first, for a process that is none of them. Listens for as long as a live node may be silent. */

@@ -4,12 +4,17 @@ import type { NonEmpty } from '../../events/event-log.ts';
 import type { UserEvent } from '../../events/event-types.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { Logger } from '../../platform/logger.ts';
-import { isOver } from '../messages.ts';
+import { isOver } from '../deadline.ts';
 import type { Answer, CommandEnvelope } from '../messages.ts';
-import { ActorStream, hashOfCommandId } from './memory.ts';
-import type { ActorStreamPorts } from './memory.ts';
-import { Mailbox, acceptedAt, commitOf, decideBatch, decideCommand, findRepeated, pendingCommands, takeBatch } from './decide.ts';
-import type { DecidedBatch, PendingCommand } from './decide.ts';
+import { ActorStream } from './actor-stream.ts';
+import { hashOfCommandId } from './remembered-commands.ts';
+import type { ActorStreamPorts } from './actor-stream.ts';
+import { Mailbox } from './mailbox.ts';
+import { acceptedAt, commitOf, decideCommand, findRepeated } from './decide.ts';
+import { decideBatch, takeBatch } from './command-batch.ts';
+import { pendingCommands } from './pending-command.ts';
+import type { DecidedBatch } from './command-batch.ts';
+import type { PendingCommand } from './pending-command.ts';
 
 // AN ACTOR carries out the commands of one user, one after the other. It decides each on what it remembers of the user's stream, appends the events,
 // and answers.

@@ -1,4 +1,5 @@
-import { LogUnavailable, headAfter } from '../../events/event-log.ts';
+import { LogUnavailable } from '../../events/event-log.ts';
+import { headAfter } from '../../events/stream-chain.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import { userStreamOf } from '../../events/ids.ts';
 import type { StreamName, UserId } from '../../events/ids.ts';

@@ -2,7 +2,7 @@ import { crc32 } from 'node:zlib';
 import type { LogId, UserId } from '../../events/ids.ts';
 import { IdSet } from '../id-set.ts';
 import type { ActorMemory, LogIdentity } from './memory.ts';
-import { RememberedCommands } from './memory.ts';
+import { RememberedCommands } from './remembered-commands.ts';
 import type { ActorState, Decider } from '../decider.ts';
 
 // A SNAPSHOT: a checksum, a line of JSON, and packed sets. It is disposable: one that is not understood is ignored, and the stream is read.

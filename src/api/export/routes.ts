@@ -1,7 +1,7 @@
 import { finished } from 'node:stream';
 import type { FastifyPluginAsync } from 'fastify';
 import { apiError, statusOf } from '../../gateway/errors.ts';
-import { findSession } from '../../gateway/sessions/sessions-postgres.ts';
+import { findSession } from '../../gateway/sessions/find-session.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { languageOfTag } from '../../i18n/text.ts';
 import type { Context, NetworkServices } from '../../network/model/context.ts';

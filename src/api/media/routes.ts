@@ -4,7 +4,7 @@ import { createContext } from '../../gateway/context.ts';
 import type { Routes } from '../../gateway/http/server.ts';
 import { apiError, statusOf } from '../../gateway/errors.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
-import { findSession } from '../../gateway/sessions/sessions-postgres.ts';
+import { findSession } from '../../gateway/sessions/find-session.ts';
 import { MediaRefused } from '../../media/picture.ts';
 import type { Variant } from '../../media/picture.ts';
 import { receiveForm } from '../../media/receive.ts';

@@ -3,7 +3,7 @@ import { dirname, join, resolve } from 'node:path';
 import { fastifyStatic } from '@fastify/static';
 import type { FastifyInstance, FastifyReply, FastifyRequest, onRequestHookHandler } from 'fastify';
 import { statusOf } from '../../gateway/errors.ts';
-import type { AnswerOperation } from '../../gateway/http/graphql-route.ts';
+import type { AnswerOperation } from '../../gateway/http/execute-operation.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
 import { translatorOf } from '../../i18n/catalogue.ts';
 import { languageOfTag } from '../../i18n/text.ts';

@@ -9,11 +9,11 @@ import { createDocumentationPage } from './documentation-page.ts';
 import { RestPage, Refusal } from './endpoint.ts';
 import { endpoints } from './endpoints.ts';
 import { describeEndpoints } from './openapi.ts';
-import type { AnswerOperation } from '../../gateway/http/graphql-route.ts';
+import type { AnswerOperation } from '../../gateway/http/execute-operation.ts';
 import { describeFault } from '../../gateway/http/faults.ts';
-import { readText } from '../../gateway/http/admission.ts';
+import { readText } from '../../gateway/http/bodies.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
-import { parseForm, tooManyFields } from '../../platform/forms.ts';
+import { parseForm, tooManyFields } from '../../gateway/http/forms.ts';
 
 interface RestPorts {
   readonly services: NetworkServices;

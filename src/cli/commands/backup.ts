@@ -29,7 +29,7 @@ import { JobFailed } from '../control/protocol.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { counted } from '../terminal/counted.ts';
 import { listPictures, storeAt } from '../../media/storage.ts';
-import { nameOfStore } from '../../media/store/address.ts';
+import { nameOfStore } from '../../config/addresses/media-store.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { pictureEntries, saveUploads } from '../../operations/backup/saved-pictures.ts';
 import type { JobContext } from '../control/server.ts';

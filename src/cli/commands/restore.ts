@@ -15,7 +15,7 @@ import { savedSessionsName } from '../../operations/backup/saved-sessions.ts';
 import type { CommandContext } from '../command.ts';
 import { eventTypes } from '../../network/events.ts';
 import { openStorage } from '../../media/storage.ts';
-import { nameOfStore } from '../../media/store/address.ts';
+import { nameOfStore } from '../../config/addresses/media-store.ts';
 import { isOfPictures, restorePictures, verifyPictures } from '../../operations/backup/saved-pictures.ts';
 import { JobFailed } from '../control/protocol.ts';
 import { counted } from '../terminal/counted.ts';

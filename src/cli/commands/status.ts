@@ -2,7 +2,7 @@ import { readConfig } from '../../config/config.ts';
 import { controlSocketOf } from '../../platform/disk/data-directory.ts';
 import { holderOf } from '../../platform/disk/directory-lock.ts';
 import { createLogger } from '../../platform/logger.ts';
-import { shardCount } from '../../transport/transport.ts';
+import { shardCount } from '../../transport/subjects.ts';
 import { serverSettings } from '../../config/settings.ts';
 import { section, UsageError } from '../terminal/arguments.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';

@@ -1,4 +1,4 @@
-import type { Handle } from '../../events/ids.ts';
+import type { Handle } from '../../platform/handle.ts';
 import { hasCode } from '../../gateway/errors.ts';
 import type { CommandLine } from '../../network/identity/roles/caller.ts';
 import {

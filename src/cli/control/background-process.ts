@@ -11,7 +11,7 @@ import { eventTypes } from '../../network/events.ts';
 import { projections } from '../../network/tables.ts';
 import { createGiveWay, machineRestMax } from '../../platform/throttle.ts';
 import type { Throttle } from '../../platform/throttle.ts';
-import type { DatabaseTarget } from '../../projections/postgres/address.ts';
+import type { DatabaseTarget } from '../../config/addresses/database.ts';
 import { withoutTimeLimits } from '../../projections/postgres/database.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import { catchUp } from '../../projections/replay/catch-up.ts';

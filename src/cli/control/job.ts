@@ -1,4 +1,4 @@
-import type { Handle } from '../../events/ids.ts';
+import type { Handle } from '../../platform/handle.ts';
 import { limits } from '../../config/limits.ts';
 import { readHandle } from '../../network/model/lookups.ts';
 import type { Node } from '../../node/node.ts';

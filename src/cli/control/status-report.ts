@@ -10,7 +10,7 @@ import { stateLossWarnings } from '../../network/state-loss.ts';
 import type { Node } from '../../node/node.ts';
 import { readStatuses } from '../../node/read-side.ts';
 import type { ProjectionStatus } from '../../projections/runner/statuses.ts';
-import { shardCount } from '../../transport/transport.ts';
+import { shardCount } from '../../transport/subjects.ts';
 import type { Job } from './job.ts';
 import type { JobContext } from './server.ts';
 import { readPictureStatus } from '../../network/reporting/dashboard/picture-status.ts';

@@ -1,4 +1,5 @@
-import { LogCorrupt, headAfter } from '../event-log.ts';
+import { LogCorrupt } from '../event-log.ts';
+import { headAfter } from '../stream-chain.ts';
 import type { EventLog, RecordedCommit, StreamHead } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';
 import { assertVersionFollows } from './log-import.ts';

@@ -1,6 +1,6 @@
 import type { Random } from '../../platform/random.ts';
-import { elementsFrom, takeBatch } from '../commit-feed.ts';
-import type { SizedCommit } from '../commit-feed.ts';
+import { elementsFrom, takeBatch } from '../batches.ts';
+import type { SizedCommit } from '../batches.ts';
 import { decodeEnvelope, encodeEvent, envelopeVersion } from '../codec.ts';
 import type { EsdbEvent, NewEsdbEvent } from './client.ts';
 import { LogCorrupt } from '../event-log.ts';

@@ -1,5 +1,6 @@
 import { LRUCache } from 'lru-cache';
-import { LogUnavailable, isExpected } from '../event-log.ts';
+import { LogUnavailable } from '../event-log.ts';
+import { isExpected } from '../stream-chain.ts';
 import type { ExpectedVersion, StreamHead } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';
 import { lastOf } from './chunks.ts';

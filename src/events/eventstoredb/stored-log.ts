@@ -1,15 +1,8 @@
 import { limits } from '../../config/limits.ts';
 import { createInFlight } from '../../platform/in-flight.ts';
 import { encodeCommit, recordedCommitOf } from '../codec.ts';
-import {
-  LogCorrupt,
-  LogUnavailable,
-  WrongExpectedVersion,
-  assertOfLog,
-  assertSize,
-  assertWellFormed,
-  createChainCheck,
-} from '../event-log.ts';
+import { LogCorrupt, LogUnavailable, WrongExpectedVersion, assertOfLog } from '../event-log.ts';
+import { assertSize, assertWellFormed, createChainCheck } from '../stream-chain.ts';
 import type { EventLog, ExpectedVersion, NewCommit, RecordedCommit, StreamHead } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';
 import { lastOf } from './chunks.ts';

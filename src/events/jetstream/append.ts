@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import type { Clock } from '../../platform/clock.ts';
 import { recordedCommitOf } from '../codec.ts';
-import { WrongExpectedVersion, assertSize, assertWellFormed, headAfter } from '../event-log.ts';
+import { WrongExpectedVersion } from '../event-log.ts';
+import { assertSize, assertWellFormed, headAfter } from '../stream-chain.ts';
 import type { EventLog } from '../event-log.ts';
 import type { LogId } from '../ids.ts';
 import type { JetStreamApi } from './api.ts';

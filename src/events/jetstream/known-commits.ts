@@ -1,5 +1,6 @@
 import { LRUCache } from 'lru-cache';
-import { LogCorrupt, headAfter } from '../event-log.ts';
+import { LogCorrupt } from '../event-log.ts';
+import { headAfter } from '../stream-chain.ts';
 import type { RecordedCommit, StreamHead } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';
 import { asked } from './api.ts';

@@ -1,5 +1,6 @@
 import type { Metrics } from '../../platform/metrics.ts';
-import { LogUnavailable, createChainCheck } from '../event-log.ts';
+import { LogUnavailable } from '../event-log.ts';
+import { createChainCheck } from '../stream-chain.ts';
 import type { EventLog, RecordedCommit } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';
 import { answerTimeoutMs, asked } from './api.ts';

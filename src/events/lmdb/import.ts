@@ -4,8 +4,9 @@ import type { CopiedLog, LogImport } from '../copy/log-import.ts';
 import { LogCorrupt, LogUnavailable } from '../event-log.ts';
 import type { RecordedCommit, StreamHead } from '../event-log.ts';
 import type { LogAbout } from '../log-about.ts';
-import type { CommitStore, EncodedCommit } from './store.ts';
-import { encodedCommit } from './store.ts';
+import type { CommitStore } from './store.ts';
+import type { EncodedCommit } from './format.ts';
+import { encodedCommit } from './format.ts';
 import { headsAt, readStored } from './stored-log.ts';
 
 export interface ImportStore extends CommitStore {

@@ -2,7 +2,7 @@ import { defaultTypeResolver, getArgumentValues, getVariableValues, locatedError
 import type { GraphQLError, GraphQLResolveInfo, GraphQLSchema, OperationDefinitionNode, ResponsePath } from 'graphql';
 import { LRUCache } from 'lru-cache';
 import { documentsRememberedMax, prepareDocument } from './documents.ts';
-import type { GraphqlRequest } from './documents.ts';
+import type { GraphqlRequest } from './request.ts';
 import { planOperation } from './plan.ts';
 import type { Field, Plan, Selection, Shape } from './plan.ts';
 

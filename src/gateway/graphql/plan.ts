@@ -1,5 +1,15 @@
-import { GraphQLBoolean, Kind, SchemaMetaFieldDef, TypeMetaFieldDef, TypeNameMetaFieldDef } from 'graphql';
-import { getNullableType, isAbstractType, isLeafType, isListType, isNonNullType } from 'graphql';
+import {
+  GraphQLBoolean,
+  Kind,
+  SchemaMetaFieldDef,
+  TypeMetaFieldDef,
+  TypeNameMetaFieldDef,
+  getNullableType,
+  isAbstractType,
+  isLeafType,
+  isListType,
+  isNonNullType,
+} from 'graphql';
 import type {
   DocumentNode,
   FieldNode,
@@ -15,7 +25,7 @@ import type {
   SelectionSetNode,
 } from 'graphql';
 import { dependsOnViewer } from '../websocket/document-traits.ts';
-import { ownResolverOf } from './schema.ts';
+import { ownResolverOf } from './safe-resolver.ts';
 
 // What can be known of an operation before any request: its fields in the order of the answer, with fragments spread and equal fields merged.
 

@@ -1,23 +1,7 @@
-import {
-  GraphQLError,
-  GraphQLObjectType,
-  GraphQLScalarType,
-  Kind,
-  assertValidSchema,
-  buildSchema,
-  defaultFieldResolver,
-  getNamedType,
-  getNullableType,
-  isAbstractType,
-  isLeafType,
-  isListType,
-  isObjectType,
-} from 'graphql';
-import type { GraphQLField, GraphQLFieldResolver, GraphQLResolveInfo, GraphQLScalarTypeConfig, GraphQLSchema } from 'graphql';
-import { LRUCache } from 'lru-cache';
-import { formatPosition, parsePosition } from '../../events/position.ts';
-import type { Position } from '../../events/position.ts';
-import { badUserInput } from '../errors.ts';
+import { GraphQLObjectType, GraphQLScalarType, assertValidSchema, buildSchema, isAbstractType, isObjectType } from 'graphql';
+import type { GraphQLFieldResolver, GraphQLResolveInfo, GraphQLSchema } from 'graphql';
+import { scalars } from './scalars.ts';
+import { safeResolver } from './safe-resolver.ts';
 
 /** What an application offers. */
 export interface Api {
@@ -73,75 +57,3 @@ export type Resolver = (source: never, args: never, context: never, info: GraphQ
 
 /** Resolvers by the type and the name of their field. A field of `Subscription` gives a `LiveStream`. */
 export type Resolvers = Readonly<Record<string, Readonly<Record<string, Resolver>>>>;
-
-type FieldResolver = GraphQLFieldResolver<unknown, unknown>;
-
-/** What each safe resolver was made of. */
-const ownResolvers = new WeakMap<FieldResolver, FieldResolver | undefined>();
-
-/** As the application gave it. Undefined for a property. */
-export function ownResolverOf({ resolve }: GraphQLField<unknown, unknown>): FieldResolver | undefined {
-  return resolve && ownResolvers.has(resolve) ? ownResolvers.get(resolve) : resolve;
-}
-
-/**
- * `graphql` forgets what it has begun for the first entries of a list when a later one fails at once (graphql/graphql-js#3528), and an unhandled rejection
- * ends the process. Here each entry comes as a promise, so that none fails at once. Undefined: the field needs no resolver.
- */
-function safeResolver({ type }: GraphQLField<unknown, unknown>, resolver?: FieldResolver): FieldResolver | undefined {
-  if (!isListType(getNullableType(type)) || isLeafType(getNamedType(type))) return resolver;
-  const safe: FieldResolver = (source, args, context, info) => {
-    const value = (resolver ?? defaultFieldResolver)(source, args, context, info);
-    return value instanceof Promise ? value.then(entriesApart) : entriesApart(value);
-  };
-  ownResolvers.set(safe, resolver);
-  return safe;
-}
-
-function entriesApart(value: unknown): unknown {
-  return Array.isArray(value) ? value.map((entry) => Promise.resolve(entry)) : value;
-}
-
-type Scalar<Internal, External> = Pick<GraphQLScalarTypeConfig<Internal, External>, 'serialize' | 'parseValue' | 'parseLiteral'>;
-
-/** Dates whose text is remembered. Most pages show the same entries as those before, and to write a date costs more than all other fields of one. */
-const datesRememberedMax = 10_000;
-
-const dates = new LRUCache<number, string>({ max: datesRememberedMax, memoMethod: (ms) => new Date(ms).toISOString() });
-
-/** Inside: milliseconds since the epoch. It is never an argument. */
-const dateTime: Scalar<number, string> = {
-  serialize: (value) => dates.memo(value as number),
-  parseValue: notAnInput('DateTime'),
-  parseLiteral: notAnInput('DateTime'),
-};
-
-/** Inside: a `Position`. Resolvers check whether it is one of this log. */
-const position: Scalar<Position, string> = {
-  serialize: (value) => formatPosition(value as Position),
-  parseValue: (value) => positionFrom(value),
-  parseLiteral: (node) => positionFrom(node.kind === Kind.STRING ? node.value : undefined),
-};
-
-const long: Scalar<number, number> = {
-  serialize(value) {
-    if (!Number.isSafeInteger(value)) throw new TypeError('a Long must be a safe integer');
-    return value as number;
-  },
-  parseValue: notAnInput('Long'),
-  parseLiteral: notAnInput('Long'),
-};
-
-export const scalars = { DateTime: dateTime, Position: position, Long: long };
-
-function positionFrom(value: unknown): Position {
-  const parsed = typeof value === 'string' ? parsePosition(value) : undefined;
-  if (parsed === undefined) throw badUserInput('This is not a position: hand back one that an answer contained.');
-  return parsed;
-}
-
-function notAnInput(name: string): () => never {
-  return () => {
-    throw new GraphQLError(`${name} is never an argument.`);
-  };
-}

@@ -1,22 +1,22 @@
 import type { IncomingMessage } from 'node:http';
 import type { FastifyInstance, FastifyReply, FastifyRequest, onRequestHookHandler } from 'fastify';
-import { Kind, getOperationAST } from 'graphql';
-import type { GraphQLFormattedError, GraphQLSchema, OperationDefinitionNode } from 'graphql';
-import mercurius from 'mercurius';
+import { getOperationAST } from 'graphql';
+import type { GraphQLSchema } from 'graphql';
 import { limits } from '../../config/limits.ts';
-import type { GatewayContext, GatewayServices } from '../context.ts';
-import { apiError, badUserInput, hasCode, statusOf } from '../errors.ts';
-import { checkComplexity, documentsRememberedMax, parseDocument, parseRequest, readQueryString } from '../graphql/documents.ts';
-import type { GraphqlRequest } from '../graphql/documents.ts';
-import type { AskingRequest, TrustedProxies } from './client-info.ts';
+import type { GatewayServices } from '../context.ts';
+import { apiError, badUserInput, statusOf } from '../errors.ts';
+import { documentsRememberedMax, parseDocument } from '../graphql/documents.ts';
+import { parseRequest, readQueryString } from '../graphql/request.ts';
+import type { GraphqlRequest } from '../graphql/request.ts';
+import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
 import { describeFault, NotAcceptable } from './faults.ts';
-import { readText } from './admission.ts';
-import { createContext } from '../context.ts';
-import { CompiledOperations, bytesOf, toJson } from '../graphql/compiled-operations.ts';
-import type { Executed, Json } from '../graphql/compiled-operations.ts';
-import { findSession } from '../sessions/sessions-postgres.ts';
-import type { SignedIn } from '../sessions/sessions.ts';
-import { HttpClientInfo } from './client-info.ts';
+import { readText } from './bodies.ts';
+import { bytesOf, toJson } from '../graphql/compiled-operations.ts';
+import type { Json } from '../graphql/compiled-operations.ts';
+import { acceptedType, contentType } from './media-types.ts';
+import { jsonOf, createAnswerer } from './execute-operation.ts';
+import type { AnswerOperation, Written } from './execute-operation.ts';
+import mercurius from 'mercurius';
 
 /**
  * /graphql: POST for one operation or a batch, GET for one query. What comes often is compiled, and Mercurius executes the rest. The route around both is
@@ -118,83 +118,6 @@ function sendAnswer(reply: FastifyReply, status: number, answer: Json): FastifyR
     .send(bytesOf(answer));
 }
 
-/** The answer to one operation. `data` is undefined when it was not executed: the document, the variables or the limits were at fault. */
-export interface Answer {
-  readonly data?: unknown;
-  readonly errors?: readonly GraphQLFormattedError[];
-}
-
-/** Answers one operation of an HTTP request. */
-export type AnswerOperation = (body: unknown, request: AskingRequest) => Promise<Answer>;
-
-/** An answer whose data is JSON already. */
-type Written = Pick<Executed, 'json'> & Pick<Answer, 'errors'>;
-
-function jsonOf({ json, errors }: Written): Json {
-  if (json === undefined) return toJson({ errors });
-  return errors ? `{"data":${json},"errors":${toJson(errors)}}` : `{"data":${json}}`;
-}
-
-/** `spent`: the complexity of all operations of a batch together. */
-function createAnswerer(options: {
-  readonly schema: GraphQLSchema;
-  readonly services: GatewayServices;
-  readonly trustedProxies?: TrustedProxies;
-  /** Validates and executes an operation that is not compiled. */
-  readonly execute: (request: GraphqlRequest, context: GatewayContext) => Promise<Executed>;
-}): (body: unknown, request: AskingRequest, spent?: { complexity: number }) => Promise<Written> {
-  const { schema, services, trustedProxies } = options;
-  const { maskError, publicUrl } = services;
-  const compiledOperations = new CompiledOperations(schema);
-  const failed = (errors: readonly unknown[]): Written => ({ errors: errors.map((error) => maskError(error)) });
-
-  /** A token without a session refuses all operations but those that open one: clients send the old token along. */
-  async function signIn(
-    definition: OperationDefinitionNode | null | undefined,
-    authorization: string | undefined,
-  ): Promise<SignedIn | null> {
-    try {
-      return await findSession(services.sessions, authorization);
-    } catch (error) {
-      if (hasCode(error, 'UNAUTHENTICATED') && opensSession(definition)) return null;
-      throw error;
-    }
-  }
-
-  return async (body, request, spent = { complexity: 0 }) => {
-    try {
-      const operation = parseRequest(body);
-      const parsed = parseDocument(schema, operation.query);
-      if ('errors' in parsed) return failed(parsed.errors);
-      const definition = getOperationAST(parsed.document, operation.operationName);
-      if (definition?.operation === 'subscription')
-        throw badUserInput('Subscriptions go over a WebSocket, with the protocol graphql-transport-ws.');
-      spent.complexity = checkComplexity(parsed.measures, operation.operationName, operation.variables, spent.complexity);
-      const session = await signIn(definition, request.headers.authorization);
-      const context = createContext(services, session, new HttpClientInfo(request, { trustedProxies, publicUrl }));
-      const compiled = definition && compiledOperations.execute(definition, operation, context);
-      const { json, errors } = await (compiled ?? options.execute(operation, context));
-      return errors ? { json, ...failed(errors) } : { json };
-    } catch (error) {
-      return failed(errorsIn(error));
-    }
-  };
-}
-
-function opensSession(definition: OperationDefinitionNode | null | undefined): boolean {
-  const selections = definition?.operation === 'mutation' ? definition.selectionSet.selections : [];
-  return (
-    selections.length > 0 &&
-    selections.every((selection) => selection.kind === Kind.FIELD && ['login', 'register'].includes(selection.name.value))
-  );
-}
-
-/** Mercurius wraps the errors of documents and variables into one. */
-function errorsIn(error: unknown): readonly unknown[] {
-  const { errors } = error as { errors?: unknown };
-  return Array.isArray(errors) ? errors : [error];
-}
-
 /** Other media types are refused with 415. */
 function acceptOnlyJson(app: FastifyInstance): void {
   const parseJson = app.getDefaultJsonParser('error', 'error');
@@ -205,45 +128,4 @@ function acceptOnlyJson(app: FastifyInstance): void {
       void parseJson(request, text, (error, value) => (error ? reject(error) : resolve(value)));
     });
   });
-}
-
-// How an answer is labelled, by GraphQL over HTTP (September 2026, section 5). Its own media type tells clients that also an error comes from GraphQL
-// and not from a proxy on the way.
-
-const graphqlResponse = 'application/graphql-response+json';
-const json = 'application/json';
-
-interface MediaRange {
-  readonly type: string;
-  readonly quality: number;
-}
-
-/** The media type that the client prefers; undefined when it accepts neither. Without a preference it is plain JSON, which all clients read. */
-function acceptedType(accept: string | undefined): string | undefined {
-  if (accept === undefined || accept.trim() === '') return json;
-  const ranges = accept.split(',').map(parseRange);
-  const [ofResponse, ofJson] = [qualityOf(graphqlResponse, ranges), qualityOf(json, ranges)];
-  const isNamed = ranges.some(({ type }) => type === graphqlResponse);
-  if (ofResponse > 0 && (ofResponse > ofJson || (isNamed && ofResponse === ofJson))) return graphqlResponse;
-  return ofJson > 0 ? json : undefined;
-}
-
-/** Errors have the media type of GraphQL also for clients that did not ask for it. */
-function contentType(status: number, accept: string | undefined): string {
-  return `${status >= 400 ? graphqlResponse : (acceptedType(accept) ?? json)}; charset=utf-8`;
-}
-
-function parseRange(text: string): MediaRange {
-  const [type = '', ...parameters] = text.split(';').map((part) => part.trim().toLowerCase());
-  const quality = parameters.find((parameter) => parameter.startsWith('q='));
-  return { type, quality: quality === undefined ? 1 : Number(quality.slice(2)) || 0 };
-}
-
-/** By the range that names the type most exactly (RFC 9110, 12.5.1). */
-function qualityOf(type: string, ranges: readonly MediaRange[]): number {
-  for (const name of [type, 'application/*', '*/*']) {
-    const range = ranges.find((each) => each.type === name);
-    if (range !== undefined) return range.quality;
-  }
-  return 0;
 }

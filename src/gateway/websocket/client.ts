@@ -1,14 +1,9 @@
-import type { Duplex, Writable } from 'node:stream';
+import type { Duplex } from 'node:stream';
 import { limits } from '../../config/limits.ts';
 import type { ClientInfo } from '../context.ts';
 import type { SignedIn } from '../sessions/sessions.ts';
-import type { Clock } from '../../platform/clock.ts';
-import { TimeSlice } from '../live/live-stream.ts';
-import { hasCode } from '../errors.ts';
-import type { ErrorMask } from '../error-mask.ts';
 import { whenClosed } from '../connection-limit.ts';
-import type { Pushed, Sink } from '../live/live-stream.ts';
-import type { PendingOperation } from './pending-operation.ts';
+import type { Outbox } from './outbox.ts';
 
 /** What is used of a WebSocket. */
 export interface Socket {
@@ -103,103 +98,4 @@ export class Client {
     this.#onTooSlow();
     this.socket.close(tryAgainCode, 'CONSUMER_TOO_SLOW');
   }
-}
-
-/**
- * Holds back what is written to a connection until the turn of the event loop is over. So all of it leaves in one system call, and system calls are most
- * of what a push costs.
- */
-export function createOutbox(clock: Clock) {
-  const held = new Set<Writable>();
-  let sending = false;
-
-  async function send(): Promise<void> {
-    const slice = new TimeSlice(clock);
-    // The set may grow while it is sent: a connection that is written to again stands at its end.
-    for (const stream of held) {
-      held.delete(stream);
-      stream.uncork();
-      const pause = slice.step();
-      if (pause !== undefined) await pause;
-    }
-    sending = false;
-  }
-
-  return {
-    hold(stream: Writable): void {
-      if (held.has(stream)) return;
-      held.add(stream);
-      stream.cork();
-      if (sending) return;
-      sending = true;
-      process.nextTick(() => void send());
-    },
-  };
-}
-
-export type Outbox = ReturnType<typeof createOutbox>;
-
-export interface SocketSinkOptions {
-  readonly client: Client;
-  /** The client's id of the operation. */
-  readonly id: string;
-  readonly group: ExecutionGroup;
-  readonly operation: PendingOperation;
-  readonly onPushed: () => void;
-  readonly maskError: ErrorMask;
-}
-
-/** Writes the `next` messages of graphql-transport-ws: the client's own id, then the payload that all share. */
-export function createSocketSink({ client, id, group, operation, onPushed, maskError }: SocketSinkOptions): Sink<Pushed> {
-  const prefix = Buffer.from(`{"id":${JSON.stringify(id)},"type":"next","payload":`);
-  const write = (message: NextMessage): void => {
-    client.write(message.frameFor(prefix));
-    onPushed();
-  };
-
-  return {
-    room: () => client.room(),
-    deliver(item, isWanted) {
-      const message = group.messageOf(item);
-      if (message instanceof Promise) return message.then((made) => void (isWanted() && write(made)));
-      write(message);
-      return undefined;
-    },
-    ended(error) {
-      group.leave();
-      if (error === undefined) return operation.complete();
-      if (!hasCode(error, 'CONSUMER_TOO_SLOW')) return operation.fail(error);
-      // The library would tell it too late: the socket closes right behind it.
-      client.write(JSON.stringify({ id, type: 'error', payload: [maskError(error)] }));
-      operation.complete();
-      client.closeAsTooSlow();
-    },
-  };
-}
-
-/** The payload of a `next` message, serialised once for all clients that get it. */
-export class NextMessage {
-  /** With the brace that closes the message. */
-  readonly #payload: Buffer;
-  #prefix: Buffer | undefined;
-  #frame: Buffer | undefined;
-
-  constructor(json: string) {
-    this.#payload = Buffer.from(`${json}}`);
-  }
-
-  /** The whole message. `prefix` holds the client's id of the operation. Many clients count theirs from 1, and then share the whole frame. */
-  frameFor(prefix: Buffer): Buffer {
-    if (this.#frame === undefined || !this.#prefix?.equals(prefix)) {
-      this.#frame = Buffer.concat([prefix, this.#payload]);
-      this.#prefix = prefix;
-    }
-    return this.#frame;
-  }
-}
-
-/** A subscriber's place in a group. */
-export interface ExecutionGroup {
-  messageOf(item: Pushed): NextMessage | Promise<NextMessage>;
-  leave(): void;
 }

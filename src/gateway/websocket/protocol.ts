@@ -5,7 +5,7 @@ import { limits } from '../../config/limits.ts';
 import { createConnectionLimit } from '../connection-limit.ts';
 import type { GatewayServices } from '../context.ts';
 import { hasCode } from '../errors.ts';
-import { findSession } from '../sessions/sessions-postgres.ts';
+import { findSession } from '../sessions/find-session.ts';
 import { tryAgainCode } from './client.ts';
 import type { Client } from './client.ts';
 import type { OperationArgs, Operations } from './operations.ts';

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFile, rm } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import type { Clock } from '../../platform/clock.ts';
-import type { Bucket } from './address.ts';
+import type { Bucket } from '../../config/addresses/media-store.ts';
 import { checkKey, isMediaKey, typeOfContent } from './media-store.ts';
 import type { ByteRange, MediaKey, MediaStore, StoredFile, StoreJob } from './media-store.ts';
 import { createS3Client, elementText, readText, S3Failure } from './s3-client.ts';

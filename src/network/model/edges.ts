@@ -1,5 +1,5 @@
 import { Edge } from '../../gateway/connections.ts';
-import type { CursorKind } from '../../gateway/connections.ts';
+import type { CursorKind } from '../../gateway/cursors.ts';
 import type { PostRow } from './post-row.ts';
 
 /** The edge of a post, the same from a query and from a push. It stands where the post does, or where it was reposted, liked or bookmarked. */

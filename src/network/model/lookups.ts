@@ -1,4 +1,5 @@
-import type { Handle, UserId } from '../../events/ids.ts';
+import type { Handle } from '../../platform/handle.ts';
+import type { UserId } from '../../events/ids.ts';
 import { handleMeantBy } from '../../text/handles.ts';
 import { parsePostId } from './post-id.ts';
 import { userIdOf } from '../../events/ids.ts';

@@ -1,4 +1,4 @@
-import type { Branded } from '../../events/ids.ts';
+import type { Branded } from '../../platform/branded.ts';
 import type { Clock } from '../../platform/clock.ts';
 import type { Random } from '../../platform/random.ts';
 import { isTimedId, newTimedId } from '../../events/ids.ts';

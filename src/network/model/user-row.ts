@@ -1,4 +1,5 @@
-import type { Handle, UserId } from '../../events/ids.ts';
+import type { Handle } from '../../platform/handle.ts';
+import type { UserId } from '../../events/ids.ts';
 import type { Picture } from './picture.ts';
 import { column, selectList } from './selection.ts';
 import type { Complete, Selected } from './selection.ts';

@@ -1,10 +1,10 @@
 import { setMaxListeners } from 'node:events';
 import { parseHeartbeat } from '../../actors/cluster/heartbeat.ts';
 import type { MembersView } from '../../actors/cluster/members.ts';
-import { MemberTable } from '../../actors/cluster/membership.ts';
-import { clocksOf } from '../../actors/messages.ts';
+import { MemberTable } from '../../actors/cluster/member-table.ts';
+import { clocksOf } from '../../actors/deadline.ts';
 import type { Clock } from '../../platform/clock.ts';
-import { membersSubject } from '../../transport/transport.ts';
+import { membersSubject } from '../../transport/subjects.ts';
 import type { Transport } from '../../transport/transport.ts';
 
 interface Ports {

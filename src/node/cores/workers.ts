@@ -5,7 +5,7 @@ import type { EventLog } from '../../events/event-log.ts';
 import type { EventTypes } from '../../events/event-types.ts';
 import { limits } from '../../config/limits.ts';
 import type { Metrics, MetricValues } from '../../platform/metrics.ts';
-import type { DatabaseTarget } from '../../projections/postgres/address.ts';
+import type { DatabaseTarget } from '../../config/addresses/database.ts';
 import { readProjectionStatus } from '../../projections/runner/statuses.ts';
 import type { Transport } from '../../transport/transport.ts';
 import type { ReadSide } from '../read-side.ts';

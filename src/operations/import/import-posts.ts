@@ -1,4 +1,4 @@
-import type { Wanted } from '../../actors/command-client.ts';
+import type { Wanted } from '../../actors/command-attempt.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import type { createCommandIds } from './authors.ts';

@@ -1,4 +1,5 @@
-import type { Handle, UserId } from '../../events/ids.ts';
+import type { Handle } from '../../platform/handle.ts';
+import type { UserId } from '../../events/ids.ts';
 import { parseHandle, userIdOf } from '../../events/ids.ts';
 import { readHandle } from '../../network/model/lookups.ts';
 import { isMissing } from './text/missing.ts';

@@ -7,7 +7,7 @@ import type { LogId } from '../../events/ids.ts';
 import { allStateTables } from '../../network/state-tables.ts';
 import { createShutdownStack } from '../../node/shutdown-stack.ts';
 import type { ShutdownStack } from '../../node/shutdown-stack.ts';
-import type { DatabaseTarget } from '../../projections/postgres/address.ts';
+import type { DatabaseTarget } from '../../config/addresses/database.ts';
 import type { Database, Session } from '../../projections/postgres/database.ts';
 import { findEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';

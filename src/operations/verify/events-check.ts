@@ -1,7 +1,8 @@
 import { runsStream, userIdOf, userOfStream, userStreamOf } from '../../events/ids.ts';
 import { siteStream } from '../../network/instance/about/events.ts';
 import { registrationStream } from '../../network/identity/registration/events.ts';
-import type { Handle, RunId, StreamName, UserId } from '../../events/ids.ts';
+import type { Handle } from '../../platform/handle.ts';
+import type { RunId, StreamName, UserId } from '../../events/ids.ts';
 import type { DomainEvent, UserEvent } from '../../events/event-types.ts';
 import { commitOfPlace, placeOfEvent } from '../../events/position.ts';
 import type { Findings } from './findings.ts';

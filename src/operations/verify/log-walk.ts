@@ -1,4 +1,4 @@
-import { commitsPerBatchMax } from '../../events/commit-feed.ts';
+import { commitsPerBatchMax } from '../../events/batches.ts';
 import { LogCorrupt } from '../../events/event-log.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { lastPositionOf } from '../../events/position.ts';

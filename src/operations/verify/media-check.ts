@@ -6,7 +6,7 @@ import type { StreamName } from '../../events/ids.ts';
 import { variants } from '../../media/picture.ts';
 import type { Encoded } from '../../media/picture.ts';
 import { picturesOfFiles, storeAt } from '../../media/storage.ts';
-import type { StoreAddress } from '../../media/store/address.ts';
+import type { StoreAddress } from '../../config/addresses/media-store.ts';
 import { readFiles } from '../../media/store/read-files.ts';
 import { faces } from '../../network/identity/accounts/events.ts';
 import { readUploads } from '../../network/instance/media/uploads.ts';

@@ -1,6 +1,7 @@
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { userIdOf, userOfStream } from '../../events/ids.ts';
-import type { Handle, UserId } from '../../events/ids.ts';
+import type { Handle } from '../../platform/handle.ts';
+import type { UserId } from '../../events/ids.ts';
 import { isOpen } from '../../network/content/posts/details.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import { comparePositions, placeOf, placeOfEvent, positionOf } from '../../events/position.ts';

@@ -8,7 +8,7 @@ import { migrate } from '../../projections/migrate.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import { findEmbeddedPostgres, startEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
-import type { DatabaseTarget } from '../../projections/postgres/address.ts';
+import type { DatabaseTarget } from '../../config/addresses/database.ts';
 import type { ShutdownStack } from '../../node/shutdown-stack.ts';
 import { configuredLog, openLogToRead } from '../log-copy/log-address.ts';
 import type { LogPorts } from '../log-copy/log-address.ts';

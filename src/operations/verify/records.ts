@@ -6,7 +6,7 @@ import type { CommandId, LogId, UserId } from '../../events/ids.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import { parsePosition } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
-import { parseCursor } from '../../gateway/connections.ts';
+import { parseCursor } from '../../gateway/cursors.ts';
 import { parseRecord } from '../../platform/json.ts';
 import { limits } from '../../config/limits.ts';
 import { JobFailed } from '../../cli/control/protocol.ts';

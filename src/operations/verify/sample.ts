@@ -1,4 +1,5 @@
-import type { Handle, UserId } from '../../events/ids.ts';
+import type { Handle } from '../../platform/handle.ts';
+import type { UserId } from '../../events/ids.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { seededRandom } from '../../platform/random.ts';
 import { networkProjection } from '../../network/tables.ts';

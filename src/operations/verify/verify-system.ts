@@ -19,7 +19,7 @@ import { createPushesCheck } from './pushes.ts';
 import type { CommandAnswer, Subscriber } from './records.ts';
 import type { Sample } from './sample.ts';
 import { createMediaCheck } from './media-check.ts';
-import type { StoreAddress } from '../../media/store/address.ts';
+import type { StoreAddress } from '../../config/addresses/media-store.ts';
 
 /** Examples of each fault in the report. With more of them, the first ones would scroll away. */
 const verifyExamplesMax = 5;

@@ -2,7 +2,7 @@ import type pg from 'pg';
 import { systemClock } from '../../platform/clock.ts';
 import type { Clock } from '../../platform/clock.ts';
 import type { Logger } from '../../platform/logger.ts';
-import type { DatabaseTarget } from './address.ts';
+import type { DatabaseTarget } from '../../config/addresses/database.ts';
 import { DatabaseUnavailable } from './database.ts';
 import type { Database, Session, Statement, TransactionOptions, Write } from './database.ts';
 import { explainAddress, isSilence, translate } from './failures.ts';

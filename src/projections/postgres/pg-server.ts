@@ -1,6 +1,6 @@
 import pg from 'pg';
-import { parseDatabaseAddress } from './address.ts';
-import type { DatabaseTarget } from './address.ts';
+import { parseDatabaseAddress } from '../../config/addresses/database.ts';
+import type { DatabaseTarget } from '../../config/addresses/database.ts';
 import { DatabaseUnavailable } from './database.ts';
 import { isAboutTls, mostTelling, translate, translateRefusal } from './failures.ts';
 import { readTls } from './tls.ts';

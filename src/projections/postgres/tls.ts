@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { ConnectionOptions } from 'node:tls';
-import type { DatabaseAddress } from './address.ts';
+import type { DatabaseAddress } from '../../config/addresses/database.ts';
 
 /** What the driver takes: no TLS, or how. */
 export type Tls = false | ConnectionOptions;

@@ -4,7 +4,8 @@ import { positionOf } from '../../events/position.ts';
 import { createGiveWay } from '../../platform/throttle.ts';
 import type { Throttle } from '../../platform/throttle.ts';
 import type { Database } from '../postgres/database.ts';
-import { applyCommits, openCommitSource } from '../runner/apply.ts';
+import { applyCommits } from '../runner/apply.ts';
+import { openCommitSource } from '../runner/commit-source.ts';
 import type { Shadow } from './shadow.ts';
 
 /** Events of one transaction of a replay: more would only grow old in memory before they are written. */

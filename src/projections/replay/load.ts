@@ -1,6 +1,7 @@
 import { createGiveWay } from '../../platform/throttle.ts';
 import type { RecordedCommit } from '../../events/event-log.ts';
-import { applyOrHalve, createPredecessorCheck, isForRows, writeUpTo } from '../runner/apply.ts';
+import { applyOrHalve, isForRows, writeUpTo } from '../runner/apply.ts';
+import { createPredecessorCheck } from '../runner/commit-source.ts';
 import type { WriteRows } from '../projection.ts';
 import { eventsPerReplayBatchMax, forEachCommit } from './catch-up.ts';
 import type { Work } from './catch-up.ts';

@@ -4,7 +4,7 @@ import type { CaughtUp } from './caught-up.ts';
 import { createRarely } from '../../platform/rarely.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
 import type { Database } from '../postgres/database.ts';
-import { retryMsAfter } from './apply.ts';
+import { retryMsAfter } from './pauses.ts';
 import { newsChannel } from './checkpoints.ts';
 import type { RunningProjection } from './runner.ts';
 

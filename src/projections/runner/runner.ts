@@ -3,20 +3,12 @@ import type { RecordedCommit } from '../../events/event-log.ts';
 import { fullSpeed } from '../../platform/throttle.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
 import type { ProjectionName } from '../projection.ts';
-import {
-  applyCommits,
-  cleanUpStep,
-  countApplied,
-  createRunner,
-  openCommitSource,
-  rest,
-  restMsAfter,
-  retryMsAfter,
-  showLag,
-  standAt,
-  statusOf,
-} from './apply.ts';
-import type { Held, ProjectionOptions, Runner } from './apply.ts';
+import { applyCommits, cleanUpStep } from './apply.ts';
+import { countApplied, createRunner, showLag, standAt, statusOf } from './runner-state.ts';
+import { openCommitSource } from './commit-source.ts';
+import { rest, restMsAfter, retryMsAfter } from './pauses.ts';
+import type { Held } from './apply.ts';
+import type { ProjectionOptions, Runner } from './runner-state.ts';
 import { claim, claimAgain, ensureLive, FenceLost, findCheckpoint, ProjectionOutdated } from './checkpoints.ts';
 import { acquireLease, leaseRenewMs } from './lease.ts';
 import type { Lease } from './lease.ts';

@@ -2,6 +2,8 @@ import { plainArray, textArray } from '../postgres/database.ts';
 import type { Write } from '../postgres/database.ts';
 import type { SchemaName } from '../projection.ts';
 import type { Row, RowChanges, Table } from './table.ts';
+import { countingSql } from './count-sql.ts';
+import type { Count } from './count-sql.ts';
 
 /** Rows with the same columns, as one statement takes them. */
 export interface RowSet {
@@ -56,7 +58,7 @@ export function statementOf(schema: SchemaName, table: Table, verb: string, sql:
 }
 
 /** One sign for each column, for names, which PostgreSQL cuts after 63 bytes. */
-function signsOf(table: Table, columns: readonly string[]): string {
+export function signsOf(table: Table, columns: readonly string[]): string {
   return columns.map((column) => Object.keys(table.columns).indexOf(column).toString(36)).join('');
 }
 
@@ -89,7 +91,7 @@ export function removeSql({ name, key, keepsRemovedIn: ended }: Table, columns: 
 }
 
 /** `noted`: SQL of all changes of a replay, for a table that has no index yet. */
-function changeSql(table: Table, columns: readonly string[], noted?: string): string {
+export function changeSql(table: Table, columns: readonly string[], noted?: string): string {
   const { name, key } = table;
   const set = columns
     .filter((column) => column !== 'place' && !key.includes(column))
@@ -120,116 +122,4 @@ function valueSql({ columns }: Table, column: string): string {
 /** Puts the name of the schema in the place of `schema.`. */
 export function inSchema(sql: string, schema: SchemaName): string {
   return sql.replaceAll('schema.', `${schema}.`);
-}
-
-/** One entry of `countedIn`: each row of `table` counts in `target.column`, in the row whose id stands in `by`. */
-export interface Count {
-  readonly table: string;
-  readonly by: string;
-  readonly target: string;
-  readonly column: string;
-}
-
-export function countsOf(tables: readonly Table[]): Count[] {
-  return tables.flatMap(({ name, countedIn = {} }) =>
-    Object.entries(countedIn).map(([counted, by]) => {
-      const [target, column] = counted.split('.') as [string, string];
-      return { table: name, by, target, column };
-    }),
-  );
-}
-
-/** Counts follow the rows that `change` really adds (+) or removes (-), so that applying an event twice counts it once. */
-export function countingSql(change: string, counts: readonly Count[], sign: '+' | '-'): string {
-  if (counts.length === 0) return change;
-  const columns = [...new Set(counts.map(({ table, by }) => `${table}.${by}`))].join(', ');
-  const updates = byTarget(counts).map(([target, here]) => {
-    const set = here.map(({ column }) => `${column} = ${target}.${column} ${sign} counts.${column}`);
-    return `count_in_${target} as (update schema.${target} set ${set.join(', ')} from (${sumSql(here, () => 'changed')}) counts where ${target}.id = counts.id)`;
-  });
-  return `with changed as (${change} returning ${columns}), ${updates.join(', ')} select`;
-}
-
-/** Fills all counts from the rows that are there: a replay adds rows without counting them. */
-export function countAllSql(counts: readonly Count[]): string[] {
-  return byTarget(counts).map(([target, here]) => {
-    const set = here.map(({ column }) => `${column} = counts.${column}`);
-    return `update schema.${target} set ${set.join(', ')} from (${sumSql(here, ({ table }) => `schema.${table}`)}) counts where ${target}.id = counts.id`;
-  });
-}
-
-function byTarget(counts: readonly Count[]): [target: string, counts: readonly Count[]][] {
-  const targets = [...new Set(counts.map(({ target }) => target))];
-  return targets.map((target) => [target, counts.filter((count) => count.target === target)]);
-}
-
-/** For each id the number of rows by each column. */
-function sumSql(counts: readonly Count[], from: (count: Count) => string): string {
-  const each = counts.map((count) => {
-    const amounts = counts.map(({ column }) => `${column === count.column ? 'count(*)' : '0'} as ${column}`);
-    return `select ${count.by} as id, ${amounts.join(', ')} from ${from(count)} group by 1`;
-  });
-  const sums = counts.map(({ column }) => `sum(${column}) as ${column}`);
-  return `select id, ${sums.join(', ')} from (${each.join(' union all ')}) each_count group by 1`;
-}
-
-// How a replay fills a large table: it only adds rows. What events remove or change is noted in tables beside, and carried out at the end.
-
-export interface Append {
-  /** Statements for one batch. */
-  rows(changes: RowChanges): Write[];
-  /** SQL that carries out what was noted. */
-  afterLoad(): string[];
-}
-
-export function createAppend(schema: SchemaName, declared: Table): Append {
-  // Rows are completed at the end, when all others are there.
-  const { completedBy: _, ...table } = declared;
-  const noted = { removed: new Map<string, readonly string[]>(), changed: new Map<string, readonly string[]>() };
-  const note = (verb: keyof typeof noted, rows: readonly Row[]) =>
-    rowSets(rows).flatMap((set) => {
-      const name = `${verb}_${table.name}_${signsOf(table, set.columns)}`;
-      const columns = set.columns.map((column) => `${column} ${typeOf(table, column)}`);
-      noted[verb].set(name, set.columns);
-      return [
-        { text: `create unlogged table if not exists ${schema}.${name} (${columns.join(', ')})` },
-        statementOf(schema, table, verb, `insert into schema.${name} select * from ${unnestSql(table, set.columns)}`, set),
-      ];
-    });
-  return {
-    rows: ({ removed, added, changed }) => [
-      ...addedSet(table, added).map((set) => statementOf(schema, table, 'append', addSql(table, set.columns, []), set)),
-      ...note('removed', removed),
-      ...note('changed', changed),
-    ],
-    afterLoad: () => [
-      ...[...noted.removed].map(([name, columns]) => removeSql(table, columns, `schema.${name} gone`)),
-      ...latestChangesSql(table, noted.changed),
-      ...[...noted.removed.keys(), ...noted.changed.keys()].map((name) => `drop table schema.${name}`),
-    ],
-  };
-}
-
-/** Gives each column its latest noted value. `noted` has the columns of each table of changes; columns that are in the same tables are set together. */
-function latestChangesSql(table: Table, noted: ReadonlyMap<string, readonly string[]>): string[] {
-  const key = table.key.join(', ');
-  const identifying = [...table.key, 'place'];
-  const groups = new Map<string, readonly string[]>();
-  for (const column of Object.keys(table.columns).filter((each) => !identifying.includes(each))) {
-    const sources = [...noted.keys()].filter((name) => noted.get(name)!.includes(column)).join();
-    if (sources !== '') groups.set(sources, [...(groups.get(sources) ?? identifying), column]);
-  }
-  return [...groups].map(([sources, columns]) => {
-    const changes = sources.split(',').map((name) => `select ${columns.join(', ')} from schema.${name}`);
-    return changeSql(
-      table,
-      columns,
-      `(select distinct on (${key}) * from (${changes.join(' union all ')}) changes order by ${key}, place desc)`,
-    );
-  });
-}
-
-export function completeSql({ name, completedBy, completedAfterLoad }: Table): string[] {
-  if (completedAfterLoad === undefined) return [];
-  return [`with batch as (delete from schema.${name} where ${completedAfterLoad} returning *) insert into schema.${name} ${completedBy}`];
 }

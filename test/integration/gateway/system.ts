@@ -5,7 +5,7 @@ import { createCommandClient } from '../../../src/actors/command-client.ts';
 import type { CommandClient } from '../../../src/actors/command-client.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import { userIdOf } from '../../../src/events/ids.ts';
-import type { Handle } from '../../../src/events/ids.ts';
+import type { Handle } from '../../../src/platform/handle.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { createPostgresAttemptLimits } from '../../../src/gateway/attempts/attempt-limits-postgres.ts';
 import type { NetworkServices } from '../../../src/network/model/context.ts';
@@ -48,7 +48,8 @@ import { eventTypes } from '../../../src/network/events.ts';
 import { isEnded } from '../../../src/network/identity/accounts/ended-sessions.ts';
 import { networkApi } from '../../support/network-api.ts';
 import { networkRoutes } from '../../../src/api/routes.ts';
-import type { PushCounts, Throughput } from '../../../src/gateway/live/throughput.ts';
+import type { PushCounts } from '../../../src/gateway/live/push-counts.ts';
+import type { Throughput } from '../../../src/gateway/live/throughput.ts';
 import { startTimelines } from '../../../src/network/feeds/timelines/start.ts';
 import { startPictures } from '../../../src/network/instance/media/pictures.ts';
 

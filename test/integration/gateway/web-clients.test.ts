@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
-import { Origins } from '../../../src/gateway/http/client-info.ts';
+import { Origins } from '../../../src/gateway/http/origins.ts';
 import { createGateway } from '../../../src/gateway/http/server.ts';
 import type { Gateway } from '../../../src/gateway/http/server.ts';
 import { limits } from '../../../src/config/limits.ts';

@@ -5,10 +5,11 @@ import type { Client } from 'graphql-ws';
 import { WebSocket } from 'ws';
 import { systemClock } from '../../../src/platform/clock.ts';
 import type { UserId } from '../../../src/events/ids.ts';
+import type { Handle } from '../../../src/platform/handle.ts';
 import type { NetworkServices } from '../../../src/network/model/context.ts';
 import { createErrorMask } from '../../../src/gateway/error-mask.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
-import type { Origins } from '../../../src/gateway/http/client-info.ts';
+import type { Origins } from '../../../src/gateway/http/origins.ts';
 import type { Sessions, SignedIn } from '../../../src/gateway/sessions/sessions.ts';
 import { attachWebSocket } from '../../../src/gateway/websocket/websocket.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
@@ -18,9 +19,8 @@ import { userIdNumber, createWorld, postRow } from '../../network/feeds/timeline
 import type { World } from '../../network/feeds/timelines/subscriptions/world.ts';
 import { networkApi } from '../../support/network-api.ts';
 import { Loaders } from '../../../src/network/model/loaders.ts';
-import { PushCounts } from '../../../src/gateway/live/throughput.ts';
+import { PushCounts } from '../../../src/gateway/live/push-counts.ts';
 import { userIdOf } from '../../../src/events/ids.ts';
-import type { Handle } from '../../../src/events/ids.ts';
 
 /** Sessions in memory: the token of user N is `token-<id>`. */
 export function createFakeSessions() {

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { WebSocket } from 'ws';
-import { Origins } from '../../../src/gateway/http/client-info.ts';
+import { Origins } from '../../../src/gateway/http/origins.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { DatabaseUnavailable } from '../../../src/projections/postgres/database.ts';
 import { userIdNumber } from '../../network/feeds/timelines/subscriptions/world.ts';
@@ -271,7 +271,7 @@ test('a handle of nobody is BAD_USER_INPUT', async () => {
 test('cursors and positions are checked', async () => {
   const query = 'subscription ($after: String, $since: Position) { homeTimeline(after: $after, since: $since) { cursor } }';
   const { formatPosition } = await import('../../../src/events/position.ts');
-  const { formatCursor } = await import('../../../src/gateway/connections.ts');
+  const { formatCursor } = await import('../../../src/gateway/cursors.ts');
   const here = { logId: gateway.world.log.id, commit: 1, index: 0 };
   const elsewhere = { ...here, logId: '00000000-0000-4000-8000-000000000000' as never };
   const entry = '00000000-0000-7000-8000-000000000001';

@@ -35,7 +35,8 @@ import { createFakeSessions } from './live-gateway.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import { networkApi } from '../../support/network-api.ts';
 import { Loaders } from '../../../src/network/model/loaders.ts';
-import { PushCounts, Throughput } from '../../../src/gateway/live/throughput.ts';
+import { PushCounts } from '../../../src/gateway/live/push-counts.ts';
+import { Throughput } from '../../../src/gateway/live/throughput.ts';
 import { LogSubscriber } from '../../../src/network/feeds/timelines/log/subscriber.ts';
 
 export type PushingSystem = Awaited<ReturnType<typeof startPushingSystem>>;

@@ -2,7 +2,8 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createFingerprints, importedPostId } from '../../../src/operations/import/authors.ts';
-import { type CommandId, type Handle, userIdOf } from '../../../src/events/ids.ts';
+import { type CommandId, userIdOf } from '../../../src/events/ids.ts';
+import { type Handle } from '../../../src/platform/handle.ts';
 import {
   type Files,
   minute,

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts';
 import { userIdOf } from '../../../src/events/ids.ts';
-import type { Handle } from '../../../src/events/ids.ts';
+import type { Handle } from '../../../src/platform/handle.ts';
 import { endDuePolls } from '../../../src/network/content/polls/expiry.ts';
 import { live } from '../../../src/network/model/live-schema.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';

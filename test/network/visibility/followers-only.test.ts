@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { userIdOf, userStreamOf } from '../../../src/events/ids.ts';
-import type { Handle } from '../../../src/events/ids.ts';
+import type { Handle } from '../../../src/platform/handle.ts';
 import { comparePositions } from '../../../src/events/position.ts';
 import { LogSubscriber } from '../../../src/network/feeds/timelines/log/subscriber.ts';
 import { LiveFeed } from '../../../src/network/feeds/timelines/subscriptions/live-feed.ts';

@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
-import type { Handle, UserId } from '../../../src/events/ids.ts';
+import type { Handle } from '../../../src/platform/handle.ts';
+import type { UserId } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 
 // What the model keeps of users and posts.

@@ -1,7 +1,8 @@
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import type { UserEvent } from '../../../src/events/event-types.ts';
 import { userIdOf, userOfStream } from '../../../src/events/ids.ts';
-import type { Handle, UserId } from '../../../src/events/ids.ts';
+import type { Handle } from '../../../src/platform/handle.ts';
+import type { UserId } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import { placeOf } from '../../../src/events/position.ts';
 import { entitiesOf } from '../../../src/text/entities.ts';

@@ -1,6 +1,7 @@
 import { onTestFinished } from 'vitest';
 import type { Command } from '../../../src/actors/decider.ts';
-import type { Answer, Deadline } from '../../../src/actors/messages.ts';
+import type { Answer } from '../../../src/actors/messages.ts';
+import type { Deadline } from '../../../src/actors/deadline.ts';
 import { commandMessage } from '../../../src/actors/messages.ts';
 import { startActorHost } from '../../../src/actors/runtime/host.ts';
 import type { ActorHostBounds } from '../../../src/actors/runtime/host.ts';
@@ -13,7 +14,7 @@ import type { Logger } from '../../../src/platform/logger.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { createLocalTransport } from '../../../src/transport/local-transport.ts';
-import { commandSubject, shardOf } from '../../../src/transport/transport.ts';
+import { commandSubject, shardOf } from '../../../src/transport/subjects.ts';
 import type { Message } from '../../../src/transport/transport.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 import { fixedMembership } from '../../support/fixed-membership.ts';

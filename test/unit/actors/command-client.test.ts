@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import type { Wanted } from '../../../src/actors/command-client.ts';
+import type { Wanted } from '../../../src/actors/command-attempt.ts';
 import type { Answer, CommandEnvelope } from '../../../src/actors/messages.ts';
-import { answerMessage, commandDriftMs, newestFormat, readCommandMessage, refusalMessage } from '../../../src/actors/messages.ts';
+import { answerMessage, newestFormat, readCommandMessage, refusalMessage } from '../../../src/actors/messages.ts';
+import { commandDriftMs } from '../../../src/actors/deadline.ts';
 import type { Command } from '../../../src/actors/decider.ts';
+import { CommandRefused } from '../../../src/actors/command-attempt.ts';
 import {
-  CommandRefused,
   commandBackOffMaxMs,
   commandBackOffMinMs,
   commandStuckMs,

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Answer } from '../../../src/actors/messages.ts';
-import { Mailbox, pendingCommands } from '../../../src/actors/runtime/decide.ts';
+import { Mailbox } from '../../../src/actors/runtime/mailbox.ts';
+import { pendingCommands } from '../../../src/actors/runtime/pending-command.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
 import { ann, bob, registerAnn } from '../../support/given.ts';
 

@@ -8,7 +8,7 @@ import { limits } from '../../../src/config/limits.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { createLocalTransport } from '../../../src/transport/local-transport.ts';
-import { membersSubject, shardCount } from '../../../src/transport/transport.ts';
+import { membersSubject, shardCount } from '../../../src/transport/subjects.ts';
 import type { Message, Transport } from '../../../src/transport/transport.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { placeShards } from '../../../src/actors/cluster/placement.ts';
-import { shardCount } from '../../../src/transport/transport.ts';
+import { shardCount } from '../../../src/transport/subjects.ts';
 
 const nodeIds = fc.uniqueArray(fc.stringMatching(/^[0-9a-f]{12}$/), { minLength: 1, maxLength: 12 });
 

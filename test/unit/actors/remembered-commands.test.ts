@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { hashOfCommandId, RememberedCommands } from '../../../src/actors/runtime/memory.ts';
+import { hashOfCommandId, RememberedCommands } from '../../../src/actors/runtime/remembered-commands.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
 
 const bounds = { rememberedCommandsMin: 3, rememberedCommandsMax: 20, rememberedCommandsMs: 10_000 };

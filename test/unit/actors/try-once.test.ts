@@ -1,11 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { commandDriftMs, readCommandMessage } from '../../../src/actors/messages.ts';
-import type { Answer, CommandEnvelope, Deadline } from '../../../src/actors/messages.ts';
-import { createTryOnce, suspectMs } from '../../../src/actors/command-client.ts';
+import { commandDriftMs } from '../../../src/actors/deadline.ts';
+import { readCommandMessage } from '../../../src/actors/messages.ts';
+import type { Answer, CommandEnvelope } from '../../../src/actors/messages.ts';
+import type { Deadline } from '../../../src/actors/deadline.ts';
+import { createTryOnce, suspectMs } from '../../../src/actors/command-attempt.ts';
 import type { Peer } from '../../../src/actors/cluster/members.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
-import { NoResponders, shardOf } from '../../../src/transport/transport.ts';
+import { NoResponders } from '../../../src/transport/transport.ts';
+import { shardOf } from '../../../src/transport/subjects.ts';
 import type { Message, Transport } from '../../../src/transport/transport.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 import { fixedMembership } from '../../support/fixed-membership.ts';

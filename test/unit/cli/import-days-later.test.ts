@@ -1,7 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { CommandClient, Wanted } from '../../../src/actors/command-client.ts';
+import type { CommandClient } from '../../../src/actors/command-client.ts';
+import type { Wanted } from '../../../src/actors/command-attempt.ts';
 import { commandMessage } from '../../../src/actors/messages.ts';
 import type { Answer } from '../../../src/actors/messages.ts';
 import { importNetwork } from '../../../src/operations/import/import-network.ts';

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { AppendOutcomeUnknown, LogUnavailable, WrongExpectedVersion } from '../../../src/events/event-log.ts';
 import type { NewCommit, StreamHead } from '../../../src/events/event-log.ts';
-import { appendsPerGroupMax, createGroupCommit } from '../../../src/events/lmdb/group-commit.ts';
-import type { EncodedCommit } from '../../../src/events/lmdb/store.ts';
+import { appendsPerGroupMax } from '../../../src/events/lmdb/append-queue.ts';
+import { createGroupCommit } from '../../../src/events/lmdb/group-commit.ts';
+import type { EncodedCommit } from '../../../src/events/lmdb/format.ts';
 import type { LogId, StreamName } from '../../../src/events/ids.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { eventTypes } from '../../../src/network/events.ts';

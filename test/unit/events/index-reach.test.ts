@@ -3,7 +3,7 @@ import type { DomainEvent } from '../../../src/events/event-types.ts';
 import type { NonEmpty } from '../../../src/events/event-log.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
-import { assertReadable, indexedForOlder, reachAfter, reachOf } from '../../../src/events/lmdb/store.ts';
+import { assertReadable, indexedForOlder, reachAfter, reachOf } from '../../../src/events/lmdb/index-reach.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 
 const postId = '01928374-0000-7000-8000-000000000001' as PostId;

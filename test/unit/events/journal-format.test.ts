@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LogId } from '../../../src/events/ids.ts';
-import { decodeFrames, encodeFrame, frameAlignment, frameBytes, journalAreaBytes } from '../../../src/events/lmdb/journal.ts';
+import { decodeFrames, encodeFrame, frameAlignment, frameBytes } from '../../../src/events/lmdb/journal/frames.ts';
+import { journalAreaBytes } from '../../../src/events/lmdb/journal/journal.ts';
 
 const logId = '01928374-0000-7000-8000-000000000001' as LogId;
 const other = '01928374-0000-7000-8000-000000000002' as LogId;

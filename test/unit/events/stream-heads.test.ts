@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { StreamHead } from '../../../src/events/event-log.ts';
 import type { LogId, StreamName } from '../../../src/events/ids.ts';
-import { createStreamHeads, streamHeadsHeldMax, commitsNotIndexedMax } from '../../../src/events/lmdb/stored-log.ts';
+import { createStreamHeads, streamHeadsHeldMax, commitsNotIndexedMax } from '../../../src/events/lmdb/stream-heads.ts';
 
 const logId = '00000000-0000-4000-8000-000000000000' as LogId;
 const headOf = (commit: number): StreamHead => ({ version: commit, position: { logId, commit, index: 0 } });

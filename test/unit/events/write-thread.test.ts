@@ -4,7 +4,7 @@ import {
   mainThreadCommitsMin as enough,
   mainThreadWriteMsMax as msMax,
   mainThreadWriteRestMs as restMs,
-} from '../../../src/events/lmdb/journal.ts';
+} from '../../../src/events/lmdb/journal/write-thread.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 
 function startWriting() {

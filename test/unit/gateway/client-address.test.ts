@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { describe, expect, test } from 'vitest';
-import { clientAddress, parseTrustedProxies } from '../../../src/gateway/http/client-info.ts';
+import { clientAddress } from '../../../src/gateway/http/client-info.ts';
+import { parseTrustedProxies } from '../../../src/config/addresses/trusted-proxies.ts';
 
 const from = (remoteAddress: string | undefined, forwarded?: string) =>
   ({ socket: { remoteAddress }, headers: forwarded === undefined ? {} : { 'x-forwarded-for': forwarded } }) as unknown as IncomingMessage;

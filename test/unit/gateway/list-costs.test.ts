@@ -1,7 +1,7 @@
 import { GraphQLInt, buildSchema, getNamedType, getNullableType, isListType, isObjectType } from 'graphql';
 import type { GraphQLNamedType } from 'graphql';
 import { expect, test } from 'vitest';
-import { assumedSizeOf } from '../../../src/gateway/graphql/documents.ts';
+import { assumedSizeOf } from '../../../src/gateway/graphql/measure.ts';
 import { readSchemaText } from '../../../src/api/graphql/schema-text.ts';
 
 const fieldsOf = (type: GraphQLNamedType) => (isObjectType(type) ? Object.values(type.getFields()) : []);

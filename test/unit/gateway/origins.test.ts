@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { describe, expect, test } from 'vitest';
-import { Origins, parseOrigin, parsePublicUrl } from '../../../src/gateway/http/client-info.ts';
+import { Origins } from '../../../src/gateway/http/origins.ts';
+import { parseOrigin, parsePublicUrl } from '../../../src/config/addresses/origin.ts';
 
 const request = (headers: IncomingMessage['headers']) => ({ headers }) as IncomingMessage;
 

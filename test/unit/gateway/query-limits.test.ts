@@ -1,6 +1,8 @@
 import { parse } from 'graphql';
 import { describe, expect, test } from 'vitest';
-import { checkComplexity, measure, parseDocument, prepareDocument } from '../../../src/gateway/graphql/documents.ts';
+import { checkComplexity } from '../../../src/gateway/graphql/query-limits.ts';
+import { measure } from '../../../src/gateway/graphql/measure.ts';
+import { parseDocument, prepareDocument } from '../../../src/gateway/graphql/documents.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { networkApi } from '../../support/network-api.ts';

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { LogId } from '../../../src/events/ids.ts';
-import { Edge, connectionOf, formatCursor, pageRange } from '../../../src/gateway/connections.ts';
+import { Edge, connectionOf, pageRange } from '../../../src/gateway/connections.ts';
+import { formatCursor } from '../../../src/gateway/cursors.ts';
 
 const logId = '0b1f3a52-7c7e-4d7a-9a5b-0f3a1c2d4e5f' as LogId;
 const id = '01912d68-783e-7a03-8467-5661c1243ad4';

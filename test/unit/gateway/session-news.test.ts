@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { startSessionNews, sessionHeartbeatMs } from '../../../src/gateway/sessions/sessions-postgres.ts';
+import { startSessionNews, sessionHeartbeatMs } from '../../../src/gateway/sessions/session-invalidations.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { systemRandom } from '../../../src/platform/random.ts';

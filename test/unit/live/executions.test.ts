@@ -2,7 +2,7 @@ import { isObjectType, parse } from 'graphql';
 import { describe, expect, test } from 'vitest';
 import type { Context } from '../../../src/network/model/context.ts';
 import { dependsOnViewer, traitsOf } from '../../../src/gateway/websocket/document-traits.ts';
-import { Executions } from '../../../src/gateway/websocket/operations.ts';
+import { Executions } from '../../../src/gateway/websocket/executions.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { postRow, userIdNumber } from '../../network/feeds/timelines/subscriptions/world.ts';
 import { networkApi } from '../../support/network-api.ts';

@@ -1,7 +1,7 @@
 import { Writable } from 'node:stream';
 import { expect, test } from 'vitest';
 import { systemClock } from '../../../src/platform/clock.ts';
-import { createOutbox } from '../../../src/gateway/websocket/client.ts';
+import { createOutbox } from '../../../src/gateway/websocket/outbox.ts';
 import { eventually } from '../../support/wait-for.ts';
 
 test('all that is written to a connection in a turn leaves at once, in each turn anew', async () => {

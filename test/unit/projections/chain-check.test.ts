@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import type { StreamName } from '../../../src/events/ids.ts';
-import { createPredecessorCheck, chainCheckStreamsMax } from '../../../src/projections/runner/apply.ts';
+import { createPredecessorCheck, chainCheckStreamsMax } from '../../../src/projections/runner/commit-source.ts';
 
 const commit = (number: number, stream: string, predecessor: number | null): RecordedCommit => ({
   commit: number,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { completeDatabaseAddress, parseDatabaseAddress } from '../../../src/projections/postgres/address.ts';
+import { completeDatabaseAddress, parseDatabaseAddress } from '../../../src/config/addresses/database.ts';
 
 it.each([
   ['postgres://u:p@h/db', { user: 'u', password: 'p', database: 'db', hosts: [{ host: 'h', port: undefined }] }],

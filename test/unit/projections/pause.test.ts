@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { rest, restMsAfter } from '../../../src/projections/runner/apply.ts';
+import { rest, restMsAfter } from '../../../src/projections/runner/pauses.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 import { statisticsProjection } from '../../../src/projections/statistics/projection.ts';
 import { networkProjection } from '../../../src/network/tables.ts';

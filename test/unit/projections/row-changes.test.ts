@@ -4,7 +4,7 @@ import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { follows } from '../../../src/network/graph/follows/table.ts';
 import { posts } from '../../../src/network/content/posts/tables.ts';
-import { createRowFold } from '../../../src/projections/tables/projection-of.ts';
+import { createRowFold } from '../../../src/projections/tables/row-fold.ts';
 import { table } from '../../../src/projections/tables/table.ts';
 import type { Table } from '../../../src/projections/tables/table.ts';
 

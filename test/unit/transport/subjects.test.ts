@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { assertPattern, assertSubject, matches } from '../../../src/transport/subject-pattern.ts';
-import { commandSubject, metersSubject, shardCount, shardOf } from '../../../src/transport/transport.ts';
+import { commandSubject, metersSubject, shardCount, shardOf } from '../../../src/transport/subjects.ts';
 
 it('spreads users evenly over the shards, the same way everywhere', () => {
   expect(shardOf('3f0d6b0e-8f0c-5d8c-9d0a-0d5c7a3f6a11')).toBe(shardOf('3f0d6b0e-8f0c-5d8c-9d0a-0d5c7a3f6a11'));

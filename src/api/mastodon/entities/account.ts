@@ -1,5 +1,6 @@
 import DataLoader from 'dataloader';
-import type { Handle, UserId } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
+import type { UserId } from '../../../events/ids.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
 import { getAccountSummaries } from '../../../network/content/posts/service/account-summary.ts';
 import type { AccountSummary } from '../../../network/content/posts/service/account-summary.ts';

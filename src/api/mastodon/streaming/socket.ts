@@ -1,6 +1,6 @@
 import { createConnectionLimit, whenClosed } from '../../../gateway/connection-limit.ts';
 import { createContext } from '../../../gateway/context.ts';
-import { findScopedSession } from '../../../gateway/sessions/sessions-postgres.ts';
+import { findScopedSession } from '../../../gateway/sessions/find-session.ts';
 import type { SignedIn } from '../../../gateway/sessions/sessions.ts';
 import { tryAgainCode } from '../../../gateway/websocket/client.ts';
 import type { Client } from '../../../gateway/websocket/client.ts';

@@ -1,4 +1,4 @@
-import { findScopedSession } from '../../../gateway/sessions/sessions-postgres.ts';
+import { findScopedSession } from '../../../gateway/sessions/find-session.ts';
 import type { SignedIn } from '../../../gateway/sessions/sessions.ts';
 import type { NetworkServices } from '../../../network/model/context.ts';
 import { covers } from '../../../network/identity/oauth/scopes.ts';

@@ -1,4 +1,4 @@
-import { tooManyFields } from '../../../platform/forms.ts';
+import { tooManyFields } from '../../../gateway/http/forms.ts';
 import { parseRecord } from '../../../platform/json.ts';
 import { limits } from '../../../config/limits.ts';
 import type { NullableField } from './params.ts';

@@ -1,5 +1,5 @@
 import { isStorable } from '../../../actors/decider.ts';
-import { normalizeNewlines } from '../../../platform/forms.ts';
+import { normalizeNewlines } from '../../../text/newlines.ts';
 import { Refusal } from './refusal.ts';
 
 /** A value with its name as forms spell it: `poll[options][]`. */

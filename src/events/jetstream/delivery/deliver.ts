@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { commitsPerReadMax } from '../../commit-feed.ts';
+import { commitsPerReadMax } from '../../batches.ts';
 import { LogCorrupt, LogUnavailable } from '../../event-log.ts';
 import type { StoredMessage } from '../api.ts';
 import { commitOf } from '../message.ts';

@@ -1,4 +1,4 @@
-import { bytesPerBatchMax, commitsPerReadMax } from '../../commit-feed.ts';
+import { bytesPerBatchMax, commitsPerReadMax } from '../../batches.ts';
 import type { StoredMessage } from '../api.ts';
 
 interface Batch {

@@ -1,4 +1,4 @@
-import { bytesPerBatchMax } from '../../commit-feed.ts';
+import { bytesPerBatchMax } from '../../batches.ts';
 import type { StoredMessage } from '../api.ts';
 import type { DeliveryOptions, DeliveryPorts } from './options.ts';
 

@@ -1,7 +1,8 @@
 import { defineEvent, isId, isText } from '../../../events/event-types.ts';
 import type { EventType } from '../../../events/event-types.ts';
 import { userIdOf } from '../../../events/ids.ts';
-import type { Handle, UserId } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
+import type { UserId } from '../../../events/ids.ts';
 import { entitiesOf } from '../../../text/entities.ts';
 import { areDetails } from '../posts/details.ts';
 import { isPostHistory } from '../posts/history.ts';

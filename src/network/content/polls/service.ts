@@ -1,5 +1,6 @@
 import DataLoader from 'dataloader';
-import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import { sendCommand } from '../../../gateway/send-command.ts';
+import { viewerOf } from '../../../gateway/context.ts';
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { Context } from '../../model/context.ts';
 import { findPost } from '../../model/lookups.ts';

@@ -1,6 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import { userIdOf } from '../../../events/ids.ts';
-import type { Handle, UserId } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
+import type { UserId } from '../../../events/ids.ts';
 import { entitiesOf } from '../../../text/entities.ts';
 import { bystanderCharge, chargeOf, directCharge } from '../../instance/rate-limits/charges.ts';
 import type { Charge } from '../../instance/rate-limits/charges.ts';

@@ -1,7 +1,8 @@
 import DataLoader from 'dataloader';
 import { connectionOf, pageRange } from '../../../gateway/connections.ts';
 import type { Connection, PageArguments } from '../../../gateway/connections.ts';
-import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import { sendCommand } from '../../../gateway/send-command.ts';
+import { viewerOf } from '../../../gateway/context.ts';
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import { userConnection } from '../../graph/relationships/service.ts';
 import type { Context } from '../../model/context.ts';

@@ -1,5 +1,6 @@
 import { userIdOf } from '../../../events/ids.ts';
-import type { Handle, UserId } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
+import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import { entitiesOf } from '../../../text/entities.ts';
 import { isBlocked } from '../../visibility/accounts-sql.ts';

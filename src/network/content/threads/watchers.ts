@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
 import type { Clock } from '../../../platform/clock.ts';
-import { TimeSlice } from '../../../gateway/live/live-stream.ts';
+import { TimeSlice } from '../../../gateway/live/time-slice.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';

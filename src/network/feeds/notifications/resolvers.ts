@@ -1,5 +1,6 @@
 import { comparePositions, numberOf } from '../../../events/position.ts';
-import { connectionOf, pageRange, parseCursor, startOf } from '../../../gateway/connections.ts';
+import { connectionOf, pageRange } from '../../../gateway/connections.ts';
+import { parseCursor, startOf } from '../../../gateway/cursors.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';

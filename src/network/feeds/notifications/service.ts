@@ -1,8 +1,9 @@
 import { limits } from '../../../config/limits.ts';
 import { comparePositions, positionOf, placeText } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
-import { startOf, startOfLog } from '../../../gateway/connections.ts';
-import type { Since } from '../../../gateway/connections.ts';
+import { startOf } from '../../../gateway/cursors.ts';
+import { startOfLog } from '../../../gateway/connections.ts';
+import type { Since } from '../../../gateway/cursors.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { LiveStream } from '../../../gateway/live/live-stream.ts';

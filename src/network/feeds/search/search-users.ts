@@ -1,4 +1,5 @@
-import type { Handle, LogId, UserId } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
+import type { LogId, UserId } from '../../../events/ids.ts';
 import { plainArray, textArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { Popular } from './popular.ts';

@@ -1,4 +1,4 @@
-import type { Handle } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
 import type { Feature } from '../../model/feature.ts';
 
 export const suggestionsFeature: Feature = {

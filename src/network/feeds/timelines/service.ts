@@ -1,9 +1,11 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { ProfileFilter } from './queries.ts';
 import type { PostRow } from '../../model/post-row.ts';
-import { connectionOf, pageRange, startOf } from '../../../gateway/connections.ts';
+import { connectionOf, pageRange } from '../../../gateway/connections.ts';
+import { startOf } from '../../../gateway/cursors.ts';
 import { postEdge } from '../../model/edges.ts';
-import type { Connection, CursorKind, PageArguments, Since } from '../../../gateway/connections.ts';
+import type { Connection, PageArguments } from '../../../gateway/connections.ts';
+import type { CursorKind, Since } from '../../../gateway/cursors.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { apiError, badUserInput } from '../../../gateway/errors.ts';

@@ -1,6 +1,7 @@
 import type { Command } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
-import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import { sendCommand } from '../../../gateway/send-command.ts';
+import { viewerOf } from '../../../gateway/context.ts';
 import type { ClusterView } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
 import { resultOf } from '../../model/result.ts';

@@ -1,5 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import { sendCommand } from '../../../gateway/context.ts';
+import { sendCommand } from '../../../gateway/send-command.ts';
 import type { Context } from '../../model/context.ts';
 import { findOther } from '../../model/lookups.ts';
 import { resultOf } from '../../model/result.ts';

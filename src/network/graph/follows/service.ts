@@ -1,6 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
-import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import { sendCommand } from '../../../gateway/send-command.ts';
+import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
 import { findOther } from '../../model/lookups.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';

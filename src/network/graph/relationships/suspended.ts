@@ -1,5 +1,6 @@
 import { userIdOf } from '../../../events/ids.ts';
-import type { Handle, UserId } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
+import type { UserId } from '../../../events/ids.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { findOther, readHandle } from '../../model/lookups.ts';
 import type { Context } from '../../model/context.ts';

@@ -1,5 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import type { Handle } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
 import type { Attempt } from '../../../gateway/attempts/attempt-limits.ts';
 import { apiError } from '../../../gateway/errors.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';

@@ -1,4 +1,4 @@
-import type { Handle } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
 import { parseHandle, userIdOf } from '../../../events/ids.ts';
 import type { Operated } from '../../model/operated.ts';
 import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';

@@ -1,7 +1,7 @@
 import { bareEvent, defineEvent, isId, isText } from '../../../events/event-types.ts';
 import { isOperatorField, operatorField } from '../../model/operated.ts';
 import type { Operated } from '../../model/operated.ts';
-import type { Handle } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
 import { isRecord } from '../../../platform/json.ts';
 import { isPicture } from '../../model/picture.ts';
 import type { Picture } from '../../model/picture.ts';

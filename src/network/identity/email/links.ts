@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
-import type { Handle, UserId } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
+import type { UserId } from '../../../events/ids.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { Random } from '../../../platform/random.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';

@@ -1,5 +1,6 @@
 import { networkOf } from '../../../gateway/attempts/client-network.ts';
-import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import { sendCommand } from '../../../gateway/send-command.ts';
+import { viewerOf } from '../../../gateway/context.ts';
 import { countMail } from '../../instance/mail/allowance.ts';
 import { nearestLanguage, parseRecipient } from '../../instance/mail/recipient.ts';
 import type { Context } from '../../model/context.ts';

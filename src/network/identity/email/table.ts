@@ -1,4 +1,5 @@
-import type { Handle, UserId } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
+import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import type { StateTableSql } from '../../../projections/migrate.ts';
 import type { Session } from '../../../projections/postgres/database.ts';

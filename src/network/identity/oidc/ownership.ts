@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import type { UserId } from '../../../events/ids.ts';
-import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import { sendCommand } from '../../../gateway/send-command.ts';
+import { viewerOf } from '../../../gateway/context.ts';
 import { apiError, retryAfterMs } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';

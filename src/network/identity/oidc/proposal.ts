@@ -1,5 +1,5 @@
 import { userIdOf } from '../../../events/ids.ts';
-import type { Handle } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
 import { limits } from '../../../config/limits.ts';
 import { parseName } from '../accounts/names.ts';
 import type { NetworkServices } from '../../model/context.ts';

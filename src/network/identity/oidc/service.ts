@@ -1,5 +1,6 @@
 import { placeText } from '../../../events/position.ts';
-import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import { sendCommand } from '../../../gateway/send-command.ts';
+import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
 import { readHandle } from '../../model/lookups.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';

@@ -1,6 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import { sendCommand } from '../../../gateway/send-command.ts';
+import { viewerOf } from '../../../gateway/context.ts';
 import { deviceOf } from '../../../gateway/sessions/device.ts';
 import type { Context } from '../../model/context.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';

@@ -2,7 +2,7 @@ import { readAddress } from '../../../config/addresses/mail-address.ts';
 import { userIdOf } from '../../../events/ids.ts';
 import { positionOf } from '../../../events/position.ts';
 import { networkOf } from '../../../gateway/attempts/client-network.ts';
-import { sendCommand } from '../../../gateway/context.ts';
+import { sendCommand } from '../../../gateway/send-command.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { isLongEnough } from '../../../gateway/sessions/passwords.ts';
 import { countMail } from '../../instance/mail/allowance.ts';

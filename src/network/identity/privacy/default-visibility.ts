@@ -1,5 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
-import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import { sendCommand } from '../../../gateway/send-command.ts';
+import { viewerOf } from '../../../gateway/context.ts';
 import type { GatewayContext, GatewayServices } from '../../../gateway/context.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import { live } from '../../model/live-schema.ts';

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import type { RegisterUser } from '../accounts/commands.ts';
 import { newEventId } from '../../../events/ids.ts';
-import type { Handle } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
 import { networkOf } from '../../../gateway/attempts/client-network.ts';
 import type { GatewayContext, GatewayServices } from '../../../gateway/context.ts';
 import { apiError } from '../../../gateway/errors.ts';

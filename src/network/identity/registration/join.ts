@@ -1,8 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { limits } from '../../../config/limits.ts';
 import { userIdOf } from '../../../events/ids.ts';
-import type { Handle, UserId } from '../../../events/ids.ts';
-import { parseChosenId, sendCommand } from '../../../gateway/context.ts';
+import type { Handle } from '../../../platform/handle.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { parseChosenId, sendCommand } from '../../../gateway/send-command.ts';
 import type { CommandResult } from '../../../gateway/context.ts';
 import { parseText } from '../../instance/about/typed-text.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';

@@ -1,6 +1,6 @@
 import type { Command } from '../../../actors/decider.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { sendCommand } from '../../../gateway/context.ts';
+import { sendCommand } from '../../../gateway/send-command.ts';
 import type { CommandResult } from '../../../gateway/context.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';

@@ -10,7 +10,7 @@ import { createSignatures } from '../../../media/links.ts';
 import { MediaRefused, variants } from '../../../media/picture.ts';
 import type { Variant } from '../../../media/picture.ts';
 import { openStorage } from '../../../media/storage.ts';
-import type { StoreAddress } from '../../../media/store/address.ts';
+import type { StoreAddress } from '../../../config/addresses/media-store.ts';
 import type { StoreJob } from '../../../media/store/media-store.ts';
 import type { Metrics } from '../../../platform/metrics.ts';
 import type { Database } from '../../../projections/postgres/database.ts';

@@ -1,7 +1,8 @@
 import { hash } from 'node:crypto';
 import { defineEvent, eventAbout, isId, isText } from '../../../events/event-types.ts';
 import { isTimedId } from '../../../events/ids.ts';
-import type { Branded, UserId } from '../../../events/ids.ts';
+import type { Branded } from '../../../platform/branded.ts';
+import type { UserId } from '../../../events/ids.ts';
 import { isRecord } from '../../../platform/json.ts';
 import { isPicture } from '../../model/picture.ts';
 import type { Picture } from '../../model/picture.ts';

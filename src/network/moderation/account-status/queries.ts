@@ -1,5 +1,6 @@
 import { limits } from '../../../config/limits.ts';
-import type { Handle, UserId } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
+import type { UserId } from '../../../events/ids.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import type { ReportId } from '../../model/report-id.ts';

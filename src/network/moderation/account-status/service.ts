@@ -1,5 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
-import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import { sendCommand } from '../../../gateway/send-command.ts';
+import { viewerOf } from '../../../gateway/context.ts';
 import { apiError } from '../../../gateway/errors.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { Context } from '../../model/context.ts';

@@ -1,4 +1,5 @@
-import type { Handle, UserId } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
+import type { UserId } from '../../../events/ids.ts';
 import type { Database, Session } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Case } from '../decisions/case.ts';

@@ -1,5 +1,6 @@
 import type { EventLog } from '../../../events/event-log.ts';
-import type { Handle, UserId } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
+import type { UserId } from '../../../events/ids.ts';
 import { positionOf } from '../../../events/position.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { readVersions } from '../../content/edits/versions.ts';

@@ -1,4 +1,5 @@
-import type { Handle, UserId } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
+import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { isStrike } from '../decisions/events.ts';
 import type { DecisionId, Measure } from '../decisions/events.ts';

@@ -1,7 +1,7 @@
 import type { Clock } from '../../../platform/clock.ts';
 import { storeAt } from '../../../media/storage.ts';
-import { nameOfStore } from '../../../media/store/address.ts';
-import type { StoreAddress } from '../../../media/store/address.ts';
+import { nameOfStore } from '../../../config/addresses/media-store.ts';
+import type { StoreAddress } from '../../../config/addresses/media-store.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
 
 /** Somebody waits for the answer. */

@@ -1,7 +1,7 @@
 import type { Member } from '../../../actors/cluster/members.ts';
 import type { Context } from '../../model/context.ts';
 import type { PostTrace } from './post-traces.ts';
-import { shardCount } from '../../../transport/transport.ts';
+import { shardCount } from '../../../transport/subjects.ts';
 import { readPictureStatus } from './picture-status.ts';
 import type { ProjectionStatus } from '../../../projections/runner/statuses.ts';
 import type { Activities, ActivityRate, StageTime } from './activities.ts';

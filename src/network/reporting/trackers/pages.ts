@@ -2,7 +2,8 @@ import type { LogId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import type { TrackedMessage, NumberRange, TrackerRow } from './store.ts';
-import type { Connection, CursorKind } from '../../../gateway/connections.ts';
+import type { Connection } from '../../../gateway/connections.ts';
+import type { CursorKind } from '../../../gateway/cursors.ts';
 import { Edge } from '../../../gateway/connections.ts';
 
 // Trackers and what they keep are numbered by the database. In a cursor the number stands where others have a commit of the log.

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { isStorable } from '../../../actors/decider.ts';
-import type { Handle } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
 import { rejectionOfHistoryText, rejectionOfPostText } from '../../../network/content/posts/text-rules.ts';
 import { isOpen } from '../../../network/content/posts/details.ts';
 import { textParts } from '../../../text/text-parts.ts';

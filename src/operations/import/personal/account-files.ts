@@ -1,4 +1,4 @@
-import type { Handle } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
 import { escapeFormulas } from '../../../network/model/export/csv.ts';
 import { parseFilter } from '../../../network/graph/filters/parse-filter.ts';
 import { parseReplyPolicy } from '../../../network/feeds/lists/events.ts';

@@ -1,4 +1,4 @@
-import type { Handle } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
 import { readHandle } from '../../../network/model/lookups.ts';
 import type { Reading } from '../archive/reading.ts';
 import { type LeftOut, leftOutItem } from '../left-out.ts';

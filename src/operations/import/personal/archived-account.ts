@@ -1,4 +1,4 @@
-import type { Handle } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
 import type { Filter } from '../../../network/graph/filters/filter.ts';
 import type { ReplyPolicy } from '../../../network/feeds/lists/events.ts';
 import type { Folder } from '../folders/folder.ts';

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import type { Handle } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
 import { parseUrl } from '../../../text/parse-url.ts';
 import { stringOf } from '../archive/archived-post.ts';
 import { type Reading, readObject } from '../archive/reading.ts';

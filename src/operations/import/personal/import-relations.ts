@@ -1,4 +1,5 @@
-import { type Handle, userIdOf } from '../../../events/ids.ts';
+import { type Handle } from '../../../platform/handle.ts';
+import { userIdOf } from '../../../events/ids.ts';
 import { isInactive } from '../../../network/visibility/accounts-sql.ts';
 import type { Timed } from '../../../network/graph/relationships/mute-term.ts';
 import { live } from '../../../network/model/live-schema.ts';

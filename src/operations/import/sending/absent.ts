@@ -1,4 +1,4 @@
-import type { Handle } from '../../../events/ids.ts';
+import type { Handle } from '../../../platform/handle.ts';
 import { type FileUser, handleOf } from '../users.ts';
 
 export type Absence = 'suspended' | 'deleted';

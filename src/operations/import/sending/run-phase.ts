@@ -1,4 +1,4 @@
-import type { Wanted } from '../../../actors/command-client.ts';
+import type { Wanted } from '../../../actors/command-attempt.ts';
 import type { NonEmpty } from '../../../events/event-log.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';

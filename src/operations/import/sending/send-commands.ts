@@ -1,4 +1,5 @@
-import type { CommandClient, Wanted } from '../../../actors/command-client.ts';
+import type { CommandClient } from '../../../actors/command-client.ts';
+import type { Wanted } from '../../../actors/command-attempt.ts';
 import type { Command, Rejection } from '../../../actors/decider.ts';
 import type { Answer } from '../../../actors/messages.ts';
 import type { Clock } from '../../../platform/clock.ts';

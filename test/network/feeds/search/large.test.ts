@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { userStreamOf } from '../../../../src/events/ids.ts';
-import type { Handle } from '../../../../src/events/ids.ts';
+import type { Handle } from '../../../../src/platform/handle.ts';
 import type { Position } from '../../../../src/events/position.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
 import { Popular } from '../../../../src/network/feeds/search/popular.ts';

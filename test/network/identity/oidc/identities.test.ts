@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { userIdOf } from '../../../../src/events/ids.ts';
-import type { Handle } from '../../../../src/events/ids.ts';
+import type { Handle } from '../../../../src/platform/handle.ts';
 import { startIdentityProvider } from '../../../support/identity-provider.ts';
 import type { TestProvider } from '../../../support/identity-provider.ts';
 import { eventually } from '../../../support/wait-for.ts';

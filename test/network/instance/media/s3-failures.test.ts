@@ -10,7 +10,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import { createFileServer } from '../../../../src/media/serve.ts';
 import { storeAt } from '../../../../src/media/storage.ts';
-import { parseStoreAddress } from '../../../../src/media/store/address.ts';
+import { parseStoreAddress } from '../../../../src/config/addresses/media-store.ts';
 import type { MediaStore, StoreJob } from '../../../../src/media/store/media-store.ts';
 import { readFiles } from '../../../../src/media/store/read-files.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';

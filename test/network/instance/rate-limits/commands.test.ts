@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../../../src/actors/decider.ts';
 import { userIdOf } from '../../../../src/events/ids.ts';
-import type { Handle } from '../../../../src/events/ids.ts';
+import type { Handle } from '../../../../src/platform/handle.ts';
 import { decider } from '../../../../src/network/commands.ts';
 import { bystanderCharge, chargeOf, directCharge } from '../../../../src/network/instance/rate-limits/charges.ts';
 import { chargesOf, policyOf, withoutDropped } from '../../../../src/network/instance/rate-limits/policy.ts';

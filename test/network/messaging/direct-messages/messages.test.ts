@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { newTimedId, userIdOf } from '../../../../src/events/ids.ts';
-import type { Handle } from '../../../../src/events/ids.ts';
+import type { Handle } from '../../../../src/platform/handle.ts';
 import { openStorage } from '../../../../src/media/storage.ts';
 import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
 import { createUploads } from '../../../../src/network/instance/media/uploads.ts';

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { userIdOf } from '../../../../src/events/ids.ts';
-import type { Handle } from '../../../../src/events/ids.ts';
+import type { Handle } from '../../../../src/platform/handle.ts';
 import { forgetDeleted } from '../../../../src/operations/log-copy/forget.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { appAt } from '../../../support/mastodon-app.ts';

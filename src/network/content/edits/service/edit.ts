@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
+import { sendCommand } from '../../../../gateway/send-command.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
 import { entitiesOf } from '../../../../text/entities.ts';
 import { claimAttachments } from '../../../instance/media/service/claim.ts';
 import type { MediaInput } from '../../../instance/media/service/claim.ts';

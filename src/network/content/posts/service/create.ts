@@ -1,4 +1,5 @@
-import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
+import { sendCommand } from '../../../../gateway/send-command.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { claimAttachments } from '../../../instance/media/service/claim.ts';
 import type { MediaInput } from '../../../instance/media/service/claim.ts';

@@ -1,7 +1,8 @@
 import { limits } from '../../../../config/limits.ts';
 import { comparePositions } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
-import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
+import { sendCommand } from '../../../../gateway/send-command.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
 import { findActiveOrSuspended } from '../../../graph/relationships/suspended.ts';
 import type { Context } from '../../../model/context.ts';
 import { parsePostId } from '../../../model/post-id.ts';

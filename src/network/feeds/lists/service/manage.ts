@@ -1,7 +1,8 @@
 import type { Command } from '../../../../actors/decider.ts';
 import { newTimedId, userIdOf } from '../../../../events/ids.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
+import { sendCommand } from '../../../../gateway/send-command.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
 import { findOther, readHandle } from '../../../model/lookups.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';

@@ -1,6 +1,8 @@
 import { userIdOf } from '../../../../events/ids.ts';
-import { connectionOf, pageRange, startOf } from '../../../../gateway/connections.ts';
-import type { PageArguments, Since, Connection } from '../../../../gateway/connections.ts';
+import { connectionOf, pageRange } from '../../../../gateway/connections.ts';
+import { startOf } from '../../../../gateway/cursors.ts';
+import type { PageArguments, Connection } from '../../../../gateway/connections.ts';
+import type { Since } from '../../../../gateway/cursors.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { LiveStream } from '../../../../gateway/live/live-stream.ts';

@@ -1,7 +1,8 @@
 import type { Position } from '../../../../events/position.ts';
 import { placeOfEvent } from '../../../../events/position.ts';
 import type { Entry } from '../entry.ts';
-import { Chains, Figures, none } from '../../../../platform/collections/large-collections.ts';
+import { Chains } from '../../../../platform/collections/chains.ts';
+import { Figures, none } from '../../../../platform/collections/figures.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import type { EntryStore } from './entry-store.ts';
 import { OwnersByPlace } from './owner-heap.ts';

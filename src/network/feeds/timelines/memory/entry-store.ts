@@ -2,7 +2,8 @@ import type { LogId, UserId } from '../../../../events/ids.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import type { UserRow } from '../../../model/user-row.ts';
 import { Entry } from '../entry.ts';
-import { Figures, Records, none } from '../../../../platform/collections/large-collections.ts';
+import { Figures, none } from '../../../../platform/collections/figures.ts';
+import { Records } from '../../../../platform/collections/records.ts';
 import { noMentions } from '../../../model/resolved-post.ts';
 
 /** Entries and authors that are objects at one time: some 25 MB. Then all go at once, and those that are still read are soon back. Tests lower it. */

@@ -1,4 +1,4 @@
-import { Figures } from '../../../../platform/collections/large-collections.ts';
+import { Figures } from '../../../../platform/collections/figures.ts';
 
 const noNumbers = new Int32Array();
 const numbersPerBuffer = 2 ** 16;

@@ -1,4 +1,4 @@
-import { none } from '../../../../platform/collections/large-collections.ts';
+import { none } from '../../../../platform/collections/figures.ts';
 
 /** A binary heap with the latest place on top. */
 export class OwnersByPlace {

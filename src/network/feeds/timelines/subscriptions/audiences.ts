@@ -1,5 +1,6 @@
 import { userIdOf } from '../../../../events/ids.ts';
-import type { Handle, UserId } from '../../../../events/ids.ts';
+import type { Handle } from '../../../../platform/handle.ts';
+import type { UserId } from '../../../../events/ids.ts';
 import { comparePositions } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';

@@ -2,7 +2,7 @@ import type { PostId } from '../../../model/post-id.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { placeOf, positionOf } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
-import { formatCursor } from '../../../../gateway/connections.ts';
+import { formatCursor } from '../../../../gateway/cursors.ts';
 import { notificationEdge } from '../../notifications/queries.ts';
 import type { GoneEntry } from './queries.ts';
 import type { NotificationRow } from '../../notifications/queries.ts';

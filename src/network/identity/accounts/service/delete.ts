@@ -1,4 +1,5 @@
-import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
+import { sendCommand } from '../../../../gateway/send-command.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
 import { resultOf } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';

@@ -1,5 +1,6 @@
 import { limits } from '../../../../config/limits.ts';
-import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
+import { sendCommand } from '../../../../gateway/send-command.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
 import { isLongEnough } from '../../../../gateway/sessions/passwords.ts';
 import type { Context } from '../../../model/context.ts';
 import { fail, failureOf, resultOf } from '../../../model/result.ts';

@@ -1,5 +1,6 @@
 import { userIdOf } from '../../../../events/ids.ts';
-import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
+import { sendCommand } from '../../../../gateway/send-command.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import { claimPicture } from '../../../instance/media/service/claim.ts';
 import type { Context } from '../../../model/context.ts';

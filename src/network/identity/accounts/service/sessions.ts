@@ -1,5 +1,6 @@
 import { readAddress } from '../../../../config/addresses/mail-address.ts';
-import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
+import { sendCommand } from '../../../../gateway/send-command.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import type { OwnSession } from '../../../../gateway/sessions/sessions.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';

@@ -2,7 +2,7 @@ import { limits } from '../../../../config/limits.ts';
 import { userIdOf } from '../../../../events/ids.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { pageRange } from '../../../../gateway/connections.ts';
-import { sendCommand } from '../../../../gateway/context.ts';
+import { sendCommand } from '../../../../gateway/send-command.ts';
 import { apiError, badUserInput } from '../../../../gateway/errors.ts';
 import type { Context } from '../../../model/context.ts';
 import { fail } from '../../../model/result.ts';

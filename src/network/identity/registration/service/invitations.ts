@@ -1,5 +1,5 @@
 import { limits } from '../../../../config/limits.ts';
-import type { Handle } from '../../../../events/ids.ts';
+import type { Handle } from '../../../../platform/handle.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { parseLine } from '../../../instance/about/typed-text.ts';

@@ -1,6 +1,7 @@
 import type { Command } from '../../../../actors/decider.ts';
 import { userIdOf } from '../../../../events/ids.ts';
-import type { Handle, UserId } from '../../../../events/ids.ts';
+import type { Handle } from '../../../../platform/handle.ts';
+import type { UserId } from '../../../../events/ids.ts';
 import { liftLocks } from '../../../../gateway/sessions/operator-locks.ts';
 import { hashPassword } from '../../../../gateway/sessions/passwords.ts';
 import { parseName } from '../../../identity/accounts/names.ts';

@@ -1,4 +1,4 @@
-import type { Handle } from '../../../../events/ids.ts';
+import type { Handle } from '../../../../platform/handle.ts';
 import type { CommandLine } from '../../../identity/roles/caller.ts';
 import { parsePostId } from '../../../model/post-id.ts';
 import type { PostId } from '../../../model/post-id.ts';

@@ -1,4 +1,4 @@
-import { sendCommand } from '../../../../gateway/context.ts';
+import { sendCommand } from '../../../../gateway/send-command.ts';
 import { admitOperator } from '../../../model/operators.ts';
 import { dropLinks } from '../../../identity/email/links.ts';
 import type { Context } from '../../../model/context.ts';

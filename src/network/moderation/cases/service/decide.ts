@@ -1,6 +1,6 @@
 import { newTimedId } from '../../../../events/ids.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { sendCommand } from '../../../../gateway/context.ts';
+import { sendCommand } from '../../../../gateway/send-command.ts';
 import type { CommandResult } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { roleOf, staffOf } from '../../../identity/roles/roles.ts';

@@ -1,4 +1,5 @@
-import type { Handle, UserId } from '../../../../events/ids.ts';
+import type { Handle } from '../../../../platform/handle.ts';
+import type { UserId } from '../../../../events/ids.ts';
 import { roleOf } from '../../../identity/roles/roles.ts';
 import type { Role } from '../../../identity/roles/roles.ts';
 import type { Context } from '../../../model/context.ts';

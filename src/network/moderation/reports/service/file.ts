@@ -1,6 +1,7 @@
 import { limits } from '../../../../config/limits.ts';
 import type { Position } from '../../../../events/position.ts';
-import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
+import { sendCommand } from '../../../../gateway/send-command.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { hasMoreGraphemes, isVisible } from '../../../../text/visible-text.ts';
 import { allowAttempt } from '../../../identity/accounts/check-password.ts';

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
-import type { Handle, LogId, UserId } from '../../../../../src/events/ids.ts';
+import type { Handle } from '../../../../../src/platform/handle.ts';
+import type { LogId, UserId } from '../../../../../src/events/ids.ts';
 import type { PostId } from '../../../../../src/network/model/post-id.ts';
 import type { PostRow } from '../../../../../src/network/model/post-row.ts';
 import type { UserRow } from '../../../../../src/network/model/user-row.ts';

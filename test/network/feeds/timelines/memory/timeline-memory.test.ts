@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { DomainEvent } from '../../../../../src/events/event-types.ts';
-import type { Handle, LogId, UserId } from '../../../../../src/events/ids.ts';
+import type { Handle } from '../../../../../src/platform/handle.ts';
+import type { LogId, UserId } from '../../../../../src/events/ids.ts';
 import { part } from '../../../../../src/platform/collections/large-collections.ts';
 import { defaultTimelineMemoryMb } from '../../../../../src/platform/machine-memory.ts';
 import { MutedWords } from '../../../../../src/network/graph/filters/muted-words.ts';

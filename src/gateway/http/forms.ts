@@ -1,4 +1,5 @@
-import { limits } from '../config/limits.ts';
+import { limits } from '../../config/limits.ts';
+import { normalizeNewlines } from '../../text/newlines.ts';
 
 export const tooManyFields = `A request can have at most ${limits.requestFieldsMax} fields.`;
 
@@ -6,9 +7,4 @@ export const tooManyFields = `A request can have at most ${limits.requestFieldsM
 export function parseForm(text: string): [name: string, value: string][] | undefined {
   if (text.split('&', limits.requestFieldsMax + 1).length > limits.requestFieldsMax) return undefined;
   return Array.from(new URLSearchParams(text), ([name, value]) => [name, normalizeNewlines(value)]);
-}
-
-/** HTML forms and `FormData` send every line break as CRLF, whatever the user typed. */
-export function normalizeNewlines(text: string): string {
-  return text.replaceAll('\r\n', '\n');
 }

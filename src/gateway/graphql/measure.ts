@@ -1,0 +1,174 @@
+import { GraphQLInt, Kind, getNamedType, getNullableType, isInterfaceType, isListType, isObjectType } from 'graphql';
+import type {
+  DocumentNode,
+  FieldNode,
+  FragmentDefinitionNode,
+  GraphQLField,
+  GraphQLNamedType,
+  GraphQLOutputType,
+  GraphQLSchema,
+  OperationDefinitionNode,
+  SelectionSetNode,
+} from 'graphql';
+import { limits } from '../../config/limits.ts';
+
+export type Variables = Readonly<Record<string, unknown>> | null | undefined;
+
+export interface Measures {
+  /** Fields nested in each other. Introspection does not count: a rule of GraphQL itself bounds it. */
+  readonly depth: number;
+  readonly aliases: number;
+  /** Fields of the largest operation. Those of a fragment count wherever it is spread. */
+  readonly fields: number;
+  /** Declared by any of the operations. */
+  readonly variableNames: readonly string[];
+  /** The complexity of an operation. Without a name: of the only one. */
+  complexity(operationName: string | null | undefined, variables: Variables): number;
+}
+
+/** Measures a document that need not be valid. Unknown fields cost one. */
+export function measure(schema: GraphQLSchema, document: DocumentNode): Measures {
+  const measurer = new Measurer(schema, document);
+  const operations = document.definitions.filter((definition) => definition.kind === Kind.OPERATION_DEFINITION);
+  const costs = new Map(operations.map((operation) => [operation.name?.value ?? '', measurer.costOf(operation)]));
+  const sizes = operations.map(({ selectionSet }) => measurer.sizeOf(selectionSet));
+  return {
+    depth: Math.max(0, ...sizes.map(({ depth }) => depth)),
+    aliases: measurer.aliases,
+    fields: Math.max(0, ...sizes.map(({ fields }) => fields)),
+    variableNames: [
+      ...new Set(operations.flatMap(({ variableDefinitions = [] }) => variableDefinitions.map(({ variable }) => variable.name.value))),
+    ],
+    complexity(operationName, variables) {
+      const cost = typeof operationName === 'string' && operationName !== '' ? costs.get(operationName) : costs.values().next().value;
+      return cost ? cost(variables, new Map()) : 0;
+    },
+  };
+}
+
+interface Size {
+  readonly depth: number;
+  readonly fields: number;
+}
+
+/** What a selection costs, given the variables: its fields, times the sizes of the pages that they stand in. `memo`: costs of fragments. */
+type Cost = (variables: Variables, memo: Map<Cost, number>) => number;
+
+/** A fragment may be spread many times, and in other fragments. Each is measured once. */
+class Measurer {
+  readonly #schema: GraphQLSchema;
+  readonly #fragments: ReadonlyMap<string, FragmentDefinitionNode>;
+  readonly #fragmentSizes = new Map<string, Size>();
+  readonly #fragmentCosts = new Map<string, Cost>();
+  aliases = 0;
+
+  constructor(schema: GraphQLSchema, document: DocumentNode) {
+    this.#schema = schema;
+    const fragments = document.definitions.filter((definition) => definition.kind === Kind.FRAGMENT_DEFINITION);
+    this.#fragments = new Map(fragments.map((fragment) => [fragment.name.value, fragment]));
+  }
+
+  sizeOf(selectionSet: SelectionSetNode | undefined): Size {
+    let depth = 0;
+    let fields = 0;
+    for (const selection of selectionSet?.selections ?? []) {
+      const inner =
+        selection.kind === Kind.FRAGMENT_SPREAD ? this.#sizeOfFragment(selection.name.value) : this.sizeOf(selection.selectionSet);
+      const isField = selection.kind === Kind.FIELD;
+      fields += inner.fields + (isField ? 1 : 0);
+      if (!isField) depth = Math.max(depth, inner.depth);
+      else if (!selection.name.value.startsWith('__')) depth = Math.max(depth, 1 + inner.depth);
+    }
+    return { depth, fields };
+  }
+
+  #sizeOfFragment(name: string): Size {
+    const known = this.#fragmentSizes.get(name);
+    if (known !== undefined) return known;
+    // For a fragment that contains itself. Validation refuses it.
+    this.#fragmentSizes.set(name, { depth: 0, fields: 0 });
+    const size = this.sizeOf(this.#fragments.get(name)?.selectionSet);
+    this.#fragmentSizes.set(name, size);
+    return size;
+  }
+
+  costOf(operation: OperationDefinitionNode): Cost {
+    // Without a prototype, in which a variable named `__proto__` would be lost.
+    const defaults = Object.create(null) as Record<string, unknown>;
+    for (const { variable, defaultValue } of operation.variableDefinitions ?? []) {
+      if (defaultValue?.kind === Kind.INT) defaults[variable.name.value] = Number(defaultValue.value);
+    }
+    const cost = this.#costOfSelections(operation.selectionSet, this.#schema.getRootType(operation.operation) ?? undefined);
+    // Most operations have none, and need no copy of their variables for each request.
+    if (Object.keys(defaults).length === 0) return cost;
+    return (variables, memo) => cost({ ...defaults, ...variables }, memo);
+  }
+
+  #costOfSelections(selectionSet: SelectionSetNode, type: GraphQLNamedType | undefined): Cost {
+    const costs = selectionSet.selections.map((selection) => {
+      if (selection.kind === Kind.FIELD) return this.#costOfField(selection, type);
+      if (selection.kind === Kind.FRAGMENT_SPREAD) return this.#costOfFragment(selection.name.value);
+      const condition = selection.typeCondition?.name.value;
+      return this.#costOfSelections(selection.selectionSet, condition === undefined ? type : this.#schema.getType(condition));
+    });
+    return (variables, memo) => costs.reduce((sum, cost) => sum + cost(variables, memo), 0);
+  }
+
+  #costOfField(node: FieldNode, parent: GraphQLNamedType | undefined): Cost {
+    if (node.alias) this.aliases += 1;
+    const field = isObjectType(parent) || isInterfaceType(parent) ? parent.getFields()[node.name.value] : undefined;
+    const inner = node.selectionSet ? this.#costOfSelections(node.selectionSet, field && getNamedType(field.type)) : () => 0;
+    // Its lists have no sizes to multiply by, so any introspection costs what a whole one does.
+    if (node.name.value === '__schema' || node.name.value === '__type')
+      return (variables, memo) => limits.introspectionComplexity + inner(variables, memo);
+    const isConnection = field?.args.some((argument) => argument.name === 'first' && argument.type === GraphQLInt);
+    const assumed = field && assumedSizeOf(field);
+    if (!isConnection && assumed === undefined) return (variables, memo) => 1 + inner(variables, memo);
+    const size = (variables: Variables) =>
+      assumed === undefined ? pageSize(node, variables) : Math.max(intArgument(node, 'first', variables) ?? assumed, 1);
+    return (variables, memo) => limits.connectionComplexity + size(variables) * inner(variables, memo);
+  }
+
+  #costOfFragment(name: string): Cost {
+    const known = this.#fragmentCosts.get(name);
+    if (known) return known;
+    let inner: Cost | undefined;
+    const cost: Cost = (variables, memo) => {
+      const done = memo.get(cost);
+      if (done !== undefined) return done;
+      memo.set(cost, 0);
+      const sum = inner?.(variables, memo) ?? 0;
+      memo.set(cost, sum);
+      return sum;
+    };
+    this.#fragmentCosts.set(name, cost);
+    const fragment = this.#fragments.get(name);
+    if (fragment) inner = this.#costOfSelections(fragment.selectionSet, this.#schema.getType(fragment.typeCondition.name.value));
+    return cost;
+  }
+}
+
+function isListOfNodes(type: GraphQLOutputType): boolean {
+  const named = getNamedType(type);
+  return isListType(getNullableType(type)) && isObjectType(named) && named.getInterfaces().some(({ name }) => name === 'Node');
+}
+
+/** Of a list that has no pages. Uncharged, such lists inside each other would multiply without bound. */
+export function assumedSizeOf(field: GraphQLField<unknown, unknown>): number | undefined {
+  const said = field.astNode?.directives?.find(({ name }) => name.value === 'listSize')?.arguments?.[0]?.value;
+  if (said?.kind === Kind.INT) return Number(said.value);
+  return isListOfNodes(field.type) ? limits.pageSizeMax : undefined;
+}
+
+/** What the resolver will take. Sizes that it refuses count as the largest. */
+function pageSize(node: FieldNode, variables: Variables): number {
+  const size = intArgument(node, 'first', variables) ?? intArgument(node, 'last', variables) ?? limits.pageSizeDefault;
+  return Math.min(Math.max(size, 1), limits.pageSizeMax);
+}
+
+function intArgument(node: FieldNode, name: string, variables: Variables): number | undefined {
+  const value = node.arguments?.find((argument) => argument.name.value === name)?.value;
+  if (value?.kind === Kind.INT) return Number(value.value);
+  const given = value?.kind === Kind.VARIABLE ? variables?.[value.name.value] : undefined;
+  return typeof given === 'number' ? given : undefined;
+}

@@ -1,0 +1,33 @@
+import type { GraphQLError } from 'graphql';
+import { apiError } from '../errors.ts';
+import { limits } from '../../config/limits.ts';
+import { checkVariableSize } from './variable-size.ts';
+import type { Variables, Measures } from './measure.ts';
+
+/** @throws QUERY_TOO_COMPLEX */
+export function checkShape({ depth, aliases }: Measures): void {
+  const { queryDepthMax, queryAliasesMax } = limits;
+  if (depth > queryDepthMax) throw apiError('QUERY_TOO_COMPLEX', `Fields may be nested ${queryDepthMax} deep; these are ${depth} deep.`);
+  if (aliases > queryAliasesMax)
+    throw apiError('QUERY_TOO_COMPLEX', `A document may have ${queryAliasesMax} aliases; this one has ${aliases}.`);
+}
+
+/** Returns the complexity, so that a batch can add it up. `already`: of earlier operations of the batch. @throws QUERY_TOO_COMPLEX @throws BAD_USER_INPUT */
+export function checkComplexity(measures: Measures, operationName: string | null | undefined, variables: Variables, already = 0): number {
+  const { queryComplexityMax } = limits;
+  if (variables) checkVariableSize(measures.variableNames.map((name) => variables[name]));
+  const complexity = already + measures.complexity(operationName, variables);
+  if (complexity <= queryComplexityMax) return complexity;
+  throw apiError(
+    'QUERY_TOO_COMPLEX',
+    `The complexity is ${complexity}, and at most ${queryComplexityMax}: ask for smaller pages or fewer fields.`,
+  );
+}
+
+const comparisonsOver = `To compare the fields of this document in pairs costs more than ${limits.queryComparisonMax}: ask for each field once.`;
+
+/** GraphQL itself has limits too, and says no more than that one was reached. Undefined for any other message. */
+export function limitReached(message: string): GraphQLError | undefined {
+  if (message === 'Validation aborted.') return apiError('QUERY_TOO_COMPLEX', comparisonsOver);
+  return message === 'Maximum introspection depth exceeded' ? apiError('QUERY_TOO_COMPLEX', `${message}.`) : undefined;
+}

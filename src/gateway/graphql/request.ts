@@ -1,0 +1,33 @@
+import { isRecord, parseRecord } from '../../platform/json.ts';
+import { apiError, badUserInput } from '../errors.ts';
+
+/** One operation as a client sends it. */
+export interface GraphqlRequest {
+  readonly query: string;
+  readonly variables?: Record<string, unknown>;
+  readonly operationName?: string;
+}
+
+/** The parameters of a GET request, with JSON in two of them, as if they had come in a body. @throws BAD_USER_INPUT */
+export function readQueryString({ query, operationName, variables, extensions }: Readonly<Record<string, unknown>>): object {
+  const others = { query, operationName, ...(typeof extensions === 'string' && { extensions: parseRecord(extensions) }) };
+  if (typeof variables !== 'string' || variables === '') return others;
+  try {
+    return { ...others, variables: JSON.parse(variables) as unknown };
+  } catch {
+    throw badUserInput('"variables" has to be a JSON object.');
+  }
+}
+
+/** Other members are ignored. @throws BAD_USER_INPUT @throws PERSISTED_QUERY_NOT_SUPPORTED where the hash of a document came alone. */
+export function parseRequest(body: unknown): GraphqlRequest {
+  if (!isRecord(body)) throw badUserInput('A request is a JSON object with a "query", or an array of such objects.');
+  const { query, variables, operationName, extensions } = body;
+  if (query === undefined && isRecord(extensions) && isRecord(extensions['persistedQuery']))
+    throw apiError('PERSISTED_QUERY_NOT_SUPPORTED');
+  if (typeof query !== 'string' || query === '') throw badUserInput('"query" has to be a GraphQL document, as a string.');
+  if (variables !== undefined && variables !== null && !isRecord(variables)) throw badUserInput('"variables" has to be a JSON object.');
+  if (operationName !== undefined && operationName !== null && typeof operationName !== 'string')
+    throw badUserInput('"operationName" has to be a string.');
+  return { query, ...(variables ? { variables } : {}), ...(operationName ? { operationName } : {}) };
+}

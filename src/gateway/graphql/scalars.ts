@@ -1,0 +1,50 @@
+import { GraphQLError, Kind } from 'graphql';
+import type { GraphQLScalarTypeConfig } from 'graphql';
+import { LRUCache } from 'lru-cache';
+import { formatPosition, parsePosition } from '../../events/position.ts';
+import type { Position } from '../../events/position.ts';
+import { badUserInput } from '../errors.ts';
+
+type Scalar<Internal, External> = Pick<GraphQLScalarTypeConfig<Internal, External>, 'serialize' | 'parseValue' | 'parseLiteral'>;
+
+/** Dates whose text is remembered. Most pages show the same entries as those before, and to write a date costs more than all other fields of one. */
+const datesRememberedMax = 10_000;
+
+const dates = new LRUCache<number, string>({ max: datesRememberedMax, memoMethod: (ms) => new Date(ms).toISOString() });
+
+/** Inside: milliseconds since the epoch. It is never an argument. */
+const dateTime: Scalar<number, string> = {
+  serialize: (value) => dates.memo(value as number),
+  parseValue: notAnInput('DateTime'),
+  parseLiteral: notAnInput('DateTime'),
+};
+
+/** Inside: a `Position`. Resolvers check whether it is one of this log. */
+const position: Scalar<Position, string> = {
+  serialize: (value) => formatPosition(value as Position),
+  parseValue: (value) => positionFrom(value),
+  parseLiteral: (node) => positionFrom(node.kind === Kind.STRING ? node.value : undefined),
+};
+
+const long: Scalar<number, number> = {
+  serialize(value) {
+    if (!Number.isSafeInteger(value)) throw new TypeError('a Long must be a safe integer');
+    return value as number;
+  },
+  parseValue: notAnInput('Long'),
+  parseLiteral: notAnInput('Long'),
+};
+
+export const scalars = { DateTime: dateTime, Position: position, Long: long };
+
+function positionFrom(value: unknown): Position {
+  const parsed = typeof value === 'string' ? parsePosition(value) : undefined;
+  if (parsed === undefined) throw badUserInput('This is not a position: hand back one that an answer contained.');
+  return parsed;
+}
+
+function notAnInput(name: string): () => never {
+  return () => {
+    throw new GraphQLError(`${name} is never an argument.`);
+  };
+}

@@ -1,0 +1,93 @@
+import { Kind, getOperationAST } from 'graphql';
+import type { GraphQLFormattedError, GraphQLSchema, OperationDefinitionNode } from 'graphql';
+import type { GatewayContext, GatewayServices } from '../context.ts';
+import { badUserInput, hasCode } from '../errors.ts';
+import { checkComplexity } from '../graphql/query-limits.ts';
+import { parseDocument } from '../graphql/documents.ts';
+import { parseRequest } from '../graphql/request.ts';
+import type { GraphqlRequest } from '../graphql/request.ts';
+import type { AskingRequest } from './client-info.ts';
+import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
+import { createContext } from '../context.ts';
+import { CompiledOperations, toJson } from '../graphql/compiled-operations.ts';
+import type { Executed, Json } from '../graphql/compiled-operations.ts';
+import { findSession } from '../sessions/find-session.ts';
+import type { SignedIn } from '../sessions/sessions.ts';
+import { HttpClientInfo } from './client-info.ts';
+
+/** The answer to one operation. `data` is undefined when it was not executed: the document, the variables or the limits were at fault. */
+export interface Answer {
+  readonly data?: unknown;
+  readonly errors?: readonly GraphQLFormattedError[];
+}
+
+/** Answers one operation of an HTTP request. */
+export type AnswerOperation = (body: unknown, request: AskingRequest) => Promise<Answer>;
+
+/** An answer whose data is JSON already. */
+export type Written = Pick<Executed, 'json'> & Pick<Answer, 'errors'>;
+
+export function jsonOf({ json, errors }: Written): Json {
+  if (json === undefined) return toJson({ errors });
+  return errors ? `{"data":${json},"errors":${toJson(errors)}}` : `{"data":${json}}`;
+}
+
+/** `spent`: the complexity of all operations of a batch together. */
+export function createAnswerer(options: {
+  readonly schema: GraphQLSchema;
+  readonly services: GatewayServices;
+  readonly trustedProxies?: TrustedProxies;
+  /** Validates and executes an operation that is not compiled. */
+  readonly execute: (request: GraphqlRequest, context: GatewayContext) => Promise<Executed>;
+}): (body: unknown, request: AskingRequest, spent?: { complexity: number }) => Promise<Written> {
+  const { schema, services, trustedProxies } = options;
+  const { maskError, publicUrl } = services;
+  const compiledOperations = new CompiledOperations(schema);
+  const failed = (errors: readonly unknown[]): Written => ({ errors: errors.map((error) => maskError(error)) });
+
+  /** A token without a session refuses all operations but those that open one: clients send the old token along. */
+  async function signIn(
+    definition: OperationDefinitionNode | null | undefined,
+    authorization: string | undefined,
+  ): Promise<SignedIn | null> {
+    try {
+      return await findSession(services.sessions, authorization);
+    } catch (error) {
+      if (hasCode(error, 'UNAUTHENTICATED') && opensSession(definition)) return null;
+      throw error;
+    }
+  }
+
+  return async (body, request, spent = { complexity: 0 }) => {
+    try {
+      const operation = parseRequest(body);
+      const parsed = parseDocument(schema, operation.query);
+      if ('errors' in parsed) return failed(parsed.errors);
+      const definition = getOperationAST(parsed.document, operation.operationName);
+      if (definition?.operation === 'subscription')
+        throw badUserInput('Subscriptions go over a WebSocket, with the protocol graphql-transport-ws.');
+      spent.complexity = checkComplexity(parsed.measures, operation.operationName, operation.variables, spent.complexity);
+      const session = await signIn(definition, request.headers.authorization);
+      const context = createContext(services, session, new HttpClientInfo(request, { trustedProxies, publicUrl }));
+      const compiled = definition && compiledOperations.execute(definition, operation, context);
+      const { json, errors } = await (compiled ?? options.execute(operation, context));
+      return errors ? { json, ...failed(errors) } : { json };
+    } catch (error) {
+      return failed(errorsIn(error));
+    }
+  };
+}
+
+function opensSession(definition: OperationDefinitionNode | null | undefined): boolean {
+  const selections = definition?.operation === 'mutation' ? definition.selectionSet.selections : [];
+  return (
+    selections.length > 0 &&
+    selections.every((selection) => selection.kind === Kind.FIELD && ['login', 'register'].includes(selection.name.value))
+  );
+}
+
+/** Mercurius wraps the errors of documents and variables into one. */
+function errorsIn(error: unknown): readonly unknown[] {
+  const { errors } = error as { errors?: unknown };
+  return Array.isArray(errors) ? errors : [error];
+}

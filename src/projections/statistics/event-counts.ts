@@ -1,0 +1,113 @@
+import type { SchemaName } from '../projection.ts';
+import type { EventType } from '../../events/event-types.ts';
+import type { RunId } from '../../events/ids.ts';
+import { plainArray } from '../postgres/database.ts';
+import type { Session } from '../postgres/database.ts';
+import { inSchema } from '../tables/table-sql.ts';
+import { sqlOf } from '../tables/table.ts';
+import type { EventOfRun } from './runs.ts';
+
+/** How many events of each type each second of a run has: few rows, however many events come. */
+export const seconds = sqlOf({
+  name: 'seconds',
+  columns: {
+    run_id: 'uuid not null',
+    // Since the epoch.
+    second: 'bigint not null',
+    type: 'text collate "C" not null',
+    amount: 'bigint not null',
+    // Of the last event that is counted here, so that no event counts twice.
+    place: 'bigint not null',
+  },
+  key: ['run_id', 'second', 'type'],
+});
+
+interface Second {
+  readonly run: RunId;
+  readonly second: number;
+  readonly type: EventType;
+  /** Of each event, rising. */
+  readonly places: readonly number[];
+}
+
+/** Counts the events that come after the last one counted in their second, there and in the sums of the run. */
+export async function countEvents(session: Session, schema: SchemaName, events: readonly EventOfRun[]): Promise<void> {
+  const counted = groupBySecond(events);
+  const known = await session.query<{ run_id: string; second: string; type: string; place: string }>({
+    name: `${schema} last-counted`,
+    text: inSchema(
+      `select known.run_id, known.second, known.type, known.place
+       from unnest($1::uuid[], $2::bigint[], $3::text[]) as counted (run_id, second, type) join schema.seconds known using (run_id, second, type)`,
+      schema,
+    ),
+    values: keysOf(counted),
+  });
+  const lastOf = new Map(known.map((row) => [keyOf(row.run_id, row.second, row.type), Number(row.place)]));
+  const added = counted.flatMap((each) => {
+    const last = lastOf.get(keyOf(each.run, each.second, each.type)) ?? 0;
+    const places = each.places[0]! > last ? each.places : each.places.filter((place) => place > last);
+    return places.length > 0 ? [{ ...each, places }] : [];
+  });
+  if (added.length === 0) return;
+  await session.query({
+    name: `${schema} count-events`,
+    text: inSchema(adding, schema),
+    values: [...keysOf(added), plainArray(added.map(({ places }) => places.length)), plainArray(added.map(({ places }) => places.at(-1)!))],
+  });
+}
+
+/** Follows the seconds: `new` is what is added to them, and `changed` what they hold then. */
+export const addingToTypes = `
+  insert into schema.types as known (run_id, type, amount, peak)
+  select run_id, type, sum(new.amount), max(changed.amount) from new join changed using (run_id, second, type) group by 1, 2
+  on conflict (run_id, type) do update set amount = known.amount + excluded.amount, peak = greatest(known.peak, excluded.peak)`;
+
+const adding = `
+  with new as (select * from unnest($1::uuid[], $2::bigint[], $3::text[], $4::bigint[], $5::bigint[]) as new (run_id, second, type, amount, place)),
+  changed as (
+    insert into schema.seconds as known (run_id, second, type, amount, place) select * from new
+    on conflict (run_id, second, type) do update set amount = known.amount + excluded.amount, place = excluded.place
+    returning run_id, second, type, amount
+  )
+  ${addingToTypes}`;
+
+function groupBySecond(events: readonly EventOfRun[]): Second[] {
+  const found = new Map<string, Second & { readonly places: number[] }>();
+  let last: (Second & { readonly places: number[] }) | undefined;
+  for (const { run, type, time, place } of events) {
+    const second = Math.floor(time / 1_000);
+    // Most events are like the one before them.
+    if (last?.second !== second || last.type !== type || last.run !== run) {
+      const key = keyOf(run, second, type);
+      last = found.get(key) ?? { run, second, type, places: [] };
+      found.set(key, last);
+    }
+    last.places.push(place);
+  }
+  return [...found.values()];
+}
+
+function keyOf(run: string, second: number | string, type: string): string {
+  return `${run} ${second} ${type}`;
+}
+
+function keysOf(counted: readonly Second[]): string[] {
+  return [
+    plainArray(counted.map(({ run }) => run)),
+    plainArray(counted.map(({ second }) => second)),
+    plainArray(counted.map(({ type }) => type)),
+  ];
+}
+
+/** How many events of each type a run has: sums over its seconds, kept with them, since a long run has many. */
+export const types = sqlOf({
+  name: 'types',
+  columns: {
+    run_id: 'uuid not null',
+    type: 'text collate "C" not null',
+    amount: 'bigint not null',
+    // The most in one second.
+    peak: 'bigint not null',
+  },
+  key: ['run_id', 'type'],
+});

@@ -1,0 +1,52 @@
+import type { Table } from './table.ts';
+
+/** One entry of `countedIn`: each row of `table` counts in `target.column`, in the row whose id stands in `by`. */
+export interface Count {
+  readonly table: string;
+  readonly by: string;
+  readonly target: string;
+  readonly column: string;
+}
+
+export function countsOf(tables: readonly Table[]): Count[] {
+  return tables.flatMap(({ name, countedIn = {} }) =>
+    Object.entries(countedIn).map(([counted, by]) => {
+      const [target, column] = counted.split('.') as [string, string];
+      return { table: name, by, target, column };
+    }),
+  );
+}
+
+/** Counts follow the rows that `change` really adds (+) or removes (-), so that applying an event twice counts it once. */
+export function countingSql(change: string, counts: readonly Count[], sign: '+' | '-'): string {
+  if (counts.length === 0) return change;
+  const columns = [...new Set(counts.map(({ table, by }) => `${table}.${by}`))].join(', ');
+  const updates = byTarget(counts).map(([target, here]) => {
+    const set = here.map(({ column }) => `${column} = ${target}.${column} ${sign} counts.${column}`);
+    return `count_in_${target} as (update schema.${target} set ${set.join(', ')} from (${sumSql(here, () => 'changed')}) counts where ${target}.id = counts.id)`;
+  });
+  return `with changed as (${change} returning ${columns}), ${updates.join(', ')} select`;
+}
+
+/** Fills all counts from the rows that are there: a replay adds rows without counting them. */
+export function countAllSql(counts: readonly Count[]): string[] {
+  return byTarget(counts).map(([target, here]) => {
+    const set = here.map(({ column }) => `${column} = counts.${column}`);
+    return `update schema.${target} set ${set.join(', ')} from (${sumSql(here, ({ table }) => `schema.${table}`)}) counts where ${target}.id = counts.id`;
+  });
+}
+
+function byTarget(counts: readonly Count[]): [target: string, counts: readonly Count[]][] {
+  const targets = [...new Set(counts.map(({ target }) => target))];
+  return targets.map((target) => [target, counts.filter((count) => count.target === target)]);
+}
+
+/** For each id the number of rows by each column. */
+function sumSql(counts: readonly Count[], from: (count: Count) => string): string {
+  const each = counts.map((count) => {
+    const amounts = counts.map(({ column }) => `${column === count.column ? 'count(*)' : '0'} as ${column}`);
+    return `select ${count.by} as id, ${amounts.join(', ')} from ${from(count)} group by 1`;
+  });
+  const sums = counts.map(({ column }) => `sum(${column}) as ${column}`);
+  return `select id, ${sums.join(', ')} from (${each.join(' union all ')}) each_count group by 1`;
+}

@@ -1,0 +1,87 @@
+import { runAll } from '../postgres/database.ts';
+import type { Session } from '../postgres/database.ts';
+import type { SchemaName } from '../projection.ts';
+import { countsOf } from './count-sql.ts';
+import { writeRows } from './table-sql.ts';
+import type { ByEvent, EventAbout, Row, RowChanges, Table } from './table.ts';
+import type { DomainEvent } from '../../events/event-types.ts';
+
+export interface RowFold {
+  /** In the order of the log. */
+  add(event: DomainEvent, about: EventAbout): void;
+  /** What came since the last call. */
+  take(): RowChanges;
+}
+
+type AddedRow = { -readonly [Column in keyof Row]: Row[Column] };
+
+export function createRowFold({ key, addedBy, removedBy, keepsRemovedIn, changedBy }: Table): RowFold {
+  const [first, ...others] = key as [string, ...string[]];
+  const keyOf = (row: Row): string => others.reduce((text, column) => `${text} ${row[column]}`, `${row[first]}`);
+  let removed: Row[] = [];
+  let added = new Map<string, AddedRow>();
+  let changed = new Map<string, Row>();
+
+  /** What was added in this batch is left out, and removed all the same: this batch may have been applied before. */
+  const remove = (match: Row, place: number) => {
+    removed.push({ ...match, place });
+    const columns = Object.keys(match);
+    const candidates = key.every((column) => column in match) ? [keyOf(match)] : [...added.keys()];
+    for (const candidate of candidates) {
+      const row = added.get(candidate);
+      if (row === undefined || !columns.every((column) => row[column] === match[column])) continue;
+      if (keepsRemovedIn === undefined) added.delete(candidate);
+      else row[keepsRemovedIn] ??= place;
+    }
+  };
+
+  const append = (row: Row, place: number) => {
+    // Made for us alone: a copy of each row would cost a replay a tenth.
+    const placed: AddedRow = Object.assign(row, { place });
+    const id = keyOf(placed);
+    if (!added.has(id)) added.set(id, placed);
+  };
+
+  const change = (row: Row, place: number) => {
+    changed.set(keyOf(row), { ...changed.get(keyOf(row)), ...row, place });
+  };
+
+  return {
+    add(event, about) {
+      const { place } = about;
+      forEachRow(removedBy, event, about, (match) => remove(match, place));
+      forEachRow(addedBy, event, about, (row) => append(row, place));
+      forEachRow(changedBy, event, about, (row) => change(row, place));
+    },
+    take() {
+      const changes = { removed, added: [...added.values()], changed: [...changed.values()] };
+      removed = [];
+      added = new Map();
+      changed = new Map();
+      return changes;
+    },
+  };
+}
+
+function forEachRow(by: ByEvent<Row | readonly Row[]> | undefined, event: DomainEvent, about: EventAbout, take: (row: Row) => void): void {
+  // Each function takes the events of its own type, which TypeScript cannot follow here.
+  const rows = (by?.[event.type] as ((event: DomainEvent, about: EventAbout) => Row | readonly Row[]) | undefined)?.(event, about);
+  if (Array.isArray(rows)) for (const row of rows as readonly Row[]) take(row);
+  else if (rows !== undefined) take(rows as Row);
+}
+
+/** Carries out what events remove and change, with all counts, and adds nothing: they stand in no log. */
+export async function takeAway(
+  session: Session,
+  schema: SchemaName,
+  tables: readonly Table[],
+  events: readonly { readonly event: DomainEvent; readonly about: EventAbout }[],
+): Promise<void> {
+  const counts = countsOf(tables);
+  const statements = tables.flatMap((table) => {
+    const fold = createRowFold(table);
+    for (const { event, about } of events) fold.add(event, about);
+    return writeRows(schema, table, { ...fold.take(), added: [] }, counts);
+  });
+  await runAll(session, statements);
+}
