@@ -22,7 +22,7 @@ import type * as networkCommands from '../src/network/commands.ts';
 import type * as networkContext from '../src/network/model/loaders.ts';
 import type * as notificationsReadMarks from '../src/network/feeds/notifications/read-marks.ts';
 import type * as postsEvents from '../src/network/model/post-id.ts';
-import type * as networkReadModel from '../src/network/read-model.ts';
+import type * as timelineReads from '../src/network/feeds/timelines/reads.ts';
 import type * as timelinesEntry from '../src/network/model/edges.ts';
 import type * as memoryLoad from '../src/network/feeds/timelines/memory/load.ts';
 import type * as random from '../src/platform/random.ts';
@@ -51,7 +51,7 @@ interface Modules {
   'dist/network/model/loaders.js': typeof networkContext;
   'dist/network/feeds/notifications/read-marks.js': typeof notificationsReadMarks;
   'dist/network/model/post-id.js': typeof postsEvents;
-  'dist/network/read-model.js': typeof networkReadModel;
+  'dist/network/feeds/timelines/reads.js': typeof timelineReads;
   'dist/network/model/edges.js': typeof timelinesEntry;
   'dist/network/feeds/timelines/memory/load.js': typeof memoryLoad;
   'dist/platform/random.js': typeof random;

@@ -3,7 +3,7 @@ import type { LiveFeed } from '../src/network/feeds/timelines/subscriptions/live
 import type { Dashboard } from '../src/network/reporting/dashboard/dashboard.ts';
 import type { Page } from '../src/projections/pages.ts';
 import type { PostRow } from '../src/network/model/post-row.ts';
-import type { ReadModel } from '../src/network/read-model.ts';
+import type { ReadModel } from '../src/network/model/read-model.ts';
 import type { Node } from '../src/node/node.ts';
 import type { TrackerStore } from '../src/network/reporting/trackers/store.ts';
 import { built } from './built.ts';

@@ -151,8 +151,8 @@ const handlers = {
   /** Gives the constant gateway a page as long as pages are in the mean, so that both serialise as much. Returns how many entries that is. */
   async prepareConstantPage(): Promise<number> {
     const { database } = running().node.readSide!;
-    const { createReadModel } = await built('dist/network/read-model.js');
-    const readModel = createReadModel(database, running().node.log.id);
+    const { createTimelineReads } = await built('dist/network/feeds/timelines/reads.js');
+    const readModel = createTimelineReads(database, running().node.log.id);
     const users = await database.query<{ id: UserId }>({ text: 'select id from network5.users order by id limit 500' });
     const pages: Page<PostRow>[] = [];
     for (const { id } of users) pages.push(await readModel.homeTimeline(id, { take: 'first', count: 20 }));

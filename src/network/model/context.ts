@@ -1,7 +1,7 @@
 import type { EventLog } from '../../events/event-log.ts';
 import type { GatewayContext, GatewayServices } from '../../gateway/context.ts';
 import type { SiteKey } from '../../platform/site-key.ts';
-import type { ReadModel } from '../read-model.ts';
+import type { ReadModel } from './read-model.ts';
 import type { Hydration } from './hydration.ts';
 import type { LiveUpdates } from './live/watchers.ts';
 import type { Loaders } from './loaders.ts';

@@ -4,22 +4,13 @@ import type { UserId } from '../../events/ids.ts';
 import { comparePositions } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import { FlagLoader } from './flag-loader.ts';
-import type { Marks, Relation, WantedPost } from './viewer-state.ts';
+import type { Marks, Relation } from './viewer-state.ts';
 import type { PostRow } from './post-row.ts';
 import type { UserRow } from './user-row.ts';
 import { when } from '../../platform/maybe-promise.ts';
 import type { HydrationCache } from './hydration.ts';
 import type { MaybePromise } from '../../platform/maybe-promise.ts';
-
-/** The reads that most features need. Each returns one result per key, in the same order. */
-export interface SharedReads {
-  /** Null for a missing or inactive account. */
-  readonly usersById: (ids: readonly UserId[]) => Promise<(UserRow | null)[]>;
-  /** Null for a post that is missing, or that its viewer may not see. */
-  readonly postsById: (wanted: readonly WantedPost[]) => Promise<(PostRow | null)[]>;
-  readonly relations: (viewer: UserId | null, others: readonly UserId[]) => Promise<Relation[]>;
-  readonly marks: (viewer: UserId, posts: readonly PostId[]) => Promise<Marks[]>;
-}
+import type { ReadModel } from './read-model.ts';
 
 /**
  * Batches and caches the reads of one request. Most requests use at most one loader, so each is created on first use.
@@ -27,13 +18,13 @@ export interface SharedReads {
  * The `shown…` methods try the hydration cache first, and are only for display. The checks before a command use the loaders directly.
  */
 export class Loaders {
-  readonly #readModel: SharedReads;
+  readonly #readModel: ReadModel;
   readonly #viewerId: UserId | null;
   #made: Map<string, unknown> | undefined;
   #madeAt: Position | undefined;
   #cache: HydrationCache | undefined;
 
-  constructor({ readModel }: { readonly readModel: SharedReads }, viewerId: UserId | null) {
+  constructor({ readModel }: { readonly readModel: ReadModel }, viewerId: UserId | null) {
     this.#readModel = readModel;
     this.#viewerId = viewerId;
   }

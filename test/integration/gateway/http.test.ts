@@ -496,12 +496,12 @@ async function startHeld() {
   const held = new Promise<void>((resolve) => (release = resolve));
   const services = {
     ...system.services,
-    readModel: {
-      ...system.services.readModel,
-      hashtagTimeline: async (...args: Parameters<System['services']['readModel']['hashtagTimeline']>) => {
+    timelinePages: {
+      ...system.services.timelinePages,
+      public: async (...args: Parameters<System['services']['timelinePages']['public']>) => {
         asked();
         await held;
-        return system.services.readModel.hashtagTimeline(...args);
+        return system.services.timelinePages.public(...args);
       },
     },
   };
@@ -515,7 +515,7 @@ test('a gateway that closes lets running requests finish', async () => {
   const answer = fetch(`${url}/graphql`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
-    body: json({ query: '{ hashtagTimeline(tag: "any") { edges { cursor } } }' }),
+    body: json({ query: '{ publicTimeline { edges { cursor } } }' }),
   });
   await begun;
   const closed = gateway.close();
@@ -557,7 +557,7 @@ test('what still comes over a connection of a gateway that closes is answered li
     const body = json({ query });
     client.write(`POST /graphql HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: ${body.length}\r\n\r\n${body}`);
   };
-  ask('{ hashtagTimeline(tag: "any") { edges { cursor } } }');
+  ask('{ publicTimeline { edges { cursor } } }');
   await begun;
   const closed = gateway.close();
   await expect

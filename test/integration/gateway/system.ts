@@ -52,6 +52,7 @@ import type { PushCounts } from '../../../src/gateway/live/push-counts.ts';
 import type { Throughput } from '../../../src/gateway/live/throughput.ts';
 import { startTimelines } from '../../../src/network/feeds/timelines/start.ts';
 import { startPictures } from '../../../src/network/instance/media/pictures.ts';
+import { createTimelineReads } from '../../../src/network/feeds/timelines/reads.ts';
 
 const operator = 'olga' as Handle;
 
@@ -100,8 +101,8 @@ export async function startSystem(
     projections: () => readProjectionStatuses(database, log, projections),
   };
   // Its own reads of new posts do not count.
-  const { homeTimeline, publicTimeline, userTimelines } = readModel;
-  const pages = { ...plainReadModel, homeTimeline, publicTimeline, userTimelines };
+  const { homeTimeline, publicTimeline, userTimelines } = createTimelineReads(counted, log.id);
+  const pages = { ...createTimelineReads(database, log.id), homeTimeline, publicTimeline, userTimelines };
   const mutedWords = new MutedWords(database, ports.clock);
   const timelines = startTimelines({ ...ports, mutedWords, database: counted, readModel: pages, bytesMax: 2 ** 26, log, caughtUp });
   const services: NetworkServices = {

@@ -23,7 +23,7 @@ import { attachWebSocket } from '../../../src/gateway/websocket/websocket.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
 import { createCaughtUp } from '../../../src/projections/runner/caught-up.ts';
-import { createReadModel } from '../../../src/network/read-model.ts';
+import { createQueries } from '../../support/queries.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
 import { stateTables, networkProjection } from '../../../src/network/tables.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
@@ -53,7 +53,7 @@ export async function startPushingSystem(postgres: TestPostgres) {
   const log = createMemoryLog({ ...ports, eventTypes });
   const transport = createLocalTransport(ports);
   const meters = startMeters({ transport, space: 'test', nodeId: 'test', clock: systemClock });
-  const readModel = createReadModel(database, log.id);
+  const readModel = createQueries(database, log.id);
   const caughtUp = createCaughtUp({ readModel, clock: systemClock });
   const projection = await startProjection({ nodeId: newNodeId(), ...ports, projection: networkProjection, log, database, caughtUp });
   const counts = { subscribes: 0, reads: 0, catchUps: 0, catchUpsAtOnce: 0, catchUpsAtOnceMax: 0, postsAsOf: 0 };

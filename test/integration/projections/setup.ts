@@ -6,12 +6,12 @@ import type { Position } from '../../../src/events/position.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
 import { createCaughtUp } from '../../../src/projections/runner/caught-up.ts';
-import { createReadModel } from '../../../src/network/read-model.ts';
+import { createQueries } from '../../support/queries.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
 import { stateTables, networkProjection } from '../../../src/network/tables.ts';
 import type { Projection } from '../../../src/projections/projection.ts';
-import type { ReadModel } from '../../../src/network/read-model.ts';
+import type { Queries } from '../../support/queries.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
 import type { RunningProjection } from '../../../src/projections/runner/runner.ts';
 import { statisticsProjection } from '../../../src/projections/statistics/projection.ts';
@@ -48,7 +48,7 @@ export function usePostgres({ own = false } = {}) {
     /** Projections that run on a database of their own until the test ends. */
     project: async (log: EventLog, projections: readonly Projection[] = bothProjections, on?: Database): Promise<Projected> => {
       const database = on ?? (await createDatabase());
-      const readModel = createReadModel(database, log.id);
+      const readModel = createQueries(database, log.id);
       const caughtUp = createCaughtUp({ readModel, clock: systemClock });
       const common = { log, database, clock: systemClock, logger: silentLogger, metrics: createMetrics(), caughtUp };
       const running = await Promise.all(projections.map((projection) => startProjection({ nodeId: newNodeId(), projection, ...common })));
@@ -92,7 +92,7 @@ export function usePostgres({ own = false } = {}) {
 
 export interface Projected {
   readonly database: Database;
-  readonly readModel: ReadModel;
+  readonly readModel: Queries;
   readonly caughtUp: ReturnType<typeof createCaughtUp>;
   readonly running: readonly RunningProjection[];
   /** Resolves once all projections stand at the position or later. */

@@ -7,7 +7,7 @@ import { comparePositions } from '../../../src/events/position.ts';
 import { LogSubscriber } from '../../../src/network/feeds/timelines/log/subscriber.ts';
 import { LiveFeed } from '../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
 import { newPostId } from '../../../src/network/model/post-id.ts';
-import { createReadModel } from '../../../src/network/read-model.ts';
+import { createQueries } from '../../support/queries.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { online, signUp } from '../../support/people-online.ts';
 import type { Online } from '../../support/people-online.ts';
@@ -124,7 +124,7 @@ test('it stays closed through an export and an import, which locks the account u
 
 test.each(['unfollow', 'removeFollower', 'block'])('what waits for a slow client is not sent after %s', async (ending) => {
   const { node } = system;
-  const ports = { ...node, ...node.readSide!, readModel: createReadModel(node.readSide!.database, node.log.id), bytesMax: 0 };
+  const ports = { ...node, ...node.readSide!, readModel: createQueries(node.readSide!.database, node.log.id), bytesMax: 0 };
   const feed = new LiveFeed(ports, new LogSubscriber(ports));
   onTestFinished(() => feed.close());
   const end = async () => (await node.log.tail())!.position;

@@ -5,7 +5,7 @@ import type { UserId } from '../../../src/events/ids.ts';
 import { Loaders } from '../../../src/network/model/loaders.ts';
 import { shareReads } from '../../../src/network/read-model.ts';
 import type { PostRow } from '../../../src/network/model/post-row.ts';
-import type { ReadModel } from '../../../src/network/read-model.ts';
+import type { ReadModel } from '../../../src/network/model/read-model.ts';
 import type { WantedPost } from '../../../src/network/model/viewer-state.ts';
 
 test('requests of one turn look for posts in one statement, each with its own viewer, and later ones read again', async () => {

@@ -14,7 +14,7 @@ import { postEdge } from '../../../../src/network/model/edges.ts';
 import { silentLogger } from '../../../../src/platform/logger.ts';
 import type { CatchUp } from '../../../../src/network/feeds/timelines/subscriptions/queries.ts';
 import type { PostRow } from '../../../../src/network/model/post-row.ts';
-import type { ReadModel } from '../../../../src/network/read-model.ts';
+import type { Queries } from '../../../support/queries.ts';
 import type { Page, PageRange } from '../../../../src/projections/pages.ts';
 import { replay } from '../../../../src/projections/replay/replay.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
@@ -99,7 +99,7 @@ interface BothWays {
 
 function drawTimelines(
   { float }: ReturnType<typeof seededRandom>,
-  readModel: ReadModel,
+  readModel: Queries,
   viewer: UserId | null,
   owner: UserId,
 ): readonly BothWays[] {

@@ -11,7 +11,7 @@ import { LiveStream } from '../../../../../src/gateway/live/live-stream.ts';
 import { silentLogger } from '../../../../../src/platform/logger.ts';
 import { createMetrics } from '../../../../../src/platform/metrics.ts';
 import type { CaughtUp } from '../../../../../src/projections/runner/caught-up.ts';
-import type { ReadModel } from '../../../../../src/network/read-model.ts';
+import type { TimelineReads } from '../../../../../src/network/feeds/timelines/reads.ts';
 import { seededRandom } from '../../../../../src/platform/random.ts';
 import { eventually } from '../../../../support/wait-for.ts';
 import { userIdNumber } from './world.ts';
@@ -34,7 +34,7 @@ function createFeed() {
     },
   };
   const caughtUp = { waitFor: async () => true, close: () => undefined } as unknown as CaughtUp;
-  const readModel = { homeCatchUp: async () => ({ position: null, followees: [], entries: [] }) } as unknown as ReadModel;
+  const readModel = { homeCatchUp: async () => ({ position: null, followees: [], entries: [] }) } as unknown as TimelineReads;
   const common = { clock: systemClock, logger: silentLogger, metrics: createMetrics() };
   const throughput = new Throughput(common);
   const { liveFeed: feed } = startTimelines({

@@ -17,7 +17,7 @@ import type { CaughtUp } from '../../../../../src/projections/runner/caught-up.t
 import { DatabaseUnavailable } from '../../../../../src/projections/postgres/database.ts';
 import type { GoneEntry, CatchUp } from '../../../../../src/network/feeds/timelines/subscriptions/queries.ts';
 import type { PostRow } from '../../../../../src/network/model/post-row.ts';
-import type { ReadModel } from '../../../../../src/network/read-model.ts';
+import type { TimelineReads } from '../../../../../src/network/feeds/timelines/reads.ts';
 import { seededRandom } from '../../../../../src/platform/random.ts';
 import type { Random } from '../../../../../src/platform/random.ts';
 import { eventTypes } from '../../../../../src/network/events.ts';
@@ -207,7 +207,7 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
           limit,
         ),
       ),
-  } as unknown as ReadModel;
+  } as unknown as TimelineReads;
 
   const caughtUp: CaughtUp = {
     waitFor: (_, position) =>

@@ -1,0 +1,35 @@
+import type { LogId } from '../../src/events/ids.ts';
+import type { Database } from '../../src/projections/postgres/database.ts';
+import { readReactedPosts } from '../../src/network/content/reactions/queries.ts';
+import { readUserLists } from '../../src/network/graph/relationships/user-lists.ts';
+import { searchPosts } from '../../src/network/feeds/search/queries.ts';
+import { searchHashtags } from '../../src/network/feeds/search/search-hashtags.ts';
+import { searchUsers } from '../../src/network/feeds/search/search-users.ts';
+import { readThread } from '../../src/network/content/threads/queries.ts';
+import { readHashtagTimeline } from '../../src/network/feeds/timelines/queries.ts';
+import { findCredentials, findUserByHandle } from '../../src/network/identity/accounts/queries.ts';
+import { findRunsById, readRuns, readTotals } from '../../src/projections/statistics/queries.ts';
+import { createReadModel } from '../../src/network/read-model.ts';
+import { createTimelineReads } from '../../src/network/feeds/timelines/reads.ts';
+
+export type Queries = ReturnType<typeof createQueries>;
+
+/** The features' query functions, bound to one database, for tests that inspect the read model. */
+export function createQueries(database: Database, logId: LogId) {
+  return {
+    ...createReadModel(database, logId),
+    ...createTimelineReads(database, logId),
+    userByHandle: findUserByHandle.bind(null, database),
+    credentials: findCredentials.bind(null, database),
+    hashtagTimeline: readHashtagTimeline.bind(null, database, logId),
+    likedPosts: readReactedPosts.bind(null, database, logId, 'likes'),
+    thread: readThread.bind(null, database, logId),
+    searchPosts: searchPosts.bind(null, database, logId),
+    searchUsers: searchUsers.bind(null, database, logId),
+    searchHashtags: searchHashtags.bind(null, database, logId),
+    userLists: readUserLists.bind(null, database, logId),
+    statistics: readTotals.bind(null, database, logId),
+    runs: readRuns.bind(null, database, logId),
+    runsById: findRunsById.bind(null, database, logId),
+  };
+}
