@@ -4,8 +4,8 @@ import { apiError, statusOf } from '../../gateway/errors.ts';
 import { findSession } from '../../gateway/sessions/find-session.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { languageOfTag } from '../../i18n/text.ts';
-import type { Context, NetworkServices } from '../../network/model/context.ts';
-import { createContext } from '../../gateway/context.ts';
+import type { NetworkServices } from '../../network/model/context.ts';
+import { createNetworkContext } from '../context.ts';
 import type { IncomingMessage } from 'node:http';
 import type { ClientInfo } from '../../gateway/context.ts';
 import { features } from '../../network/registry.ts';
@@ -21,7 +21,7 @@ export function exportRoutes(services: NetworkServices, clientInfoOf: (request: 
       { exposeHeadRoute: false },
       async ({ raw, headers, query }, reply) => {
         const session = await findSession(sessions, headers.authorization);
-        const context = createContext(services, session, clientInfoOf(raw)) as Context;
+        const context = createNetworkContext(services, session, clientInfoOf(raw));
         const ended = new Promise((resolve) => finished(reply.raw, resolve));
         const { fileName, open } = await exportOwnAccount(context, { language: languageOfTag(String(query.language)), ended });
         const archive = open();

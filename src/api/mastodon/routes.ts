@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyPluginAsync, FastifyReply, FastifyRequest } from 'fastify';
-import { createContext } from '../../gateway/context.ts';
+import { createNetworkContext } from '../context.ts';
 import type { Routes } from '../../gateway/http/server.ts';
-import type { Context, NetworkServices } from '../../network/model/context.ts';
+import type { NetworkServices } from '../../network/model/context.ts';
 import { endpoints } from './endpoints/all.ts';
 import type { Route } from './route.ts';
 import { signIn } from './transport/access.ts';
@@ -56,7 +56,7 @@ function addRoute(app: FastifyInstance, route: Route, services: NetworkServices,
     const query = new URLSearchParams(/\?.*/s.exec(request.url)?.[0]);
     const token = query.get('access_token');
     const session = await signIn(services, route, request.headers.authorization ?? (token ? `Bearer ${token}` : undefined));
-    const context = createContext(services, session, clientInfoOf(request.raw)) as Context;
+    const context = createNetworkContext(services, session, clientInfoOf(request.raw));
     const body = await readBody(request.raw, takeFile && ((name, file) => takeFile(name, file, context)));
     const params = new Params([...query, ...body, ...Object.entries(request.params as Record<string, string>)]);
     return route.run({ context, params, request, reply });

@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyPluginAsync, FastifyReply } from 'fastify';
-import type { Context, NetworkServices } from '../../network/model/context.ts';
-import { createContext } from '../../gateway/context.ts';
+import type { NetworkServices } from '../../network/model/context.ts';
+import { createNetworkContext } from '../context.ts';
 import type { Routes } from '../../gateway/http/server.ts';
 import { apiError, statusOf } from '../../gateway/errors.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
@@ -38,7 +38,7 @@ function addUpload(app: FastifyInstance, services: NetworkServices, clientInfoOf
   app.post('/media', { config: { slowBody: true } }, async ({ raw, headers }, reply) => {
     const session = await findSession(sessions, headers.authorization);
     if (session === null) throw apiError('UNAUTHENTICATED');
-    const picture = await uploadPicture(createContext(services, session, clientInfoOf(raw)) as Context, {
+    const picture = await uploadPicture(createNetworkContext(services, session, clientInfoOf(raw)), {
       send: async (path) => parseFields(await receiveForm(raw, path)),
       isWaiting: () => !reply.raw.destroyed,
     });

@@ -1,4 +1,4 @@
-import { createContext } from '../../../gateway/context.ts';
+import { createNetworkContext } from '../../context.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { matchingFilters } from '../../../network/graph/filters/service/matches.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
@@ -16,7 +16,7 @@ export async function newStatusOf(post: PostRow, context: Context): Promise<obje
   const differsByReader = post.entry?.repostedBy || post.inReplyTo || post.closed || post.quotedId || post.poll || /[@＠]/.test(post.text);
   if (differsByReader || post.author.id === viewerId) return statusOf(post, context);
   if (made.get(post)?.root !== clientInfo.publicUrl)
-    made.set(post, { root: clientInfo.publicUrl, status: statusOf(post, createContext(services, null, clientInfo) as Context) });
+    made.set(post, { root: clientInfo.publicUrl, status: statusOf(post, createNetworkContext(services, null, clientInfo)) });
   const [status, filters] = await Promise.all([made.get(post)!.status, matchingFilters(post, context)]);
   return { ...status, ...untouched, filtered: filters.map(filterResultOf) };
 }

@@ -1,5 +1,4 @@
 import { createConnectionLimit, whenClosed } from '../../../gateway/connection-limit.ts';
-import { createContext } from '../../../gateway/context.ts';
 import { findScopedSession } from '../../../gateway/sessions/find-session.ts';
 import type { SignedIn } from '../../../gateway/sessions/sessions.ts';
 import { tryAgainCode } from '../../../gateway/websocket/client.ts';
@@ -7,12 +6,13 @@ import type { Client } from '../../../gateway/websocket/client.ts';
 import type { Conversation } from '../../../gateway/websocket/protocol.ts';
 import type { SocketRoute } from '../../../gateway/websocket/websocket.ts';
 import { limits } from '../../../config/limits.ts';
-import type { Context, NetworkServices } from '../../../network/model/context.ts';
+import type { NetworkServices } from '../../../network/model/context.ts';
 import { parseJsonFields } from '../transport/json-fields.ts';
 import { Params } from '../transport/params.ts';
 import { Refusal, refusalOf } from '../transport/refusal.ts';
 import { openStream, parseStream } from './streams.ts';
 import type { StreamName } from './streams.ts';
+import { createNetworkContext } from '../../context.ts';
 
 /** "Policy violation" of RFC 6455. */
 const tokenEndedCode = 1008;
@@ -62,7 +62,7 @@ function converse(services: NetworkServices, client: Client, session: SignedIn, 
     opening += 1;
     try {
       await openStream(name, {
-        context: createContext(services, session, client.clientInfo) as Context,
+        context: createNetworkContext(services, session, client.clientInfo),
         signal: ending.signal,
         room: () => client.room(),
         send: (event, payload) => client.write(JSON.stringify({ stream: name, event, payload })),

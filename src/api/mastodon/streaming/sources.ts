@@ -1,6 +1,6 @@
 import { numberOf } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
-import { createContext } from '../../../gateway/context.ts';
+import { createNetworkContext } from '../../context.ts';
 import type { LiveStream, Pushed } from '../../../gateway/live/live-stream.ts';
 import { waitForPosition } from '../../../network/model/read-your-writes.ts';
 import type { Context } from '../../../network/model/context.ts';
@@ -81,7 +81,7 @@ export function relay<Item extends Pushed>(
     room: () => listener.room(),
     async deliver(item, isWanted) {
       // A new context each time, since loaders remember what they have read.
-      for (const [name, payload] of await eventsOf(item, createContext(services, session, clientInfo) as Context)) {
+      for (const [name, payload] of await eventsOf(item, createNetworkContext(services, session, clientInfo))) {
         if (!payload || !isWanted()) continue;
         listener.send(name, typeof payload === 'string' ? payload : JSON.stringify(payload));
         services.pushCounts.add(field);
