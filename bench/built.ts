@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import type * as clusterMembership from '../src/actors/cluster/membership.ts';
 import type * as actorsCommandClient from '../src/actors/command-client.ts';
 import type * as actorsMessages from '../src/actors/messages.ts';
-import type * as cliRunNode from '../src/cli/run-node.ts';
+import type * as cliRunNode from '../src/operations/run-node.ts';
 import type * as clock from '../src/platform/clock.ts';
 import type * as config from '../src/config/config.ts';
 import type * as eventsCodec from '../src/events/codec.ts';
@@ -32,7 +32,7 @@ interface Modules {
   'dist/actors/cluster/membership.js': typeof clusterMembership;
   'dist/actors/command-client.js': typeof actorsCommandClient;
   'dist/actors/messages.js': typeof actorsMessages;
-  'dist/cli/run-node.js': typeof cliRunNode;
+  'dist/operations/run-node.js': typeof cliRunNode;
   'dist/platform/clock.js': typeof clock;
   'dist/config/config.js': typeof config;
   'dist/events/codec.js': typeof eventsCodec;

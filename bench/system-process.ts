@@ -1,4 +1,4 @@
-import type { OwnNode } from '../src/cli/run-node.ts';
+import type { OwnNode } from '../src/operations/run-node.ts';
 import type { Page } from '../src/projections/pages.ts';
 import type { PostRow } from '../src/network/model/post-row.ts';
 import type { UserId } from '../src/events/ids.ts';
@@ -53,7 +53,7 @@ const handlers = {
   async start({ directory, env = {} }: StartOptions): Promise<{ port: number; floorPort: number }> {
     const { readConfig } = await built('dist/config/config.js');
     const { createLogger } = await built('dist/platform/logger.js');
-    const { runNode } = await built('dist/cli/run-node.js');
+    const { runNode } = await built('dist/operations/run-node.js');
     const config = readConfig({ data: directory, port: '0', label: 'bench' }, env);
     own = await runNode(config, ['gateway', 'actors', 'projections'], createLogger('warn'));
     constant = await startConstantGateway(own.node);

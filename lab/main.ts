@@ -5,7 +5,7 @@ import { freemem } from 'node:os';
 import { join } from 'node:path';
 import { loadScenario } from '../src/operations/load/load-scenario.ts';
 import { systemClock } from '../src/platform/clock.ts';
-import { UsageError } from '../src/cli/terminal/arguments.ts';
+import { UsageError } from '../src/config/usage-error.ts';
 import { compareRuns } from './compare.ts';
 import { measureOthers } from './cpu-meter.ts';
 import { canLimitCpu } from './cpu-limit.ts';

@@ -34,7 +34,7 @@ const programs = {
   main,
   embed: join(dist, 'cli', 'embed.js'),
   worker: join(dist, 'cli', 'worker.js'),
-  background: join(dist, 'cli', 'control', 'background-process.js'),
+  background: join(dist, 'operations', 'jobs', 'background-process.js'),
   decoder: join(dist, 'media', 'decoder-process.js'),
 };
 const [inputs] = await Promise.all([bundleModules(programs, bundle), bundleScript(main, bundle), pages]);

@@ -1,12 +1,14 @@
 import { systemClock } from '../platform/clock.ts';
 import { ConfigError, unknownVariables } from '../config/config.ts';
 import { readVersion } from '../platform/version.ts';
-import { UsageError, helpText, hint, parseArguments, section, unknownVariableText } from './terminal/arguments.ts';
+import { UsageError } from '../config/usage-error.ts';
+import { helpText, parseArguments, section, unknownVariableText } from './terminal/arguments.ts';
+import { hint } from '../text/spelling-hint.ts';
 import type { CommandContext, CommandGroup, CommandModule } from './command.ts';
 import { watchInterrupts } from './terminal/interrupts.ts';
 import type { Terminal } from './terminal/terminal.ts';
 import { openTerminal } from './terminal/terminal.ts';
-import { lineByLine } from './terminal/users-text.ts';
+import { lineByLine } from '../text/control-characters.ts';
 
 export const commands: Readonly<Record<string, { readonly summary: string; load(): Promise<CommandModule | CommandGroup> }>> = {
   start: { summary: 'run everything in one process, or some roles of a cluster', load: () => import('./commands/start.ts') },
@@ -34,7 +36,7 @@ export const commands: Readonly<Record<string, { readonly summary: string; load(
   },
   unlock: { summary: 'lift all locks on log-ins', load: () => import('./commands/unlock.ts') },
   load: { summary: 'drive a running system as many people would, and measure', load: () => import('./commands/load.ts') },
-  track: { summary: 'follow a stream of messages and show those with some words', load: () => import('./track/track.ts') },
+  track: { summary: 'follow a stream of messages and show those with some words', load: () => import('./commands/track.ts') },
   schema: { summary: 'print the GraphQL schema for clients', load: () => import('./commands/schema.ts') },
   status: { summary: 'show what runs and how far behind it is', load: () => import('./commands/status.ts') },
 };
@@ -69,8 +71,7 @@ export async function runCommandLine(argv: readonly string[]): Promise<number> {
       clock: systemClock,
       interrupts,
       // Handed to commands, since a node loads their files for the jobs in them.
-      doJob: async ({ name }, wish, where) =>
-        (await import('./control/do-job.ts')).doJob({ job: name, arguments: wish }, where, context) as never,
+      doJob: async ({ name }, wish, where) => (await import('./do-job.ts')).doJob({ job: name, arguments: wish }, where, context) as never,
     };
     try {
       return await module.run(given, context);

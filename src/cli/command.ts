@@ -4,12 +4,12 @@ import type { Config } from '../config/config.ts';
 import { requireDataDirectory } from '../platform/disk/data-directory.ts';
 import { serverSettings } from '../config/settings.ts';
 import type { Role } from '../config/settings.ts';
-import type { Job } from './control/job.ts';
-import type { ControlRequest } from './control/protocol.ts';
+import type { Job } from '../operations/jobs/job.ts';
+import type { ControlRequest } from '../operations/control/protocol.ts';
 import type { Arguments, CommandSpec } from './terminal/arguments.ts';
 import type { Interrupts } from './terminal/interrupts.ts';
 import type { Terminal } from './terminal/terminal.ts';
-import { jsonDocument } from './terminal/users-text.ts';
+import { jsonDocument } from '../text/control-characters.ts';
 
 /** What every command can use. */
 export interface CommandContext {

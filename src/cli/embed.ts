@@ -7,7 +7,7 @@ import { createLogger } from '../platform/logger.ts';
 export async function startStarling(settings: StarlingSettings = {}): Promise<Starling> {
   const { port = 0, logLevel = 'warn', ...texts } = settings;
   const config = readConfig({ ...texts, logLevel, port: String(port) }, {}, false);
-  const { runNode } = await import('./run-node.ts');
+  const { runNode } = await import('../operations/run-node.ts');
   const { node, stop } = await runNode(config, config.roles, createLogger(config.logLevel));
   return { url: node.url!, stop };
 }

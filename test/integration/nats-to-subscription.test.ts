@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { runNode } from '../../src/cli/run-node.ts';
+import { runNode } from '../../src/operations/run-node.ts';
 import { readConfig } from '../../src/config/config.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { natsMissing, startNatsServer } from '../support/nats-server.ts';

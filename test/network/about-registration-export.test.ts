@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
-import type { JobName } from '../../src/cli/control/protocol.ts';
+import type { JobName } from '../../src/operations/control/protocol.ts';
 import { limits } from '../../src/config/limits.ts';
 import { batchSize } from '../../src/network/model/export/batches.ts';
 import { gql, gqlAnswer, register } from '../support/graphql-client.ts';

@@ -1,7 +1,7 @@
 import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { StatusReport } from '../../src/cli/control/status-report.ts';
+import type { StatusReport } from '../../src/operations/status/node-status.ts';
 import { verifySystem } from '../../src/operations/verify/verify-system.ts';
 import { postgresFolder } from '../../src/platform/disk/data-directory.ts';
 import { closeRegistration } from '../../src/gateway/sessions/operator-locks.ts';

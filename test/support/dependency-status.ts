@@ -1,4 +1,4 @@
-import type { StatusReport } from '../../src/cli/control/status-report.ts';
+import type { StatusReport } from '../../src/operations/status/node-status.ts';
 import { eventually } from './wait-for.ts';
 import type { WholeSystem } from './whole-system.ts';
 

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { runNode } from '../../src/cli/run-node.ts';
+import { runNode } from '../../src/operations/run-node.ts';
 import { readConfig } from '../../src/config/config.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import type { Logger } from '../../src/platform/logger.ts';

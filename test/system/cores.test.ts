@@ -3,7 +3,7 @@ import { Agent, request } from 'node:http';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { requestJob } from '../../src/cli/control/client.ts';
+import { requestJob } from '../../src/operations/control/client.ts';
 import { controlSocketOf } from '../../src/platform/disk/data-directory.ts';
 import { makeFreshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';

@@ -4,7 +4,7 @@ import { gunzipSync } from 'node:zlib';
 import { createClient } from 'graphql-ws';
 import { WebSocket } from 'ws';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { publicPosts } from '../../src/cli/track/public-posts.ts';
+import { publicPosts } from '../../src/operations/track/public-posts.ts';
 import { gql } from '../support/graphql-client.ts';
 import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';

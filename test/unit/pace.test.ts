@@ -4,7 +4,7 @@ import type { Wanted } from '../../src/actors/command-attempt.ts';
 import type { Answer } from '../../src/actors/messages.ts';
 import { syncAlong } from '../../src/operations/backup/share-disk.ts';
 import { createAbsent } from '../../src/operations/import/sending/absent.ts';
-import { gentleAheadMax, gentleUsersMax, throttledCommands } from '../../src/operations/import/sending/paced-commands.ts';
+import { gentleAheadMax, gentleUsersMax, throttledCommands } from '../../src/operations/import/sending/throttled-commands.ts';
 import { runPhase } from '../../src/operations/import/sending/run-phase.ts';
 import type { LogId, UserId } from '../../src/events/ids.ts';
 import { silentLogger } from '../../src/platform/logger.ts';

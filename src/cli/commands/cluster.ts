@@ -16,7 +16,7 @@ import { startNodes } from '../../operations/cluster/start-nodes.ts';
 import { startSharedServers } from '../../operations/cluster/start-servers.ts';
 import type { CommandContext } from '../command.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
-import { UsageError } from '../terminal/arguments.ts';
+import { UsageError } from '../../config/usage-error.ts';
 import { aborted } from '../terminal/interrupts.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 
@@ -64,7 +64,7 @@ export async function run(given: Arguments, { terminal, clock, interrupts }: Com
     await assertFree(natsPorts, 'choose other ports with --nats-port');
     await assertFree([config.port], 'choose another port with --port', config.host);
 
-    const ports = { directory, started, terminal, clock, logger, signal: interrupts.signal };
+    const ports = { directory, started, output: terminal, clock, logger, signal: interrupts.signal };
     const servers = await startSharedServers(config, { path: nats.path, ports: natsPorts }, ports, stack);
     const gatewayPorts = await startNodes(counts, { ...servers, directory, demo, operators: demo ? 'everybody' : config.operators });
     const balancer = await startBalancer(config, gatewayPorts);

@@ -1,25 +1,14 @@
 import { resolve } from 'node:path';
 import { readConfig } from '../../config/config.ts';
-import { noPassword } from '../../network/identity/accounts/ways-in.ts';
-import { hashPassword } from '../../gateway/sessions/passwords.ts';
 import { limits } from '../../config/limits.ts';
-import type { Node } from '../../node/node.ts';
 import { serverSettings } from '../../config/settings.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
-import { UsageError } from '../terminal/arguments.ts';
-import { waitUntilReadable } from '../control/as-operator.ts';
-import { aHandle, aNumber, aPath, aSwitch, aText, job, oneOf, optional, wrong } from '../control/job.ts';
-import { JobFailed } from '../control/protocol.ts';
-import type { JobContext } from '../control/server.ts';
+import { UsageError } from '../../config/usage-error.ts';
 import type { CommandContext } from '../command.ts';
-import { importNetwork } from '../../operations/import/import-network.ts';
-import { type Intake, openIntake } from '../../operations/import/pictures/intake.ts';
 import { postsFormats } from '../../operations/import/posts-format.ts';
-import { throttledCommands } from '../../operations/import/sending/paced-commands.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
-import { withReport } from '../../operations/import/report-file.ts';
-import { summaryLines } from '../../operations/import/summary-lines.ts';
-import { parseUrl } from '../../text/parse-url.ts';
+import { summaryLines } from '../output/import-summary.ts';
+import { importJob } from '../../operations/import/job.ts';
 
 export const spec: CommandSpec = {
   name: 'import',
@@ -93,83 +82,4 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const summary = await context.doJob(importJob, wish, { config, roles: ['actors', 'projections'] });
   for (const line of summaryLines(summary, given.text)) context.terminal.print(line);
   return 0;
-}
-
-/** Nodes that run an import. A second one would only fill the mailboxes. */
-const importing = new WeakSet<Node>();
-
-function aHost(value: unknown, name: string): string {
-  const host = parseUrl(`https://${aText(value, name).replace(/^https?:\/\//, '')}`)?.host;
-  if (host === undefined) throw wrong(name, 'must be a host name, such as mastodon.social');
-  return host;
-}
-
-const takes = {
-  follows: optional(aPath),
-  posts: optional(aPath),
-  postsFormat: optional(oneOf(postsFormats)),
-  author: optional(aHandle),
-  reactions: optional(aPath),
-  messages: optional(aPath),
-  server: optional(aHost),
-  followersOnly: aSwitch,
-  report: optional(aPath),
-  password: optional(aText),
-  seed: aNumber(1, 0, 2 ** 32 - 1),
-  inFlight: aNumber(limits.importInFlightDefault, 1, limits.importInFlightMax),
-};
-
-export const importJob = job('import', takes, async (node, { password, report, ...wish }, context) => {
-  if ((wish.follows ?? wish.posts ?? wish.messages) === undefined) throw wrong('follows', 'is needed, or "posts"');
-  if (importing.has(node)) throw new JobFailed('BUSY', 'another import is running: wait for its end');
-  importing.add(node);
-  let intake: Intake | undefined;
-  async function open() {
-    intake ??= await openIntake(node);
-    // The read model says which posts an earlier import has written.
-    if (intake) await waitUntilReadable(node, context);
-    return intake;
-  }
-  const { readSide } = node;
-  const readModels = readSide && (() => waitUntilReadable(node, context).then(() => readSide.database));
-  try {
-    const request = { ...wish, passwordHash: password === undefined ? noPassword : await hashPassword(password) };
-    const ports = {
-      commands: throttledCommands(node),
-      throttle: node.throttle,
-      namespace: node.log.namespace,
-      clock: node.clock,
-      readModels,
-    };
-    const summary = await withReport(report, (writeReport) =>
-      importNetwork(request, { ...ports, openIntake: open, writeReport, ...context }),
-    );
-    await waitUntilProjected(node, context);
-    return summary;
-  } finally {
-    importing.delete(node);
-    await intake?.close();
-  }
-});
-
-/** Waits until the read models have all events that are in the log now. Returns at once on a node without projections. */
-async function waitUntilProjected(node: Node, context: JobContext): Promise<void> {
-  const tail = await node.log.tail();
-  const { running = [], caughtUp } = node.readSide ?? {};
-  if (tail === undefined || running.length === 0) return;
-  const total = tail.position.commit;
-  for (;;) {
-    const statuses = await Promise.all(running.map((projection) => projection.status()));
-    const stopped = statuses.find((status) => status.stoppedBy !== null);
-    if (stopped) throw new JobFailed('PROJECTION_STOPPED', `the read model "${stopped.name}" has stopped: ${stopped.stoppedBy}`);
-    const done = Math.min(...statuses.map((status) => status.position?.commit ?? 0));
-    context.report({ phase: 'read models', done, total, unit: 'commits' });
-    if (done >= total) return;
-    context.signal.throwIfAborted();
-    await caughtUp?.waitFor(
-      statuses.map((status) => status.name),
-      tail.position,
-      500,
-    );
-  }
 }

@@ -1,19 +1,9 @@
 import { limits } from '../../config/limits.ts';
-import { linkOf } from '../../network/identity/registration/invitations.ts';
-import {
-  invite,
-  listIssuerHandles,
-  listOpenInvitations,
-  revokeInvitation,
-} from '../../network/identity/registration/service/invitations.ts';
-import { getRegistrationMode } from '../../network/identity/registration/service/mode.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandGroup, CommandModule } from '../command.ts';
-import { asOperator } from '../control/as-operator.ts';
-import { aNumber, aText, job, optional } from '../control/job.ts';
-import { JobFailed } from '../control/protocol.ts';
-import { minuteOf, onOneLine } from '../terminal/users-text.ts';
+import { minuteOf, onOneLine } from '../../text/control-characters.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
+import { createInvitationJob, listInvitationsJob, endInvitationJob } from '../../operations/admin/registration.ts';
 
 const create: CommandModule = {
   spec: {
@@ -33,7 +23,7 @@ const create: CommandModule = {
     const days = wholeNumber(given, 'days', 7, 1, limits.invitationDaysMax);
     const place = await moderated(given);
     const { isClosed, ...made } = await context.doJob(
-      createJob,
+      createInvitationJob,
       { uses, days, note: given.text['note'], publicUrl: place.config.publicUrl },
       place,
     );
@@ -42,27 +32,10 @@ const create: CommandModule = {
   },
 };
 
-export const createJob = job(
-  'create-invitation',
-  {
-    uses: aNumber(1, 1, limits.invitationUsesMax),
-    days: aNumber(7, 1, limits.invitationDaysMax),
-    note: optional(aText),
-    publicUrl: optional(aText),
-  },
-  async (node, { uses, days, note = '', publicUrl = node.publicUrl ?? node.url }, context) => {
-    if (publicUrl === undefined)
-      throw new JobFailed('URL_UNKNOWN', 'no gateway runs here: say with --public-url where people reach the site');
-    const caller = asOperator(node, context);
-    const made = await invite(caller, { uses, days, note: onOneLine(note) });
-    return { code: made.code, url: linkOf(made, publicUrl), isClosed: (await getRegistrationMode(caller)) === 'CLOSED' };
-  },
-);
-
 const list: CommandModule = {
   spec: { ...systemSettings, name: 'invitation list', summary: 'List the invitations that have not ended.', options: jsonOption },
   async run(given, context) {
-    const found = await context.doJob(listJob, {}, await moderated(given));
+    const found = await context.doJob(listInvitationsJob, {}, await moderated(given));
     const lines = found.invitations.map(
       (each) =>
         `${each.code}  until ${minuteOf(each.expiresAt)} UTC  ${each.used} of ${each.uses} used  ${onOneLine(each.note)}${each.createdBy ? `  by ${each.createdBy}` : ''}`,
@@ -71,13 +44,6 @@ const list: CommandModule = {
     return answer(given, context, { invitations }, lines.join('\n') || 'There are no invitations.');
   },
 };
-
-export const listJob = job('list-invitations', {}, async (node, _, context) => {
-  const caller = asOperator(node, context);
-  const found = await listOpenInvitations(caller);
-  const handles = await listIssuerHandles(caller, found);
-  return { invitations: found.map(({ issuerId: _id, ...invitation }, at) => ({ ...invitation, createdBy: handles[at] ?? null })) };
-});
 
 const end: CommandModule = {
   spec: {
@@ -90,15 +56,10 @@ const end: CommandModule = {
     answer(
       given,
       context,
-      await context.doJob(endJob, { code: given.positionals[0] }, await moderated(given)),
+      await context.doJob(endInvitationJob, { code: given.positionals[0] }, await moderated(given)),
       'The invitation has ended.',
     ),
 };
-
-export const endJob = job('end-invitation', { code: aText }, async (node, { code }, context) => {
-  if (await revokeInvitation(asOperator(node, context), code)) return {};
-  throw new JobFailed('INVITATION_NOT_FOUND', 'there is no such invitation: "starling invitation list" shows them');
-});
 
 export const group: CommandGroup = {
   name: 'invitation',

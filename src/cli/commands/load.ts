@@ -4,13 +4,14 @@ import { createInterface } from 'node:readline';
 import { ScenarioFailed, runLoad } from '../../operations/load/run-load.ts';
 import type { LoadOptions, LoadResult, Second } from '../../operations/load/run-load.ts';
 import { loadScenario, placeOf, scenarios } from '../../operations/load/load-scenario.ts';
-import { checkReachable, readUrl } from '../../operations/load/target.ts';
+import { checkReachable } from '../../operations/load/target.ts';
+import { readUrl } from '../terminal/gateway-url.ts';
 import { openRecords } from '../../operations/load/records.ts';
-import { secondLine, summaryLines } from '../../operations/load/report.ts';
+import { secondLine, summaryLines } from '../output/load-report.ts';
 import type { CommandContext } from '../command.ts';
 import { createProgressDisplay } from '../terminal/progress.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
-import { UsageError } from '../terminal/arguments.ts';
+import { UsageError } from '../../config/usage-error.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 
 export const spec: CommandSpec = {

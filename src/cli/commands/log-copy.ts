@@ -6,7 +6,7 @@ import { createLogger } from '../../platform/logger.ts';
 import { describeState } from '../../network/state-tables.ts';
 import { systemRandom } from '../../platform/random.ts';
 import { serverSettings } from '../../config/settings.ts';
-import { UsageError } from '../terminal/arguments.ts';
+import { UsageError } from '../../config/usage-error.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import type { CommandContext } from '../command.ts';
 import { compareLogs } from '../../operations/log-copy/compare-logs.ts';
@@ -16,7 +16,7 @@ import type { CopiedSystem } from '../../operations/log-copy/copy-system.ts';
 import { forgetDeleted } from '../../operations/log-copy/forget.ts';
 import { addressForms, isSameLog, openLogToRead, parseLogAddress } from '../../operations/log-copy/log-address.ts';
 import type { LogAddress, LogPorts } from '../../operations/log-copy/log-address.ts';
-import type { JobContext } from '../control/server.ts';
+import type { JobContext } from '../../operations/jobs/context.ts';
 import { createProgressDisplay } from '../terminal/progress.ts';
 
 export const spec: CommandSpec = {

@@ -1,8 +1,6 @@
-import { deleteAnyPost } from '../../network/moderation/administration/service/posts.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandGroup, CommandModule } from '../command.ts';
-import { asOperator, jobFailureOf } from '../control/as-operator.ts';
-import { aText, job } from '../control/job.ts';
+import { deletePostJob } from '../../operations/admin/moderation.ts';
 
 const remove: CommandModule = {
   spec: {
@@ -18,12 +16,6 @@ const remove: CommandModule = {
     return answer(given, context, post, `The post of ${post.author} is deleted.`);
   },
 };
-
-export const deletePostJob = job('delete-post', { id: aText }, async (node, { id }, context) => {
-  const result = await deleteAnyPost(asOperator(node, context), id.trim().toLowerCase());
-  if (result.ok) return { id: result.postId, author: result.author };
-  throw jobFailureOf(result, { 'post-not-found': `there is no post ${JSON.stringify(id)}: is it deleted already?` });
-});
 
 export const group: CommandGroup = {
   name: 'post',

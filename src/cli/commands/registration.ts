@@ -1,11 +1,8 @@
-import { setRegistrationMode } from '../../network/identity/registration/service/mode.ts';
-import { ways } from '../../network/identity/registration/ways.ts';
 import { existingSystem, systemSettings } from '../command.ts';
 import type { CommandContext } from '../command.ts';
-import { asOperator } from '../control/as-operator.ts';
-import { aSwitch, job, oneOf, optional } from '../control/job.ts';
-import { UsageError } from '../terminal/arguments.ts';
+import { UsageError } from '../../config/usage-error.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
+import { registrationJob } from '../../operations/admin/registration.ts';
 
 export const spec: CommandSpec = {
   name: 'registration',
@@ -34,8 +31,3 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   context.terminal.print(state.says);
   return 0;
 }
-
-export const registrationJob = job('registration', { open: aSwitch, way: optional(oneOf(ways)) }, async (node, { open, way }, context) => {
-  await setRegistrationMode(asOperator(node, context), way ?? (open ? 'OPEN' : 'CLOSED'));
-  return {};
-});

@@ -1,16 +1,13 @@
 import { describeState } from '../../network/state-tables.ts';
-import { projectionNames, projections } from '../../network/tables.ts';
+import { projectionNames } from '../../network/tables.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
-import { UsageError, hint } from '../terminal/arguments.ts';
+import { UsageError } from '../../config/usage-error.ts';
+import { hint } from '../../text/spelling-hint.ts';
 import type { CommandContext } from '../command.ts';
 import { duration } from '../terminal/progress.ts';
-import type { Node } from '../../node/node.ts';
-import { replay, rollback } from '../../projections/replay/replay.ts';
 import type { ProjectionReplay } from '../../projections/replay/replay.ts';
 import { existingSystem, systemSettings } from '../command.ts';
-import { openBackground } from '../control/background.ts';
-import { aSwitch, job, oneOf, optional, readSideOf } from '../control/job.ts';
-import type { JobContext } from '../control/server.ts';
+import { replayJob, rollbackJob } from '../../operations/replay/jobs.ts';
 
 export const spec: CommandSpec = {
   name: 'replay',
@@ -50,37 +47,6 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const swapped = report.projections.every((each) => each.swapped);
   if (!swapped) terminal.say(`${terminal.red('Nothing was swapped.')} The live rows are as they were; --force swaps nevertheless.`);
   return swapped ? 0 : 1;
-}
-
-const aProjection = optional(oneOf(projectionNames));
-
-export const replayJob = job('replay', { projection: aProjection, force: aSwitch }, async (node, { projection, force }, context) => {
-  const { replayEvents } = node.metrics;
-  const background = await openBackground(node);
-  return replay({
-    ...optionsOf(node, projection, context),
-    force,
-    background,
-    onProgress: ({ phase, eventsDone, eventsTotal }) => {
-      replayEvents.set({ are: 'done' }, eventsDone);
-      replayEvents.set({ are: 'total' }, eventsTotal);
-      if (phase === 'loading') context.report({ phase: 'rebuilding', done: eventsDone, total: eventsTotal, unit: 'events' });
-      else if (phase !== 'done') context.report({ phase, done: 0, total: 0, unit: 'events' });
-    },
-  }).finally(() => {
-    replayEvents.reset();
-    return background?.database.close();
-  });
-});
-
-export const rollbackJob = job('rollback', { projection: aProjection }, (node, { projection }, context) =>
-  rollback(optionsOf(node, projection, context)),
-);
-
-function optionsOf(node: Node, only: string | undefined, { signal }: JobContext) {
-  const chosen = projections.filter(({ name }) => only === undefined || name === only);
-  const { log, clock, logger, throttle } = node;
-  return { projections: chosen, log, database: readSideOf(node).database, clock, logger, throttle, signal };
 }
 
 function describe(result: ProjectionReplay, count: (value: number) => string): string[] {

@@ -1,19 +1,10 @@
-import type { CommandLine } from '../../network/identity/roles/caller.ts';
-import type { ReportRow } from '../../network/moderation/reports/queries.ts';
-import { closeReport, getReport, listReports } from '../../network/moderation/reports/service/review.ts';
 import type { ListedReport } from '../../network/moderation/reports/service/review.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandGroup, CommandModule } from '../command.ts';
-import { asOperator, jobFailureOf } from '../control/as-operator.ts';
-import { aNumber, aSwitch, aText, job, optional } from '../control/job.ts';
-import { JobFailed } from '../control/protocol.ts';
-import { counted } from '../terminal/counted.ts';
-import { jsonDocument, minuteOf, onOneLine } from '../terminal/users-text.ts';
+import { counted } from '../../text/counted.ts';
+import { jsonDocument, minuteOf, onOneLine } from '../../text/control-characters.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
-
-/** Reports that one call shows. */
-const countDefault = 20;
-const countMax = 10_000;
+import { countDefault, countMax, listReportsJob, closeReportJob } from '../../operations/admin/moderation.ts';
 
 const list: CommandModule = {
   spec: {
@@ -42,13 +33,6 @@ const list: CommandModule = {
   },
 };
 
-const filter = { onlyOpen: aSwitch, after: optional(aText), count: aNumber(countDefault, 1, countMax) };
-export const listReportsJob = job('list-reports', filter, async (node, { onlyOpen, after: typed, count }, context) => {
-  const caller = asOperator(node, context);
-  const after = typed === undefined ? null : (await reportOf(caller, typed)).id;
-  return listReports(caller, { onlyOpen, after, count });
-});
-
 const close: CommandModule = {
   spec: {
     ...systemSettings,
@@ -63,25 +47,11 @@ const close: CommandModule = {
   },
 };
 
-export const closeReportJob = job('close-report', { id: aText }, async (node, { id: typed }, context) => {
-  const caller = asOperator(node, context);
-  const report = await reportOf(caller, typed);
-  const result = await closeReport(caller, report);
-  if (!result.ok) throw jobFailureOf(result);
-  return { id: report.id, changed: result.changed };
-});
-
 export const group: CommandGroup = {
   name: 'report',
   summary: 'See and close what users have reported.',
   actions: { list, close },
 };
-
-async function reportOf(caller: CommandLine, typed: string): Promise<ReportRow> {
-  const report = await getReport(caller, typed.trim().toLowerCase());
-  if (report !== undefined) return report;
-  throw new JobFailed('REPORT_NOT_FOUND', `there is no report ${JSON.stringify(typed)}: "starling report list" shows their ids`);
-}
 
 function forPrograms(report: ListedReport) {
   const { reportedAt, closedAt } = report;

@@ -7,7 +7,7 @@ import { describePlan } from '../../node/cores/plan.ts';
 import type { Node } from '../../node/node.ts';
 import { roles as allRoles } from '../../config/settings.ts';
 import type { CommandContext } from '../command.ts';
-import type { OwnNode } from '../run-node.ts';
+import type { OwnNode } from '../../operations/run-node.ts';
 import { aborted } from '../terminal/interrupts.ts';
 import { duration } from '../terminal/progress.ts';
 import type { Terminal } from '../terminal/terminal.ts';
@@ -23,7 +23,7 @@ export async function runUntilStopped(
   const config: Config = wantsDemo ? { ...configured, operators: 'everybody' } : configured;
   refuseIncompleteSettings(config);
   const logger = createLogger(config.logLevel);
-  const [{ keepsFiles }, { runNode }] = await Promise.all([import('../../node/launch.ts'), import('../run-node.ts')]);
+  const [{ keepsFiles }, { runNode }] = await Promise.all([import('../../node/launch.ts'), import('../../operations/run-node.ts')]);
   terminal.say(`Starling starts${keepsFiles(config, config.roles) ? ` on ${config.dataDirectory}` : ''} …`);
   const plan = config.roles.includes('gateway') ? describePlan(config) : undefined;
   if (plan !== undefined) terminal.say(plan);

@@ -4,13 +4,14 @@ import { holderOf } from '../../platform/disk/directory-lock.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { shardCount } from '../../transport/subjects.ts';
 import { serverSettings } from '../../config/settings.ts';
-import { section, UsageError } from '../terminal/arguments.ts';
+import { section } from '../terminal/arguments.ts';
+import { UsageError } from '../../config/usage-error.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
-import type { ClusterReport } from '../../operations/cluster/cluster-status.ts';
+import type { ClusterReport } from '../../operations/status/cluster-status.ts';
 import type { CommandContext } from '../command.ts';
-import { NotRunning, requestJob } from '../control/client.ts';
+import { NotRunning, requestJob } from '../../operations/control/client.ts';
 import { duration } from '../terminal/progress.ts';
-import type { LogStatus, NodeStatus, StatusReport } from '../control/status-report.ts';
+import type { LogStatus, NodeStatus, StatusReport } from '../../operations/status/node-status.ts';
 import type { PictureStatus } from '../../network/reporting/dashboard/picture-status.ts';
 
 /** How long `status` waits for the node: longer than the node needs to notice that its log or database is away. */
@@ -79,7 +80,7 @@ async function showCluster(
   // Beside the answer only warnings are worth a line.
   const config = readConfig(given.flags, undefined, true, { log: 'jetstream' });
   const logger = createLogger(config.logLevel);
-  const { readClusterStatus } = await import('../../operations/cluster/cluster-status.ts');
+  const { readClusterStatus } = await import('../../operations/status/cluster-status.ts');
   const report = await readClusterStatus({ ...config, natsUrl: config.natsUrl ?? [] }, { clock, logger }, interrupts.signal);
   onNodes(report.nodes);
   if (given.switches.has('json')) terminal.print(JSON.stringify({ running: report.nodes.length > 0, ...report }, null, 2));

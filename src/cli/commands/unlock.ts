@@ -1,9 +1,7 @@
-import { unlockLogins } from '../../network/moderation/administration/service/accounts.ts';
 import { existingSystem, systemSettings } from '../command.ts';
 import type { CommandContext } from '../command.ts';
-import { asOperator } from '../control/as-operator.ts';
-import { job } from '../control/job.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
+import { unlockJob } from '../../operations/admin/sign-in.ts';
 
 export const spec: CommandSpec = {
   name: 'unlock',
@@ -17,6 +15,3 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   context.terminal.print(anybody === false ? 'Nobody was locked out.' : 'Whoever was locked out can log in again.');
   return 0;
 }
-
-/** `anybody`: false where certainly nobody was locked out. */
-export const unlockJob = job('unlock', {}, async (node, _, context) => ({ anybody: await unlockLogins(asOperator(node, context)) }));

@@ -1,35 +1,24 @@
-import type { Handle } from '../../platform/handle.ts';
-import { hasCode } from '../../gateway/errors.ts';
-import type { CommandLine } from '../../network/identity/roles/caller.ts';
-import {
-  createAccount,
-  deleteAnyAccount,
-  explainMissingAccount,
-  listAccounts,
-  restoreAccount,
-  setAccountPassword,
-  setRateLimitExemption,
-  suspendAccount,
-} from '../../network/moderation/administration/service/accounts.ts';
-import type { AccountResult } from '../../network/moderation/administration/service/accounts.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandContext, CommandGroup, CommandModule } from '../command.ts';
-import { asOperator, jobFailureOf } from '../control/as-operator.ts';
-import { aHandle, aNumber, aSwitch, aText, job, optional } from '../control/job.ts';
-import { JobFailed } from '../control/protocol.ts';
-import type { JobName } from '../control/protocol.ts';
-import { hint } from '../terminal/arguments.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import { passwordNotes, passwordOption, readNewPassword } from '../terminal/new-password.ts';
 import { askOnTerminal, isAskedByPerson } from '../terminal/questions.ts';
-import { jsonDocument, minuteOf, onOneLine } from '../terminal/users-text.ts';
+import { jsonDocument, minuteOf, onOneLine } from '../../text/control-characters.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { exportUser } from './user-export.ts';
 import { link } from './user-link.ts';
-
-/** Users that one call shows. */
-const countDefault = 100;
-const countMax = 10_000;
+import {
+  countDefault,
+  countMax,
+  listUsersJob,
+  createUserJob,
+  passwordJob,
+  exemptJob,
+  suspendJob,
+  restoreJob,
+  deleteUserJob,
+  changeJob,
+} from '../../operations/admin/users.ts';
 
 const list: CommandModule = {
   spec: {
@@ -66,13 +55,6 @@ const list: CommandModule = {
   },
 };
 
-export const listUsersJob = job(
-  'list-users',
-  { prefix: optional(aText), suspended: aSwitch, newest: aSwitch, after: optional(aHandle), count: aNumber(countDefault, 1, countMax) },
-  (node, { prefix = '', suspended, newest, after = null, count }, context) =>
-    listAccounts(asOperator(node, context), { prefix, onlySuspended: suspended, newest, after, count }),
-);
-
 const create: CommandModule = {
   spec: {
     ...systemSettings,
@@ -90,10 +72,6 @@ const create: CommandModule = {
     return answer(given, context, { ...user, ...(generated && { password }) }, sentence);
   },
 };
-
-export const createUserJob = job('create-user', { handle: aHandle, name: optional(aText), password: aText }, (node, input, context) =>
-  changeAccount(asOperator(node, context), input.handle, (caller) => createAccount(caller, input).catch(asInvalidName)),
-);
 
 const givePassword: CommandModule = {
   spec: {
@@ -120,13 +98,6 @@ const givePassword: CommandModule = {
   },
 };
 
-export const passwordJob = job(
-  'password',
-  { handle: aHandle, password: aText, endOtherWays: optional(aSwitch) },
-  (node, { handle, password, endOtherWays: revokeOtherMethods = false }, context) =>
-    changeAccount(asOperator(node, context), handle, (caller) => setAccountPassword(caller, { handle, password, revokeOtherMethods })),
-);
-
 const exempt: CommandModule = {
   spec: {
     ...systemSettings,
@@ -151,13 +122,6 @@ const exempt: CommandModule = {
   },
 };
 
-export const exemptJob = job('exempt-user', { handle: aHandle, remove: aSwitch }, async (node, wanted, context) => {
-  const user = await changeAccount(asOperator(node, context), wanted.handle, (caller, handle) =>
-    setRateLimitExemption(caller, handle, !wanted.remove),
-  );
-  return { ...user, exempt: !wanted.remove };
-});
-
 const suspend: CommandModule = {
   spec: {
     ...systemSettings,
@@ -168,8 +132,6 @@ const suspend: CommandModule = {
   },
   run: (given, context) => change(given, context, suspendJob, 'is suspended.'),
 };
-
-export const suspendJob = changeJob('suspend-user', suspendAccount, 'is suspended already');
 
 const restore: CommandModule = {
   spec: {
@@ -182,8 +144,6 @@ const restore: CommandModule = {
   },
   run: (given, context) => change(given, context, restoreJob, 'is there again, and can log in.'),
 };
-
-export const restoreJob = changeJob('restore-user', restoreAccount, 'is not suspended');
 
 const remove: CommandModule = {
   spec: {
@@ -207,8 +167,6 @@ const remove: CommandModule = {
   },
 };
 
-export const deleteUserJob = changeJob('delete-user', deleteAnyAccount, 'is deleted already');
-
 export const group: CommandGroup = {
   name: 'user',
   summary: 'See who is there, open accounts, give passwords, suspend and delete.',
@@ -219,30 +177,4 @@ export const group: CommandGroup = {
 async function change(given: Arguments, context: CommandContext, by: ReturnType<typeof changeJob>, says: string): Promise<number> {
   const user = await context.doJob(by, { handle: given.positionals[0] }, await moderated(given));
   return answer(given, context, user, `${user.handle} ${says}`);
-}
-
-type AccountUseCase = (caller: CommandLine, handle: Handle) => Promise<AccountResult>;
-
-function changeJob(name: JobName, useCase: AccountUseCase, unchanged: string) {
-  return job(name, { handle: aHandle }, (node, { handle }, context) =>
-    changeAccount(asOperator(node, context), handle, useCase, unchanged),
-  );
-}
-
-/** With `unchanged`, the job fails with that message if there was nothing to do. */
-async function changeAccount(caller: CommandLine, handle: Handle, useCase: AccountUseCase, unchanged?: string) {
-  const result = await useCase(caller, handle);
-  if (!result.ok) throw result.error.code === 'user-not-found' ? await missingAccount(caller, handle) : jobFailureOf(result);
-  if (!result.changed && unchanged !== undefined) throw new JobFailed('UNCHANGED', `${handle} ${unchanged}`);
-  return { handle, id: result.userId };
-}
-
-async function missingAccount(caller: CommandLine, handle: Handle): Promise<JobFailed> {
-  const explanation = await explainMissingAccount(caller, handle);
-  if (explanation === 'deleted') return new JobFailed('USER_DELETED', `the account of ${handle} is deleted, for good`);
-  return new JobFailed('USER_NOT_FOUND', `there is no user "${handle}"${hint(handle, explanation)}`);
-}
-
-function asInvalidName(error: Error): never {
-  throw hasCode(error, 'BAD_USER_INPUT') ? new JobFailed('NAME_INVALID', error.message) : error;
 }

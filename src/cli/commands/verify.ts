@@ -11,7 +11,8 @@ import { createLogger } from '../../platform/logger.ts';
 import { systemRandom } from '../../platform/random.ts';
 import { createShutdownStack } from '../../node/shutdown-stack.ts';
 import { serverSettings } from '../../config/settings.ts';
-import { section, UsageError } from '../terminal/arguments.ts';
+import { section } from '../terminal/arguments.ts';
+import { UsageError } from '../../config/usage-error.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { localClusterSettings } from '../../operations/cluster/local-cluster.ts';
 import type { CommandContext } from '../command.ts';
@@ -26,7 +27,7 @@ import type { VerifyOptions } from '../../operations/verify/verify-system.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { warningsOfPasskeys } from '../../network/identity/passkeys/table.ts';
-import { JobFailed } from '../control/protocol.ts';
+import { JobFailed } from '../../operations/jobs/job-failed.ts';
 
 export const spec: CommandSpec = {
   name: 'verify',

@@ -1,6 +1,8 @@
 import { parseArgs } from 'node:util';
 import type { Setting, SettingName } from '../../config/settings.ts';
 import { settings } from '../../config/settings.ts';
+import { UsageError } from '../../config/usage-error.ts';
+import { hint, nearest } from '../../text/spelling-hint.ts';
 
 /** The arguments of a command. `--help` is made from it. */
 export interface CommandSpec {
@@ -33,12 +35,6 @@ export interface Arguments {
   readonly text: Readonly<Record<string, string>>;
   readonly switches: ReadonlySet<string>;
   readonly flags: Partial<Record<SettingName, string>>;
-}
-
-/** Wrong arguments: exit code 2. */
-export class UsageError extends Error {
-  readonly code = 'USAGE';
-  override readonly name = 'UsageError';
 }
 
 /** @throws {UsageError} which names the argument, and a similar one where there is one. */
@@ -131,21 +127,6 @@ export function section(heading: string, rows: readonly (readonly [string, strin
   return rows.length === 0 ? [] : ['', `${heading}:`, ...rows.map(([left, right]) => `  ${left.padEnd(width)}  ${right}`)];
 }
 
-/** `; did you mean …?` where a known name is at most two typing errors away. */
-export function hint(name: string, known: readonly string[], prefix = ''): string {
-  const near = nearest(name, known);
-  return near === undefined ? '' : `; did you mean ${prefix}${near}?`;
-}
-
-/** `form`: what is compared of a name. */
-function nearest(name: string, known: readonly string[], form = (text: string) => text): string | undefined {
-  const wanted = form(name);
-  const near = known
-    .map((candidate) => ({ candidate, distance: editDistance(wanted, form(candidate)) }))
-    .sort((a, b) => a.distance - b.distance)[0];
-  return near && near.distance <= 2 && near.distance < wanted.length ? near.candidate : undefined;
-}
-
 /** For variables that look like settings and are none. People forget which names begin with STARLING_, and where a line stands. */
 export function unknownVariableText(name: string): string {
   const known = Object.values(settings).map(({ environment }) => environment);
@@ -171,15 +152,4 @@ function meaningOf(spec: CommandSpec, name: SettingName): string {
 
 function describe(option: KnownOption): string {
   return option.setting ? `${option.says}; or ${settings[option.setting].environment}` : option.says;
-}
-
-/** Levenshtein's distance: insertions, deletions and replacements that turn one word into the other. */
-function editDistance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, index) => index);
-  for (let i = 1; i <= a.length; i++) {
-    const next = [i];
-    for (let j = 1; j <= b.length; j++) next[j] = Math.min(row[j]! + 1, next[j - 1]! + 1, row[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1));
-    row = next;
-  }
-  return row[b.length]!;
 }

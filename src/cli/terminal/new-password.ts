@@ -3,7 +3,7 @@ import { limits } from '../../config/limits.ts';
 import type { Random } from '../../platform/random.ts';
 import { systemRandom } from '../../platform/random.ts';
 import type { CommandContext } from '../command.ts';
-import { UsageError } from './arguments.ts';
+import { UsageError } from '../../config/usage-error.ts';
 import type { Arguments } from './arguments.ts';
 import { askSecret, isAskedByPerson, readFirstLine } from './questions.ts';
 

@@ -1,6 +1,6 @@
 import { Presets, SingleBar } from 'cli-progress';
 import type { Clock } from '../../platform/clock.ts';
-import type { Progress } from '../control/protocol.ts';
+import type { Progress } from '../../operations/jobs/context.ts';
 import type { Terminal } from './terminal.ts';
 
 /** Time between two lines of progress, where there is no bar. */

@@ -2,7 +2,7 @@ import { NodeEvents } from '../../network/reporting/dashboard/node-events.ts';
 import type { CommandContext } from '../command.ts';
 import { section } from './arguments.ts';
 import type { Terminal } from './terminal.ts';
-import type { NodeStatus } from '../control/status-report.ts';
+import type { NodeStatus } from '../../operations/status/node-status.ts';
 
 const pauseMs = 750;
 const happeningsShown = 8;

@@ -1,5 +1,5 @@
 import type { Arguments } from './arguments.ts';
-import { UsageError } from './arguments.ts';
+import { UsageError } from '../../config/usage-error.ts';
 
 /** An option that counts something. @throws {UsageError} */
 export function wholeNumber(given: Arguments, name: string, otherwise: number, min: number, max: number): number {

@@ -5,7 +5,7 @@ import { pipeline } from 'node:stream/promises';
 import { constants, createGzip, gunzipSync } from 'node:zlib';
 import { extract, Header } from 'tar';
 import type { GiveWay } from '../../platform/throttle.ts';
-import { JobFailed } from '../../cli/control/protocol.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
 import { damaged, manifestName } from './manifest.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
 

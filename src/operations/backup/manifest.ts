@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { siteKeyFile } from '../../platform/disk/site-key-file.ts';
 import type { GiveWay } from '../../platform/throttle.ts';
-import { JobFailed } from '../../cli/control/protocol.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
 
 export const manifestName = 'manifest.json';
 

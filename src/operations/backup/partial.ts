@@ -1,7 +1,7 @@
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { identityOf } from '../../platform/disk/process-identity.ts';
-import { JobFailed } from '../../cli/control/protocol.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
 
 // A backup collects its files in `FILE.partial-PID`, packs them into `FILE.partial-PID.tar.gz`, and renames that to FILE.
 // A backup that is killed leaves them. The next backup to the same file removes those whose process has ended.

@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { freeBytes } from '../../platform/disk/disk-space.ts';
 import { limits } from '../../config/limits.ts';
-import { JobFailed } from '../../cli/control/protocol.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
 
 /** The log is copied beside the backup, and then compressed into it. This assumes that it shrinks to half. Pictures do not shrink. */
 const logFactor = 1.5;

@@ -9,7 +9,7 @@ import { readFiles } from '../../media/store/read-files.ts';
 import { readUploads } from '../../network/instance/media/uploads.ts';
 import { uploadsState } from '../../network/instance/media/feature.ts';
 import type { Database } from '../../projections/postgres/database.ts';
-import type { JobContext } from '../../cli/control/server.ts';
+import type { JobContext } from '../jobs/context.ts';
 import { entryOf } from './archive.ts';
 import type { Entry } from './archive.ts';
 import { damaged, digest } from './manifest.ts';

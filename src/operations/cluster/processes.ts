@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import type { Clock } from '../../platform/clock.ts';
-import type { Terminal } from '../../cli/terminal/terminal.ts';
 import type { StartedProcesses } from './orphans.ts';
 import { showLines } from './readable-log.ts';
+import type { ClusterOutput } from './output.ts';
 
 /** Pause before a process that ended is started again. Its shards move in less than 3 s, which people shall see. */
 const restartPauseMs = 6_000;
@@ -37,12 +37,12 @@ interface Slot {
 }
 
 export function superviseProcesses(ports: {
-  terminal: Terminal;
+  output: ClusterOutput;
   clock: Clock;
   started: StartedProcesses;
   spawn?: typeof spawn;
 }): Processes {
-  const { terminal, clock, started } = ports;
+  const { output, clock, started } = ports;
   const spawnProcess = ports.spawn ?? spawn;
   const stopping = new AbortController();
   const running: Slot[] = [];
@@ -59,22 +59,20 @@ export function superviseProcesses(ports: {
       const child = spawnProcess(command, args, { env, stdio: ['ignore', 'pipe', 'pipe'], detached: true });
       slot.child = child;
       // Without streams, the program could not be started, and the error comes a moment later.
-      for (const stream of [child.stdout, child.stderr] as (Readable | undefined)[]) if (stream) showLines(stream, program, terminal);
+      for (const stream of [child.stdout, child.stderr] as (Readable | undefined)[]) if (stream) showLines(stream, program, output);
       const ended = new Promise<string>((resolve) => {
         child.once('error', (error) => resolve(`cannot be run: ${error.message}`));
         child.once('close', (code, signal) => resolve(signal === null ? `ended with exit code ${code}` : `was ended by ${signal}`));
       });
       if (child.pid !== undefined) {
         // An error here, as on a full disk, must not end the cluster. It only matters when we are killed: the next start does not find this process.
-        await started
-          .note(name, child.pid)
-          .catch((error: Error) => terminal.print(`${terminal.bold(name)} is not noted: ${error.message}`));
-        terminal.print(`${terminal.bold(name)} runs with pid ${child.pid}`);
+        await started.note(name, child.pid).catch((error: Error) => output.print(`${output.bold(name)} is not noted: ${error.message}`));
+        output.print(`${output.bold(name)} runs with pid ${child.pid}`);
       }
       const how = await ended;
       slot.child = undefined;
       if (stopping.signal.aborted) return;
-      terminal.print(`${terminal.bold(name)} ${how}; it is started again in ${restartPauseMs / 1000} s`);
+      output.print(`${output.bold(name)} ${how}; it is started again in ${restartPauseMs / 1000} s`);
       await clock.sleep(restartPauseMs, stopping.signal);
     }
   }

@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { isRecord, parseRecord } from '../../platform/json.ts';
-import type { Terminal } from '../../cli/terminal/terminal.ts';
+import type { ClusterOutput } from './output.ts';
 
 /** A line for people: our JSON becomes time, level (of warnings and errors) and message. Other lines stay as they are. */
 export function readableLine(line: string): string {
@@ -17,11 +17,11 @@ export function readableLine(line: string): string {
 export function showLines(
   stream: Readable,
   from: { readonly name: string; readonly shows?: (line: string) => boolean },
-  terminal: Terminal,
+  output: ClusterOutput,
 ): void {
-  const prefix = terminal.dim(from.name.padEnd(14));
+  const prefix = output.dim(from.name.padEnd(14));
   createInterface({ input: stream }).on('line', (line) => {
-    if (line.trim() !== '' && (from.shows?.(line) ?? true)) terminal.print(`${prefix} ${readableLine(line)}`);
+    if (line.trim() !== '' && (from.shows?.(line) ?? true)) output.print(`${prefix} ${readableLine(line)}`);
   });
 }
 

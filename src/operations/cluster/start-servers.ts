@@ -8,12 +8,12 @@ import type { Logger } from '../../platform/logger.ts';
 import type { ShutdownStack } from '../../node/shutdown-stack.ts';
 import { startEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
 import { systemRandom } from '../../platform/random.ts';
-import type { Terminal } from '../../cli/terminal/terminal.ts';
 import { superviseNatsHealth } from './nats-health.ts';
 import { configureNatsServers } from './nats-servers.ts';
 import { superviseProcesses } from './processes.ts';
 import type { Processes } from './processes.ts';
 import type { StartedProcesses } from './orphans.ts';
+import type { ClusterOutput } from './output.ts';
 
 export interface SharedServers {
   /** Runs the NATS servers, and can run more programs. */
@@ -28,15 +28,15 @@ export interface SharedServers {
 export async function startSharedServers(
   config: Config,
   natsServer: { readonly path: string; readonly ports: readonly number[] },
-  ports: { directory: DataDirectory; started: StartedProcesses; terminal: Terminal; clock: Clock; logger: Logger; signal: AbortSignal },
+  ports: { directory: DataDirectory; started: StartedProcesses; output: ClusterOutput; clock: Clock; logger: Logger; signal: AbortSignal },
   stack: ShutdownStack,
 ): Promise<SharedServers> {
-  const { directory, terminal, clock } = ports;
-  terminal.print('PostgreSQL starts …');
+  const { directory, output, clock } = ports;
+  output.print('PostgreSQL starts …');
   const postgres = await startEmbeddedPostgres({ ...ports, directory: directory.inside(postgresFolder), environment: readProgramSearch() });
   stack.push('PostgreSQL', () => postgres.stop());
   const { host, user, database } = postgres.connection;
-  terminal.print(`${terminal.bold('postgresql')} runs with pid ${postgres.pid()}`);
+  output.print(`${output.bold('postgresql')} runs with pid ${postgres.pid()}`);
 
   const processes = superviseProcesses(ports);
   stack.push('processes', () => processes.stop());

@@ -1,7 +1,7 @@
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import type { StreamName } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
-import type { JobContext } from '../../cli/control/server.ts';
+import type { JobContext } from '../jobs/context.ts';
 import { differenceOf } from './copy-log.ts';
 import { readCommits } from './read-commits.ts';
 

@@ -3,8 +3,8 @@ import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { lastPositionOf } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import { confirmedEnd } from '../../events/confirmed-end.ts';
-import type { JobContext } from '../../cli/control/server.ts';
-import { JobFailed } from '../../cli/control/protocol.ts';
+import type { JobContext } from '../jobs/context.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
 import { readCommits } from './read-commits.ts';
 import type { LogImport } from '../../events/copy/log-import.ts';
 

@@ -9,7 +9,7 @@ import { variants } from '../../media/picture.ts';
 import { readFiles } from '../../media/store/read-files.ts';
 import { uploadsState } from '../../network/instance/media/feature.ts';
 import { readRows } from '../backup/saved-tables.ts';
-import { counted } from '../../cli/terminal/counted.ts';
+import { counted } from '../../text/counted.ts';
 import type { CopyPlan, PartResult } from './plan.ts';
 import type { TableSnapshot } from './table-snapshot.ts';
 

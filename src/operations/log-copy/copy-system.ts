@@ -4,7 +4,7 @@ import type { EventLog } from '../../events/event-log.ts';
 import type { LogId } from '../../events/ids.ts';
 import { createShutdownStack } from '../../node/shutdown-stack.ts';
 import type { ShutdownStack } from '../../node/shutdown-stack.ts';
-import { JobFailed } from '../../cli/control/protocol.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
 import { copyLog } from './copy-log.ts';
 import type { CopySummary } from './copy-log.ts';
 import { copyPictures } from './copy-pictures.ts';

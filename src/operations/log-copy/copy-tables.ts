@@ -7,7 +7,7 @@ import { migrate } from '../../projections/migrate.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import { readRows } from '../backup/saved-tables.ts';
 import type { SavedRow } from '../backup/saved-tables.ts';
-import { counted } from '../../cli/terminal/counted.ts';
+import { counted } from '../../text/counted.ts';
 import { replaceTables, writeCopiedTables } from './copied-tables.ts';
 import { forgetRows } from './forget-rows.ts';
 import type { CopyPlan, PartResult } from './plan.ts';

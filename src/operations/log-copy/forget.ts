@@ -11,7 +11,7 @@ import type { PostId } from '../../network/model/post-id.ts';
 import type { StreamName, UserId } from '../../events/ids.ts';
 import type { Picture } from '../../network/model/picture.ts';
 import { picturesInEvent } from '../../network/instance/media/pictures-in-event.ts';
-import type { JobContext } from '../../cli/control/server.ts';
+import type { JobContext } from '../jobs/context.ts';
 import { readCommits } from './read-commits.ts';
 import { faces } from '../../network/identity/accounts/events.ts';
 

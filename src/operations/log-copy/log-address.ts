@@ -11,7 +11,7 @@ import { openLmdbImport, openLmdbLog } from '../../events/lmdb/log.ts';
 import type { Logger } from '../../platform/logger.ts';
 import type { NatsOptions } from '../../platform/nats/nats-connection.ts';
 import type { Random } from '../../platform/random.ts';
-import { UsageError } from '../../cli/terminal/arguments.ts';
+import { UsageError } from '../../config/usage-error.ts';
 import type { CopiedLog, LogImport } from '../../events/copy/log-import.ts';
 import { eventTypes } from '../../network/events.ts';
 

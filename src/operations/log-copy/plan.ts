@@ -1,6 +1,6 @@
 import type { LogId } from '../../events/ids.ts';
 import type { StoreAddress } from '../../config/addresses/media-store.ts';
-import type { JobContext } from '../../cli/control/server.ts';
+import type { JobContext } from '../jobs/context.ts';
 import type { Forgotten } from './forget.ts';
 import type { LogAddress, LogPorts } from './log-address.ts';
 

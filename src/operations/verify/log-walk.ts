@@ -5,7 +5,7 @@ import { lastPositionOf } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import type { GiveWay } from '../../platform/throttle.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
-import type { JobContext } from '../../cli/control/server.ts';
+import type { JobContext } from '../jobs/context.ts';
 
 export interface ThrottledJob extends JobContext {
   readonly giveWay?: GiveWay | undefined;

@@ -9,7 +9,7 @@ import type { Position } from '../../events/position.ts';
 import { parseCursor } from '../../gateway/cursors.ts';
 import { parseRecord } from '../../platform/json.ts';
 import { limits } from '../../config/limits.ts';
-import { JobFailed } from '../../cli/control/protocol.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
 
 // Load clients write down what they were answered and pushed, and verify compares it with the log. The files have a JSON object on each line.
 // Only the order of the lines of one subscriber matters.

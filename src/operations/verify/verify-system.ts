@@ -3,7 +3,7 @@ import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import type { LmdbEventLog } from '../../events/lmdb/log.ts';
 import type { GiveWay } from '../../platform/throttle.ts';
 import type { Database } from '../../projections/postgres/database.ts';
-import type { JobContext } from '../../cli/control/server.ts';
+import type { JobContext } from '../jobs/context.ts';
 import { createAcknowledgedCheck } from './acknowledged.ts';
 import { compareReadModels } from './compare-read-models.ts';
 import { createEventsCheck } from './events-check.ts';

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { JobContext } from '../../../src/cli/control/server.ts';
+import type { JobContext } from '../../../src/operations/jobs/context.ts';
 import type { FaultKind, Report } from '../../../src/operations/verify/findings.ts';
 import { readCommandRecords, readPushRecords } from '../../../src/operations/verify/records.ts';
 import type { CommandRecord, PushRecord } from '../../../src/operations/verify/records.ts';

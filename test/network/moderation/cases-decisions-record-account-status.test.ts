@@ -1,8 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { deletePostJob } from '../../../src/cli/commands/post.ts';
-import { closeReportJob, listReportsJob } from '../../../src/cli/commands/report.ts';
-import { linkJob } from '../../../src/cli/commands/user-link.ts';
-import { restoreJob, suspendJob } from '../../../src/cli/commands/user.ts';
+import { deletePostJob, closeReportJob, listReportsJob } from '../../../src/operations/admin/moderation.ts';
+import { linkJob } from '../../../src/operations/admin/sign-in.ts';
+import { restoreJob, suspendJob } from '../../../src/operations/admin/users.ts';
 import { forgetDeleted } from '../../../src/operations/log-copy/forget.ts';
 import { readCommits } from '../../../src/operations/log-copy/read-commits.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';

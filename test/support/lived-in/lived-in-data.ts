@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { inject } from 'vitest';
 import { copyLog } from '../../../src/operations/log-copy/copy-log.ts';
 import { openLogToFill } from '../../../src/operations/log-copy/log-address.ts';
-import { runNode } from '../../../src/cli/run-node.ts';
+import { runNode } from '../../../src/operations/run-node.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import { readConfig } from '../../../src/config/config.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';

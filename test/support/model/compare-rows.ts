@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import type { Session } from '../../../src/projections/postgres/database.ts';
-import type { JobContext } from '../../../src/cli/control/server.ts';
+import type { JobContext } from '../../../src/operations/jobs/context.ts';
 import type { Findings } from '../../../src/operations/verify/findings.ts';
 import type { NetworkModel } from './network-model.ts';
 import { digestOf, digestsOf } from './model-rows.ts';

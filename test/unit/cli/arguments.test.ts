@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CommandSpec } from '../../../src/cli/terminal/arguments.ts';
-import { UsageError, helpText, parseArguments, unknownVariableText } from '../../../src/cli/terminal/arguments.ts';
+import { UsageError } from '../../../src/config/usage-error.ts';
+import { helpText, parseArguments, unknownVariableText } from '../../../src/cli/terminal/arguments.ts';
 
 const spec: CommandSpec = {
   name: 'fly',

@@ -5,11 +5,12 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { NotRunning, requestJob } from '../../../src/cli/control/client.ts';
-import type { Progress } from '../../../src/cli/control/protocol.ts';
-import { JobFailed, jobNames } from '../../../src/cli/control/protocol.ts';
-import type { RunJob } from '../../../src/cli/control/server.ts';
-import { controlConnectionsMax, controlRequestBytesMax, serveControl } from '../../../src/cli/control/server.ts';
+import { NotRunning, requestJob } from '../../../src/operations/control/client.ts';
+import type { Progress } from '../../../src/operations/jobs/context.ts';
+import { JobFailed } from '../../../src/operations/jobs/job-failed.ts';
+import { jobNames } from '../../../src/operations/control/protocol.ts';
+import type { RunJob } from '../../../src/operations/control/server.ts';
+import { controlConnectionsMax, controlRequestBytesMax, serveControl } from '../../../src/operations/control/server.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { eventually } from '../../support/wait-for.ts';
@@ -58,7 +59,7 @@ describe('the control socket', () => {
     if (root) await chmod(join(path, '..'), 0o755);
     else await chmod(path, 0);
     const source = `
-      import { requestJob } from './src/cli/control/client.ts';
+      import { requestJob } from './src/operations/control/client.ts';
       if (process.getuid() === 0) process.setuid(65534);
       await requestJob(${JSON.stringify(path)}, { job: 'status', arguments: {} }, { signal: new AbortController().signal, report: () => undefined })
         .then(() => console.log('answered'), (error) => console.log(error.code, error.message));`;

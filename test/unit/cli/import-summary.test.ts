@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { memoryBudget, startReading } from '../../../src/operations/import/archive/reading.ts';
 import { examplesByReason, leftOutItem, sumByReason } from '../../../src/operations/import/left-out.ts';
-import { summaryLines } from '../../../src/operations/import/summary-lines.ts';
+import { summaryLines } from '../../../src/cli/output/import-summary.ts';
 
 test('the summary says what existed before, and names examples without control characters', () => {
   const items = ['a\u001B[2J', 'b', 'c', 'd'].map((item) => leftOutItem('videos', item));

@@ -4,7 +4,7 @@ import { MediaRefused } from '../../../media/picture.ts';
 import type { Picture } from '../../../network/model/picture.ts';
 import type { PostId } from '../../../network/model/post-id.ts';
 import { isVisible } from '../../../text/visible-text.ts';
-import type { Progress } from '../../../cli/control/protocol.ts';
+import type { Progress } from '../../jobs/context.ts';
 import { reasons } from '../archive/archived-post.ts';
 import { type LeftOut, leftOutItem } from '../left-out.ts';
 import type { LinkedPost } from '../linked-posts.ts';

@@ -3,7 +3,7 @@ import type { NonEmpty } from '../../../events/event-log.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import { fullSpeed, type Throttle } from '../../../platform/throttle.ts';
-import type { Progress } from '../../../cli/control/protocol.ts';
+import type { Progress } from '../../jobs/context.ts';
 import type { FileUser } from '../users.ts';
 import type { Absent } from './absent.ts';
 import { forEachInLanes } from './lanes.ts';

@@ -5,7 +5,7 @@ import type { Answer } from '../../../actors/messages.ts';
 import type { Clock } from '../../../platform/clock.ts';
 import type { NonEmpty } from '../../../events/event-log.ts';
 import type { CommandId, UserId } from '../../../events/ids.ts';
-import { JobFailed } from '../../../cli/control/protocol.ts';
+import { JobFailed } from '../../jobs/job-failed.ts';
 import type { Absence } from './absent.ts';
 
 /** How often an import sends a command that the system was too busy for, and the pause before each new try: a minute in all. */

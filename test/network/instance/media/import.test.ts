@@ -1,9 +1,8 @@
 import { mkdir, readdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { importJob } from '../../../../src/cli/commands/import.ts';
-import type { Progress } from '../../../../src/cli/control/protocol.ts';
-import type { JobContext } from '../../../../src/cli/control/server.ts';
+import { importJob } from '../../../../src/operations/import/job.ts';
+import type { Progress, JobContext } from '../../../../src/operations/jobs/context.ts';
 import { createFingerprints, importedPostId } from '../../../../src/operations/import/authors.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { gql } from '../../../support/graphql-client.ts';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { JobContext } from '../../../../src/cli/control/server.ts';
+import type { JobContext } from '../../../../src/operations/jobs/context.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { systemClock } from '../../../../src/platform/clock.ts';
 import { limits } from '../../../../src/config/limits.ts';
@@ -9,9 +9,8 @@ import { networkProjection, projections } from '../../../../src/network/tables.t
 import { replay } from '../../../../src/projections/replay/replay.ts';
 import { startSystem } from '../../../integration/gateway/system.ts';
 import type { System } from '../../../integration/gateway/system.ts';
-import { closeReportJob, listReportsJob } from '../../../../src/cli/commands/report.ts';
-import { deletePostJob } from '../../../../src/cli/commands/post.ts';
-import { createUserJob, deleteUserJob, listUsersJob, passwordJob, restoreJob, suspendJob } from '../../../../src/cli/commands/user.ts';
+import { closeReportJob, listReportsJob, deletePostJob } from '../../../../src/operations/admin/moderation.ts';
+import { createUserJob, deleteUserJob, listUsersJob, passwordJob, restoreJob, suspendJob } from '../../../../src/operations/admin/users.ts';
 
 // What users tell the operators, and what operators do about it.
 

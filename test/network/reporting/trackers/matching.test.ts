@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { openKeptFile } from '../../../../src/cli/track/kept-file.ts';
+import { openKeptFile } from '../../../../src/cli/output/track-file.ts';
 import { Matcher, parseKeywords } from '../../../../src/network/reporting/trackers/matcher.ts';
 import { textOfHtml } from '../../../../src/network/reporting/trackers/sources/html-text.ts';
 import { parseOutsideSources } from '../../../../src/config/addresses/sources.ts';

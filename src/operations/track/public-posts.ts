@@ -2,7 +2,7 @@ import { createClient } from 'graphql-ws';
 import { WebSocket } from 'ws';
 import { BatchBuilder } from '../../network/reporting/trackers/message.ts';
 import type { Batch, Source } from '../../network/reporting/trackers/message.ts';
-import { createHttpClient } from '../../operations/load/http-client.ts';
+import { createHttpClient } from '../load/http-client.ts';
 
 interface Pushed {
   readonly publicTimeline: {

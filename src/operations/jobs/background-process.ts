@@ -18,12 +18,12 @@ import { catchUp } from '../../projections/replay/catch-up.ts';
 import { load } from '../../projections/replay/load.ts';
 import type { AfterLoad, ToLoad } from '../../projections/replay/load.ts';
 import { systemRandom as random } from '../../platform/random.ts';
-import { packFiles } from '../../operations/backup/archive.ts';
-import type { Files } from '../../operations/backup/archive.ts';
-import { describeCopy } from '../../operations/backup/describe-copy.ts';
-import { createManifest } from '../../operations/backup/manifest.ts';
-import type { Manifest } from '../../operations/backup/manifest.ts';
-import { throttleOfThisMachine, withLowBackends } from '../../operations/verify/step-back.ts';
+import { packFiles } from '../backup/archive.ts';
+import type { Files } from '../backup/archive.ts';
+import { describeCopy } from '../backup/describe-copy.ts';
+import { createManifest } from '../backup/manifest.ts';
+import type { Manifest } from '../backup/manifest.ts';
+import { throttleOfThisMachine, withLowBackends } from '../verify/step-back.ts';
 
 // The program that `background.ts` starts. It does one step of a replay or a backup, and ends when its node lets go of it, or is gone.
 

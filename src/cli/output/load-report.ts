@@ -1,7 +1,7 @@
-import type { Terminal } from '../../cli/terminal/terminal.ts';
-import type { Latency } from './distribution.ts';
-import type { Figures } from './measurements.ts';
-import type { LoadResult, Second } from './run-load.ts';
+import type { Terminal } from '../terminal/terminal.ts';
+import type { Latency } from '../../operations/load/distribution.ts';
+import type { Figures } from '../../operations/load/measurements.ts';
+import type { LoadResult, Second } from '../../operations/load/run-load.ts';
 
 /** Above it, the latencies say as much about this program as about the servers. */
 const clientLateMsMax = 20;

@@ -1,4 +1,6 @@
 import { isRecord, parseRecord } from '../../platform/json.ts';
+import type { Progress } from '../jobs/context.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
 
 // The protocol of the control socket. A connection has one request, as a line of JSON. Lines of progress follow, then one line with the result.
 // Closing the connection cancels the job.
@@ -34,30 +36,10 @@ export interface ControlRequest {
   readonly arguments: Readonly<Record<string, unknown>>;
 }
 
-/** How far a job is. `total`: 0 while it is not known. */
-export interface Progress {
-  /** What is being done, in a few words. A new phase gets a new progress bar. */
-  readonly phase: string;
-  readonly done: number;
-  readonly total: number;
-  /** What is counted, in the plural. */
-  readonly unit: string;
-}
-
 export type ControlReply =
   | { readonly progress: Progress }
   | { readonly result: unknown }
   | { readonly error: { readonly code: string; readonly message: string } };
-
-/** A job cannot go on. The message is for the operator: the command shows it and exits with 1. */
-export class JobFailed extends Error {
-  readonly code: string;
-  override readonly name = 'JobFailed';
-  constructor(code: string, message: string, options?: ErrorOptions) {
-    super(message, options);
-    this.code = code;
-  }
-}
 
 /** @throws {JobFailed} which says what is wrong with the line. */
 export function parseRequest(line: string): ControlRequest {

@@ -20,8 +20,8 @@ import {
   problemsOfPictures,
   projectionStatusOf,
   warningsOf,
-} from '../../cli/control/status-report.ts';
-import type { NodeStatus, ReadModelStatus, StatusReport } from '../../cli/control/status-report.ts';
+} from './node-status.ts';
+import type { NodeStatus, ReadModelStatus, StatusReport } from './node-status.ts';
 import { readPictureStatus } from '../../network/reporting/dashboard/picture-status.ts';
 
 /** A cluster, seen from outside. */

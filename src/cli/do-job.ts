@@ -1,11 +1,11 @@
-import { controlSocketOf } from '../../platform/disk/data-directory.ts';
-import { DirectoryInUse } from '../../platform/disk/directory-lock.ts';
-import { createLogger } from '../../platform/logger.ts';
-import type { CommandContext, JobPlace } from '../command.ts';
-import { NotRunning, requestJob } from './client.ts';
-import type { ControlRequest } from './protocol.ts';
-import { JobFailed } from './protocol.ts';
-import { createProgressDisplay } from '../terminal/progress.ts';
+import { controlSocketOf } from '../platform/disk/data-directory.ts';
+import { DirectoryInUse } from '../platform/disk/directory-lock.ts';
+import { createLogger } from '../platform/logger.ts';
+import type { CommandContext, JobPlace } from './command.ts';
+import { NotRunning, requestJob } from '../operations/control/client.ts';
+import type { ControlRequest } from '../operations/control/protocol.ts';
+import { JobFailed } from '../operations/jobs/job-failed.ts';
+import { createProgressDisplay } from './terminal/progress.ts';
 
 /** Asks the node that runs on the data directory. Where none runs, it starts one for the time of the job. */
 export async function doJob(
@@ -24,7 +24,7 @@ export async function doJob(
     display.finish();
   }
   await beforeOwnNode?.(config);
-  const { runNode } = await import('../run-node.ts');
+  const { runNode } = await import('../operations/run-node.ts');
   // In a cluster other nodes have the roles, and ours only talks to them.
   const own = await runNode(config, config.logEngine === 'lmdb' ? roles : [], createLogger(config.logLevel)).catch((error: unknown) => {
     if (error instanceof DirectoryInUse)

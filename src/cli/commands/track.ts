@@ -1,17 +1,18 @@
 import { readConfig } from '../../config/config.ts';
 import { Matcher, keywordLengthMax, keywordsMax, parseKeywords } from '../../network/reporting/trackers/matcher.ts';
-import { StreamRefused } from '../../network/reporting/trackers/message.ts';
-import type { Batch, Message, Source } from '../../network/reporting/trackers/message.ts';
+import type { Message, Source } from '../../network/reporting/trackers/message.ts';
 import { openOutsideSource } from '../../network/reporting/trackers/sources/sources.ts';
 import type { CommandContext } from '../command.ts';
-import { checkReachable, readUrl } from '../../operations/load/target.ts';
-import { UsageError } from '../terminal/arguments.ts';
+import { checkReachable } from '../../operations/load/target.ts';
+import { readUrl } from '../terminal/gateway-url.ts';
+import { UsageError } from '../../config/usage-error.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import type { Terminal } from '../terminal/terminal.ts';
-import { onOneLine } from '../terminal/users-text.ts';
-import { openKeptFile } from './kept-file.ts';
-import { publicPosts } from './public-posts.ts';
-import { RateLine } from './rate-line.ts';
+import { onOneLine } from '../../text/control-characters.ts';
+import { openKeptFile } from '../output/track-file.ts';
+import { publicPosts } from '../../operations/track/public-posts.ts';
+import { RateLine } from '../output/rate-line.ts';
+import { followSource } from '../../operations/track/follow.ts';
 
 export const spec: CommandSpec = {
   name: 'track',
@@ -25,9 +26,6 @@ export const spec: CommandSpec = {
   environment: ['sources'],
   notes: ['It goes on until Ctrl-C. To keep messages while nobody watches, launch a tracker with the GraphQL API.'],
 };
-
-/** Before a stream that broke off is read again. */
-const retryMs = 1_000;
 
 type Running = Pick<CommandContext, 'clock'> & { readonly signal: AbortSignal };
 
@@ -44,8 +42,10 @@ export async function run(given: Arguments, { terminal, clock, interrupts }: Com
   const rate = new RateLine();
   const over = new AbortController();
   const showing = showRate(rate, terminal, { clock, signal: AbortSignal.any([signal, over.signal]) });
+  const onFailure = (message: string) =>
+    terminal.say(`${clearLine(terminal)}The stream broke off, and is read again: ${onOneLine(message)}`);
   try {
-    for await (const batch of follow(source, terminal, { clock, signal })) {
+    for await (const batch of followSource(source, onFailure, { clock, signal })) {
       const kept = batch.messages.filter((message) => matcher.match(message).size > 0);
       rate.count(batch, kept.length);
       await file?.write(kept);
@@ -58,28 +58,6 @@ export async function run(given: Arguments, { terminal, clock, interrupts }: Com
   }
   terminal.say(`${rate.total()}.`);
   return 0;
-}
-
-/** Goes on where the stream broke off, until the signal aborts. @throws {StreamRefused} */
-async function* follow(source: Source, terminal: Terminal, { clock, signal }: Running): AsyncGenerator<Batch> {
-  let cursor = await source.now();
-  let trouble = '';
-  while (!signal.aborted) {
-    try {
-      for await (const batch of source.read(cursor, signal)) {
-        yield batch;
-        ({ cursor } = batch);
-        trouble = '';
-      }
-    } catch (error) {
-      if (signal.aborted) return;
-      if (error instanceof StreamRefused) throw error;
-      const message = onOneLine((error as Error).message);
-      if (message !== trouble) terminal.say(`${clearLine(terminal)}The stream broke off, and is read again: ${message}`);
-      trouble = message;
-    }
-    await clock.sleep(retryMs, signal);
-  }
 }
 
 async function findSource({ text, flags }: Arguments, clock: CommandContext['clock']): Promise<Source> {

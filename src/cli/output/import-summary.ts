@@ -1,7 +1,7 @@
-import { counted } from '../../cli/terminal/counted.ts';
-import { duration } from '../../cli/terminal/progress.ts';
-import type { ImportSummary } from './import-network.ts';
-import type { LeftOut } from './left-out.ts';
+import { counted } from '../../text/counted.ts';
+import { duration } from '../terminal/progress.ts';
+import type { ImportSummary } from '../../operations/import/import-network.ts';
+import type { LeftOut } from '../../operations/import/left-out.ts';
 
 type Given = Readonly<Partial<Record<'reactions' | 'messages' | 'password' | 'report', string>>>;
 

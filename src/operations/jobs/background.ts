@@ -8,14 +8,14 @@ import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import type { Work } from '../../projections/replay/catch-up.ts';
 import type { AfterLoad, LoadOptions, ToLoad } from '../../projections/replay/load.ts';
 import type { ReplayOptions } from '../../projections/replay/replay.ts';
-import type { Files } from '../../operations/backup/archive.ts';
-import type { describeCopy } from '../../operations/backup/describe-copy.ts';
-import type { Manifest } from '../../operations/backup/manifest.ts';
-import { nodeOptions } from '../../operations/cluster/node-options.ts';
-import { withLowBackends } from '../../operations/verify/step-back.ts';
+import type { Files } from '../backup/archive.ts';
+import type { describeCopy } from '../backup/describe-copy.ts';
+import type { Manifest } from '../backup/manifest.ts';
+import { nodeOptions } from '../cluster/node-options.ts';
+import { withLowBackends } from '../verify/step-back.ts';
 import type { News, Order, Replayed, ReplayStep } from './background-process.ts';
 import { readSideOf } from './job.ts';
-import { JobFailed } from './protocol.ts';
+import { JobFailed } from './job-failed.ts';
 
 /** Where the build puts `background-process.ts`. */
 const program = new URL('../../../dist/bundle/background.js', import.meta.url);

@@ -1,5 +1,7 @@
 import { type Socket, createConnection } from 'node:net';
-import { type ControlRequest, JobFailed, type Progress, parseReply } from './protocol.ts';
+import { type ControlRequest, parseReply } from './protocol.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
+import { type Progress } from '../jobs/context.ts';
 
 /** Nobody listens on the control socket, so no Starling runs on that data directory. */
 export class NotRunning extends Error {

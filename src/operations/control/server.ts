@@ -2,7 +2,9 @@ import { setMaxListeners } from 'node:events';
 import { rm } from 'node:fs/promises';
 import { type Socket, createServer } from 'node:net';
 import type { Logger } from '../../platform/logger.ts';
-import { type ControlReply, type ControlRequest, JobFailed, type Progress, parseRequest } from './protocol.ts';
+import { type ControlReply, type ControlRequest, parseRequest } from './protocol.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
+import type { JobContext } from '../jobs/context.ts';
 
 /** Longest request in bytes, and how long it may take to come. */
 export const controlRequestBytesMax = 64 * 1024;
@@ -10,12 +12,6 @@ const controlRequestTimeoutMs = 10_000;
 
 /** Connections at the same time: an operator runs a few commands, not more. */
 export const controlConnectionsMax = 16;
-
-export interface JobContext {
-  /** Aborts when the command that asked has gone, or the node stops. */
-  readonly signal: AbortSignal;
-  report(progress: Progress): void;
-}
 
 /** Its result must be JSON. */
 export type RunJob = (request: ControlRequest, context: JobContext) => Promise<unknown>;

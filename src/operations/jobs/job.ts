@@ -3,9 +3,9 @@ import { limits } from '../../config/limits.ts';
 import { readHandle } from '../../network/model/lookups.ts';
 import type { Node } from '../../node/node.ts';
 import type { ReadSide } from '../../node/read-side.ts';
-import { JobFailed } from './protocol.ts';
-import type { ControlRequest, JobName } from './protocol.ts';
-import type { JobContext } from './server.ts';
+import { JobFailed } from './job-failed.ts';
+import type { ControlRequest, JobName } from '../control/protocol.ts';
+import type { JobContext } from './context.ts';
 
 /** The part of a command that is done in a node. Its arguments and its result travel as JSON. */
 export interface Job<Result> {

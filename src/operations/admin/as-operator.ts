@@ -1,6 +1,5 @@
 import type { Command } from '../../actors/decider.ts';
 import type { UserId } from '../../events/ids.ts';
-import type { Position } from '../../events/position.ts';
 import type { CommandResult } from '../../gateway/context.ts';
 import { messageOf } from '../../network/errors.ts';
 import { createRegistrationMode } from '../../network/identity/registration/registration-mode.ts';
@@ -8,12 +7,12 @@ import type { CommandLine } from '../../network/identity/roles/caller.ts';
 import { createAbout } from '../../network/instance/about/about.ts';
 import type { Failure } from '../../network/model/result.ts';
 import type { UserErrorCode } from '../../network/model/user-errors.ts';
-import { networkProjection, projections } from '../../network/tables.ts';
+import { projections } from '../../network/tables.ts';
 import type { Node } from '../../node/node.ts';
-import { readProjectionStatus } from '../../projections/runner/statuses.ts';
-import { readSideOf } from './job.ts';
-import { JobFailed } from './protocol.ts';
-import type { JobContext } from './server.ts';
+import { readSideOf } from '../jobs/job.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
+import type { JobContext } from '../jobs/context.ts';
+import { waitUntilReadable } from '../jobs/wait.ts';
 
 /** The caller with which a job runs use cases. @throws {JobFailed} on a node without read models. */
 export function asOperator(node: Node, context: JobContext): CommandLine {
@@ -58,24 +57,3 @@ const unavailable = {
   'deadline-passed': 'no actor node took the command in time, and nothing was changed: does "starling status" show one?',
   'upgrade-in-progress': 'a node of the cluster has an older version, which cannot read this: upgrade all nodes first',
 } as const;
-
-/** How long the wait is silent, and after how many such times without a node that applies events it is given up. */
-const silentMs = 1_000;
-const unheldTimesMax = 10;
-
-/** Waits until users, posts and reports can be read as of `position`, by default the end of the log, whichever node applies the events. */
-export async function waitUntilReadable(node: Node, { signal, report }: JobContext, position?: Position): Promise<void> {
-  const { database, caughtUp } = readSideOf(node);
-  const until = position ?? (await node.log.tail())?.position;
-  if (until === undefined) return;
-  let unheld = 0;
-  while (!(await caughtUp.waitFor(['network'], until, silentMs))) {
-    signal.throwIfAborted();
-    const status = await readProjectionStatus(database, node.log, networkProjection);
-    if (status.stoppedBy !== null) throw new JobFailed('PROJECTION_STOPPED', `the read model "network" has stopped: ${status.stoppedBy}`);
-    unheld = status.heldBy === null ? unheld + 1 : 0;
-    if (unheld === unheldTimesMax)
-      throw new JobFailed('PROJECTION_MISSING', 'no node applies events to the read models: start one with the role projections');
-    report({ phase: 'read models', done: status.position?.commit ?? 0, total: until.commit, unit: 'commits' });
-  }
-}

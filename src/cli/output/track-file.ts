@@ -1,8 +1,8 @@
 import { open } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import type { Message } from '../../network/reporting/trackers/message.ts';
-import { UsageError } from '../terminal/arguments.ts';
-import { jsonDocument } from '../terminal/users-text.ts';
+import { UsageError } from '../../config/usage-error.ts';
+import { jsonDocument } from '../../text/control-characters.ts';
 import { csvLine } from '../../network/model/export/csv.ts';
 
 /** Where kept messages are written. */

@@ -1,0 +1,35 @@
+import { open, rm } from 'node:fs/promises';
+import { pipeline } from 'node:stream/promises';
+import { userIdOf } from '../../events/ids.ts';
+import { storeAt } from '../../media/storage.ts';
+import { createAbout } from '../../network/instance/about/about.ts';
+import { features } from '../../network/registry.ts';
+import { exportAccount } from '../../network/reporting/export/service.ts';
+import { waitUntilReadable } from '../jobs/wait.ts';
+import { aHandle, aPath, aText, job, optional, readSideOf } from '../jobs/job.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
+
+export const exportJob = job(
+  'export-user',
+  { handle: aHandle, file: aPath, publicUrl: optional(aText) },
+  async (node, { handle, file, publicUrl = node.publicUrl ?? node.url ?? 'http://localhost:8080' }, context) => {
+    await waitUntilReadable(node, context);
+    const { database } = readSideOf(node);
+    const store = node.media && storeAt(node.media, node.clock, context);
+    const ports = { database, logId: node.log.id, about: createAbout(node), features, store, publicUrl };
+    const archive = await exportAccount(ports, userIdOf(handle, node.log.namespace));
+    if (archive === undefined)
+      throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}": "starling user list" shows who is there`);
+    const opened = await open(file, 'wx', 0o600).catch((cause: NodeJS.ErrnoException) => {
+      const why = cause.code === 'EEXIST' ? 'exists already' : `cannot be written by Starling (${cause.code})`;
+      throw new JobFailed('EXPORT_FILE', `${file} ${why}: name another file`, { cause });
+    });
+    try {
+      await pipeline(archive.open(), opened.createWriteStream(), { signal: context.signal });
+    } catch (error) {
+      await rm(file, { force: true });
+      throw error;
+    }
+    return { handle, file, publicUrl };
+  },
+);

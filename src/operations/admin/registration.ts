@@ -1,0 +1,48 @@
+import { setRegistrationMode, getRegistrationMode } from '../../network/identity/registration/service/mode.ts';
+import { ways } from '../../network/identity/registration/ways.ts';
+import { aSwitch, oneOf, aNumber, aText, job, optional } from '../jobs/job.ts';
+import { limits } from '../../config/limits.ts';
+import { linkOf } from '../../network/identity/registration/invitations.ts';
+import {
+  invite,
+  listIssuerHandles,
+  listOpenInvitations,
+  revokeInvitation,
+} from '../../network/identity/registration/service/invitations.ts';
+import { asOperator } from './as-operator.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
+import { onOneLine } from '../../text/control-characters.ts';
+
+export const createInvitationJob = job(
+  'create-invitation',
+  {
+    uses: aNumber(1, 1, limits.invitationUsesMax),
+    days: aNumber(7, 1, limits.invitationDaysMax),
+    note: optional(aText),
+    publicUrl: optional(aText),
+  },
+  async (node, { uses, days, note = '', publicUrl = node.publicUrl ?? node.url }, context) => {
+    if (publicUrl === undefined)
+      throw new JobFailed('URL_UNKNOWN', 'no gateway runs here: say with --public-url where people reach the site');
+    const caller = asOperator(node, context);
+    const made = await invite(caller, { uses, days, note: onOneLine(note) });
+    return { code: made.code, url: linkOf(made, publicUrl), isClosed: (await getRegistrationMode(caller)) === 'CLOSED' };
+  },
+);
+
+export const listInvitationsJob = job('list-invitations', {}, async (node, _, context) => {
+  const caller = asOperator(node, context);
+  const found = await listOpenInvitations(caller);
+  const handles = await listIssuerHandles(caller, found);
+  return { invitations: found.map(({ issuerId: _id, ...invitation }, at) => ({ ...invitation, createdBy: handles[at] ?? null })) };
+});
+
+export const endInvitationJob = job('end-invitation', { code: aText }, async (node, { code }, context) => {
+  if (await revokeInvitation(asOperator(node, context), code)) return {};
+  throw new JobFailed('INVITATION_NOT_FOUND', 'there is no such invitation: "starling invitation list" shows them');
+});
+
+export const registrationJob = job('registration', { open: aSwitch, way: optional(oneOf(ways)) }, async (node, { open, way }, context) => {
+  await setRegistrationMode(asOperator(node, context), way ?? (open ? 'OPEN' : 'CLOSED'));
+  return {};
+});

@@ -1,0 +1,80 @@
+import type { Handle } from '../../platform/handle.ts';
+import { hasCode } from '../../gateway/errors.ts';
+import type { CommandLine } from '../../network/identity/roles/caller.ts';
+import {
+  createAccount,
+  deleteAnyAccount,
+  explainMissingAccount,
+  listAccounts,
+  restoreAccount,
+  setAccountPassword,
+  setRateLimitExemption,
+  suspendAccount,
+} from '../../network/moderation/administration/service/accounts.ts';
+import type { AccountResult } from '../../network/moderation/administration/service/accounts.ts';
+import { asOperator, jobFailureOf } from './as-operator.ts';
+import { aHandle, aNumber, aSwitch, aText, job, optional } from '../jobs/job.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
+import type { JobName } from '../control/protocol.ts';
+import { hint } from '../../text/spelling-hint.ts';
+
+/** Users that one call shows. */
+export const countDefault = 100;
+export const countMax = 10_000;
+
+export const listUsersJob = job(
+  'list-users',
+  { prefix: optional(aText), suspended: aSwitch, newest: aSwitch, after: optional(aHandle), count: aNumber(countDefault, 1, countMax) },
+  (node, { prefix = '', suspended, newest, after = null, count }, context) =>
+    listAccounts(asOperator(node, context), { prefix, onlySuspended: suspended, newest, after, count }),
+);
+
+export const createUserJob = job('create-user', { handle: aHandle, name: optional(aText), password: aText }, (node, input, context) =>
+  changeAccount(asOperator(node, context), input.handle, (caller) => createAccount(caller, input).catch(asInvalidName)),
+);
+
+export const passwordJob = job(
+  'password',
+  { handle: aHandle, password: aText, endOtherWays: optional(aSwitch) },
+  (node, { handle, password, endOtherWays: revokeOtherMethods = false }, context) =>
+    changeAccount(asOperator(node, context), handle, (caller) => setAccountPassword(caller, { handle, password, revokeOtherMethods })),
+);
+
+export const exemptJob = job('exempt-user', { handle: aHandle, remove: aSwitch }, async (node, wanted, context) => {
+  const user = await changeAccount(asOperator(node, context), wanted.handle, (caller, handle) =>
+    setRateLimitExemption(caller, handle, !wanted.remove),
+  );
+  return { ...user, exempt: !wanted.remove };
+});
+
+export const suspendJob = changeJob('suspend-user', suspendAccount, 'is suspended already');
+
+export const restoreJob = changeJob('restore-user', restoreAccount, 'is not suspended');
+
+export const deleteUserJob = changeJob('delete-user', deleteAnyAccount, 'is deleted already');
+
+type AccountUseCase = (caller: CommandLine, handle: Handle) => Promise<AccountResult>;
+
+export function changeJob(name: JobName, useCase: AccountUseCase, unchanged: string) {
+  return job(name, { handle: aHandle }, (node, { handle }, context) =>
+    changeAccount(asOperator(node, context), handle, useCase, unchanged),
+  );
+}
+
+/** With `unchanged`, the job fails with that message if there was nothing to do. */
+async function changeAccount(caller: CommandLine, handle: Handle, useCase: AccountUseCase, unchanged?: string) {
+  const result = await useCase(caller, handle);
+  if (!result.ok) throw result.error.code === 'user-not-found' ? await missingAccount(caller, handle) : jobFailureOf(result);
+  if (!result.changed && unchanged !== undefined) throw new JobFailed('UNCHANGED', `${handle} ${unchanged}`);
+  return { handle, id: result.userId };
+}
+
+async function missingAccount(caller: CommandLine, handle: Handle): Promise<JobFailed> {
+  const explanation = await explainMissingAccount(caller, handle);
+  if (explanation === 'deleted') return new JobFailed('USER_DELETED', `the account of ${handle} is deleted, for good`);
+  return new JobFailed('USER_NOT_FOUND', `there is no user "${handle}"${hint(handle, explanation)}`);
+}
+
+function asInvalidName(error: Error): never {
+  throw hasCode(error, 'BAD_USER_INPUT') ? new JobFailed('NAME_INVALID', error.message) : error;
+}

@@ -1,0 +1,93 @@
+import { mkdir, rename, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { logFolder, openDataDirectory, unfinishedRestore } from '../../platform/disk/data-directory.ts';
+import { logFileName, openLmdbLog, renewLogId } from '../../events/lmdb/log.ts';
+import { createLogger } from '../../platform/logger.ts';
+import type { Logger } from '../../platform/logger.ts';
+import { systemRandom } from '../../platform/random.ts';
+import { readSiteKey, siteKeyFile, writeSiteKey } from '../../platform/disk/site-key-file.ts';
+import { syncPath } from '../../platform/disk/sync-path.ts';
+import { unpack } from './archive.ts';
+import { type Manifest, damaged, manifestName, verifyManifest } from './manifest.ts';
+import { savedSessionsName } from './saved-sessions.ts';
+import { eventTypes } from '../../network/events.ts';
+import { openStorage } from '../../media/storage.ts';
+import { nameOfStore } from '../../config/addresses/media-store.ts';
+import { isOfPictures, restorePictures, verifyPictures } from './saved-pictures.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
+import type { StoreAddress } from '../../config/addresses/media-store.ts';
+import type { Config } from '../../config/config.ts';
+import type { Clock } from '../../platform/clock.ts';
+
+export interface Restored {
+  readonly manifest: Manifest;
+  readonly dataDirectory: string;
+  readonly media: StoreAddress;
+}
+
+/** Creates a data directory from a backup file. An interrupted restore can be run again. @throws {JobFailed} @throws {DataDirectoryError} */
+export async function restoreBackup(file: string, config: Config, clock: Clock): Promise<Restored> {
+  const directory = await openDataDirectory(config.dataDirectory, { forRestore: true });
+  let isUnpacked = false;
+  try {
+    // While this folder exists, the restore is not finished and no node starts on the directory.
+    const folder = directory.inside(unfinishedRestore);
+    const log = directory.inside(logFolder);
+    const ownMedia = directory.inside('media');
+    const media = config.media ?? { folder: ownMedia };
+    await Promise.all(
+      [folder, log, ownMedia, directory.inside(savedSessionsName), directory.inside(siteKeyFile)].map((path) =>
+        rm(path, { recursive: true, force: true }),
+      ),
+    );
+    await mkdir(folder, { mode: 0o700 });
+    let manifest: Manifest;
+    try {
+      await unpack(
+        file,
+        folder,
+        (name) => [manifestName, logFileName, savedSessionsName, siteKeyFile].includes(name) || isOfPictures(name),
+      );
+      manifest = await verifyManifest(folder, [logFileName, savedSessionsName]);
+      if (manifest.pictures) await verifyPictures(folder);
+      const logger = createLogger(config.logLevel);
+      await verifyLog(folder, manifest, logger);
+      await renewLogId({ eventTypes, directory: folder, random: systemRandom, logger });
+    } catch (error) {
+      // Files that were being unpacked may still appear, so the folder may not be empty at the first try.
+      await rm(folder, { recursive: true, force: true, maxRetries: 5 });
+      throw error;
+    }
+    await Promise.all([logFileName, savedSessionsName].map((name) => syncPath(join(folder, name))));
+    isUnpacked = true;
+    try {
+      if (manifest.pictures) await restorePictures(folder, await openStorage(media, clock, {}));
+    } catch (cause) {
+      throw new JobFailed(
+        'MEDIA_STORE_UNAVAILABLE',
+        `${nameOfStore(media)} does not take the pictures (${(cause as Error).message}): mend that, and restore again`,
+        { cause },
+      );
+    }
+    const siteKey = await readSiteKey({ directory: folder });
+    if (siteKey !== undefined) await writeSiteKey(directory.path, siteKey);
+    await mkdir(log, { mode: 0o700 });
+    await rename(join(folder, savedSessionsName), directory.inside(savedSessionsName));
+    await rename(join(folder, logFileName), join(log, logFileName));
+    await syncPath(log);
+    await rm(folder, { recursive: true, force: true });
+    await syncPath(directory.path);
+    return { manifest, dataDirectory: directory.path, media };
+  } finally {
+    await (isUnpacked ? directory.release() : directory.discard());
+  }
+}
+
+async function verifyLog(folder: string, manifest: Manifest, logger: Logger): Promise<void> {
+  const log = await openLmdbLog({ eventTypes, directory: folder, readOnly: true, random: systemRandom, logger });
+  try {
+    if (log.id !== manifest.logId || log.commitCount !== manifest.commits) throw damaged('the log is not the one of the manifest');
+  } finally {
+    await log.close();
+  }
+}

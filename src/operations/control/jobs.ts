@@ -1,0 +1,39 @@
+import type { Node } from '../../node/node.ts';
+import { findLocalCluster } from '../cluster/local-cluster.ts';
+import type { Job } from '../jobs/job.ts';
+import type { JobName } from './protocol.ts';
+import type { RunJob } from './server.ts';
+
+const jobs: Readonly<Record<JobName, () => Promise<Job<unknown>>>> = {
+  status: async () => (await import('../status/node-status.ts')).statusJob,
+  import: async () => (await import('../import/job.ts')).importJob,
+  replay: async () => (await import('../replay/jobs.ts')).replayJob,
+  rollback: async () => (await import('../replay/jobs.ts')).rollbackJob,
+  backup: async () => (await import('../backup/job.ts')).backupJob,
+  registration: async () => (await import('../admin/registration.ts')).registrationJob,
+  'create-invitation': async () => (await import('../admin/registration.ts')).createInvitationJob,
+  'list-invitations': async () => (await import('../admin/registration.ts')).listInvitationsJob,
+  'end-invitation': async () => (await import('../admin/registration.ts')).endInvitationJob,
+  'export-user': async () => (await import('../admin/export.ts')).exportJob,
+  unlock: async () => (await import('../admin/sign-in.ts')).unlockJob,
+  'list-users': async () => (await import('../admin/users.ts')).listUsersJob,
+  'create-user': async () => (await import('../admin/users.ts')).createUserJob,
+  password: async () => (await import('../admin/users.ts')).passwordJob,
+  'reset-link': async () => (await import('../admin/sign-in.ts')).linkJob,
+  'exempt-user': async () => (await import('../admin/users.ts')).exemptJob,
+  'suspend-user': async () => (await import('../admin/users.ts')).suspendJob,
+  'restore-user': async () => (await import('../admin/users.ts')).restoreJob,
+  'delete-user': async () => (await import('../admin/users.ts')).deleteUserJob,
+  'delete-post': async () => (await import('../admin/moderation.ts')).deletePostJob,
+  'list-reports': async () => (await import('../admin/moderation.ts')).listReportsJob,
+  'close-report': async () => (await import('../admin/moderation.ts')).closeReportJob,
+};
+
+/** The jobs that a running node does for the command line. Each is loaded at its first use. */
+export function createJobs(node: Node): RunJob {
+  return async (request, context) => {
+    // In `starling cluster`, links lead to the balancer: the ports of the gateways change with each start.
+    const publicUrl = node.publicUrl ?? (await findLocalCluster(node.directory.path))?.url;
+    return (await jobs[request.job]()).run({ ...node, publicUrl }, request.arguments, context);
+  };
+}

@@ -1,0 +1,70 @@
+import { noPassword } from '../../network/identity/accounts/ways-in.ts';
+import { hashPassword } from '../../gateway/sessions/passwords.ts';
+import { limits } from '../../config/limits.ts';
+import type { Node } from '../../node/node.ts';
+import { waitUntilReadable, waitUntilProjected } from '../jobs/wait.ts';
+import { aHandle, aNumber, aPath, aSwitch, aText, job, oneOf, optional, wrong } from '../jobs/job.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
+import { importNetwork } from './import-network.ts';
+import { type Intake, openIntake } from './pictures/intake.ts';
+import { postsFormats } from './posts-format.ts';
+import { throttledCommands } from './sending/throttled-commands.ts';
+import { withReport } from './report-file.ts';
+import { parseUrl } from '../../text/parse-url.ts';
+
+/** Nodes that run an import. A second one would only fill the mailboxes. */
+const importing = new WeakSet<Node>();
+
+function aHost(value: unknown, name: string): string {
+  const host = parseUrl(`https://${aText(value, name).replace(/^https?:\/\//, '')}`)?.host;
+  if (host === undefined) throw wrong(name, 'must be a host name, such as mastodon.social');
+  return host;
+}
+
+const takes = {
+  follows: optional(aPath),
+  posts: optional(aPath),
+  postsFormat: optional(oneOf(postsFormats)),
+  author: optional(aHandle),
+  reactions: optional(aPath),
+  messages: optional(aPath),
+  server: optional(aHost),
+  followersOnly: aSwitch,
+  report: optional(aPath),
+  password: optional(aText),
+  seed: aNumber(1, 0, 2 ** 32 - 1),
+  inFlight: aNumber(limits.importInFlightDefault, 1, limits.importInFlightMax),
+};
+
+export const importJob = job('import', takes, async (node, { password, report, ...wish }, context) => {
+  if ((wish.follows ?? wish.posts ?? wish.messages) === undefined) throw wrong('follows', 'is needed, or "posts"');
+  if (importing.has(node)) throw new JobFailed('BUSY', 'another import is running: wait for its end');
+  importing.add(node);
+  let intake: Intake | undefined;
+  async function open() {
+    intake ??= await openIntake(node);
+    // The read model says which posts an earlier import has written.
+    if (intake) await waitUntilReadable(node, context);
+    return intake;
+  }
+  const { readSide } = node;
+  const readModels = readSide && (() => waitUntilReadable(node, context).then(() => readSide.database));
+  try {
+    const request = { ...wish, passwordHash: password === undefined ? noPassword : await hashPassword(password) };
+    const ports = {
+      commands: throttledCommands(node),
+      throttle: node.throttle,
+      namespace: node.log.namespace,
+      clock: node.clock,
+      readModels,
+    };
+    const summary = await withReport(report, (writeReport) =>
+      importNetwork(request, { ...ports, openIntake: open, writeReport, ...context }),
+    );
+    await waitUntilProjected(node, context);
+    return summary;
+  } finally {
+    importing.delete(node);
+    await intake?.close();
+  }
+});

@@ -1,0 +1,37 @@
+import { projectionNames, projections } from '../../network/tables.ts';
+import type { Node } from '../../node/node.ts';
+import { replay, rollback } from '../../projections/replay/replay.ts';
+import { openBackground } from '../jobs/background.ts';
+import { aSwitch, job, oneOf, optional, readSideOf } from '../jobs/job.ts';
+import type { JobContext } from '../jobs/context.ts';
+
+const aProjection = optional(oneOf(projectionNames));
+
+export const replayJob = job('replay', { projection: aProjection, force: aSwitch }, async (node, { projection, force }, context) => {
+  const { replayEvents } = node.metrics;
+  const background = await openBackground(node);
+  return replay({
+    ...optionsOf(node, projection, context),
+    force,
+    background,
+    onProgress: ({ phase, eventsDone, eventsTotal }) => {
+      replayEvents.set({ are: 'done' }, eventsDone);
+      replayEvents.set({ are: 'total' }, eventsTotal);
+      if (phase === 'loading') context.report({ phase: 'rebuilding', done: eventsDone, total: eventsTotal, unit: 'events' });
+      else if (phase !== 'done') context.report({ phase, done: 0, total: 0, unit: 'events' });
+    },
+  }).finally(() => {
+    replayEvents.reset();
+    return background?.database.close();
+  });
+});
+
+export const rollbackJob = job('rollback', { projection: aProjection }, (node, { projection }, context) =>
+  rollback(optionsOf(node, projection, context)),
+);
+
+function optionsOf(node: Node, only: string | undefined, { signal }: JobContext) {
+  const chosen = projections.filter(({ name }) => only === undefined || name === only);
+  const { log, clock, logger, throttle } = node;
+  return { projections: chosen, log, database: readSideOf(node).database, clock, logger, throttle, signal };
+}
