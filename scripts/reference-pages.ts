@@ -51,10 +51,10 @@ function commandSection({ name, summary, positionals = [], options = {} }: Comma
 }
 
 function settingsPage(): string {
-  const rows = Object.values<Setting>(settings).map(({ environment, flag, says }) => [
+  const rows = Object.values<Setting>(settings).map(({ environment, flag, description }) => [
     code(environment),
     flag === undefined ? '' : code(`--${flag}`),
-    says,
+    description,
   ]);
   return page(
     '# Settings',

@@ -1,6 +1,6 @@
 import { accept, deciderOf, parsed, reject } from '../../src/actors/decider.ts';
 import type { ActorState, CommandEntry } from '../../src/actors/decider.ts';
-import { eventAbout, machineEvents } from '../../src/events/event-types.ts';
+import { eventAbout, engineEvents } from '../../src/events/event-types.ts';
 import { parseHandle, userIdOf } from '../../src/events/ids.ts';
 import { sendCommand } from '../../src/gateway/send-command.ts';
 import type { GatewayContext } from '../../src/gateway/context.ts';
@@ -52,7 +52,7 @@ const Mutation = {
 };
 
 export const club: Application = {
-  eventTypes: { ...machineEvents, Joined: eventAbout<Joined>('Joined', 'name', 1) },
+  eventTypes: { ...engineEvents, Joined: eventAbout<Joined>('Joined', 'name', 1) },
   decider: deciderOf<Player>([{ initial: { isMember: false }, commands: [join], rejections: ['already-a-member'], changes }]),
   projections: [projectionOf({ name: 'club', schema: 'club', version: 1, tables: [members] })],
   loadApi: async () => ({ api: { typeDefs, resolvers: [{ Query, Mutation }] } }),

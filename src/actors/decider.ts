@@ -6,7 +6,7 @@ import type { UserId } from '../events/ids.ts';
 // WHO DECIDES, as two pure functions: `decide` says what a command of a user comes to, `evolve` what an event changes for later decisions.
 // Both look up what a concern of the application says. A new command is one more entry there.
 
-/** A wish of a user. */
+/** A request to change the state of a user. */
 export type Command = RegisteredAs<'command', { readonly type: string }>;
 
 const commonRejections = ['user-not-found', 'command-id-reused'] as const;
@@ -84,42 +84,42 @@ export function entryOf(command: Command, { entries }: Decider): AnyEntry {
   return entries.get(command.type)!;
 }
 
-/** What a decider answers: a no, or the events that make the wish true (none when it is true already). */
-export type Decision<No extends string> =
+/** A rejection, or the events to record (none if the command changes nothing). */
+export type Decision<Reason extends string> =
   | { readonly accepted: true; readonly events: readonly UserEvent[] }
-  | { readonly accepted: false; readonly rejection: No };
+  | { readonly accepted: false; readonly rejection: Reason };
 
 /**
  * All that the system must know of a command, in one entry. A new command needs no other place in the actors: it is sent, checked, decided and
  * recognised by what stands here.
  */
-export interface CommandEntry<Wish extends { readonly type: string }, State, No extends string> {
-  readonly type: Wish['type'];
+export interface CommandEntry<Handled extends { readonly type: string }, State, Reason extends string> {
+  readonly type: Handled['type'];
   /**
    * The first format of messages (`messages.ts`) whose readers know the command. A new command takes the newest released format plus one:
    * it is refused as `upgrade-in-progress` until every node reads that, while all others go on.
    */
   readonly format: number;
   /** For a command that has grown: the format of one that says what readers of `format` would not see. */
-  newerFormat?(command: Wish): number | undefined;
+  newerFormat?(command: Handled): number | undefined;
   /** The command as another node sent it, made again of checked parts; undefined when a part is missing or malformed. */
-  parse(body: Readonly<Record<string, unknown>>): Wish | undefined;
+  parse(body: Readonly<Record<string, unknown>>): Handled | undefined;
   /**
    * What the user wants, to recognise a command that is sent again. Its hash is stored, so it never changes. Without secrets (a password hash),
    * what the sender makes up for each try (a new id), and what was looked up on the way.
    */
-  fingerprintFields(command: Wish): readonly unknown[];
+  fingerprintFields(command: Handled): readonly unknown[];
   /**
    * What it is about; undefined for all of the user. Commands about different things never change what is decided on each other, in any
    * order: so they can be decided on the same state.
    */
-  conflictKey(command: Wish): string | undefined;
+  conflictKey(command: Handled): string | undefined;
   /** Pure. Facts about other users were looked up by the gateway, and travel inside the command. */
-  decide(command: Wish, state: State): Decision<No>;
+  decide(command: Handled, state: State): Decision<Reason>;
   /** What its answer names. `recorded`: for a command that comes again, the events of the first time. */
-  made?(command: Wish, recorded: readonly DomainEvent[]): Made;
+  made?(command: Handled, recorded: readonly DomainEvent[]): Made;
   /** For a command that only one user can have: sent to another one, it is malformed. `namespace`: that of the log. */
-  ownerOf?(command: Wish, namespace: string): UserId;
+  ownerOf?(command: Handled, namespace: string): UserId;
 }
 
 /** What an event changes in the state. An event that no decision depends on has no entry. */
@@ -133,7 +133,7 @@ export function accept(...events: UserEvent[]): Decision<never> {
   return events.length === 0 ? nothingToRecord : { accepted: true, events };
 }
 
-export function reject<No extends string>(rejection: No): Decision<No> {
+export function reject<Reason extends string>(rejection: Reason): Decision<Reason> {
   return { accepted: false, rejection };
 }
 

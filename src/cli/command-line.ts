@@ -71,7 +71,7 @@ export async function runCommandLine(argv: readonly string[]): Promise<number> {
       clock: systemClock,
       interrupts,
       // Handed to commands, since a node loads their files for the jobs in them.
-      doJob: async ({ name }, wish, where) => (await import('./do-job.ts')).doJob({ job: name, arguments: wish }, where, context) as never,
+      doJob: async ({ name }, args, where) => (await import('./do-job.ts')).doJob({ job: name, arguments: args }, where, context) as never,
     };
     try {
       return await module.run(given, context);

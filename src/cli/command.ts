@@ -45,7 +45,7 @@ export interface CommandGroup {
 /** What says which system a command is for. */
 export const systemSettings = { settings: ['data', 'log', 'space', 'logLevel'], environment: serverSettings } as const;
 
-export const jsonOption = { json: { says: 'as JSON, for programs' } } as const;
+export const jsonOption = { json: { description: 'as JSON, for programs' } } as const;
 
 /** The system that the arguments name. With the log on servers, it needs no data directory on this machine. */
 export async function existingSystem({ flags }: Arguments, defaults?: { readonly logLevel: string }): Promise<JobPlace> {

@@ -14,187 +14,215 @@ export interface Setting {
   /** A setting that may have a password has none: every user of the machine can see the flags of a process. */
   readonly flag?: string;
   readonly placeholder: string;
-  readonly says: string;
+  readonly description: string;
 }
 
 /** Every setting. A flag wins over the environment. `--help` and docs/settings.md list them. */
 export const settings = {
-  data: { environment: 'STARLING_DATA', flag: 'data', placeholder: 'DIR', says: 'data directory (default ./data)' },
+  data: { environment: 'STARLING_DATA', flag: 'data', placeholder: 'DIR', description: 'data directory (default ./data)' },
   port: {
     environment: 'STARLING_PORT',
     flag: 'port',
     placeholder: 'PORT',
-    says: 'port of the gateway; 0 takes any free one (default 8080)',
+    description: 'port of the gateway; 0 takes any free one (default 8080)',
   },
   host: {
     environment: 'STARLING_HOST',
     flag: 'host',
     placeholder: 'HOST',
-    says: 'address to listen on (default 127.0.0.1; 0.0.0.0 for all)',
+    description: 'address to listen on (default 127.0.0.1; 0.0.0.0 for all)',
   },
   logLevel: {
     environment: 'STARLING_LOG_LEVEL',
     flag: 'log-level',
     placeholder: 'LEVEL',
-    says: `least level that is logged, as JSON lines: ${logLevels.join(', ')} (default warn on a terminal, otherwise info)`,
+    description: `least level that is logged, as JSON lines: ${logLevels.join(', ')} (default warn on a terminal, otherwise info)`,
   },
   name: {
     environment: 'STARLING_NAME',
     flag: 'name',
     placeholder: 'NAME',
-    says: 'what people call this node: letters, digits, dots and hyphens (default: the name of the machine)',
+    description: 'what people call this node: letters, digits, dots and hyphens (default: the name of the machine)',
   },
   operators: {
     environment: 'STARLING_OPERATORS',
     flag: 'operators',
     placeholder: 'LIST',
-    says: 'handles of those who may see the machine room, with commas between, or * for everybody; only "starling user create" opens their accounts (default: nobody; with --demo everybody)',
+    description:
+      'handles of those who may see the machine room, with commas between, or * for everybody; only "starling user create" opens their accounts (default: nobody; with --demo everybody)',
   },
-  label: { environment: 'STARLING_LABEL', flag: 'label', placeholder: 'TEXT', says: 'name of this run in the statistics (default "run")' },
+  label: {
+    environment: 'STARLING_LABEL',
+    flag: 'label',
+    placeholder: 'TEXT',
+    description: 'name of this run in the statistics (default "run")',
+  },
   space: {
     environment: 'STARLING_SPACE',
     flag: 'space',
     placeholder: 'NAME',
-    says: 'keeps systems apart that share servers: letters, digits, _ and - (default: the id of an embedded log, otherwise "starling")',
+    description:
+      'keeps systems apart that share servers: letters, digits, _ and - (default: the id of an embedded log, otherwise "starling")',
   },
   roles: {
     environment: 'STARLING_ROLES',
     flag: 'roles',
     placeholder: 'LIST',
-    says: `what this node does: ${roles.join(',')} (default: all)`,
+    description: `what this node does: ${roles.join(',')} (default: all)`,
   },
   cores: {
     environment: 'STARLING_CORES',
     flag: 'cores',
     placeholder: 'NUMBER',
-    says: 'cores to plan for: from 3 on, read models and gateways get processes of their own; not with NATS (default: those of the machine or container, at most one for each 500 MB of memory)',
+    description:
+      'cores to plan for: from 3 on, read models and gateways get processes of their own; not with NATS (default: those of the machine or container, at most one for each 500 MB of memory)',
   },
-  log: { environment: 'STARLING_LOG', flag: 'log', placeholder: 'ENGINE', says: `event log: ${logEngines.join(', ')} (default lmdb)` },
+  log: {
+    environment: 'STARLING_LOG',
+    flag: 'log',
+    placeholder: 'ENGINE',
+    description: `event log: ${logEngines.join(', ')} (default lmdb)`,
+  },
   replicas: {
     environment: 'STARLING_LOG_REPLICAS',
     flag: 'replicas',
     placeholder: 'NUMBER',
-    says: 'copies of a JetStream log, each on a server of its own: 1, 3 or 5 (default 1)',
+    description: 'copies of a JetStream log, each on a server of its own: 1, 3 or 5 (default 1)',
   },
   trustProxy: {
     environment: 'STARLING_TRUST_PROXY',
     flag: 'trust-proxy',
     placeholder: 'LIST',
-    says: 'reverse proxies whose X-Forwarded-For is believed: addresses and networks such as 127.0.0.1,10.0.0.0/8 (default: none, and limits on log-ins then count a proxy as one client)',
+    description:
+      'reverse proxies whose X-Forwarded-For is believed: addresses and networks such as 127.0.0.1,10.0.0.0/8 (default: none, and limits on log-ins then count a proxy as one client)',
   },
   oidc: {
     environment: 'STARLING_OIDC',
     placeholder: 'URL',
-    says: 'an OpenID provider to log in by: https://CLIENT:SECRET@ISSUER?name=NAME. Add &join=always to admit its people even when registration is closed',
+    description:
+      'an OpenID provider to log in by: https://CLIENT:SECRET@ISSUER?name=NAME. Add &join=always to admit its people even when registration is closed',
   },
   pushServices: {
     environment: 'STARLING_PUSH_SERVICES',
     flag: 'push-services',
     placeholder: 'URLS',
-    says: 'Web Push services of your own network: http://push.internal:8082, several with commas between (default: public ones alone)',
+    description:
+      'Web Push services of your own network: http://push.internal:8082, several with commas between (default: public ones alone)',
   },
   origins: {
     environment: 'STARLING_ORIGINS',
     flag: 'origins',
     placeholder: 'LIST',
-    says: 'web pages of other origins that may use the gateway: https://app.example.org, several with commas between, or * for all',
+    description: 'web pages of other origins that may use the gateway: https://app.example.org, several with commas between, or * for all',
   },
   publicUrl: {
     environment: 'STARLING_PUBLIC_URL',
     flag: 'public-url',
     placeholder: 'URL',
-    says: 'where people reach the gateway, if a proxy stands before it: https://example.org',
+    description: 'where people reach the gateway, if a proxy stands before it: https://example.org',
   },
   mail: {
     environment: 'STARLING_MAIL',
     placeholder: 'URL',
-    says: 'the server that sends mails: smtp://USER:PASSWORD@HOST:587?from=ADDRESS; needs --public-url (default: no mail)',
+    description: 'the server that sends mails: smtp://USER:PASSWORD@HOST:587?from=ADDRESS; needs --public-url (default: no mail)',
   },
   siteKey: {
     environment: 'STARLING_SITE_KEY',
     placeholder: 'KEY',
-    says: 'encrypts stored secrets: 64 hexadecimal digits, the same on every gateway (default: site.key in the data directory; none for gateways of a cluster)',
+    description:
+      'encrypts stored secrets: 64 hexadecimal digits, the same on every gateway (default: site.key in the data directory; none for gateways of a cluster)',
   },
   keepAlive: {
     environment: 'STARLING_KEEP_ALIVE',
     flag: 'keep-alive',
     placeholder: 'SECONDS',
-    says: 'how long an idle HTTP connection stays open: longer than the balancer keeps it, such as 620 for Google Cloud (default 72)',
+    description:
+      'how long an idle HTTP connection stays open: longer than the balancer keeps it, such as 620 for Google Cloud (default 72)',
   },
   stopDelay: {
     environment: 'STARLING_STOP_DELAY',
     flag: 'stop-delay',
     placeholder: 'SECONDS',
-    says: 'how long a gateway that stops goes on while /readyz already says 503, for balancers that look seldom: two of their intervals are enough (default 0)',
+    description:
+      'how long a gateway that stops goes on while /readyz already says 503, for balancers that look seldom: two of their intervals are enough (default 0)',
   },
   sources: {
     environment: 'STARLING_SOURCES',
     placeholder: 'NAME=ADDRESS,…',
-    says: 'streams that trackers may follow: servers of Bluesky Jetstream (wss://…) or Mastodon (https://TOKEN@HOST), or files of JSON lines',
+    description:
+      'streams that trackers may follow: servers of Bluesky Jetstream (wss://…) or Mastodon (https://TOKEN@HOST), or files of JSON lines',
   },
   keepDays: {
     environment: 'STARLING_KEEP_DAYS',
     flag: 'keep-days',
     placeholder: 'DAYS',
-    says: 'after which messages from outside are deleted (default 30)',
+    description: 'after which messages from outside are deleted (default 30)',
   },
   rates: {
     environment: 'STARLING_RATES',
     flag: 'rates',
     placeholder: 'LIST',
-    says: `what an account, and a new one, may do in an hour: on, off, or some of ${defaultRatesText} (default: these; without --public-url not for clients on this machine)`,
+    description: `what an account, and a new one, may do in an hour: on, off, or some of ${defaultRatesText} (default: these; without --public-url not for clients on this machine)`,
   },
-  suggest: { environment: 'STARLING_SUGGEST', flag: 'suggest', placeholder: 'LIST', says: 'handles of people whom newcomers might follow' },
+  suggest: {
+    environment: 'STARLING_SUGGEST',
+    flag: 'suggest',
+    placeholder: 'LIST',
+    description: 'handles of people whom newcomers might follow',
+  },
   timelineMemory: {
     environment: 'STARLING_TIMELINE_MEMORY',
     flag: 'timeline-memory',
     placeholder: 'MB',
-    says: 'memory of a node for timelines; older entries come from PostgreSQL, and with 0 all do. A million users who follow 50 others each take 300 before any post (default: an eighth of the machine or container, of which posts take 128 for each core)',
+    description:
+      'memory of a node for timelines; older entries come from PostgreSQL, and with 0 all do. A million users who follow 50 others each take 300 before any post (default: an eighth of the machine or container, of which posts take 128 for each core)',
   },
   media: {
     environment: 'STARLING_MEDIA',
     placeholder: 'PLACE',
-    says: 'where pictures are kept: a folder, or S3 as https://KEY:SECRET@HOST/BUCKET?region=REGION (default: media in the data directory; none for gateways of a cluster)',
+    description:
+      'where pictures are kept: a folder, or S3 as https://KEY:SECRET@HOST/BUCKET?region=REGION (default: media in the data directory; none for gateways of a cluster)',
   },
   mediaUrl: {
     environment: 'STARLING_MEDIA_URL',
     flag: 'media-url',
     placeholder: 'URL',
-    says: 'another address of the gateway for links to pictures, such as that of a CDN',
+    description: 'another address of the gateway for links to pictures, such as that of a CDN',
   },
   sweepMax: {
     environment: 'STARLING_SWEEP_MAX',
     flag: 'sweep-max',
     placeholder: 'NUMBER',
-    says: 'pictures of unknown posts that may be deleted at once (default 100)',
+    description: 'pictures of unknown posts that may be deleted at once (default 100)',
   },
   metricsPort: {
     environment: 'STARLING_METRICS_PORT',
     flag: 'metrics-port',
     placeholder: 'PORT',
-    says: 'port for /metrics, /healthz and /readyz alone, also of a node without a gateway (default: none)',
+    description: 'port for /metrics, /healthz and /readyz alone, also of a node without a gateway (default: none)',
   },
   database: {
     environment: 'DATABASE_URL',
     placeholder: 'URL',
-    says: 'an existing PostgreSQL instead of the embedded one: postgresql://USER:PASSWORD@HOST:PORT/DATABASE',
+    description: 'an existing PostgreSQL instead of the embedded one: postgresql://USER:PASSWORD@HOST:PORT/DATABASE',
   },
   databaseConnections: {
     environment: 'STARLING_DATABASE_CONNECTIONS',
     flag: 'database-connections',
     placeholder: 'NUMBER',
-    says: 'the most connections of this node to PostgreSQL, from 10 on; several gateways need 12, and 6 each (default 16; with the embedded one as many as the cores need)',
+    description:
+      'the most connections of this node to PostgreSQL, from 10 on; several gateways need 12, and 6 each (default 16; with the embedded one as many as the cores need)',
   },
   nats: {
     environment: 'NATS_URL',
     placeholder: 'URL',
-    says: 'NATS as the transport, and for the log jetstream; several servers with commas between',
+    description: 'NATS as the transport, and for the log jetstream; several servers with commas between',
   },
-  natsNkey: { environment: 'NATS_NKEY_FILE', placeholder: 'FILE', says: 'holds the seed of an nkey for NATS' },
-  natsCa: { environment: 'NATS_CA_FILE', placeholder: 'FILE', says: 'certificate of who vouches for NATS (TLS)' },
-  natsCert: { environment: 'NATS_CERT_FILE', placeholder: 'FILE', says: 'certificate of this client for NATS (TLS)' },
-  natsKey: { environment: 'NATS_KEY_FILE', placeholder: 'FILE', says: 'private key of that certificate' },
-  eventStoreDb: { environment: 'EVENTSTOREDB_URL', placeholder: 'URL', says: 'EventStoreDB, as esdb://HOST:2113?tls=false' },
+  natsNkey: { environment: 'NATS_NKEY_FILE', placeholder: 'FILE', description: 'holds the seed of an nkey for NATS' },
+  natsCa: { environment: 'NATS_CA_FILE', placeholder: 'FILE', description: 'certificate of who vouches for NATS (TLS)' },
+  natsCert: { environment: 'NATS_CERT_FILE', placeholder: 'FILE', description: 'certificate of this client for NATS (TLS)' },
+  natsKey: { environment: 'NATS_KEY_FILE', placeholder: 'FILE', description: 'private key of that certificate' },
+  eventStoreDb: { environment: 'EVENTSTOREDB_URL', placeholder: 'URL', description: 'EventStoreDB, as esdb://HOST:2113?tls=false' },
 } as const satisfies Record<string, Setting>;
 export type SettingName = keyof typeof settings;
 

@@ -8,7 +8,7 @@ export type RunEvent = RunStarted | RunEnded;
 export type DomainEvent = UserEvent | RunEvent;
 export type EventType = DomainEvent['type'];
 
-/** Every event that a log can hold: those of the application, and `machineEvents`. */
+/** Every event that a log can hold: those of the application, and `engineEvents`. */
 export type EventTypes = { readonly [Type in EventType]: EventDefinition<Extract<DomainEvent, { type: Type }>, readonly unknown[]> };
 
 /** The events of a table of definitions. */
@@ -82,8 +82,8 @@ export type RunStarted = { readonly type: 'RunStarted'; readonly runId: RunId; r
 /** `endedAt`: milliseconds since the epoch; earlier than the event when a later start closed a silent run. */
 export type RunEnded = { readonly type: 'RunEnded'; readonly runId: RunId; readonly endedAt: number };
 
-/** What the machine writes by itself. */
-export const machineEvents = {
+/** What the engine writes by itself. */
+export const engineEvents = {
   CommandNoted: bareEvent<CommandNoted>('CommandNoted', 1),
 
   RunStarted: defineEvent<RunStarted, [RunId, string]>({

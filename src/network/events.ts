@@ -1,6 +1,6 @@
-import { machineEvents } from '../events/event-types.ts';
+import { engineEvents } from '../events/event-types.ts';
 import type { EventTypes } from '../events/event-types.ts';
 import { features } from './registry.ts';
 
 /** Every event that a log can hold. */
-export const eventTypes: EventTypes = Object.assign({}, machineEvents, ...features.map(({ events }) => events));
+export const eventTypes: EventTypes = Object.assign({}, engineEvents, ...features.map(({ events }) => events));

@@ -20,7 +20,7 @@ import type { Database } from '../projections/postgres/database.ts';
 import type { Siblings } from '../gateway/siblings.ts';
 import type { StateTableSql } from '../projections/migrate.ts';
 
-/** What runs on the machine: the network (`network.ts`), or something else. */
+/** What runs on the engine: the network (`network.ts`), or something else. */
 export interface Application {
   readonly eventTypes: EventTypes;
   readonly decider: Decider;
@@ -49,7 +49,7 @@ export interface ApiModule {
   readonly api: Api;
   /** SQL of a boolean over a row of `starling.sessions`: has the log ended it? */
   readonly isSessionEnded?: string;
-  /** Starts what its resolvers need beyond the services of the machine. */
+  /** Starts what its resolvers need beyond the services of the engine. */
   start?(machine: GatewayServices, ports: GatewayPorts, config: Config, stack: ShutdownStack): Promise<StartedApi>;
 }
 

@@ -51,8 +51,8 @@ export async function loadNetworkApiModule(): Promise<ApiModule> {
   return { api: await loadNetworkApi(), isSessionEnded: isEnded, start };
 }
 
-async function start(machine: GatewayServices, ports: GatewayPorts, config: Config, stack: ShutdownStack): Promise<StartedApi> {
-  const { database, logId, metrics, sessions, throughput, siblings = alone } = machine;
+async function start(engineServices: GatewayServices, ports: GatewayPorts, config: Config, stack: ShutdownStack): Promise<StartedApi> {
+  const { database, logId, metrics, sessions, throughput, siblings = alone } = engineServices;
   const readModel = createReadModel(database, logId);
   const about = createAbout(ports);
   const siteKeyHex = await readSiteKey(config.siteKey);
@@ -85,7 +85,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   const pictures = await startPictures({ ...ports, health }, config);
   stack.push('pictures', () => pictures.close());
   const services: NetworkServices = {
-    ...machine,
+    ...engineServices,
     about,
     registrationMode: createRegistrationMode({ ...ports, projections }),
     Loaders,

@@ -6,7 +6,7 @@ import { startTrackerWorker } from '../network/reporting/trackers/worker.ts';
 import type { Application } from './application.ts';
 import { stateTables, projections } from '../network/tables.ts';
 
-/** The network, as the machine takes it. */
+/** The network, as the engine takes it. */
 export const network: Application = {
   eventTypes,
   decider,

@@ -11,25 +11,25 @@ export function createInFlight(): InFlight {
   let waiting: (() => void)[] = [];
 
   const end = () => {
-    underWay.count -= 1;
-    if (underWay.count > 0) return;
+    inFlight.count -= 1;
+    if (inFlight.count > 0) return;
     const resolves = waiting;
     waiting = [];
     for (const resolve of resolves) resolve();
   };
 
-  const underWay = {
+  const inFlight = {
     count: 0,
     add<W extends Promise<unknown>>(work: W): W {
-      underWay.count += 1;
+      inFlight.count += 1;
       work.then(end, end);
       return work;
     },
     ended: () =>
       new Promise<void>((resolve) => {
-        if (underWay.count === 0) resolve();
+        if (inFlight.count === 0) resolve();
         else waiting.push(resolve);
       }),
   };
-  return underWay;
+  return inFlight;
 }

@@ -1,5 +1,5 @@
 /**
- * The types of the application that runs on the machine. It fills them in by `declare module`, as plugins of Fastify do: so logs, actors and tables
+ * The types of the application that runs on the engine. It fills them in by `declare module`, as plugins of Fastify do: so logs, actors and tables
  * are typed by its events and commands, and import nothing of it. The keys are `event`, `command`, `rejection` and `made`.
  */
 export interface Registered {}

@@ -5,11 +5,11 @@ import type { Clock } from './clock.ts';
 
 export interface Throttle {
   /** Has somebody been served lately? */
-  isGentle(): boolean;
-  restMsAfter(workedMs: number): number;
+  isThrottling(): boolean;
+  pauseMsAfter(workedMs: number): number;
 }
 
-export const fullSpeed: Throttle = { isGentle: () => false, restMsAfter: () => 0 };
+export const fullSpeed: Throttle = { isThrottling: () => false, pauseMsAfter: () => 0 };
 
 /** Whoever has asked for a page reads it, and then asks again. */
 const presentMs = 30_000;
@@ -59,8 +59,8 @@ export function createThrottle(clock: Clock, busyMs = () => 0): Throttle & { ser
   const ownRest = followLoad(clock, thread.restMax, (ms) => busySince() > thread.busyMax * ms);
   return {
     served: (ms) => void (told = [...lately(), { at: clock.monotonicMs(), ms }]),
-    isGentle: () => told.length > 0 && clock.monotonicMs() - told.at(-1)!.at < presentMs,
-    restMsAfter(workedMs) {
+    isThrottling: () => told.length > 0 && clock.monotonicMs() - told.at(-1)!.at < presentMs,
+    pauseMsAfter(workedMs) {
       // Little's law.
       const inProgress = lately().reduce((sum, { ms }) => sum + ms, 0) / windowMs;
       if (inProgress === 0) return 0;
@@ -73,7 +73,7 @@ export function createThrottle(clock: Clock, busyMs = () => 0): Throttle & { ser
 const machine = { idleMin: 0.6, usualMin: 0.25 };
 
 /** Work in the idle class of Linux disturbs less, but still takes caches and memory from those who serve. */
-export const machineRestMax = { lowPriority: 5, idleClass: 3 };
+export const machinePauseMax = { lowPriority: 5, idleClass: 3 };
 
 /**
  * For a job of low priority in a process of its own, which hears no reports. Priority alone does not protect requests: it counts only within one
@@ -82,7 +82,7 @@ export const machineRestMax = { lowPriority: 5, idleClass: 3 };
 export function createMachineThrottle(
   clock: Clock,
   times: { idleMs(): number; usualMs(): number },
-  most = machineRestMax.lowPriority,
+  most = machinePauseMax.lowPriority,
 ): Throttle {
   const [idleSince, usualSince] = [growthOf(times.idleMs), growthOf(times.usualMs)];
   const rest = followLoad(clock, most, (ms) => {
@@ -90,8 +90,8 @@ export function createMachineThrottle(
     return idle < machine.idleMin && usual > machine.usualMin;
   });
   return {
-    isGentle: () => rest() >= following.restMin,
-    restMsAfter: (workedMs) => Math.min(restMaxMs, workedMs * rest()),
+    isThrottling: () => rest() >= following.restMin,
+    pauseMsAfter: (workedMs) => Math.min(restMaxMs, workedMs * rest()),
   };
 }
 
@@ -99,16 +99,16 @@ export function createMachineThrottle(
 const stepMs = 3;
 
 /** To be awaited often in a loop. It returns nothing until a rest is due, so that it costs next to nothing. */
-export type GiveWay = () => Promise<void> | undefined;
+export type PauseIfDue = () => Promise<void> | undefined;
 
-export function createGiveWay(throttle: Throttle, clock: Clock): GiveWay {
+export function createPauser(throttle: Throttle, clock: Clock): PauseIfDue {
   let since: number | undefined;
   const rest = async (workedMs: number) => {
-    await clock.sleep(throttle.restMsAfter(workedMs));
+    await clock.sleep(throttle.pauseMsAfter(workedMs));
     since = clock.monotonicMs();
   };
   return () => {
-    if (!throttle.isGentle()) return (since = undefined);
+    if (!throttle.isThrottling()) return (since = undefined);
     const now = clock.monotonicMs();
     since ??= now;
     return now - since < stepMs ? undefined : rest(now - since);

@@ -42,6 +42,6 @@ it('scrapes the port that the docs name', () => {
 it('lets nginx close idle connections before Starling does', () => {
   const seconds = Number(/keepalive_timeout (\d+)s;/.exec(read('deploy/nginx.conf'))?.[1]);
   expect(seconds).toBeGreaterThan(0);
-  expect(settings.keepAlive.says).toContain('default 72');
+  expect(settings.keepAlive.description).toContain('default 72');
   expect(seconds).toBeLessThan(72);
 });

@@ -11,7 +11,7 @@ import { silentLogger } from '../../src/platform/logger.ts';
 import { startActivityReports } from '../../src/meters/activity-reports.ts';
 import { watchThrottle } from '../../src/meters/watch-throttle.ts';
 import { createMetrics } from '../../src/platform/metrics.ts';
-import { createGiveWay, createMachineThrottle, createThrottle } from '../../src/platform/throttle.ts';
+import { createPauser, createMachineThrottle, createThrottle } from '../../src/platform/throttle.ts';
 import { createCaughtUp } from '../../src/projections/runner/caught-up.ts';
 import { seededRandom } from '../../src/platform/random.ts';
 import { createLocalTransport } from '../../src/transport/local-transport.ts';
@@ -26,7 +26,7 @@ it('is gentle for a while after any gateway has served somebody, and not for pro
   const isGentleAfter = async (route: string, ms: number) => {
     metrics.httpSeconds.observe({ route, status: 200 }, 0.01);
     await clock.advance(ms);
-    return throttle.isGentle();
+    return throttle.isThrottling();
   };
   await clock.advance(2_000);
   expect(await isGentleAfter('/readyz', 2_000)).toBe(false);
@@ -38,14 +38,14 @@ it('is gentle for a while after any gateway has served somebody, and not for pro
 it('lets a job rest the longer the more people wait, but never for good, and not at all without them', async () => {
   const clock = createManualClock();
   const throttle = createThrottle(clock);
-  const giveWay = createGiveWay(throttle, clock);
+  const pauseIfDue = createPauser(throttle, clock);
   const rests = async () => {
-    await giveWay();
+    await pauseIfDue();
     await clock.advance(10);
-    return giveWay() !== undefined;
+    return pauseIfDue() !== undefined;
   };
   expect(await rests()).toBe(false);
-  const [few, many, crowd] = [10, 4_000, 1e9].map((ms) => (throttle.served(ms), throttle.restMsAfter(10)));
+  const [few, many, crowd] = [10, 4_000, 1e9].map((ms) => (throttle.served(ms), throttle.pauseMsAfter(10)));
   expect(few).toBeLessThan(0.1);
   // Two requests in progress leave a job a quarter of the time.
   expect(many).toBeCloseTo(30, 0);
@@ -62,9 +62,9 @@ it('lets a job rest at once when its own thread is full, before requests are lat
       await clock.advance(100);
       busyMs += 100 * share;
       throttle.served(1);
-      throttle.restMsAfter(1);
+      throttle.pauseMsAfter(1);
     }
-    return throttle.restMsAfter(1);
+    return throttle.pauseMsAfter(1);
   };
   expect(await restAfter(10, 0.6)).toBeLessThan(0.1);
   expect(await restAfter(8, 0.75)).toBeGreaterThan(3);
@@ -81,9 +81,9 @@ it('lets a job in a process of its own rest while others fill the machine, and n
       await clock.advance(100);
       times.idle += 100 * cores.idle;
       times.usual += 100 * cores.usual;
-      throttle.isGentle();
+      throttle.isThrottling();
     }
-    return throttle.isGentle() ? throttle.restMsAfter(1) : 0;
+    return throttle.isThrottling() ? throttle.pauseMsAfter(1) : 0;
   };
   expect(await restWith({ idle: 0, usual: 0.1 })).toBe(0);
   expect(await restWith({ idle: 0.2, usual: 1.2 })).toBe(5);
@@ -119,7 +119,7 @@ it('lets an import rest less after a single command than after several, and also
   const commands = throttledCommands({
     commands: { sendAll } as CommandClient,
     readSide: undefined,
-    throttle: { isGentle: () => true, restMsAfter: (ms) => 60 * ms },
+    throttle: { isThrottling: () => true, pauseMsAfter: (ms) => 60 * ms },
     clock: { ...createManualClock(), sleep },
   });
   for (const more of [0, 2, 3]) await commands.sendAll('user' as UserId, [{} as Wanted, ...Array<Wanted>(more).fill({} as Wanted)]);

@@ -3,7 +3,7 @@ import { dirname, join, resolve } from 'node:path';
 import { fastifyStatic } from '@fastify/static';
 import type { FastifyInstance, FastifyReply, FastifyRequest, onRequestHookHandler } from 'fastify';
 import { statusOf } from '../../gateway/errors.ts';
-import type { AnswerOperation } from '../../gateway/http/execute-operation.ts';
+import type { ExecuteOperation } from '../../gateway/http/execute-operation.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
 import { translatorOf } from '../../i18n/catalogue.ts';
 import { languageOfTag } from '../../i18n/text.ts';
@@ -67,7 +67,7 @@ export interface SiteOptions {
   /** As the build made it. Without one, `/` leads to the page for queries. */
   readonly folder: string | undefined;
   readonly about: Pick<AboutSite, 'read'>;
-  readonly ask: AnswerOperation;
+  readonly ask: ExecuteOperation;
   readonly admit: onRequestHookHandler;
   /** As `--public-url` gives it. */
   readonly publicUrl: string | undefined;

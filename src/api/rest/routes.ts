@@ -9,7 +9,7 @@ import { createDocumentationPage } from './documentation-page.ts';
 import { RestPage, Refusal } from './endpoint.ts';
 import { endpoints } from './endpoints.ts';
 import { describeEndpoints } from './openapi.ts';
-import type { AnswerOperation } from '../../gateway/http/execute-operation.ts';
+import type { ExecuteOperation } from '../../gateway/http/execute-operation.ts';
 import { describeFault } from '../../gateway/http/faults.ts';
 import { readText } from '../../gateway/http/bodies.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
@@ -17,7 +17,7 @@ import { parseForm, tooManyFields } from '../../gateway/http/forms.ts';
 
 interface RestPorts {
   readonly services: NetworkServices;
-  readonly answerOperation: AnswerOperation;
+  readonly answerOperation: ExecuteOperation;
   readonly admit: onRequestHookHandler;
   readonly ready: () => Promise<{ readonly ready: boolean; readonly details: object }>;
 }

@@ -9,8 +9,8 @@ export const spec: CommandSpec = {
   name: 'backup',
   summary:
     'Write a consistent copy of the event log, the tables outside it, the pictures and the site key into one file, while Starling runs or not.',
-  positionals: [{ name: 'FILE', says: 'where to; a .tar.gz that only its owner can read' }],
-  options: { force: { says: 'replace FILE when it exists' }, 'without-media': { says: 'leave out the files of pictures' } },
+  positionals: [{ name: 'FILE', description: 'where to; a .tar.gz that only its owner can read' }],
+  options: { force: { description: 'replace FILE when it exists' }, 'without-media': { description: 'leave out the files of pictures' } },
   settings: ['data', 'logLevel'],
   environment: ['database', 'media', 'siteKey'],
   meanings: {

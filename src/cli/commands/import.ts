@@ -16,33 +16,39 @@ export const spec: CommandSpec = {
   options: {
     follows: {
       placeholder: 'FILE',
-      says: 'who follows whom: a table of follower and followee, as handles or numbers, or the following_accounts.csv of one person',
+      description: 'who follows whom: a table of follower and followee, as handles or numbers, or the following_accounts.csv of one person',
     },
     posts: {
       placeholder: 'FILE',
-      says: 'an archive (ZIP or folder), a folder of archives, a table with a "text" column, or a text file with one post per line',
+      description: 'an archive (ZIP or folder), a folder of archives, a table with a "text" column, or a text file with one post per line',
     },
-    author: { placeholder: 'HANDLE', says: 'who wrote the posts, where the file does not say it or has another name' },
-    'followers-only': { says: 'make the account of an archive private and all its posts followers-only; use it for protected tweets' },
-    server: { placeholder: 'HOST', says: 'the server that following_accounts.csv or a Misskey export comes from, such as mastodon.social' },
-    report: { placeholder: 'FILE', says: 'list everything that was left out in this new CSV file' },
-    'posts-format': { placeholder: 'FORMAT', says: 'lines or table, for a file that could be either: import asks for it then' },
+    author: { placeholder: 'HANDLE', description: 'who wrote the posts, where the file does not say it or has another name' },
+    'followers-only': {
+      description: 'make the account of an archive private and all its posts followers-only; use it for protected tweets',
+    },
+    server: {
+      placeholder: 'HOST',
+      description: 'the server that following_accounts.csv or a Misskey export comes from, such as mastodon.social',
+    },
+    report: { placeholder: 'FILE', description: 'list everything that was left out in this new CSV file' },
+    'posts-format': { placeholder: 'FORMAT', description: 'lines or table, for a file that could be either: import asks for it then' },
     reactions: {
       placeholder: 'FILE',
-      says: 'who likes and reposts which post: a table of "user", "post" and, for more than likes, "type"',
+      description: 'who likes and reposts which post: a table of "user", "post" and, for more than likes, "type"',
     },
     messages: {
       placeholder: 'FOLDER',
-      says: "a Starling export (ZIP or folder), or a folder of them: each owner's own messages go to those who have the same handles here",
+      description:
+        "a Starling export (ZIP or folder), or a folder of them: each owner's own messages go to those who have the same handles here",
     },
     password: {
       placeholder: 'TEXT',
-      says: `one password for all of them (${limits.passwordLengthMin} characters or more); without it nobody can log in as them`,
+      description: `one password for all of them (${limits.passwordLengthMin} characters or more); without it nobody can log in as them`,
     },
-    seed: { placeholder: 'NUMBER', says: 'of the generator that draws the authors of the posts (default 1)' },
+    seed: { placeholder: 'NUMBER', description: 'of the generator that draws the authors of the posts (default 1)' },
     'in-flight': {
       placeholder: 'NUMBER',
-      says: `commands on their way at once, 1 to ${limits.importInFlightMax} (default ${limits.importInFlightDefault})`,
+      description: `commands on their way at once, 1 to ${limits.importInFlightMax} (default ${limits.importInFlightDefault})`,
     },
   },
   settings: ['data', 'log', 'space', 'logLevel', 'label'],
@@ -78,8 +84,8 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     report: path(given.text['report']),
     followersOnly: given.switches.has('followers-only') || undefined,
   };
-  const wish = { ...files, ...forArchives, postsFormat, author, password, seed, inFlight };
-  const summary = await context.doJob(importJob, wish, { config, roles: ['actors', 'projections'] });
+  const args = { ...files, ...forArchives, postsFormat, author, password, seed, inFlight };
+  const summary = await context.doJob(importJob, args, { config, roles: ['actors', 'projections'] });
   for (const line of summaryLines(summary, given.text)) context.terminal.print(line);
   return 0;
 }

@@ -12,9 +12,9 @@ const create: CommandModule = {
     name: 'invitation create',
     summary: 'Print a link by which people join.',
     options: {
-      uses: { placeholder: 'NUMBER', says: 'how many people (default 1)' },
-      days: { placeholder: 'NUMBER', says: 'how long it lasts (default 7)' },
-      note: { placeholder: 'TEXT', says: 'whom it is for' },
+      uses: { placeholder: 'NUMBER', description: 'how many people (default 1)' },
+      days: { placeholder: 'NUMBER', description: 'how long it lasts (default 7)' },
+      note: { placeholder: 'TEXT', description: 'whom it is for' },
       ...jsonOption,
     },
   },
@@ -50,7 +50,7 @@ const end: CommandModule = {
     ...systemSettings,
     name: 'invitation end',
     summary: 'End an invitation. People who used it keep their accounts.',
-    positionals: [{ name: 'CODE', says: 'or the whole link' }],
+    positionals: [{ name: 'CODE', description: 'or the whole link' }],
   },
   run: async (given, context) =>
     answer(

@@ -23,17 +23,18 @@ export const spec: CommandSpec = {
   name: 'log',
   summary: 'Copy an event log to another place, with the tables outside the log, the pictures and the site key.',
   positionals: [
-    { name: 'copy', says: 'the only thing that can be done with a log' },
-    { name: 'FROM', says: `${addressForms}; Starling may run on it` },
-    { name: 'TO', says: 'the same form; empty, or begun by an earlier copy of FROM' },
+    { name: 'copy', description: 'the only thing that can be done with a log' },
+    { name: 'FROM', description: `${addressForms}; Starling may run on it` },
+    { name: 'TO', description: 'the same form; empty, or begun by an earlier copy of FROM' },
   ],
   options: {
-    verify: { says: 'compare the two logs event by event afterwards' },
+    verify: { description: 'compare the two logs event by event afterwards' },
     forget: {
-      says: 'leave out what was written in deleted posts and by deleted accounts, and former avatars and headers, unless an open report names it; TO must be empty',
+      description:
+        'leave out what was written in deleted posts and by deleted accounts, and former avatars and headers, unless an open report names it; TO must be empty',
     },
-    'log-only': { says: 'copy only the log, without tables, pictures and site key' },
-    'verify-only': { says: 'compare, and copy nothing; also where Starling runs on TO' },
+    'log-only': { description: 'copy only the log, without tables, pictures and site key' },
+    'verify-only': { description: 'compare, and copy nothing; also where Starling runs on TO' },
   },
   settings: ['replicas', 'logLevel'],
   environment: [...serverSettings, 'media', 'siteKey'],

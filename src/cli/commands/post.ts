@@ -7,7 +7,7 @@ const remove: CommandModule = {
     ...systemSettings,
     name: 'post delete',
     summary: 'Delete a post of anybody. Its answers stay.',
-    positionals: [{ name: 'ID', says: 'of the post, as "starling report list" and the API show it' }],
+    positionals: [{ name: 'ID', description: 'of the post, as "starling report list" and the API show it' }],
     options: jsonOption,
     notes: ['The text stays in the event log, and in backups.'],
   },

@@ -7,20 +7,20 @@ import { registrationJob } from '../../operations/admin/registration.ts';
 export const spec: CommandSpec = {
   name: 'registration',
   summary: 'Say who may open an account, for all gateways: everybody, the invited, also those whom moderators approve, or nobody.',
-  positionals: [{ name: 'STATE', says: 'open, invited, approval or close' }],
+  positionals: [{ name: 'STATE', description: 'open, invited, approval or close' }],
   ...systemSettings,
   notes: ['People who have an account can still log in. The mode is recorded in the event log, so it survives the loss of the database.'],
 };
 
 /** A running Starling of an older version knows only the argument `open`. */
 const states = new Map([
-  ['open', { request: { open: true }, says: 'Registration is open.' }],
-  ['invited', { request: { way: 'INVITED' }, says: 'Registration needs an invitation: "starling invitation create" makes one.' }],
+  ['open', { request: { open: true }, description: 'Registration is open.' }],
+  ['invited', { request: { way: 'INVITED' }, description: 'Registration needs an invitation: "starling invitation create" makes one.' }],
   [
     'approval',
-    { request: { way: 'APPROVAL' }, says: 'Registration needs approval: moderators give it on the site, at /settings/joining.' },
+    { request: { way: 'APPROVAL' }, description: 'Registration needs approval: moderators give it on the site, at /settings/joining.' },
   ],
-  ['close', { request: { open: false }, says: 'Registration is closed.' }],
+  ['close', { request: { open: false }, description: 'Registration is closed.' }],
 ]);
 
 export async function run(given: Arguments, context: CommandContext): Promise<number> {
@@ -28,6 +28,6 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const state = states.get(typed === 'closed' ? 'close' : typed);
   if (state === undefined) throw new UsageError(`registration takes open, invited, approval or close, not "${typed}"`);
   await context.doJob(registrationJob, state.request, await existingSystem(given));
-  context.terminal.print(state.says);
+  context.terminal.print(state.description);
   return 0;
 }

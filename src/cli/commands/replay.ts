@@ -12,10 +12,10 @@ import { replayJob, rollbackJob } from '../../operations/replay/jobs.ts';
 export const spec: CommandSpec = {
   name: 'replay',
   summary: 'Build read models again from the log. They are compared with the live ones row by row, and then take their place.',
-  positionals: [{ name: 'PROJECTION', optional: true, says: `${projectionNames.join(' or ')}; without it all of them` }],
+  positionals: [{ name: 'PROJECTION', optional: true, description: `${projectionNames.join(' or ')}; without it all of them` }],
   options: {
-    force: { says: 'swap although rows differ' },
-    rollback: { says: 'put the rows from before the last replay back, brought up to date' },
+    force: { description: 'swap although rows differ' },
+    rollback: { description: 'put the rows from before the last replay back, brought up to date' },
   },
   ...systemSettings,
   notes: [

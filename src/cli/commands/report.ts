@@ -12,9 +12,9 @@ const list: CommandModule = {
     name: 'report list',
     summary: 'List what users have reported: open reports first, and the newest first.',
     options: {
-      open: { says: 'without those that are closed' },
-      count: { placeholder: 'NUMBER', says: `how many, up to ${countMax} (default ${countDefault})` },
-      after: { placeholder: 'ID', says: 'go on after this one, the last of the page before' },
+      open: { description: 'without those that are closed' },
+      count: { placeholder: 'NUMBER', description: `how many, up to ${countMax} (default ${countDefault})` },
+      after: { placeholder: 'ID', description: 'go on after this one, the last of the page before' },
       ...jsonOption,
     },
   },
@@ -38,7 +38,7 @@ const close: CommandModule = {
     ...systemSettings,
     name: 'report close',
     summary: 'Close a report that needs nothing more. Closing it again changes nothing.',
-    positionals: [{ name: 'ID', says: 'of the report, as "starling report list" shows it' }],
+    positionals: [{ name: 'ID', description: 'of the report, as "starling report list" shows it' }],
     options: jsonOption,
   },
   async run(given, context) {

@@ -9,7 +9,7 @@ import type { CommandContext } from '../command.ts';
 export const spec: CommandSpec = {
   name: 'restore',
   summary: 'Make a data directory of a backup. The directory must be empty or not exist; it is never overwritten.',
-  positionals: [{ name: 'FILE', says: 'written by starling backup' }],
+  positionals: [{ name: 'FILE', description: 'written by starling backup' }],
   settings: ['data', 'logLevel'],
   environment: ['media'],
   meanings: { media: 'where the pictures go, if not into the data directory' },

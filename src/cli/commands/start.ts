@@ -10,7 +10,7 @@ import { runUntilStopped } from './run-until-stopped.ts';
 export const spec: CommandSpec = {
   name: 'start',
   summary: 'Run everything: event log, actors, PostgreSQL, projections and the GraphQL gateway. Or a node of a cluster, with some roles.',
-  options: { demo: { says: 'fill an empty system with a small lively population that posts and follows; one that has it goes on' } },
+  options: { demo: { description: 'fill an empty system with a small lively population that posts and follows; one that has it goes on' } },
   settings: [
     'data',
     'port',

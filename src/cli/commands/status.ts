@@ -21,8 +21,8 @@ export const spec: CommandSpec = {
   name: 'status',
   summary: 'Show what runs on the data directory, or in the cluster, and how far the read models are behind.',
   options: {
-    json: { says: 'as JSON, for programs' },
-    watch: { says: 'again and again, with what happens to nodes, until Ctrl-C' },
+    json: { description: 'as JSON, for programs' },
+    watch: { description: 'again and again, with what happens to nodes, until Ctrl-C' },
   },
   settings: ['data', 'log', 'space'],
   environment: [...serverSettings, 'media'],

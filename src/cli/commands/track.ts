@@ -9,7 +9,7 @@ import { UsageError } from '../../config/usage-error.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { onOneLine } from '../../text/control-characters.ts';
-import { openKeptFile } from '../output/track-file.ts';
+import { openTrackFile } from '../output/track-file.ts';
 import { publicPosts } from '../../operations/track/public-posts.ts';
 import { RateLine } from '../output/rate-line.ts';
 import { followSource } from '../../operations/track/follow.ts';
@@ -17,11 +17,11 @@ import { followSource } from '../../operations/track/follow.ts';
 export const spec: CommandSpec = {
   name: 'track',
   summary: 'Follow a stream of messages and show those with one of some words.',
-  positionals: [{ name: 'WORDS', says: 'words, "phrases" or #hashtags, separated by commas' }],
+  positionals: [{ name: 'WORDS', description: 'words, "phrases" or #hashtags, separated by commas' }],
   options: {
-    url: { placeholder: 'URL', says: 'of a gateway, whose public posts are followed (default http://localhost:8080)' },
-    source: { placeholder: 'NAME', says: 'follows a stream of STARLING_SOURCES instead' },
-    out: { placeholder: 'FILE', says: 'adds what it keeps to this file: CSV if the name ends in .csv, otherwise lines of JSON' },
+    url: { placeholder: 'URL', description: 'of a gateway, whose public posts are followed (default http://localhost:8080)' },
+    source: { placeholder: 'NAME', description: 'follows a stream of STARLING_SOURCES instead' },
+    out: { placeholder: 'FILE', description: 'adds what it keeps to this file: CSV if the name ends in .csv, otherwise lines of JSON' },
   },
   environment: ['sources'],
   notes: ['It goes on until Ctrl-C. To keep messages while nobody watches, launch a tracker with the GraphQL API.'],
@@ -38,7 +38,7 @@ export async function run(given: Arguments, { terminal, clock, interrupts }: Com
     );
   const source = await findSource(given, clock);
   const matcher = new Matcher([{ id: 'this', track }]);
-  const file = given.text['out'] === undefined ? undefined : await openKeptFile(given.text['out']);
+  const file = given.text['out'] === undefined ? undefined : await openTrackFile(given.text['out']);
   const rate = new RateLine();
   const over = new AbortController();
   const showing = showRate(rate, terminal, { clock, signal: AbortSignal.any([signal, over.signal]) });
@@ -46,10 +46,10 @@ export async function run(given: Arguments, { terminal, clock, interrupts }: Com
     terminal.say(`${clearLine(terminal)}The stream broke off, and is read again: ${onOneLine(message)}`);
   try {
     for await (const batch of followSource(source, onFailure, { clock, signal })) {
-      const kept = batch.messages.filter((message) => matcher.match(message).size > 0);
-      rate.count(batch, kept.length);
-      await file?.write(kept);
-      for (const message of kept) terminal.print(lineOf(message, terminal));
+      const matches = batch.messages.filter((message) => matcher.match(message).size > 0);
+      rate.count(batch, matches.length);
+      await file?.write(matches);
+      for (const message of matches) terminal.print(lineOf(message, terminal));
     }
   } finally {
     over.abort();

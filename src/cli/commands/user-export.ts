@@ -9,8 +9,8 @@ export const exportUser: CommandModule = {
     name: 'user export',
     summary: 'Write what "Export my data" gives a user: a ZIP with pages, pictures, ActivityStreams and CSV.',
     positionals: [
-      { name: 'HANDLE', says: 'whose data it is' },
-      { name: 'FILE', optional: true, says: 'where it goes (default: HANDLE.zip)' },
+      { name: 'HANDLE', description: 'whose data it is' },
+      { name: 'FILE', optional: true, description: 'where it goes (default: HANDLE.zip)' },
     ],
     options: jsonOption,
     settings: [...systemSettings.settings, 'publicUrl'],

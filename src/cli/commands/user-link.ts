@@ -8,7 +8,7 @@ export const link: CommandModule = {
     settings: [...systemSettings.settings, 'publicUrl'],
     name: 'user link',
     summary: 'Print a link with which a user chooses a new password.',
-    positionals: [{ name: 'HANDLE', says: 'the user who needs a new password' }],
+    positionals: [{ name: 'HANDLE', description: 'the user who needs a new password' }],
     options: jsonOption,
   },
   async run(given, context) {

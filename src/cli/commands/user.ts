@@ -26,11 +26,11 @@ const list: CommandModule = {
     name: 'user list',
     summary: 'List users, in the order of their handles.',
     options: {
-      prefix: { placeholder: 'TEXT', says: 'only handles that begin with this' },
-      suspended: { says: 'only those who are suspended' },
-      newest: { says: 'the last ones to register first' },
-      count: { placeholder: 'NUMBER', says: `how many, up to ${countMax} (default ${countDefault})` },
-      after: { placeholder: 'HANDLE', says: 'go on after this one, the last of the page before' },
+      prefix: { placeholder: 'TEXT', description: 'only handles that begin with this' },
+      suspended: { description: 'only those who are suspended' },
+      newest: { description: 'the last ones to register first' },
+      count: { placeholder: 'NUMBER', description: `how many, up to ${countMax} (default ${countDefault})` },
+      after: { placeholder: 'HANDLE', description: 'go on after this one, the last of the page before' },
       ...jsonOption,
     },
   },
@@ -60,8 +60,8 @@ const create: CommandModule = {
     ...systemSettings,
     name: 'user create',
     summary: 'Open an account, also while registration is closed.',
-    positionals: [{ name: 'HANDLE', says: 'of the new user; it is never renamed' }],
-    options: { name: { placeholder: 'TEXT', says: 'the name to show (default: the handle)' }, ...passwordOption, ...jsonOption },
+    positionals: [{ name: 'HANDLE', description: 'of the new user; it is never renamed' }],
+    options: { name: { placeholder: 'TEXT', description: 'the name to show (default: the handle)' }, ...passwordOption, ...jsonOption },
     notes: passwordNotes,
   },
   async run(given, context) {
@@ -78,9 +78,9 @@ const givePassword: CommandModule = {
     ...systemSettings,
     name: 'user password',
     summary: 'Give a user another password, and end all sessions of that user.',
-    positionals: [{ name: 'HANDLE', says: 'whose password it is' }],
+    positionals: [{ name: 'HANDLE', description: 'whose password it is' }],
     options: {
-      'end-other-ways': { says: 'for a stolen account: also remove its passkeys, recovery code, provider and e-mail address' },
+      'end-other-ways': { description: 'for a stolen account: also remove its passkeys, recovery code, provider and e-mail address' },
       ...passwordOption,
       ...jsonOption,
     },
@@ -103,8 +103,8 @@ const exempt: CommandModule = {
     ...systemSettings,
     name: 'user exempt',
     summary: 'Exempt an account, such as a bot, from the hourly rate limits.',
-    positionals: [{ name: 'HANDLE', says: 'the account to exempt' }],
-    options: { remove: { says: 'apply the rate limits to this account again' }, ...jsonOption },
+    positionals: [{ name: 'HANDLE', description: 'the account to exempt' }],
+    options: { remove: { description: 'apply the rate limits to this account again' }, ...jsonOption },
     notes: ['The change takes effect at once. "starling status" lists the exempt accounts.'],
   },
   async run(given, context) {
@@ -127,7 +127,7 @@ const suspend: CommandModule = {
     ...systemSettings,
     name: 'user suspend',
     summary: 'Hide a user with all posts and marks, and let that user log in no more, until the account is restored.',
-    positionals: [{ name: 'HANDLE', says: 'who is suspended' }],
+    positionals: [{ name: 'HANDLE', description: 'who is suspended' }],
     options: jsonOption,
   },
   run: (given, context) => change(given, context, suspendJob, 'is suspended.'),
@@ -138,7 +138,7 @@ const restore: CommandModule = {
     ...systemSettings,
     name: 'user restore',
     summary: 'Show a suspended user again, whole as before.',
-    positionals: [{ name: 'HANDLE', says: 'who is suspended' }],
+    positionals: [{ name: 'HANDLE', description: 'who is suspended' }],
     options: jsonOption,
     notes: ['A deleted account cannot be restored.'],
   },
@@ -150,8 +150,8 @@ const remove: CommandModule = {
     ...systemSettings,
     name: 'user delete',
     summary: 'Delete an account for good, with all posts and marks. Its handle is never given again.',
-    positionals: [{ name: 'HANDLE', says: 'whose account it is' }],
-    options: { yes: { says: 'ask nothing; without a terminal nothing is asked either' }, ...jsonOption },
+    positionals: [{ name: 'HANDLE', description: 'whose account it is' }],
+    options: { yes: { description: 'ask nothing; without a terminal nothing is asked either' }, ...jsonOption },
     notes: ['To hide a user for some time, take "starling user suspend". Texts stay in the event log, and in backups.'],
   },
   async run(given, context) {
@@ -173,8 +173,8 @@ export const group: CommandGroup = {
   actions: { list, create, password: givePassword, link, exempt, suspend, restore, export: exportUser, delete: remove },
 };
 
-/** `says`: what is so afterwards. */
-async function change(given: Arguments, context: CommandContext, by: ReturnType<typeof changeJob>, says: string): Promise<number> {
+/** `description`: what is so afterwards. */
+async function change(given: Arguments, context: CommandContext, by: ReturnType<typeof changeJob>, description: string): Promise<number> {
   const user = await context.doJob(by, { handle: given.positionals[0] }, await moderated(given));
-  return answer(given, context, user, `${user.handle} ${says}`);
+  return answer(given, context, user, `${user.handle} ${description}`);
 }

@@ -6,7 +6,7 @@ import { jsonDocument } from '../../text/control-characters.ts';
 import { csvLine } from '../../network/model/export/csv.ts';
 
 /** Where kept messages are written. */
-export interface KeptFile {
+export interface TrackFile {
   write(messages: readonly Message[]): Promise<void>;
   close(): Promise<void>;
 }
@@ -20,7 +20,7 @@ const beginsAsTable = /^\uFEFF?"?time"?,"?author"?,"?text"?,"?id"?(?:\r?\n|$)/;
  * As CSV if the name ends so, otherwise as lines of JSON. Goes on behind what an earlier run has kept.
  * @throws {UsageError} for a file with something else.
  */
-export async function openKeptFile(path: string): Promise<KeptFile> {
+export async function openTrackFile(path: string): Promise<TrackFile> {
   const isCsv = /\.csv$/i.test(path);
   const file = await open(path, 'a+').catch((cause: Error) => {
     throw new UsageError(`--out: ${cause.message}`, { cause });

@@ -9,7 +9,7 @@ export interface CommandSpec {
   readonly name: string;
   readonly summary: string;
   /** In their order. */
-  readonly positionals?: readonly { readonly name: string; readonly optional?: boolean; readonly says: string }[];
+  readonly positionals?: readonly { readonly name: string; readonly optional?: boolean; readonly description: string }[];
   readonly options?: Readonly<Record<string, OptionSpec>>;
   /** Settings from `settings.ts` that it takes as flags. */
   readonly settings?: readonly SettingName[];
@@ -26,7 +26,7 @@ export interface OptionSpec {
   readonly placeholder?: string;
   /** The command does not work without it. */
   readonly needed?: boolean;
-  readonly says: string;
+  readonly description: string;
 }
 
 export interface Arguments {
@@ -72,7 +72,7 @@ export function parseArguments(spec: CommandSpec, argv: readonly string[]): Argu
   if (!help && positionals.length > wanted.length)
     throw new UsageError(`unexpected argument "${positionals[wanted.length]}"${fileOptionsHint(spec)}`);
   const missing = wanted.find((positional, index) => !positional.optional && positionals[index] === undefined);
-  if (!help && missing) throw new UsageError(`${missing.name} is missing: ${missing.says}`);
+  if (!help && missing) throw new UsageError(`${missing.name} is missing: ${missing.description}`);
   return { help, positionals, text, switches, flags };
 }
 
@@ -89,7 +89,7 @@ export function helpText(spec: CommandSpec): string {
   const options = [...optionsOf(spec)].map(
     ([name, option]) => [`--${name}${option.placeholder ? ` ${option.placeholder}` : ''}`, describe(option)] as const,
   );
-  const positionals = (spec.positionals ?? []).map((positional) => [positional.name, positional.says] as const);
+  const positionals = (spec.positionals ?? []).map((positional) => [positional.name, positional.description] as const);
   const usage = [
     'Usage: starling',
     spec.name,
@@ -141,15 +141,15 @@ export function optionsOf(spec: CommandSpec): Map<string, KnownOption> {
   for (const name of spec.settings ?? []) {
     const setting: Setting = settings[name];
     if (setting.flag !== undefined)
-      known.set(setting.flag, { placeholder: setting.placeholder, says: meaningOf(spec, name), setting: name });
+      known.set(setting.flag, { placeholder: setting.placeholder, description: meaningOf(spec, name), setting: name });
   }
-  return known.set('help', { says: 'show this help' });
+  return known.set('help', { description: 'show this help' });
 }
 
 function meaningOf(spec: CommandSpec, name: SettingName): string {
-  return spec.meanings?.[name] ?? settings[name].says;
+  return spec.meanings?.[name] ?? settings[name].description;
 }
 
 function describe(option: KnownOption): string {
-  return option.setting ? `${option.says}; or ${settings[option.setting].environment}` : option.says;
+  return option.setting ? `${option.description}; or ${settings[option.setting].environment}` : option.description;
 }

@@ -9,7 +9,7 @@ import { askSecret, isAskedByPerson, readFirstLine } from './questions.ts';
 
 // A password is never an argument: everybody on the machine can read the arguments of a process.
 
-export const passwordOption = { generate: { says: 'make a password up and print it, once' } } as const;
+export const passwordOption = { generate: { description: 'make a password up and print it, once' } } as const;
 export const passwordNotes = [
   'The password is asked for on the terminal, which does not show it. Without a terminal it is the first line of standard input.',
   'It is never an argument, since everybody on the machine can see those.',

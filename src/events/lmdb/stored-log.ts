@@ -2,7 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Clock } from '../../platform/clock.ts';
 import type { Logger } from '../../platform/logger.ts';
 import type { Metrics } from '../../platform/metrics.ts';
-import type { GiveWay } from '../../platform/throttle.ts';
+import type { PauseIfDue } from '../../platform/throttle.ts';
 import { createCommitFeed } from '../commit-feed.ts';
 import { elementsFrom, takeBatch } from '../batches.ts';
 import { LogCorrupt, LogUnavailable, assertOfLog } from '../event-log.ts';
@@ -52,7 +52,7 @@ export function createStoredLog(store: CommitStore, { readOnly, clock, logger, m
   }
 
   /** It gives others a turn after each step, and returns nothing in between. */
-  function createPause(): GiveWay {
+  function createPause(): PauseIfDue {
     let since = clock.monotonicMs();
     const pause = async () => {
       await nextTurn();
@@ -190,7 +190,12 @@ export function readStored(store: CommitStore, commit: number): SizedCommit {
 }
 
 /** Numbers of the commits of a stream, from the one that holds the version to the end. Found by walking back from the end. @throws {LogCorrupt} */
-async function commitsOfStream(store: CommitStore, head: StreamHead | undefined, fromVersion: number, pause: GiveWay): Promise<number[]> {
+async function commitsOfStream(
+  store: CommitStore,
+  head: StreamHead | undefined,
+  fromVersion: number,
+  pause: PauseIfDue,
+): Promise<number[]> {
   const commits: number[] = [];
   let commit = head === undefined || head.version < fromVersion ? 0 : head.position.commit;
   while (commit > 0) {

@@ -7,15 +7,15 @@ import { plainAddress } from '../../config/addresses/trusted-proxies.ts';
 import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
 
 /** What is looked at of a request. */
-export type AskingRequest = Pick<IncomingMessage, 'headers' | 'socket'>;
+export type ClientRequest = Pick<IncomingMessage, 'headers' | 'socket'>;
 
 /** Who sent an HTTP request. Most operations ask nothing of it, so each answer is worked out when it is asked for. */
 export class HttpClientInfo implements ClientInfo {
-  readonly #request: AskingRequest;
+  readonly #request: ClientRequest;
   readonly #options: { readonly trustedProxies?: TrustedProxies | undefined; readonly publicUrl?: string | undefined };
   #publicUrl: string | undefined;
 
-  constructor(request: AskingRequest, options: { trustedProxies?: TrustedProxies | undefined; publicUrl?: string | undefined }) {
+  constructor(request: ClientRequest, options: { trustedProxies?: TrustedProxies | undefined; publicUrl?: string | undefined }) {
     this.#request = request;
     this.#options = options;
   }

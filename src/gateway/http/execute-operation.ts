@@ -6,7 +6,7 @@ import { checkComplexity } from '../graphql/query-limits.ts';
 import { parseDocument } from '../graphql/documents.ts';
 import { parseRequest } from '../graphql/request.ts';
 import type { GraphqlRequest } from '../graphql/request.ts';
-import type { AskingRequest } from './client-info.ts';
+import type { ClientRequest } from './client-info.ts';
 import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
 import { createContext } from '../context.ts';
 import { CompiledOperations, toJson } from '../graphql/compiled-operations.ts';
@@ -22,7 +22,7 @@ export interface Answer {
 }
 
 /** Answers one operation of an HTTP request. */
-export type AnswerOperation = (body: unknown, request: AskingRequest) => Promise<Answer>;
+export type ExecuteOperation = (body: unknown, request: ClientRequest) => Promise<Answer>;
 
 /** An answer whose data is JSON already. */
 export type Written = Pick<Executed, 'json'> & Pick<Answer, 'errors'>;
@@ -33,13 +33,13 @@ export function jsonOf({ json, errors }: Written): Json {
 }
 
 /** `spent`: the complexity of all operations of a batch together. */
-export function createAnswerer(options: {
+export function createOperationExecutor(options: {
   readonly schema: GraphQLSchema;
   readonly services: GatewayServices;
   readonly trustedProxies?: TrustedProxies;
   /** Validates and executes an operation that is not compiled. */
   readonly execute: (request: GraphqlRequest, context: GatewayContext) => Promise<Executed>;
-}): (body: unknown, request: AskingRequest, spent?: { complexity: number }) => Promise<Written> {
+}): (body: unknown, request: ClientRequest, spent?: { complexity: number }) => Promise<Written> {
   const { schema, services, trustedProxies } = options;
   const { maskError, publicUrl } = services;
   const compiledOperations = new CompiledOperations(schema);

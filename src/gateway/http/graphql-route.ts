@@ -14,8 +14,8 @@ import { readText } from './bodies.ts';
 import { bytesOf, toJson } from '../graphql/compiled-operations.ts';
 import type { Json } from '../graphql/compiled-operations.ts';
 import { acceptedType, contentType } from './media-types.ts';
-import { jsonOf, createAnswerer } from './execute-operation.ts';
-import type { AnswerOperation, Written } from './execute-operation.ts';
+import { jsonOf, createOperationExecutor } from './execute-operation.ts';
+import type { ExecuteOperation, Written } from './execute-operation.ts';
 import mercurius from 'mercurius';
 
 /**
@@ -29,7 +29,7 @@ export async function addGraphqlRoute(
   app: FastifyInstance,
   services: GatewayServices,
   options: { readonly schema: GraphQLSchema; readonly admit: onRequestHookHandler; readonly trustedProxies?: TrustedProxies },
-): Promise<AnswerOperation> {
+): Promise<ExecuteOperation> {
   const { maskError } = services;
   await app.register(mercurius, {
     schema: options.schema,
@@ -39,7 +39,7 @@ export async function addGraphqlRoute(
     // The answerer masks errors, for whoever executed.
     errorFormatter: (response) => ({ statusCode: 200, response }),
   });
-  const answerOperation = createAnswerer({
+  const answerOperation = createOperationExecutor({
     ...options,
     services,
     // Mercurius writes into the context.

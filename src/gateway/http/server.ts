@@ -4,7 +4,7 @@ import type { GraphQLSchema } from 'graphql';
 import type { Clock } from '../../platform/clock.ts';
 import { limits } from '../../config/limits.ts';
 import { guardRequests, sendFault, timeoutsCheckMs } from './guards.ts';
-import type { AskingRequest } from './client-info.ts';
+import type { ClientRequest } from './client-info.ts';
 import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
 import type { ClientInfo, GatewayServices } from '../context.ts';
 import { badUserInput } from '../errors.ts';
@@ -15,7 +15,7 @@ import { listenFailure } from './listening.ts';
 import { connectionsPossible } from './open-files.ts';
 import { HttpClientInfo } from './client-info.ts';
 import { Origins } from './origins.ts';
-import type { AnswerOperation } from './execute-operation.ts';
+import type { ExecuteOperation } from './execute-operation.ts';
 import type { AddressInfo } from 'node:net';
 import type { FastifyInstance, RouteShorthandOptions, onRequestHookHandler } from 'fastify';
 
@@ -34,10 +34,10 @@ export interface Readiness {
 export type Routes = (
   app: FastifyInstance,
   gateway: {
-    readonly answerOperation: AnswerOperation;
+    readonly answerOperation: ExecuteOperation;
     /** Lets a request wait its turn, or refuses it when too many do. */
     readonly admit: onRequestHookHandler;
-    readonly clientInfoOf: (request: AskingRequest) => ClientInfo;
+    readonly clientInfoOf: (request: ClientRequest) => ClientInfo;
     readonly ready: () => Promise<Readiness>;
   },
 ) => Promise<void>;

@@ -20,7 +20,7 @@ const newsAgeMaxMs = 900;
 /** When a heartbeat has not come back for this long, the gateway listens on a new connection. */
 const heartbeatTimeoutMs = 5_000;
 
-export interface SessionNews {
+export interface SessionInvalidations {
   /** True when no session can have ended more than `newsAgeMaxMs` ago without this gateway knowing. */
   isFresh(): boolean;
   /** News are needed now: begin, if asleep. */
@@ -37,10 +37,10 @@ interface Listener {
   beat(): Promise<void>;
 }
 
-export function startSessionNews(
+export function startSessionInvalidations(
   ports: { database: Database; clock: Clock; random: Random; logger: Logger },
   listener: Listener,
-): SessionNews {
+): SessionInvalidations {
   const { database, clock, logger } = ports;
   const self = Buffer.from(ports.random.bytes(9)).toString('base64url');
   const heartbeats = new Heartbeats();

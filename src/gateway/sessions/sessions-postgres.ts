@@ -13,7 +13,7 @@ import type { Sessions } from './sessions.ts';
 import { alone } from '../siblings.ts';
 import type { Siblings } from '../siblings.ts';
 import { SessionCache } from './session-cache.ts';
-import { startSessionNews } from './session-invalidations.ts';
+import { startSessionInvalidations } from './session-invalidations.ts';
 
 /** How long good sessions are remembered after the last request that used any. */
 const sessionsRememberedMs = 60_000;
@@ -46,7 +46,7 @@ export function createPostgresSessions(ports: {
   let unsure = false;
   let lastUsedMs = clock.monotonicMs();
 
-  const news = startSessionNews(ports, {
+  const news = startSessionInvalidations(ports, {
     isNeeded() {
       if (cache.size > 0 && clock.monotonicMs() - lastUsedMs > sessionsRememberedMs) cache.clear();
       return cache.size > 0 || watches.size > 0;

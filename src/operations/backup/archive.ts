@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { constants, createGzip, gunzipSync } from 'node:zlib';
 import { extract, Header } from 'tar';
-import type { GiveWay } from '../../platform/throttle.ts';
+import type { PauseIfDue } from '../../platform/throttle.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { damaged, manifestName } from './manifest.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
@@ -22,7 +22,7 @@ export interface Entry {
 
 interface Packing {
   readonly signal: AbortSignal;
-  readonly giveWay?: GiveWay;
+  readonly pauseIfDue?: PauseIfDue;
 }
 
 /** The beginning of an archive, or with `isAll` the whole. */
@@ -70,12 +70,12 @@ function writeMember(
   blocks: AsyncIterable<Buffer>,
   file: string,
   { flags, level }: { readonly flags: string; readonly level: number },
-  { signal, giveWay }: Packing,
+  { signal, pauseIfDue }: Packing,
 ): Promise<void> {
   async function* givingWay() {
     for await (const block of blocks) {
       yield block;
-      await giveWay?.();
+      await pauseIfDue?.();
     }
   }
   return pipeline(givingWay, createGzip({ chunkSize: maxReadSize, level }), createWriteStream(file, { mode: 0o600, flags }), { signal });

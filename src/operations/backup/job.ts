@@ -11,7 +11,7 @@ import { logFileName } from '../../events/lmdb/log.ts';
 import type { Node } from '../../node/node.ts';
 import { applyRetention } from '../../network/retention.ts';
 import { forgetDeletedOwners } from '../../network/reporting/trackers/deleted-owners.ts';
-import { createGiveWay } from '../../platform/throttle.ts';
+import { createPauser } from '../../platform/throttle.ts';
 import { emptyInSteps, syncAlong } from './share-disk.ts';
 import { assertReplaceable, draftOf, pack, refuseToReplace } from './archive.ts';
 import { describeCopy } from './describe-copy.ts';
@@ -42,9 +42,9 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
     context.signal.throwIfAborted();
     context.report({ phase, done: 0, total: 0, unit: 'files' });
   };
-  const giveWay = createGiveWay(node.throttle, node.clock);
+  const pauseIfDue = createPauser(node.throttle, node.clock);
   const write = (path: string, writing: Promise<void>) =>
-    node.throttle.isGentle() ? syncAlong(writing, () => syncPath(path), node.clock) : writing;
+    node.throttle.isThrottling() ? syncAlong(writing, () => syncPath(path), node.clock) : writing;
   return gatherBeside(file, async (folder) => {
     step('saving sessions');
     const { database } = readSideOf(node);
@@ -57,16 +57,16 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
     const sessionsFile = await open(join(folder, savedSessionsName), 'wx', 0o600);
     const { sessions, others } = await saveSessions(database, sessionsFile).finally(() => sessionsFile.close());
     step('copying the log');
-    const apart = await backUpInBackground(node, context.signal);
-    await write(join(folder, logFileName), log.backup(join(folder, logFileName), apart?.copy));
+    const background = await backUpInBackground(node, context.signal);
+    await write(join(folder, logFileName), log.backup(join(folder, logFileName), background?.copy));
     step('listing pictures');
     const { rows, pictures, lacking, more } = await gatherPictures(node, withoutMedia ? undefined : node.media, folder, context);
     const siteKey = await readSiteKey(node.siteKeySource);
     if (siteKey !== undefined) await writeSiteKey(folder, siteKey);
     const saved = [logFileName, savedSessionsName, ...(siteKey === undefined ? [] : [siteKeyFile])];
     step('checking the copy');
-    const about = await (apart?.describeCopy ?? describeCopy)(folder);
-    const manifest = await (apart?.createManifest ?? createManifest)(
+    const about = await (background?.describeCopy ?? describeCopy)(folder);
+    const manifest = await (background?.createManifest ?? createManifest)(
       {
         format: formatFor(others, rows + pictures, siteKey !== undefined),
         createdAt: new Date(node.clock.now()).toISOString(),
@@ -75,17 +75,17 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
         ...(pictures > 0 && { pictures }),
       },
       saved.map((name) => join(folder, name)),
-      giveWay,
+      pauseIfDue,
     );
     await writeFile(join(folder, manifestName), `${JSON.stringify(manifest, null, 2)}\n`);
     step('packing');
     const names = [manifestName, ...saved];
     await write(
       draftOf(folder),
-      pack(folder, names, file, { replace, signal: context.signal, more, giveWay, packApart: apart?.packFiles }),
+      pack(folder, names, file, { replace, signal: context.signal, more, pauseIfDue, packApart: background?.packFiles }),
     );
     // The backup is complete. If this fails, the copy is removed at once with its folder.
-    if (node.throttle.isGentle()) await emptyInSteps(join(folder, logFileName), node.clock, context.signal).catch(() => undefined);
+    if (node.throttle.isThrottling()) await emptyInSteps(join(folder, logFileName), node.clock, context.signal).catch(() => undefined);
     return { ...manifest, lacking };
   }).catch((cause: unknown) => {
     if (!(cause instanceof MediaStoreUnavailable)) throw cause;

@@ -3,7 +3,7 @@ import { createReadStream } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { siteKeyFile } from '../../platform/disk/site-key-file.ts';
-import type { GiveWay } from '../../platform/throttle.ts';
+import type { PauseIfDue } from '../../platform/throttle.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 
 export const manifestName = 'manifest.json';
@@ -33,10 +33,10 @@ export interface Manifest {
   readonly files: readonly { readonly name: string; readonly bytes: number; readonly sha256: string }[];
 }
 
-export async function createManifest(about: Omit<Manifest, 'files'>, files: readonly string[], giveWay?: GiveWay): Promise<Manifest> {
+export async function createManifest(about: Omit<Manifest, 'files'>, files: readonly string[], pauseIfDue?: PauseIfDue): Promise<Manifest> {
   return {
     ...about,
-    files: await Promise.all(files.map(async (file) => ({ name: basename(file), ...(await digest(file, giveWay)) }))),
+    files: await Promise.all(files.map(async (file) => ({ name: basename(file), ...(await digest(file, pauseIfDue)) }))),
   };
 }
 
@@ -72,13 +72,13 @@ export function damaged(what: string, cause?: unknown): JobFailed {
   return new JobFailed('BACKUP_DAMAGED', `the backup is damaged or no backup of Starling: ${what}`, { cause });
 }
 
-export async function digest(file: string, giveWay?: GiveWay): Promise<{ bytes: number; sha256: string }> {
+export async function digest(file: string, pauseIfDue?: PauseIfDue): Promise<{ bytes: number; sha256: string }> {
   const sum = createHash('sha256');
   let bytes = 0;
   for await (const chunk of createReadStream(file)) {
     sum.update(chunk as Buffer);
     bytes += (chunk as Buffer).length;
-    await giveWay?.();
+    await pauseIfDue?.();
   }
   return { bytes, sha256: sum.digest('hex') };
 }

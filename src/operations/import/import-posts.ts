@@ -78,13 +78,13 @@ function postCommand(post: LinkedPost, isHistory: boolean, { idOf, commandIdOf, 
 
 /** A post waits until the posts that it refers to are in the log, because other actors write them. */
 function createTurns(): NonNullable<Phase<LinkedPost>['inTurn']> {
-  const underWay = new Map<PostId, Promise<void>>();
+  const inFlight = new Map<PostId, Promise<void>>();
   return async (posts, send) => {
     const own = new Set(posts.map(({ postId }) => postId));
     const before = posts.flatMap(({ answered, reposted, quoted }) => [answered, reposted, quoted].flatMap((post) => post?.postId ?? []));
-    const sending = Promise.all(before.flatMap((id) => (own.has(id) ? [] : (underWay.get(id) ?? [])))).then(send);
-    for (const id of own) underWay.set(id, sending);
-    await sending.finally(() => own.forEach((id) => underWay.delete(id)));
+    const sending = Promise.all(before.flatMap((id) => (own.has(id) ? [] : (inFlight.get(id) ?? [])))).then(send);
+    for (const id of own) inFlight.set(id, sending);
+    await sending.finally(() => own.forEach((id) => inFlight.delete(id)));
   };
 }
 

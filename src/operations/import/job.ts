@@ -36,8 +36,8 @@ const takes = {
   inFlight: aNumber(limits.importInFlightDefault, 1, limits.importInFlightMax),
 };
 
-export const importJob = job('import', takes, async (node, { password, report, ...wish }, context) => {
-  if ((wish.follows ?? wish.posts ?? wish.messages) === undefined) throw wrong('follows', 'is needed, or "posts"');
+export const importJob = job('import', takes, async (node, { password, report, ...args }, context) => {
+  if ((args.follows ?? args.posts ?? args.messages) === undefined) throw wrong('follows', 'is needed, or "posts"');
   if (importing.has(node)) throw new JobFailed('BUSY', 'another import is running: wait for its end');
   importing.add(node);
   let intake: Intake | undefined;
@@ -50,7 +50,7 @@ export const importJob = job('import', takes, async (node, { password, report, .
   const { readSide } = node;
   const readModels = readSide && (() => waitUntilReadable(node, context).then(() => readSide.database));
   try {
-    const request = { ...wish, passwordHash: password === undefined ? noPassword : await hashPassword(password) };
+    const request = { ...args, passwordHash: password === undefined ? noPassword : await hashPassword(password) };
     const ports = {
       commands: throttledCommands(node),
       throttle: node.throttle,

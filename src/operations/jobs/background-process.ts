@@ -9,7 +9,7 @@ import type { LmdbEventLog } from '../../events/lmdb/log.ts';
 import { silentLogger as logger } from '../../platform/logger.ts';
 import { eventTypes } from '../../network/events.ts';
 import { projections } from '../../network/tables.ts';
-import { createGiveWay, machineRestMax } from '../../platform/throttle.ts';
+import { createPauser, machinePauseMax } from '../../platform/throttle.ts';
 import type { Throttle } from '../../platform/throttle.ts';
 import type { DatabaseTarget } from '../../config/addresses/database.ts';
 import { withoutTimeLimits } from '../../projections/postgres/database.ts';
@@ -71,17 +71,17 @@ try {
 
 function carryOut(order: Order): Promise<unknown> {
   const { signal } = alone;
-  const throttle = throttleOfThisMachine(clock, machineRestMax.idleClass);
-  const giveWay = createGiveWay(throttle, clock);
+  const throttle = throttleOfThisMachine(clock, machinePauseMax.idleClass);
+  const pauseIfDue = createPauser(throttle, clock);
   switch (order.step) {
     case 'copy':
       return withLog(order.directory, (log) => log.backup(order.to));
     case 'describe':
       return describeCopy(order.folder);
     case 'check':
-      return createManifest(order.about, order.files, () => (signal.throwIfAborted(), giveWay()));
+      return createManifest(order.about, order.files, () => (signal.throwIfAborted(), pauseIfDue()));
     case 'pack':
-      return packFiles(order.files, { signal, giveWay });
+      return packFiles(order.files, { signal, pauseIfDue });
     case 'load':
     case 'catch up':
       return withLog(order.places.directory, (log) => replayFrom(log, throttle, order));

@@ -26,7 +26,7 @@ const exitMs = 5_000;
 /** A job on a shorter log is done in moments. */
 const commitsMin = 10_000;
 
-const isWorthIt = async ({ throttle, log }: Node) => throttle.isGentle() && ((await log.tail())?.position.commit ?? 0) >= commitsMin;
+const isWorthIt = async ({ throttle, log }: Node) => throttle.isThrottling() && ((await log.tail())?.position.commit ?? 0) >= commitsMin;
 
 /** The steps of a backup that pass over the whole log. */
 export interface BackupSteps {
@@ -45,10 +45,10 @@ export async function backUpInBackground(node: Node, signal: AbortSignal): Promi
   const { clock, directory } = node;
   return {
     // Nothing stops a copy: killed, it would keep its place among the readers, and the log could reuse no page.
-    copy: (to) => doApart({ step: 'copy', directory: directory.path, to }, { signal: new AbortController().signal, clock }),
-    describeCopy: (folder) => doApart({ step: 'describe', folder }, { signal, clock }),
-    createManifest: (about, files) => doApart({ step: 'check', about, files }, { signal, clock }),
-    packFiles: (files) => doApart({ step: 'pack', files }, { signal, clock }),
+    copy: (to) => runInChild({ step: 'copy', directory: directory.path, to }, { signal: new AbortController().signal, clock }),
+    describeCopy: (folder) => runInChild({ step: 'describe', folder }, { signal, clock }),
+    createManifest: (about, files) => runInChild({ step: 'check', about, files }, { signal, clock }),
+    packFiles: (files) => runInChild({ step: 'pack', files }, { signal, clock }),
   };
 }
 
@@ -69,20 +69,20 @@ export async function openBackground(node: Node): Promise<ReplayOptions['backgro
   if (node.embeddedLog === undefined) return { database };
   return {
     database,
-    load: (shadows, options) => replayApart('load', places, shadows, options),
-    catchUp: async (shadows, work) => void (await replayApart('catch up', places, shadows, work)),
+    load: (shadows, options) => replayInChild('load', places, shadows, options),
+    catchUp: async (shadows, work) => void (await replayInChild('catch up', places, shadows, work)),
   };
 }
 
 /** On a thread that is full of requests a step takes many times as long. */
-async function replayApart(
+async function replayInChild(
   step: ReplayStep['step'],
   places: ReplayStep['places'],
   shadows: readonly ToLoad[],
   work: Work,
 ): Promise<AfterLoad> {
   const named = shadows.map(({ projection, held, targetCommit }) => ({ name: projection.name, held, targetCommit }));
-  const { reached, afterLoad } = await doApart<Replayed>({ step, places, shadows: named }, work);
+  const { reached, afterLoad } = await runInChild<Replayed>({ step, places, shadows: named }, work);
   for (const [at, { held }] of shadows.entries()) held.place = reached[at]!;
   return afterLoad;
 }
@@ -96,7 +96,10 @@ const doing: Readonly<Record<Order['step'], readonly [code: string, does: string
   pack: ['BACKUP_ENDED', 'packs the backup'],
 };
 
-async function doApart<Done>(order: Order, { signal, count, clock }: Pick<Work, 'signal' | 'clock'> & Partial<LoadOptions>): Promise<Done> {
+async function runInChild<Done>(
+  order: Order,
+  { signal, count, clock }: Pick<Work, 'signal' | 'clock'> & Partial<LoadOptions>,
+): Promise<Done> {
   signal.throwIfAborted();
   // A session of its own gives it a share of its own: see `useIdleTime`.
   const detached = process.platform === 'linux';

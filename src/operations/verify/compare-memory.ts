@@ -22,7 +22,7 @@ const memoryBytesMax = Math.min(256 * 1024 ** 2, getHeapStatistics().heap_size_l
 
 /** Looks whether the memory of gateways gives the same first pages as their queries: each viewer's home, the profile of the next one, and the public timeline. */
 export async function compareMemory(
-  { live, log, findings, report, signal, giveWay }: Comparing,
+  { live, log, findings, report, signal, pauseIfDue }: Comparing,
   viewers: readonly Viewer[],
 ): Promise<void> {
   if (viewers.length === 0) return;
@@ -30,7 +30,7 @@ export async function compareMemory(
   let compared = 0;
   for (const [index, { id: viewer, handle }] of viewers.entries()) {
     signal.throwIfAborted();
-    await giveWay?.();
+    await pauseIfDue?.();
     const owner = viewers[(index + 1) % viewers.length]!.id;
     const [profile] = await readUserTimelines(live, log.id, viewer, [owner], wholeProfile, range);
     const pages = [

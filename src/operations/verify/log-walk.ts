@@ -3,12 +3,12 @@ import { LogCorrupt } from '../../events/event-log.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { lastPositionOf } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
-import type { GiveWay } from '../../platform/throttle.ts';
+import type { PauseIfDue } from '../../platform/throttle.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import type { JobContext } from '../jobs/context.ts';
 
 export interface ThrottledJob extends JobContext {
-  readonly giveWay?: GiveWay | undefined;
+  readonly pauseIfDue?: PauseIfDue | undefined;
 }
 
 /** Reads a log from its start, in several steps. It skips commits that it cannot decode: other readers stop there, and verify counts them. */
@@ -33,7 +33,7 @@ export interface Check {
   finish(): void | Promise<void>;
 }
 
-export function createLogWalk(log: EventLog, visitor: Visitor, { signal, report, giveWay }: ThrottledJob, phase = 'log'): LogWalk {
+export function createLogWalk(log: EventLog, visitor: Visitor, { signal, report, pauseIfDue }: ThrottledJob, phase = 'log'): LogWalk {
   let after: Position | 'start' = 'start';
   let stopped = false;
 
@@ -69,7 +69,7 @@ export function createLogWalk(log: EventLog, visitor: Visitor, { signal, report,
           for await (const batch of readCommits(log, after, last, signal)) {
             for (const commit of batch) {
               visit(commit);
-              const resting = giveWay?.();
+              const resting = pauseIfDue?.();
               if (resting) await resting;
             }
             await visitor.afterBatch?.();

@@ -42,7 +42,7 @@ export function withRebuilt(
     const temporary = (text: string) => text.replaceAll(`${schema}.`, 'pg_temp.').replace('create unlogged table', 'create table');
     const prepared = new Map<string, Statement>();
     const query: Session['query'] = async ({ name, text, values = [] }) => {
-      await context.giveWay?.();
+      await context.pauseIfDue?.();
       context.signal.throwIfAborted();
       if (name === undefined) return session.query({ text: temporary(text), values });
       if (!prepared.has(text)) prepared.set(text, { name: hash('sha1', text), text: temporary(text) });

@@ -36,14 +36,14 @@ export interface Sorter<Note> {
 
 type Run = IterableIterator<string, undefined>;
 
-export function createSorter<Note>({ spill, signal, report, giveWay, sizes = usualSizes }: Sorting): Sorter<Note> {
+export function createSorter<Note>({ spill, signal, report, pauseIfDue, sizes = usualSizes }: Sorting): Sorter<Note> {
   const runs: Run[] = [];
   const lines: string[] = [];
   let total = 0;
 
   /** Lets Ctrl-C be heard. */
   async function pause(): Promise<void> {
-    await (giveWay?.() ?? setImmediate());
+    await (pauseIfDue?.() ?? setImmediate());
     signal.throwIfAborted();
   }
 

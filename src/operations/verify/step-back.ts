@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Clock } from '../../platform/clock.ts';
 import { postgresFolder } from '../../platform/disk/data-directory.ts';
 import { lowerPriority, lowerSession, useIdleTime } from '../../platform/disk/process-priority.ts';
-import { createGiveWay, createMachineThrottle } from '../../platform/throttle.ts';
+import { createPauser, createMachineThrottle } from '../../platform/throttle.ts';
 import type { Throttle } from '../../platform/throttle.ts';
 import type { Database, Session } from '../../projections/postgres/database.ts';
 import type { System } from './verify-system.ts';
@@ -24,7 +24,7 @@ export async function stepBack(system: System, dataDirectory: string, clock: Clo
   return {
     ...system,
     database: database && withLowBackends(database, cluster),
-    giveWay: createGiveWay(throttleOfThisMachine(clock), clock),
+    pauseIfDue: createPauser(throttleOfThisMachine(clock), clock),
   };
 }
 

@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import type { LmdbEventLog } from '../../events/lmdb/log.ts';
-import type { GiveWay } from '../../platform/throttle.ts';
+import type { PauseIfDue } from '../../platform/throttle.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { createAcknowledgedCheck } from './acknowledged.ts';
@@ -41,7 +41,7 @@ export interface System {
   readonly database: Database | undefined;
   /** Where rows are rebuilt, if `database` takes no temporary tables. */
   readonly scratch?: Database;
-  readonly giveWay?: GiveWay;
+  readonly pauseIfDue?: PauseIfDue;
 }
 
 /** Checks the log, and compares the read models and the records of clients with it. The system may go on working. @throws {DatabaseOfAnotherLog} */
@@ -49,7 +49,7 @@ export async function verifySystem(system: System, options: VerifyOptions, conte
   const { folders = [tmpdir()], onFull, sizes } = options.sort ?? {};
   const spill = createSpill(folders, onFull);
   try {
-    return await runChecks(system, options, { ...context, giveWay: system.giveWay, spill, sizes });
+    return await runChecks(system, options, { ...context, pauseIfDue: system.pauseIfDue, spill, sizes });
   } finally {
     spill.close();
   }

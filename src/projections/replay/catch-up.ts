@@ -1,7 +1,7 @@
 import type { Clock } from '../../platform/clock.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { positionOf } from '../../events/position.ts';
-import { createGiveWay } from '../../platform/throttle.ts';
+import { createPauser } from '../../platform/throttle.ts';
 import type { Throttle } from '../../platform/throttle.ts';
 import type { Database } from '../postgres/database.ts';
 import { applyCommits } from '../runner/apply.ts';
@@ -14,7 +14,7 @@ export const eventsPerReplayBatchMax = 4_096;
 /** The same while people are served: its rows are made in one turn of the event loop. */
 const eventsPerGentleBatchMax = 256;
 
-export const batchAt = (throttle: Throttle) => (throttle.isGentle() ? eventsPerGentleBatchMax : undefined);
+export const batchAt = (throttle: Throttle) => (throttle.isThrottling() ? eventsPerGentleBatchMax : undefined);
 
 /** What long work on shadows needs. */
 export interface Work {
@@ -28,13 +28,13 @@ export interface Work {
 /** Applies the log to its end, and again while each pass halves what is left. The swap applies the rest. */
 export async function catchUp(shadows: readonly Pick<Shadow, 'projection' | 'held'>[], work: Work): Promise<void> {
   const { log, database, clock, throttle, signal } = work;
-  const giveWay = createGiveWay(throttle, clock);
+  const pauseIfDue = createPauser(throttle, clock);
   const tail = async () => (await log.tail())?.position.commit ?? 0;
   for (let end = await tail(), before = Infinity; ;) {
     for (const { projection, held } of shadows)
       await forEachCommit(log, held.place, end, { signal, eventsPerBatch: batchAt(throttle) }, async (commits) => {
         await applyCommits(database, projection, held, commits);
-        await giveWay();
+        await pauseIfDue();
       });
     const left = (await tail()) - end;
     if (left <= eventsPerGentleBatchMax || left > before / 2) return;

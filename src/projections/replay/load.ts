@@ -1,4 +1,4 @@
-import { createGiveWay } from '../../platform/throttle.ts';
+import { createPauser } from '../../platform/throttle.ts';
 import type { RecordedCommit } from '../../events/event-log.ts';
 import { applyOrHalve, isForRows, writeUpTo } from '../runner/apply.ts';
 import { createPredecessorCheck } from '../runner/commit-source.ts';
@@ -40,7 +40,7 @@ export const furthestOf = (shadows: readonly ToLoad[]): number => Math.max(0, ..
 async function loadUpTo(furthest: number, loads: readonly ReturnType<typeof createLoad>[], options: LoadOptions): Promise<void> {
   const { log, signal, count, throttle, clock, eventsPerBatch = eventsPerReplayBatchMax } = options;
   const check = createPredecessorCheck(0);
-  const giveWay = createGiveWay(throttle, clock);
+  const pauseIfDue = createPauser(throttle, clock);
   const reading = new AbortController();
   let reached = 0;
   let commits = 0;
@@ -73,8 +73,8 @@ async function loadUpTo(furthest: number, loads: readonly ReturnType<typeof crea
         reached = commit.commit;
         commits += 1;
         events += commit.events.length;
-        if (events >= eventsPerBatch || (events >= eventsPerGentleLoadMax && throttle.isGentle())) writeBatch();
-        const resting = giveWay();
+        if (events >= eventsPerBatch || (events >= eventsPerGentleLoadMax && throttle.isThrottling())) writeBatch();
+        const resting = pauseIfDue();
         if (resting) await resting;
       }
       await writtenBefore;

@@ -2,7 +2,7 @@ import type { Clock } from '../../platform/clock.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import { lastCommitFrom } from '../../events/confirmed-end.ts';
 import type { Logger } from '../../platform/logger.ts';
-import { createGiveWay, fullSpeed } from '../../platform/throttle.ts';
+import { createPauser, fullSpeed } from '../../platform/throttle.ts';
 import type { Throttle } from '../../platform/throttle.ts';
 import { cleanUpStep } from '../runner/apply.ts';
 import type { Held } from '../runner/apply.ts';
@@ -104,10 +104,10 @@ async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>)
     const compared = await Promise.all(
       shadows.map(async (shadow, at): Promise<Omit<ProjectionReplay, 'swapped'>> => {
         await finishShadow(background, shadow, afterLoad[at]!, throttle);
-        const giveWay = createGiveWay(throttle, clock);
+        const pauseIfDue = createPauser(throttle, clock);
         while (await cleanUpStep(background, shadow.projection, shadow.held)) {
           signal.throwIfAborted();
-          await giveWay();
+          await pauseIfDue();
         }
         const projection = shadow.projection.name;
         if (shadow.notComparable !== undefined) return { projection, outcome: 'not-comparable', detail: shadow.notComparable, tables: [] };

@@ -137,7 +137,7 @@ export async function finishShadow(
       await session.query({
         text: 'set local enable_seqscan = on; set local default_statistics_target = 10',
       });
-      if (throttle.isGentle()) await session.query({ text: oneCore });
+      if (throttle.isThrottling()) await session.query({ text: oneCore });
       for (const sql of statements) await session.query({ text: inSchema(sql, held.schema) });
     });
   const unindexed = projection.tables.filter(({ indexedAfterLoad }) => indexedAfterLoad);
@@ -157,7 +157,7 @@ export async function fewAtOnce<T, Result>(items: readonly T[], throttle: Thrott
   const results: Result[] = [];
   const left = [...items.entries()];
   const one = async (_: unknown, connection: number) => {
-    while (left.length > 0 && (connection === 0 || !throttle.isGentle())) {
+    while (left.length > 0 && (connection === 0 || !throttle.isThrottling())) {
       const [at, item] = left.shift()!;
       results[at] = await work(item);
     }

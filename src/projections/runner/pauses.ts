@@ -14,7 +14,7 @@ const eventsPerRestMs = 2;
 const eventsPerRestMsAwaited = 16;
 
 /** By the size of the batch, since the time that it took depends on everything else that the machine does. */
-export function restMsAfter({ restMs = usualRestMs }: Pick<Projection, 'restMs'>, eventsOfBatch: number, isAwaited: boolean): number {
+export function pauseMsAfter({ restMs = usualRestMs }: Pick<Projection, 'restMs'>, eventsOfBatch: number, isAwaited: boolean): number {
   if (!isAwaited && restMs.unawaited !== undefined) return restMs.unawaited;
   const eventsPerMs = isAwaited ? eventsPerRestMsAwaited : eventsPerRestMs;
   return Math.min(restMs.max, Math.max(restMs.min, eventsOfBatch / eventsPerMs));

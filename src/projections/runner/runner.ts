@@ -6,7 +6,7 @@ import type { ProjectionName } from '../projection.ts';
 import { applyCommits, cleanUpStep } from './apply.ts';
 import { countApplied, createRunner, showLag, standAt, statusOf } from './runner-state.ts';
 import { openCommitSource } from './commit-source.ts';
-import { rest, restMsAfter, retryMsAfter } from './pauses.ts';
+import { rest, pauseMsAfter, retryMsAfter } from './pauses.ts';
 import type { Held } from './apply.ts';
 import type { ProjectionOptions, Runner } from './runner-state.ts';
 import { claim, claimAgain, ensureLive, FenceLost, findCheckpoint, ProjectionOutdated } from './checkpoints.ts';
@@ -146,7 +146,7 @@ async function follow(runner: Runner): Promise<State> {
       const now = clock.monotonicMs();
       if (!isClean && now >= cleanAt) {
         isClean = !(await cleanUpStep(database, projection, held));
-        cleanAt = clock.monotonicMs() + throttle.restMsAfter(clock.monotonicMs() - now);
+        cleanAt = clock.monotonicMs() + throttle.pauseMsAfter(clock.monotonicMs() - now);
       }
       // At most one step for each batch, and one after the other where nothing waits. Events end the rest between two.
       if (!isClean && source.waiting() === 0 && !until.aborted) {
@@ -159,7 +159,7 @@ async function follow(runner: Runner): Promise<State> {
       if (after !== undefined && commits.some((commit) => commit.events.some(({ type }) => type === after))) isClean = false;
       const events = await apply(runner, held, commits);
       if (source.waiting() < eventsPerBatchMax)
-        await rest(projection, clock, () => restMsAfter(projection, events, isAwaited(projection.name)), until);
+        await rest(projection, clock, () => pauseMsAfter(projection, events, isAwaited(projection.name)), until);
     }
   } finally {
     source.close();

@@ -43,7 +43,7 @@ test('a replay beside people rests, builds one index at a time in the background
         },
       }),
     );
-  const throttle = { isGentle: () => true, restMsAfter: () => (rests++, 0) };
+  const throttle = { isThrottling: () => true, pauseMsAfter: () => (rests++, 0) };
   const { projections } = await replay({ ...ports, log, database, background: { database: { ...database, transaction } }, throttle });
   expect(projections).toMatchObject([{ outcome: 'equal', swapped: true }]);
   expect(rests).toBeGreaterThan(0);
@@ -81,7 +81,7 @@ async function startWithRestingRemoval() {
   const database = await postgres.createDatabase();
   let [steps, skippedMs] = [0, 0];
   // The first step comes before the first event.
-  const throttle = { isGentle: () => true, restMsAfter: () => (++steps === 2 ? 60_000 : 0) };
+  const throttle = { isThrottling: () => true, pauseMsAfter: () => (++steps === 2 ? 60_000 : 0) };
   const clock = { ...systemClock, monotonicMs: () => systemClock.monotonicMs() + skippedMs };
   const running = await startProjection({
     ...ports,

@@ -7,10 +7,10 @@ const spec: CommandSpec = {
   name: 'fly',
   summary: 'Fly somewhere.',
   positionals: [
-    { name: 'WHERE', says: 'the place' },
-    { name: 'VIA', optional: true, says: 'a stop on the way' },
+    { name: 'WHERE', description: 'the place' },
+    { name: 'VIA', optional: true, description: 'a stop on the way' },
   ],
-  options: { fast: { says: 'hurry' }, height: { placeholder: 'METRES', says: 'how high' } },
+  options: { fast: { description: 'hurry' }, height: { placeholder: 'METRES', description: 'how high' } },
   settings: ['data', 'logLevel'],
 };
 

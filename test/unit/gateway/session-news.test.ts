@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { startSessionNews, sessionHeartbeatMs } from '../../../src/gateway/sessions/session-invalidations.ts';
+import { startSessionInvalidations, sessionHeartbeatMs } from '../../../src/gateway/sessions/session-invalidations.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { systemRandom } from '../../../src/platform/random.ts';
@@ -21,7 +21,7 @@ test('a connection that is lost as it begins to listen is replaced with the next
       return [];
     },
   } as unknown as Database;
-  const news = startSessionNews(
+  const news = startSessionInvalidations(
     { database, clock, random: systemRandom, logger: silentLogger },
     { isNeeded: () => true, ended: () => undefined, missed: () => undefined, beat: async () => undefined },
   );

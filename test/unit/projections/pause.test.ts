@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest';
-import { rest, restMsAfter } from '../../../src/projections/runner/pauses.ts';
+import { rest, pauseMsAfter } from '../../../src/projections/runner/pauses.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 import { statisticsProjection } from '../../../src/projections/statistics/projection.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 
 test('a projection rests briefly after what people do, longer in a flood, and never longer than its bound', () => {
-  expect([1, 40].map((events) => restMsAfter(networkProjection, events, true))).toEqual([3, 3]);
-  expect(restMsAfter(networkProjection, 160, true)).toBe(10);
-  expect(restMsAfter(networkProjection, 4_096, true)).toBe(25);
-  expect([40, 800, 4_096].map((events) => restMsAfter(statisticsProjection, events, true))).toEqual([20, 50, 100]);
-  expect(restMsAfter(statisticsProjection, 1, false)).toBe(250);
+  expect([1, 40].map((events) => pauseMsAfter(networkProjection, events, true))).toEqual([3, 3]);
+  expect(pauseMsAfter(networkProjection, 160, true)).toBe(10);
+  expect(pauseMsAfter(networkProjection, 4_096, true)).toBe(25);
+  expect([40, 800, 4_096].map((events) => pauseMsAfter(statisticsProjection, events, true))).toEqual([20, 50, 100]);
+  expect(pauseMsAfter(statisticsProjection, 1, false)).toBe(250);
 });
 
 test('while nobody waits, a projection lets more events gather, and goes on soon after somebody comes', async () => {
   const clock = createManualClock();
   let isAwaited = false;
   let rested = false;
-  const resting = rest(networkProjection, clock, () => restMsAfter(networkProjection, 40, isAwaited), new AbortController().signal).then(
+  const resting = rest(networkProjection, clock, () => pauseMsAfter(networkProjection, 40, isAwaited), new AbortController().signal).then(
     () => (rested = true),
   );
   await clock.advance(10);

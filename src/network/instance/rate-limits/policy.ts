@@ -22,9 +22,9 @@ interface ComputedCharges<Limited> {
 }
 
 declare module '../../../actors/decider.ts' {
-  interface CommandEntry<Wish extends { readonly type: string }, State, No extends string> {
+  interface CommandEntry<Handled extends { readonly type: string }, State, Reason extends string> {
     /** Defaults to `commands`. */
-    readonly rateLimit?: RateLimitPolicy<Wish>;
+    readonly rateLimit?: RateLimitPolicy<Handled>;
   }
 }
 

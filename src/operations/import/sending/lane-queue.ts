@@ -13,7 +13,7 @@ interface Lane<T> {
 }
 
 /** Items of one key that are worked on together. */
-export interface Bunch<T> {
+export interface LaneBatch<T> {
   readonly items: NonEmpty<T>;
   readonly lane: Lane<T>;
 }
@@ -21,7 +21,7 @@ export interface Bunch<T> {
 /** A lane drops its done items when there are more of them than this, and more than still wait. */
 const doneMax = 64;
 
-/** Sorts items into lanes, one for each key. A lane gives its next items only when its last bunch has ended. */
+/** Sorts items into lanes, one for each key. A lane gives its next items only when its last lane batch has ended. */
 export function createLaneQueue<T>(keyOf: (item: T) => unknown) {
   // Lanes stay to the end: most keys come back, and a map that is emptied all the time costs more.
   const lanes = new Map<unknown, Lane<T>>();
@@ -41,7 +41,7 @@ export function createLaneQueue<T>(keyOf: (item: T) => unknown) {
       waiting++;
     },
     /** The next items, at most `max`, of the free lane in which most wait. */
-    take(max: number): Bunch<T> | undefined {
+    take(max: number): LaneBatch<T> | undefined {
       const lane = free.take();
       if (lane === undefined) return undefined;
       lane.free = false;
@@ -49,7 +49,7 @@ export function createLaneQueue<T>(keyOf: (item: T) => unknown) {
       waiting -= items.length;
       return { items, lane };
     },
-    end({ lane }: Bunch<T>): void {
+    end({ lane }: LaneBatch<T>): void {
       lane.free = true;
       if (lane.next < lane.items.length) return free.add(lane);
       lane.items = [];

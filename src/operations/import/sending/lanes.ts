@@ -1,10 +1,10 @@
 import type { NonEmpty } from '../../../events/event-log.ts';
-import { type Bunch, createLaneQueue } from './lane-queue.ts';
+import { type LaneBatch, createLaneQueue } from './lane-queue.ts';
 
 export interface LaneOptions<T, K> {
   /** Items with the same key are begun in their order. */
   readonly keyOf: (item: T) => K;
-  /** Items with the same key that are begun together; the next ones when all of these have ended. Asked for each bunch. */
+  /** Items with the same key that are begun together; the next ones when all of these have ended. Asked for each lane batch. */
   readonly togetherMax: () => number;
   /** Items at work at the same time, over all keys. */
   readonly inFlightMax: number;
@@ -16,8 +16,8 @@ export interface LaneOptions<T, K> {
 }
 
 /**
- * Works on the items of all batches, many at once. Those of one key come in bunches, one bunch after the other: they can share work,
- * and what waits behind a bunch holds no place in which another key could go on.
+ * Works on the items of all batches, many at once. Those of one key come in lane batches, one lane batch after the other: they can share work,
+ * and what waits behind a lane batch holds no place in which another key could go on.
  * After the first failure, or when `signal` aborts, nothing is begun any more. What runs is awaited, then the failure is thrown.
  */
 export async function forEachInLanes<T, K>(batches: AsyncIterable<readonly T[]>, options: LaneOptions<T, K>): Promise<void> {
@@ -32,25 +32,25 @@ export async function forEachInLanes<T, K>(batches: AsyncIterable<readonly T[]>,
 
   const begin = (): void => {
     while (running < inFlightMax && !stopped()) {
-      const bunch = queue.take(Math.min(togetherMax(), inFlightMax - running));
-      if (bunch === undefined) return;
-      running += bunch.items.length;
-      work(bunch.items).then(
-        () => ended(bunch),
+      const laneBatch = queue.take(Math.min(togetherMax(), inFlightMax - running));
+      if (laneBatch === undefined) return;
+      running += laneBatch.items.length;
+      work(laneBatch.items).then(
+        () => ended(laneBatch),
         (cause: unknown) => {
           failed ??= { cause };
-          ended(bunch);
+          ended(laneBatch);
         },
       );
     }
   };
 
-  const ended = (bunch: Bunch<T>): void => {
-    running -= bunch.items.length;
-    queue.end(bunch);
+  const ended = (laneBatch: LaneBatch<T>): void => {
+    running -= laneBatch.items.length;
+    queue.end(laneBatch);
     if (beginning) return;
     beginning = true;
-    // Only after all that end in this moment: they make room for a large bunch. And only when others had their turn: what needs no disk,
+    // Only after all that end in this moment: they make room for a large lane batch. And only when others had their turn: what needs no disk,
     // such as a command that was carried out before, ends without ever waiting.
     setImmediate(() => {
       beginning = false;

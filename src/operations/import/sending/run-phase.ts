@@ -88,11 +88,11 @@ export async function runPhase<T>(phase: Phase<T>, context: PhaseContext): Promi
   tell();
   await forEachInLanes(present(), {
     keyOf: userOf,
-    togetherMax: () => Math.min(phase.togetherMax ?? Infinity, throttle.isGentle() ? gentleTogetherMax : limits.commandsTogetherMax),
+    togetherMax: () => Math.min(phase.togetherMax ?? Infinity, throttle.isThrottling() ? gentleTogetherMax : limits.commandsTogetherMax),
     inFlightMax,
     aheadMax,
     signal,
-    work: (bunch) => inTurn(bunch, () => sendAll(bunch)),
+    work: (laneBatch) => inTurn(laneBatch, () => sendAll(laneBatch)),
   });
   tell();
   return { done: seen - leftOut, known };

@@ -36,7 +36,7 @@ export function throttledCommands({ commands, readSide, throttle, clock }: Ports
     const begun = clock.monotonicMs();
     const answers = await commands.sendAll(user, wanted);
     const tookMs = Math.max(sendMinMs, clock.monotonicMs() - begun);
-    await clock.sleep(throttle.restMsAfter(tookMs) * Math.min(1, wanted.length / commandsOfFullRest));
+    await clock.sleep(throttle.pauseMsAfter(tookMs) * Math.min(1, wanted.length / commandsOfFullRest));
     for (const answer of answers) if (answer.outcome === 'accepted' && answer.position) newest.push(answer.position);
     const due = newest.splice(0, newest.length - gentleAheadMax).at(-1);
     if (due) await readSide?.caughtUp.waitFor(['network'], due, readModelMs);
@@ -45,6 +45,6 @@ export function throttledCommands({ commands, readSide, throttle, clock }: Ports
 
   return {
     ...commands,
-    sendAll: (user, wanted) => (throttle.isGentle() ? places.run(() => sendGently(user, wanted)) : commands.sendAll(user, wanted)),
+    sendAll: (user, wanted) => (throttle.isThrottling() ? places.run(() => sendGently(user, wanted)) : commands.sendAll(user, wanted)),
   };
 }

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { openKeptFile } from '../../../../src/cli/output/track-file.ts';
+import { openTrackFile } from '../../../../src/cli/output/track-file.ts';
 import { Matcher, parseKeywords } from '../../../../src/network/reporting/trackers/matcher.ts';
 import { textOfHtml } from '../../../../src/network/reporting/trackers/sources/html-text.ts';
 import { parseOutsideSources } from '../../../../src/config/addresses/sources.ts';
@@ -89,7 +89,7 @@ describe('a file with what was kept', () => {
   test.each(['kept.csv', 'kept.ndjson'])('%s goes on behind what an earlier run has kept', async (name) => {
     const path = join(await tempDir(), name);
     for (const text of ['one', 'two \u202e']) {
-      const file = await openKeptFile(path);
+      const file = await openTrackFile(path);
       await file.write([message(text)]);
       await file.close();
     }
@@ -104,8 +104,8 @@ describe('a file with what was kept', () => {
   test('is not written behind something else', async () => {
     const path = join(await tempDir(), 'kept.csv');
     await writeFile(path, 'time;author;text;id\n');
-    await expect(openKeptFile(path)).rejects.toThrow('was not written by this command');
-    await expect(openKeptFile(join(path, 'below.csv'))).rejects.toThrow('--out: ENOTDIR');
+    await expect(openTrackFile(path)).rejects.toThrow('was not written by this command');
+    await expect(openTrackFile(join(path, 'below.csv'))).rejects.toThrow('--out: ENOTDIR');
     expect(await readFile(path, 'utf8')).toBe('time;author;text;id\n');
   });
 });
