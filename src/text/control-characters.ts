@@ -21,8 +21,3 @@ export function jsonDocument(value: unknown, indent = 2): string {
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
 }
-
-/** `2026-12-18 16:40`, in UTC. */
-export function minuteOf(time: number): string {
-  return new Date(time).toISOString().slice(0, 16).replace('T', ' ');
-}

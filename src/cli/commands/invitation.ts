@@ -1,7 +1,8 @@
 import { limits } from '../../config/limits.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandGroup, CommandModule } from '../command.ts';
-import { minuteOf, onOneLine } from '../../text/control-characters.ts';
+import { minuteOf } from '../../text/minute.ts';
+import { onOneLine } from '../../text/control-characters.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { createInvitationJob, listInvitationsJob, endInvitationJob } from '../../operations/admin/registration.ts';
 

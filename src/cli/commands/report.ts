@@ -2,7 +2,8 @@ import type { ListedReport } from '../../network/moderation/reports/service/revi
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandGroup, CommandModule } from '../command.ts';
 import { counted } from '../../text/counted.ts';
-import { jsonDocument, minuteOf, onOneLine } from '../../text/control-characters.ts';
+import { jsonDocument, onOneLine } from '../../text/control-characters.ts';
+import { minuteOf } from '../../text/minute.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { countDefault, countMax, listReportsJob, closeReportJob } from '../../operations/admin/moderation.ts';
 

@@ -3,7 +3,8 @@ import type { CommandContext, CommandGroup, CommandModule } from '../command.ts'
 import type { Arguments } from '../terminal/arguments.ts';
 import { passwordNotes, passwordOption, readNewPassword } from '../terminal/new-password.ts';
 import { askOnTerminal, isAskedByPerson } from '../terminal/questions.ts';
-import { jsonDocument, minuteOf, onOneLine } from '../../text/control-characters.ts';
+import { jsonDocument, onOneLine } from '../../text/control-characters.ts';
+import { minuteOf } from '../../text/minute.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { exportUser } from './user-export.ts';
 import { link } from './user-link.ts';
@@ -17,7 +18,6 @@ import {
   suspendJob,
   restoreJob,
   deleteUserJob,
-  changeJob,
 } from '../../operations/admin/users.ts';
 
 const list: CommandModule = {
@@ -174,7 +174,7 @@ export const group: CommandGroup = {
 };
 
 /** `description`: what is so afterwards. */
-async function change(given: Arguments, context: CommandContext, by: ReturnType<typeof changeJob>, description: string): Promise<number> {
+async function change(given: Arguments, context: CommandContext, by: typeof suspendJob, description: string): Promise<number> {
   const user = await context.doJob(by, { handle: given.positionals[0] }, await moderated(given));
   return answer(given, context, user, `${user.handle} ${description}`);
 }

@@ -55,7 +55,7 @@ export const deleteUserJob = changeJob('delete-user', deleteAnyAccount, 'is dele
 
 type AccountUseCase = (caller: CommandLine, handle: Handle) => Promise<AccountResult>;
 
-export function changeJob(name: JobName, useCase: AccountUseCase, unchanged: string) {
+function changeJob(name: JobName, useCase: AccountUseCase, unchanged: string) {
   return job(name, { handle: aHandle }, (node, { handle }, context) =>
     changeAccount(asOperator(node, context), handle, useCase, unchanged),
   );

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 /** Files in src/network that read posts without an audience check, and why that is safe. */
 const exemptions = {
   'content/edits/queries.ts': 'returns ids; the posts are then loaded for each viewer',
+  'content/posts/account-summary-queries.ts': 'the time of the last post that is not followers-only',
   'content/posts/export.ts': 'the user’s own posts',
   'content/posts/position-queries.ts': 'converts between ids, positions and times, and returns no content',
   'content/threads/export.ts': 'the URLs of replies that the user has hidden',

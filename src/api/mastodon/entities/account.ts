@@ -3,7 +3,7 @@ import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
 import { getAccountSummaries } from '../../../network/content/posts/service/account-summary.ts';
-import type { AccountSummary } from '../../../network/content/posts/service/account-summary.ts';
+import type { AccountSummary } from '../../../network/content/posts/account-summary-queries.ts';
 import { pictureUrl } from '../../../network/instance/media/urls.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { numberOfHex } from '../../../network/model/numeric-ids.ts';

@@ -1,0 +1,25 @@
+import { live } from '../../model/live-schema.ts';
+import { sharedStatement } from '../../model/shared-statement.ts';
+
+/** What apps want of a user beyond the row. */
+export interface AccountSummary {
+  readonly place: string;
+  readonly locked: boolean;
+  readonly posted_at: number | null;
+}
+
+/** The day of the last post is that of an open one. So many are looked at, since a private account may have none among thousands. */
+const lastPostsMax = 20;
+
+export const readAccountSummaries = sharedStatement<AccountSummary, 'ids'>(
+  'account-facts',
+  ['ids'],
+  `select coalesce((select place from ${live}.users where id = wanted.id), 0) as place,
+    exists (select from ${live}.locks where user_id = wanted.id and ended is null) as locked,
+    (select max(created_at)::float8 from (
+      (select created_at, closed from ${live}.posts where author_id = wanted.id and not history order by place desc limit ${lastPostsMax})
+      union all
+      (select created_at, closed from ${live}.posts where author_id = wanted.id and history order by created_at desc limit ${lastPostsMax})
+    ) recent where not closed) as posted_at
+  from unnest(asked.ids::uuid[]) with ordinality as wanted (id, number) order by number`,
+);
