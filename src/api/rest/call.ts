@@ -3,7 +3,7 @@ import { newCommandId } from '../../events/ids.ts';
 import { isRecord } from '../../platform/json.ts';
 import type { Random } from '../../platform/random.ts';
 import { statusOf } from '../../gateway/errors.ts';
-import { Refusal } from './endpoint.ts';
+import { RestError } from './endpoint.ts';
 import type { Call, Endpoint, GraphqlData } from './endpoint.ts';
 
 const limitDefault = 10;
@@ -37,7 +37,7 @@ interface GraphqlAnswer {
 }
 
 /** Reads a request. @throws {Refusal} for a missing or malformed part. */
-export function callOf(
+export function parseCall(
   endpoint: Endpoint,
   request: FastifyRequest,
   random: Random,
@@ -65,11 +65,11 @@ export function callOf(
 function readInput(endpoint: Endpoint, body: Readonly<Record<string, unknown>>, query: Readonly<Record<string, unknown>>) {
   const input: Record<string, string> = {};
   const lists: Record<string, readonly string[]> = {};
-  for (const [name, { required, unless, secret, isList, says }] of Object.entries(endpoint.input ?? {})) {
+  for (const [name, { required, unless, secret, isList, description }] of Object.entries(endpoint.input ?? {})) {
     const value = Object.hasOwn(body, name) ? body[name] : secret ? undefined : query[name];
     const all = Array.isArray(value) ? value : [value];
     if (value === undefined || value === null) {
-      if (required && !(unless && body[unless])) throw malformed(`"${name}" is missing. ${says}`);
+      if (required && !(unless && body[unless])) throw malformed(`"${name}" is missing. ${description}`);
     } else if (isList) {
       if (!all.every((each) => typeof each === 'string')) throw malformed(`"${name}" has to be a list of texts.`);
       lists[name] = all;
@@ -87,26 +87,26 @@ function readPage({ isList }: Endpoint, { limit, after }: Readonly<Record<string
   return { first, ...(after !== undefined && { after }) };
 }
 
-function malformed(message: string): Refusal {
-  return new Refusal(400, 'BAD_USER_INPUT', message);
+function malformed(message: string): RestError {
+  return new RestError(400, 'BAD_USER_INPUT', message);
 }
 
-function refusalOf({ message, extensions = {} }: NonNullable<GraphqlAnswer['errors']>[number], commandId: string | undefined): Refusal {
+function refusalOf({ message, extensions = {} }: NonNullable<GraphqlAnswer['errors']>[number], commandId: string | undefined): RestError {
   const { code, retryAfterMs, errorId } = extensions;
   const details = {
     ...(retryAfterMs !== undefined && { retryAfterMs }),
     ...(errorId !== undefined && { errorId }),
     ...((code === 'TIMEOUT' || code === 'NOT_CAUGHT_UP') && commandId !== undefined && { idempotency_key: commandId }),
   };
-  if (code !== 'NOT_CAUGHT_UP') return new Refusal(statusOf(code), String(code), message, details);
+  if (code !== 'NOT_CAUGHT_UP') return new RestError(statusOf(code), String(code), message, details);
   const written = 'It was written, but cannot be read yet. Repeat it with this Idempotency-Key for the answer.';
-  return new Refusal(503, code, commandId === undefined ? message : written, details);
+  return new RestError(503, code, commandId === undefined ? message : written, details);
 }
 
 /** Each mutation has them in its payload. @throws {Refusal} */
 function throwUserErrors(data: GraphqlData): void {
   for (const payload of Object.values(data)) {
     const [error] = (payload as { userErrors?: { code: string; message: string }[] } | null)?.userErrors ?? [];
-    if (error !== undefined) throw new Refusal(statuses[error.code] ?? 422, error.code, error.message);
+    if (error !== undefined) throw new RestError(statuses[error.code] ?? 422, error.code, error.message);
   }
 }

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Endpoint } from './endpoint.ts';
-import { endpoints } from './endpoints.ts';
-import { mediaExample, upload } from './pictures.ts';
+import { endpoints } from './endpoints/all.ts';
+import { mediaExample, upload } from './media.ts';
 
 const style = `
 :root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif }
@@ -29,17 +29,17 @@ ${uploadSection(site)}
 }
 
 function sectionOf(endpoint: Endpoint, site: string): string {
-  const { method, path, says, isList, answers } = endpoint;
-  const shown = JSON.stringify(isList ? [answers] : answers, undefined, 2);
+  const { method, path, description, isList, example } = endpoint;
+  const shown = JSON.stringify(isList ? [example] : example, undefined, 2);
   return `<h2><span>${method}</span> <code>/rest${path}</code></h2>
-<p>${escaped(says)}</p>
+<p>${escaped(description)}</p>
 <pre>${escaped(`${curlOf(endpoint, site)}\n\n${shown}`)}</pre>`;
 }
 
 function uploadSection(site: string): string {
   const curl = `curl ${site}/media -H "Authorization: Bearer $TOKEN" -F file=@dusk.jpg -F 'description=${mediaExample.description}'`;
   return `<h2><span>POST</span> <code>/media</code></h2>
-<p>${escaped(`${upload.says} ${upload.fields.file.description}`)}</p>
+<p>${escaped(`${upload.description} ${upload.fields.file.description}`)}</p>
 <pre>${escaped(`${curl}\n\n${JSON.stringify(mediaExample, undefined, 2)}`)}</pre>`;
 }
 
@@ -49,9 +49,9 @@ function curlOf({ method, path, signedIn, input = {} }: Endpoint, site: string):
     .filter(([, { required }]) => required)
     .map(([name, { example }]) => `${name}=${example}`);
   const data = given.map((each) => ` --data-urlencode '${each}'`).join('');
-  const way = method === 'GET' ? (data === '' ? '' : ' -G') : ` -X ${method}`;
+  const methodOption = method === 'GET' ? (data === '' ? '' : ' -G') : ` -X ${method}`;
   const token = signedIn ? ' -H "Authorization: Bearer $TOKEN"' : '';
-  return `curl${way} ${site}/rest${path.replaceAll(/:\w+/g, 'ada')}${token}${data}`;
+  return `curl${methodOption} ${site}/rest${path.replaceAll(/:\w+/g, 'ada')}${token}${data}`;
 }
 
 function escaped(text: string): string {

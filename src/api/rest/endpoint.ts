@@ -2,7 +2,7 @@
 
 /** An input in the body, as JSON or as a form; of GET and DELETE also in the address. */
 export interface Input {
-  readonly says: string;
+  readonly description: string;
   readonly required?: true;
   /** With this other input it is not required. */
   readonly unless?: string;
@@ -22,11 +22,11 @@ export interface Endpoint {
   readonly method: 'GET' | 'POST' | 'DELETE';
   /** With `:name` for what stands in the address. */
   readonly path: string;
-  readonly says: string;
+  readonly description: string;
   readonly signedIn: boolean;
   readonly input?: Readonly<Record<string, Input>>;
   /** Also the shape in the OpenAPI document. A list takes `limit` and `after`, and links to its next page. */
-  readonly answers: Example;
+  readonly example: Example;
   readonly isList?: true;
   /** `Idempotency-Key` has no effect: each time is a sign-in of its own, or ends what the token was good for. */
   readonly ignoresKey?: true;
@@ -70,8 +70,8 @@ export interface Call {
 export type GraphqlData = Readonly<Record<string, any>>;
 
 /** A "no" with a status, a stable code and a sentence. */
-export class Refusal extends Error {
-  override readonly name = 'Refusal';
+export class RestError extends Error {
+  override readonly name = 'RestError';
   readonly status: number;
   readonly code: string;
   readonly details: Readonly<Record<string, unknown>>;

@@ -1,11 +1,11 @@
 import { readVersion } from '../../platform/version.ts';
 import type { Endpoint, Example, Input } from './endpoint.ts';
-import { endpoints } from './endpoints.ts';
-import { mediaExample, upload } from './pictures.ts';
+import { endpoints } from './endpoints/all.ts';
+import { mediaExample, upload } from './media.ts';
 
 /** A name in the path, as `findUser` reads it. */
-const tweetInPath: Input = { says: 'The id of a tweet.', required: true, example: '0196a2…' };
-const inPath: Input = { says: 'The id or the handle of a user.', required: true, example: 'ada' };
+const tweetInPath: Input = { description: 'The id of a tweet.', required: true, example: '0196a2…' };
+const inPath: Input = { description: 'The id or the handle of a user.', required: true, example: 'ada' };
 
 const errorSchema = {
   type: 'object',
@@ -55,10 +55,10 @@ function uploadPath(site: string): object {
     servers: [{ url: site, description: 'Beside /rest.' }],
     post: {
       operationId: 'postMedia',
-      summary: upload.says,
+      summary: upload.description,
       security: [{ token: [] }],
       requestBody: { required: true, content: { 'multipart/form-data': { schema } } },
-      responses: { 200: answer('Done.', schemaOf(mediaExample)), default: answer('What went wrong.', schemaOf(upload.refusal)) },
+      responses: { 200: response('Done.', schemaOf(mediaExample)), default: response('What went wrong.', schemaOf(upload.errorExample)) },
     },
   };
 }
@@ -67,8 +67,8 @@ const statusOperation = {
   operationId: 'getStatus',
   summary: 'Is the system ready?',
   responses: {
-    200: answer('It is.', { type: 'object', properties: { status: { type: 'string', example: 'ready' } } }),
-    503: answer('Not yet, or not any more. What is behind stands beside it.', {
+    200: response('It is.', { type: 'object', properties: { status: { type: 'string', example: 'ready' } } }),
+    503: response('Not yet, or not any more. What is behind stands beside it.', {
       type: 'object',
       properties: { status: { type: 'string', example: 'not ready' } },
     }),
@@ -77,15 +77,15 @@ const statusOperation = {
 };
 
 function operationOf(endpoint: Endpoint): object {
-  const { method, path, says, signedIn, isList, answers } = endpoint;
+  const { method, path, description, signedIn, isList, example } = endpoint;
   const inputs = Object.entries(endpoint.input ?? {});
-  const row = schemaOf(answers);
+  const row = schemaOf(example);
   const names = [...path.matchAll(/:(\w+)/g)].map(([, name]) => parameter(name!, name === 'tweet_id' ? tweetInPath : inPath, 'path'));
   const ofBody = method === 'POST' ? inputs : inputs.filter(([, { secret }]) => secret);
   const ofQuery = method === 'POST' ? [] : inputs.filter(([, { secret }]) => !secret);
   return {
     operationId: `${method.toLowerCase()}${path.split('/')[1]!.replace(/^./, (letter) => letter.toUpperCase())}`,
-    summary: says,
+    summary: description,
     ...(signedIn && { security: [{ token: [] }] }),
     parameters: [
       ...names,
@@ -95,7 +95,7 @@ function operationOf(endpoint: Endpoint): object {
     ],
     ...(ofBody.length > 0 && { requestBody: bodyOf(ofBody) }),
     responses: {
-      200: answer(isList ? 'A page. The header Link leads to the next one.' : 'Done.', isList ? { type: 'array', items: row } : row),
+      200: response(isList ? 'A page. The header Link leads to the next one.' : 'Done.', isList ? { type: 'array', items: row } : row),
       default: errorOf(),
     },
   };
@@ -113,16 +113,16 @@ const idempotencyKey = {
   schema: { type: 'string' },
 };
 
-function parameter(name: string, { says, required, example }: Input, place: 'path' | 'query'): object {
-  return { name, in: place, required: required ?? false, description: says, schema: { type: 'string', example } };
+function parameter(name: string, { description, required, example }: Input, place: 'path' | 'query'): object {
+  return { name, in: place, required: required ?? false, description, schema: { type: 'string', example } };
 }
 
 function bodyOf(inputs: readonly (readonly [string, Input])[]): object {
   const required = inputs.filter(([, input]) => input.required && !input.unless).map(([name]) => name);
   const properties = Object.fromEntries(
-    inputs.map(([name, { says, example, isList }]) => [
+    inputs.map(([name, { description, example, isList }]) => [
       name,
-      isList ? { type: 'array', items: { type: 'string', example }, description: says } : { type: 'string', description: says, example },
+      isList ? { type: 'array', items: { type: 'string', example }, description } : { type: 'string', description: description, example },
     ]),
   );
   const schema = { type: 'object', ...(required.length > 0 && { required }), properties };
@@ -141,10 +141,10 @@ function schemaOf(example: Example[string], name = ''): object {
   return { type, required: Object.keys(example).filter((field) => !mayBeAbsent.has(field)), properties };
 }
 
-function answer(description: string, schema: object): object {
+function response(description: string, schema: object): object {
   return { description, content: { 'application/json': { schema } } };
 }
 
 function errorOf(): object {
-  return answer('What went wrong.', { $ref: '#/components/schemas/Error' });
+  return response('What went wrong.', { $ref: '#/components/schemas/Error' });
 }

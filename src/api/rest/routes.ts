@@ -4,10 +4,10 @@ import type { FastifyInstance, FastifyReply, FastifyRequest, onRequestHookHandle
 import { isRecord } from '../../platform/json.ts';
 import type { NetworkServices } from '../../network/model/context.ts';
 import { badUserInput, statusOf } from '../../gateway/errors.ts';
-import { callOf } from './call.ts';
+import { parseCall } from './call.ts';
 import { createDocumentationPage } from './documentation-page.ts';
-import { RestPage, Refusal } from './endpoint.ts';
-import { endpoints } from './endpoints.ts';
+import { RestPage, RestError } from './endpoint.ts';
+import { endpoints } from './endpoints/all.ts';
 import { describeEndpoints } from './openapi.ts';
 import type { ExecuteOperation } from '../../gateway/http/execute-operation.ts';
 import { describeFault } from '../../gateway/http/faults.ts';
@@ -27,9 +27,9 @@ export async function addRestRoutes(app: FastifyInstance, { services, answerOper
   await app.register(
     (rest, _, done) => {
       acceptJsonAndForms(rest);
-      rest.setErrorHandler((error, _request, reply) => sendRefusal(reply, refusalOf(error, services)));
+      rest.setErrorHandler((error, _request, reply) => sendError(reply, refusalOf(error, services)));
       rest.setNotFoundHandler((_request, reply) =>
-        sendRefusal(reply, new Refusal(404, 'BAD_USER_INPUT', 'There is nothing here. What there is stands at /rest/docs.')),
+        sendError(reply, new RestError(404, 'BAD_USER_INPUT', 'There is nothing here. What there is stands at /rest/docs.')),
       );
       for (const endpoint of endpoints) {
         rest.route({
@@ -37,10 +37,10 @@ export async function addRestRoutes(app: FastifyInstance, { services, answerOper
           url: endpoint.path,
           onRequest: admit,
           async handler(request, reply) {
-            const answer = await endpoint.run(
-              callOf(endpoint, request, services.random, (operation) => answerOperation(operation, request.raw)),
+            const response = await endpoint.run(
+              parseCall(endpoint, request, services.random, (operation) => answerOperation(operation, request.raw)),
             );
-            return sendAnswer(reply, request, answer);
+            return sendResponse(reply, request, response);
           },
         });
       }
@@ -92,28 +92,28 @@ function parseJson(text: string): object {
   throw badUserInput('The body is not a JSON object.');
 }
 
-function sendAnswer(reply: FastifyReply, request: FastifyRequest, answer: RestPage | object): FastifyReply {
+function sendResponse(reply: FastifyReply, request: FastifyRequest, response: RestPage | object): FastifyReply {
   void reply.header('cache-control', 'no-store');
-  if (!(answer instanceof RestPage)) return reply.send(answer);
-  if (answer.next !== undefined) {
-    const parameters = new URLSearchParams({ ...(request.query as Record<string, string>), after: answer.next });
+  if (!(response instanceof RestPage)) return reply.send(response);
+  if (response.next !== undefined) {
+    const parameters = new URLSearchParams({ ...(request.query as Record<string, string>), after: response.next });
     // Relative, so that it holds behind every proxy.
     void reply.header('link', `<?${parameters.toString()}>; rel="next"`);
   }
-  return reply.send(answer.entries);
+  return reply.send(response.entries);
 }
 
 /** Every error as GraphQL would tell it, with a status. */
-function refusalOf(thrown: unknown, { maskError }: NetworkServices): Refusal {
-  if (thrown instanceof Refusal) return thrown;
+function refusalOf(thrown: unknown, { maskError }: NetworkServices): RestError {
+  if (thrown instanceof RestError) return thrown;
   if (thrown instanceof errorCodes.FST_ERR_CTP_INVALID_MEDIA_TYPE)
-    return new Refusal(415, 'BAD_USER_INPUT', 'Send JSON or a form, with the header "Content-Type: application/json".');
+    return new RestError(415, 'BAD_USER_INPUT', 'Send JSON or a form, with the header "Content-Type: application/json".');
   const { error, status } = describeFault(thrown);
   const { message, extensions: { code } = {} } = maskError(error);
-  return new Refusal(status ?? statusOf(code), String(code), message);
+  return new RestError(status ?? statusOf(code), String(code), message);
 }
 
-function sendRefusal(reply: FastifyReply, { status, code, message, details }: Refusal): FastifyReply {
+function sendError(reply: FastifyReply, { status, code, message, details }: RestError): FastifyReply {
   const { retryAfterMs } = details;
   if (status === 401) void reply.header('www-authenticate', 'Bearer');
   if (typeof retryAfterMs === 'number') void reply.header('retry-after', Math.ceil(retryAfterMs / 1_000));

@@ -1,7 +1,7 @@
 import { parseUserId } from '../../events/ids.ts';
 import { apiError } from '../../gateway/errors.ts';
 import { readHandle } from '../../network/model/lookups.ts';
-import { Refusal } from './endpoint.ts';
+import { RestError } from './endpoint.ts';
 import type { Call, GraphqlData } from './endpoint.ts';
 
 /** Fields of a user, found by id or handle. @throws {Refusal} when there is none. */
@@ -12,7 +12,7 @@ export async function findUser(call: Call, idOrHandle: string, fields: string, v
     : `query ($user: String!${declared.join('')}) { user(handle: $user) { ${fields} } }`;
   const { user } = await call.graphql(found, { user: idOrHandle, ...variables });
   // A node of another type has none of the fields.
-  if (user === null || Object.keys(user as object).length === 0) throw new Refusal(404, 'user-not-found', 'There is no such user.');
+  if (user === null || Object.keys(user as object).length === 0) throw new RestError(404, 'user-not-found', 'There is no such user.');
   return user as GraphqlData;
 }
 
@@ -28,6 +28,6 @@ export async function ownHandle(call: Call, idOrHandle: string): Promise<string>
   const { viewer } = await call.graphql('{ viewer { id handle } }', {});
   if (viewer === null) throw apiError('UNAUTHENTICATED');
   if (idOrHandle !== viewer.id && readHandle(idOrHandle) !== viewer.handle)
-    throw new Refusal(403, 'FORBIDDEN', `This works for yourself alone, and you are signed in as ${viewer.handle}.`);
+    throw new RestError(403, 'FORBIDDEN', `This works for yourself alone, and you are signed in as ${viewer.handle}.`);
   return viewer.handle as string;
 }

@@ -1,18 +1,18 @@
-import { limits } from '../../config/limits.ts';
-import { RestPage } from './endpoint.ts';
-import type { Call, Endpoint, GraphqlData, Input } from './endpoint.ts';
-import { peaceEndpoints } from './mute-endpoints.ts';
-import { findAccount, findUser, ownHandle } from './people.ts';
-import { mediaExample, mediaFields } from './pictures.ts';
-import { trackerEndpoints } from './tracker-endpoints.ts';
-import { lockEndpoints } from './follow-request-endpoints.ts';
-import { talkInput, talkOf, threadEndpoints } from './thread-endpoints.ts';
+import { limits } from '../../../config/limits.ts';
+import { RestPage } from '../endpoint.ts';
+import type { Call, Endpoint, GraphqlData, Input } from '../endpoint.ts';
+import { peaceEndpoints } from './mutes.ts';
+import { findAccount, findUser, ownHandle } from '../users.ts';
+import { mediaExample, mediaFields } from '../media.ts';
+import { trackerEndpoints } from './trackers.ts';
+import { lockEndpoints } from './follow-requests.ts';
+import { talkInput, talkOf, threadEndpoints } from './threads.ts';
 
 // THE REST FACE. Every endpoint asks the same questions as a GraphQL client, so both have the same rules, errors and limits.
 
-const user: Input = { says: 'The id or the handle of a user.', required: true, example: 'ada' };
-const name: Input = { says: 'The handle: 1 to 30 of a-z, 0-9 and _.', required: true, example: 'ada' };
-const password: Input = { says: 'At least 8 characters.', required: true, secret: true, example: 'correct horse' };
+const user: Input = { description: 'The id or the handle of a user.', required: true, example: 'ada' };
+const name: Input = { description: 'The handle: 1 to 30 of a-z, 0-9 and _.', required: true, example: 'ada' };
+const password: Input = { description: 'At least 8 characters.', required: true, secret: true, example: 'correct horse' };
 
 const userExample = { user_id: '5f0c2d4e-…', name: 'ada', avatar_url: 'https://example.org/media/47c0…/original' };
 const tweetExample = {
@@ -30,11 +30,11 @@ export const endpoints: readonly Endpoint[] = [
   {
     method: 'POST',
     path: '/session',
-    says: 'Signs in. The token goes into the header "Authorization: Bearer TOKEN" of all other requests.',
+    description: 'Signs in. The token goes into the header "Authorization: Bearer TOKEN" of all other requests.',
     ignoresKey: true,
     signedIn: false,
     input: { name, password },
-    answers: { token: 'st_…', expires_at: '2027-01-17T17:05:00.000Z', ...userExample },
+    example: { token: 'st_…', expires_at: '2027-01-17T17:05:00.000Z', ...userExample },
     async run({ graphql, input }) {
       const { login } = await graphql(
         `mutation ($input: LoginInput!) { login(input: $input) { token expiresAt user { ${userFields} } userErrors { code message } } }`,
@@ -46,10 +46,10 @@ export const endpoints: readonly Endpoint[] = [
   {
     method: 'DELETE',
     path: '/session',
-    says: 'Signs out: the token is refused from then on.',
+    description: 'Signs out: the token is refused from then on.',
     ignoresKey: true,
     signedIn: true,
-    answers: { ended: true },
+    example: { ended: true },
     async run({ graphql }) {
       await graphql('mutation { logout { userErrors { code message } } }', {});
       return { ended: true };
@@ -58,10 +58,10 @@ export const endpoints: readonly Endpoint[] = [
   {
     method: 'GET',
     path: '/user',
-    says: 'Finds a user. Here and elsewhere, "avatar_url" and "header_url" are absent without such a picture.',
+    description: 'Finds a user. Here and elsewhere, "avatar_url" and "header_url" are absent without such a picture.',
     signedIn: false,
     input: { user_id: user },
-    answers: { ...userExample, display_name: 'Ada Lovelace', bio: '', header_url: 'https://example.org/media/e82a…/original' },
+    example: { ...userExample, display_name: 'Ada Lovelace', bio: '', header_url: 'https://example.org/media/e82a…/original' },
     async run(call) {
       const found = await findUser(call, call.input['user_id']!, `${userFields} name bio header { url }`);
       return { ...userOf(found), display_name: found['name'], bio: found['bio'], header_url: found['header']?.url };
@@ -70,15 +70,15 @@ export const endpoints: readonly Endpoint[] = [
   {
     method: 'POST',
     path: '/user',
-    says: 'Opens an account. Sign in with POST /rest/session.',
+    description: 'Opens an account. Sign in with POST /rest/session.',
     signedIn: false,
     input: {
       name,
       password,
-      invitation: { says: 'The code of an invitation, where one is needed.', secret: true, example: '7kq2m9x4c1vb8n5t' },
-      reason: { says: 'Where accounts need approval. Until then the answer is "application-pending".', example: 'I watch birds.' },
+      invitation: { description: 'The code of an invitation, where one is needed.', secret: true, example: '7kq2m9x4c1vb8n5t' },
+      reason: { description: 'Where accounts need approval. Until then the answer is "application-pending".', example: 'I watch birds.' },
     },
-    answers: userExample,
+    example: userExample,
     async run({ graphql, input, commandId }) {
       const { register } = await graphql(
         `mutation ($input: RegisterInput!) { register(input: $input) { user { ${userFields} } userErrors { code message } } }`,
@@ -98,11 +98,11 @@ export const endpoints: readonly Endpoint[] = [
   {
     method: 'DELETE',
     path: '/user',
-    says: 'Deletes your account: within a second it is gone everywhere. The name is never given again.',
+    description: 'Deletes your account: within a second it is gone everywhere. The name is never given again.',
     ignoresKey: true,
     signedIn: true,
     input: { password },
-    answers: { deleted: true },
+    example: { deleted: true },
     async run({ graphql, input, commandId }) {
       await graphql('mutation ($input: DeleteAccountInput!) { deleteAccount(input: $input) { userErrors { code message } } }', {
         input: { password: input['password'], commandId },
@@ -113,10 +113,10 @@ export const endpoints: readonly Endpoint[] = [
   {
     method: 'GET',
     path: '/follow/:follower_id',
-    says: 'Whom a user follows, the latest first.',
+    description: 'Whom a user follows, the latest first.',
     signedIn: false,
     isList: true,
-    answers: userExample,
+    example: userExample,
     async run(call) {
       const fields = `following(first: $first, after: $after) { edges { node { ${userFields} } } ${pageFields} }`;
       const { following } = await findUser(call, call.path['follower_id']!, fields, pageVariables(call));
@@ -129,10 +129,10 @@ export const endpoints: readonly Endpoint[] = [
   {
     method: 'GET',
     path: '/tweet/:user_id',
-    says: 'What a user has written, the latest first.',
+    description: 'What a user has written, the latest first.',
     signedIn: false,
     isList: true,
-    answers: tweetExample,
+    example: tweetExample,
     async run(call) {
       const fields = `posts(first: $first, after: $after, reposts: false) { edges { node { ${tweetFields} } } ${pageFields} }`;
       const { posts } = await findUser(call, call.path['user_id']!, fields, pageVariables(call));
@@ -142,19 +142,19 @@ export const endpoints: readonly Endpoint[] = [
   {
     method: 'POST',
     path: '/tweet/:user_id',
-    says: 'Writes something. Tweets for followers come with "visibility". With pictures in "media_ids" it needs no text.',
+    description: 'Writes something. Tweets for followers come with "visibility". With pictures in "media_ids" it needs no text.',
     signedIn: true,
     input: {
       tweet: {
-        says: '1 to 500 characters, unless there are "media_ids". A link counts as at most 23.',
+        description: '1 to 500 characters, unless there are "media_ids". A link counts as at most 23.',
         required: true,
         unless: 'media_ids',
         example: 'Hello, sky',
       },
-      media_ids: { says: `Up to ${limits.mediaPerPostMax} ids that POST /media gave.`, isList: true, example: mediaExample.id },
+      media_ids: { description: `Up to ${limits.mediaPerPostMax} ids that POST /media gave.`, isList: true, example: mediaExample.id },
       ...talkInput,
     },
-    answers: tweetExample,
+    example: tweetExample,
     async run(call) {
       await ownHandle(call, call.path['user_id']!);
       const { createPost } = await call.graphql(
@@ -174,10 +174,10 @@ export const endpoints: readonly Endpoint[] = [
   {
     method: 'DELETE',
     path: '/tweet/:user_id',
-    says: 'Deletes something that one has written.',
+    description: 'Deletes something that one has written.',
     signedIn: true,
-    input: { tweet_id: { says: 'The id of the tweet.', required: true, example: '0196a2…' } },
-    answers: { tweet_id: '0196a2…' },
+    input: { tweet_id: { description: 'The id of the tweet.', required: true, example: '0196a2…' } },
+    example: { tweet_id: '0196a2…' },
     async run(call) {
       await ownHandle(call, call.path['user_id']!);
       const { deletePost } = await call.graphql(
@@ -191,10 +191,10 @@ export const endpoints: readonly Endpoint[] = [
   {
     method: 'GET',
     path: '/feed/:user_id',
-    says: 'The latest of all whom one follows, without what one has written.',
+    description: 'The latest of all whom one follows, without what one has written.',
     signedIn: true,
     isList: true,
-    answers: tweetExample,
+    example: tweetExample,
     async run(call) {
       await ownHandle(call, call.path['user_id']!);
       const { homeTimeline } = await call.graphql(
@@ -210,14 +210,14 @@ export const endpoints: readonly Endpoint[] = [
   ...trackerEndpoints,
 ];
 
-function follow(method: 'POST' | 'DELETE', mutation: 'follow' | 'unfollow', says: string): Endpoint {
+function follow(method: 'POST' | 'DELETE', mutation: 'follow' | 'unfollow', description: string): Endpoint {
   return {
     method,
     path: '/follow/:follower_id',
-    says,
+    description,
     signedIn: true,
     input: { followee_id: user },
-    answers: userExample,
+    example: userExample,
     async run(call) {
       await ownHandle(call, call.path['follower_id']!);
       const { id, handle } = await findAccount(call, call.input['followee_id']!);

@@ -17,11 +17,11 @@ export const mediaExample = {
 };
 
 export const upload = {
-  says: 'Takes a picture. Within a day, give its id to POST /rest/tweet as "media_ids".',
+  description: 'Takes a picture. Within a day, give its id to POST /rest/tweet as "media_ids".',
   fields: {
     file: { type: 'string', format: 'binary', description: `JPEG, PNG, WebP, GIF or AVIF, up to ${limits.mediaBytesMax / 2 ** 20} MiB.` },
     description: { type: 'string', description: 'For those who cannot see it.' },
     focus: { type: 'string', description: 'What stays in sight when it is cropped: "x,y", from -1 (left, bottom) to 1.' },
   },
-  refusal: { error: { code: 'media-unreadable', message: 'This file is no picture, …' } },
+  errorExample: { error: { code: 'media-unreadable', message: 'This file is no picture, …' } },
 };

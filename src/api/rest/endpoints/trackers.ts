@@ -1,13 +1,13 @@
-import type { Call, Endpoint } from './endpoint.ts';
+import type { Call, Endpoint } from '../endpoint.ts';
 
 export const trackerEndpoints: readonly Endpoint[] = [
   {
     method: 'POST',
     path: '/launch',
-    says: 'Launches a tracker: from now on it keeps each public post with one of these words.',
+    description: 'Launches a tracker: from now on it keeps each public post with one of these words.',
     signedIn: true,
-    input: { track: { says: 'Words, phrases or hashtags.', required: true, isList: true, example: 'moth' } },
-    answers: { process_started: true },
+    input: { track: { description: 'Words, phrases or hashtags.', required: true, isList: true, example: 'moth' } },
+    example: { process_started: true },
     async run({ graphql, lists, commandId }) {
       await graphql('mutation ($input: LaunchTrackerInput!) { launchTracker(input: $input) { userErrors { code message } } }', {
         input: { track: lists['track'], commandId },
@@ -18,9 +18,9 @@ export const trackerEndpoints: readonly Endpoint[] = [
   {
     method: 'GET',
     path: '/statistics',
-    says: 'How many messages all of your trackers have kept, in how many seconds, and how fast.',
+    description: 'How many messages all of your trackers have kept, in how many seconds, and how fast.',
     signedIn: true,
-    answers: { amount: 1_200, speed: 0.5, elapsed_time: 2_400 },
+    example: { amount: 1_200, speed: 0.5, elapsed_time: 2_400 },
     async run(call) {
       const { amount, seconds } = await sumOfTrackers(call);
       return { amount, speed: seconds === 0 ? 0 : amount / seconds, elapsed_time: seconds };

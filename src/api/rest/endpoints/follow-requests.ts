@@ -1,6 +1,6 @@
-import { RestPage } from './endpoint.ts';
-import type { Endpoint, GraphqlData } from './endpoint.ts';
-import { findAccount } from './people.ts';
+import { RestPage } from '../endpoint.ts';
+import type { Endpoint, GraphqlData } from '../endpoint.ts';
+import { findAccount } from '../users.ts';
 
 export const lockEndpoints: readonly Endpoint[] = [
   changeLock('POST', 'lockAccount', 'Makes your account private: a follow is a request, and tweets are for followers by default.'),
@@ -8,10 +8,10 @@ export const lockEndpoints: readonly Endpoint[] = [
   {
     method: 'GET',
     path: '/follow_requests',
-    says: 'Who waits to follow you, the latest first.',
+    description: 'Who waits to follow you, the latest first.',
     signedIn: true,
     isList: true,
-    answers: { user_id: '5f0c2d4e-…', name: 'ada' },
+    example: { user_id: '5f0c2d4e-…', name: 'ada' },
     async run({ graphql, page }) {
       const { followRequests } = await graphql(
         'query ($first: Int, $after: String) { followRequests(first: $first, after: $after) { edges { node { id handle } } pageInfo { hasNextPage endCursor } } }',
@@ -26,27 +26,27 @@ export const lockEndpoints: readonly Endpoint[] = [
   changeFollower('DELETE', 'removeFollower', 'Refuses a request, or removes a follower.'),
 ];
 
-function changeLock(method: 'POST' | 'DELETE', mutation: string, says: string): Endpoint {
+function changeLock(method: 'POST' | 'DELETE', mutation: string, description: string): Endpoint {
   const document = `mutation ($input: LockInput) { done: ${mutation}(input: $input) { viewer { locked } userErrors { code message } } }`;
   return {
     method,
     path: '/lock',
-    says,
+    description,
     signedIn: true,
-    answers: { locked: method === 'POST' },
+    example: { locked: method === 'POST' },
     run: async ({ graphql, commandId }) => (await graphql(document, { input: { commandId } }))['done'].viewer,
   };
 }
 
-function changeFollower(method: 'POST' | 'DELETE', mutation: string, says: string): Endpoint {
+function changeFollower(method: 'POST' | 'DELETE', mutation: string, description: string): Endpoint {
   const document = `mutation ($input: FollowInput!) { done: ${mutation}(input: $input) { user { followsViewer } userErrors { code message } } }`;
   return {
     method,
     path: '/followers',
-    says,
+    description,
     signedIn: true,
-    input: { user_id: { says: 'The id or the handle of a user.', required: true, example: 'ada' } },
-    answers: { follows: method === 'POST' },
+    input: { user_id: { description: 'The id or the handle of a user.', required: true, example: 'ada' } },
+    example: { follows: method === 'POST' },
     async run(call) {
       const { handle } = await findAccount(call, call.input['user_id']!);
       const { done } = await call.graphql(document, { input: { handle, commandId: call.commandId } });

@@ -1,10 +1,10 @@
-import { Refusal, RestPage } from './endpoint.ts';
-import type { Call, Endpoint, GraphqlData, Input } from './endpoint.ts';
-import { findAccount } from './people.ts';
+import { RestError, RestPage } from '../endpoint.ts';
+import type { Call, Endpoint, GraphqlData, Input } from '../endpoint.ts';
+import { findAccount } from '../users.ts';
 
-const user: Input = { says: 'The id or the handle of a user.', required: true, example: 'ada' };
-const word: Input = { says: 'A word, phrase, hashtag or emoji.', required: true, example: 'spoiler' };
-const seconds: Input = { says: 'For how long, from "60" on. Without it: for good.', example: '86400' };
+const user: Input = { description: 'The id or the handle of a user.', required: true, example: 'ada' };
+const word: Input = { description: 'A word, phrase, hashtag or emoji.', required: true, example: 'spoiler' };
+const seconds: Input = { description: 'For how long, from "60" on. Without it: for good.', example: '86400' };
 
 export const peaceEndpoints: readonly Endpoint[] = [
   change('POST', '/mutes', 'Takes somebody out of your timeline.', { user_id: user, seconds }, ['mute', 'MuteInput']),
@@ -14,9 +14,9 @@ export const peaceEndpoints: readonly Endpoint[] = [
   {
     method: 'GET',
     path: '/muted_words',
-    says: 'Your muted words, the latest first. Those for good have no "until".',
+    description: 'Your muted words, the latest first. Those for good have no "until".',
     signedIn: true,
-    answers: { words: [{ word: 'spoiler', until: '2026-01-01T12:00:00.000Z' }] },
+    example: { words: [{ word: 'spoiler', until: '2026-01-01T12:00:00.000Z' }] },
     async run({ graphql }) {
       const { mutedWords } = await graphql('{ mutedWords { word until } }', {});
       return { words: (mutedWords as GraphqlData[]).map((each) => ({ word: each['word'], until: each['until'] ?? undefined })) };
@@ -25,10 +25,10 @@ export const peaceEndpoints: readonly Endpoint[] = [
   {
     method: 'GET',
     path: '/suggestions',
-    says: 'Whom you might follow: one page.',
+    description: 'Whom you might follow: one page.',
     signedIn: true,
     isList: true,
-    answers: { user_id: '5f0c2d4e-…', name: 'ada', reason: 'FRIENDS' },
+    example: { user_id: '5f0c2d4e-…', name: 'ada', reason: 'FRIENDS' },
     async run({ graphql, page: { first } }) {
       const { suggestions } = await graphql('query ($first: Int) { suggestions(first: $first) { reason user { id handle } } }', { first });
       const entries = (suggestions as GraphqlData[]).map(({ reason, user: { id, handle } }) => ({ user_id: id, name: handle, reason }));
@@ -40,11 +40,11 @@ export const peaceEndpoints: readonly Endpoint[] = [
 function change(
   method: 'POST' | 'DELETE',
   path: string,
-  says: string,
+  description: string,
   input: Record<string, Input>,
   [mutation, type]: [string, string],
 ): Endpoint {
-  const answers = { muted: method === 'POST' };
+  const example = { muted: method === 'POST' };
   const document = `mutation ($input: ${type}!) { done: ${mutation}(input: $input) { position userErrors { code message } } }`;
   async function run(call: Call) {
     const { user_id: other, word: typed } = call.input;
@@ -52,13 +52,13 @@ function change(
     const { done } = await call.graphql(document, { input: { ...what, ...termOf(call), commandId: call.commandId } });
     // The next request shall see it.
     await call.graphql('query ($position: Position) { viewer(atLeast: $position) { id } }', { position: done.position });
-    return answers;
+    return example;
   }
-  return { method, path, says, signedIn: true, input, answers, run };
+  return { method, path, description, signedIn: true, input, example, run };
 }
 
 function termOf({ input: { seconds: typed } }: Call): { seconds?: number } {
   if (!typed) return {};
-  if (!/^\d{1,9}$/.test(typed)) throw new Refusal(400, 'BAD_USER_INPUT', '"seconds" is a whole number, such as 86400 for a day.');
+  if (!/^\d{1,9}$/.test(typed)) throw new RestError(400, 'BAD_USER_INPUT', '"seconds" is a whole number, such as 86400 for a day.');
   return { seconds: Number(typed) };
 }
