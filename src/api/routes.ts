@@ -16,15 +16,16 @@ import { mediaRoutes } from './media/routes.ts';
 
 /** What the network serves beside GraphQL. `site`: the folder of the pages that were built. */
 export function networkRoutes(services: NetworkServices, site?: string, mediaUrl?: string): Routes {
-  return async (app, { answerOperation, admit, ready, clientInfoOf }) => {
+  return async (app, gateway) => {
+    const { clientInfoOf } = gateway;
     app.get('/graphql/schema.graphql', (_, reply) => reply.type('text/plain; charset=utf-8').send(readSchemaText()));
     addGraphiqlRoutes(app);
     await app.register(exportRoutes(services, clientInfoOf));
     addManifestRoute(app, services.about);
-    await addRestRoutes(app, { services, answerOperation, admit, ready });
+    await addRestRoutes(app, services, gateway);
     await app.register(mediaRoutes(services, clientInfoOf));
     const forApps = [...oauthRoutes, ...instanceRoutes, ...wellKnownRoutes, ...pushRoutes, ...eventStreamRoutes(app, services.siblings)];
-    await app.register(mastodonRoutes(services, { admit, clientInfoOf }, forApps));
-    await addSiteRoutes(app, { folder: site, about: services.about, ask: answerOperation, admit, publicUrl: services.publicUrl, mediaUrl });
+    await app.register(mastodonRoutes(services, gateway, forApps));
+    await addSiteRoutes(app, services, gateway, { folder: site, mediaUrl });
   };
 }

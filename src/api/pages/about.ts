@@ -5,7 +5,7 @@ import { html } from '../../platform/html.ts';
 import type { Content } from '../../platform/html.ts';
 import { linkedText } from '../../network/model/linked-text.ts';
 import type { PageContent } from './site-page.ts';
-import { shortened } from './views.ts';
+import { shortened } from './text.ts';
 import type { About } from '../../network/instance/about/about.ts';
 
 // What the site says of itself to readers without JavaScript, and in previews of links.

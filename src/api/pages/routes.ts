@@ -1,19 +1,22 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fastifyStatic } from '@fastify/static';
-import type { FastifyInstance, FastifyReply, FastifyRequest, onRequestHookHandler } from 'fastify';
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { statusOf } from '../../gateway/errors.ts';
-import type { ExecuteOperation } from '../../gateway/http/execute-operation.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
 import { translatorOf } from '../../i18n/catalogue.ts';
 import { languageOfTag } from '../../i18n/text.ts';
-import type { About, AboutSite } from '../../network/instance/about/about.ts';
+import type { About } from '../../network/instance/about/about.ts';
 import { aboutPage, frontPage, privacyPage } from './about.ts';
 import { html } from '../../platform/html.ts';
 import { createSitePage } from './site-page.ts';
 import type { PageContent } from './site-page.ts';
-import { postView, profileView } from './views.ts';
-import type { View } from './views.ts';
+import type { Routes } from '../../gateway/http/server.ts';
+import type { Language } from '../../i18n/text.ts';
+import type { Context, NetworkServices } from '../../network/model/context.ts';
+import { createNetworkContext } from '../context.ts';
+import { postPage } from './post.ts';
+import { profilePage } from './profile.ts';
 
 /** Scripts and styles come from our own files alone. */
 const policyOf = (mediaUrl: string | undefined) =>
@@ -28,7 +31,7 @@ const policyOf = (mediaUrl: string | undefined) =>
   ].join('; ');
 
 /** Places of the site that say nothing to readers without JavaScript. What they show, the scripts in `web/` decide. */
-const places = [
+const clientRoutes = [
   'everyone',
   'search',
   'requests',
@@ -52,7 +55,7 @@ const places = [
   'link',
 ];
 
-function nothing({ language }: About): PageContent {
+function notFoundPage({ language }: About): PageContent {
   const t = translatorOf(language);
   const title = t('Nothing here');
   return {
@@ -63,14 +66,12 @@ function nothing({ language }: About): PageContent {
   };
 }
 
+type DynamicPage = (context: Context, language: Language) => Promise<PageContent | null>;
+type ProfileRoute = { Params: { handle: string }; Querystring: { after?: unknown } };
+
 export interface SiteOptions {
   /** As the build made it. Without one, `/` leads to the page for queries. */
   readonly folder: string | undefined;
-  readonly about: Pick<AboutSite, 'read'>;
-  readonly ask: ExecuteOperation;
-  readonly admit: onRequestHookHandler;
-  /** As `--public-url` gives it. */
-  readonly publicUrl: string | undefined;
   readonly mediaUrl?: string | undefined;
 }
 
@@ -81,8 +82,11 @@ export interface SiteOptions {
  */
 export async function addSiteRoutes(
   app: FastifyInstance,
-  { folder = '', about, ask, admit, publicUrl, mediaUrl }: SiteOptions,
+  services: NetworkServices,
+  { admit, clientInfoOf }: Parameters<Routes>[1],
+  { folder = '', mediaUrl }: SiteOptions,
 ): Promise<void> {
+  const { about, publicUrl, maskError } = services;
   const policy = policyOf(mediaUrl ?? publicUrl);
   const hasSite = existsSync(join(folder, 'index.html'));
   // Crawlers that run scripts need `/graphql`, as the pages do.
@@ -118,34 +122,41 @@ export async function addSiteRoutes(
   }
   const show = (request: FastifyRequest, reply: FastifyReply) => send(request, reply, 200, frontPage);
   await app.register(async (site) => {
-    site.addHook('onRequest', leaveSlashOut);
-    for (const place of places) site.get(`/${place}`, show).get(`/${place}/:part`, show);
+    site.addHook('onRequest', redirectTrailingSlash);
+    for (const route of clientRoutes) site.get(`/${route}`, show).get(`/${route}/:part`, show);
     site.get('/oauth/authorize', show);
     site.get('/about', (request, reply) => send(request, reply, 200, aboutPage));
     site.get('/privacy', (request, reply) => send(request, reply, 200, privacyPage));
     for (const list of ['followers', 'following']) site.get(`/@:handle/${list}`, show);
-    site.get('/@:handle', { onRequest: admit }, (request, reply) => answer(request, reply, profileView, { ...parametersOf(request) }));
-    site.get('/@:handle/:number', { onRequest: admit }, (request, reply) => answer(request, reply, postView, { url: pathOf(request) }));
+    site.get<ProfileRoute>('/@:handle', { onRequest: admit }, (request, reply) => {
+      const after = typeof request.query.after === 'string' ? request.query.after : null;
+      return render(request, reply, (context, language) => profilePage(context, language, request.params.handle, after));
+    });
+    site.get('/@:handle/:number', { onRequest: admit }, (request, reply) =>
+      render(request, reply, (context, language) => postPage(context, language, pathOf(request))),
+    );
 
     // Where password managers send people.
     site.get('/.well-known/change-password', (_, reply) => reply.redirect('../settings'));
 
     // Programs are told in JSON.
     site.get('/*', (request, reply) =>
-      request.headers.accept?.includes('text/html') ? send(request, reply, 404, nothing) : reply.callNotFound(),
+      request.headers.accept?.includes('text/html') ? send(request, reply, 404, notFoundPage) : reply.callNotFound(),
     );
   });
 
-  async function answer(request: FastifyRequest, reply: FastifyReply, view: View, variables: object): Promise<FastifyReply> {
-    const { headers, socket } = request.raw;
-    // Whoever looks is signed out: a browser sends no token with an address.
-    const asked = { socket, headers: { ...headers, authorization: undefined } };
-    const { data, errors } = await ask({ query: view.query, variables }, asked);
-    // The scripts try again, and say what is wrong.
-    if (errors?.[0])
-      return send(request, reply, statusOf(errors[0].extensions?.['code']), (site) => ({ ...nothing(site), title: site.name }));
-    const content = view.show(data as never, (await siteFor(request)).language);
-    return send(request, reply, content === null ? 404 : 200, (site) => content ?? nothing(site));
+  async function render(request: FastifyRequest, reply: FastifyReply, page: DynamicPage): Promise<FastifyReply> {
+    // Always anonymous, because a browser sends no token when it navigates.
+    const context = createNetworkContext(services, null, clientInfoOf(request.raw));
+    const { language } = await siteFor(request);
+    let content: PageContent | null;
+    try {
+      content = await page(context, language);
+    } catch (error) {
+      // The site's scripts retry, and show the error.
+      return send(request, reply, statusOf(maskError(error).extensions?.['code']), (site) => ({ ...notFoundPage(site), title: site.name }));
+    }
+    return send(request, reply, content === null ? 404 : 200, (site) => content ?? notFoundPage(site));
   }
 
   async function send(
@@ -162,13 +173,13 @@ export async function addSiteRoutes(
   /** In the reader's language, else in its own. Browsers name the most wanted first. */
   async function siteFor({ headers }: FastifyRequest): Promise<About> {
     const site = await about.read();
-    const wished = (headers['accept-language'] ?? '').split(/[\s,;]+/).map(languageOfTag);
-    return { ...site, language: wished.find(Boolean) ?? site.language };
+    const accepted = (headers['accept-language'] ?? '').split(/[\s,;]+/).map(languageOfTag);
+    return { ...site, language: accepted.find(Boolean) ?? site.language };
   }
 }
 
 /** People and programs write a slash at the end of an address. Relative, so that it works below a path of a proxy too. */
-async function leaveSlashOut(request: FastifyRequest, reply: FastifyReply): Promise<void> {
+async function redirectTrailingSlash(request: FastifyRequest, reply: FastifyReply): Promise<void> {
   const path = pathOf(request);
   if (!path.endsWith('/')) return;
   const last = path.split('/').findLast((part) => part !== '');
@@ -181,12 +192,6 @@ function sendPage(reply: FastifyReply, status: number, page: string, policy: str
     .headers({ 'content-security-policy': policy, 'cache-control': 'no-cache' })
     .type('text/html; charset=utf-8')
     .send(page);
-}
-
-function parametersOf({ params, query }: FastifyRequest): object {
-  const { handle } = params as { readonly handle: string };
-  const { after } = query as { readonly after?: unknown };
-  return { handle, ...(typeof after === 'string' && { after }) };
 }
 
 const pathOf = ({ url }: FastifyRequest): string => url.split('?', 1)[0]!;

@@ -1,112 +1,61 @@
 import type { FastifyRequest } from 'fastify';
+import { limits } from '../../config/limits.ts';
 import { newCommandId } from '../../events/ids.ts';
 import { isRecord } from '../../platform/json.ts';
 import type { Random } from '../../platform/random.ts';
-import { statusOf } from '../../gateway/errors.ts';
-import { RestError } from './endpoint.ts';
-import type { Call, Endpoint, GraphqlData } from './endpoint.ts';
+import type { Call, Endpoint } from './endpoint.ts';
+import { malformed } from './errors.ts';
 
 const limitDefault = 10;
 const limitMax = 100;
 
-/** Status of a "no" of the network; 422 for all others. */
-const statuses: Readonly<Record<string, number>> = {
-  'account-suspended': 403,
-  blocked: 403,
-  'command-id-reused': 409,
-  'handle-taken': 409,
-  'media-not-found': 404,
-  'not-the-author': 403,
-  'not-your-thread': 403,
-  'answers-closed': 403,
-  'cannot-hide-answer': 403,
-  'post-not-found': 404,
-  'registration-closed': 403,
-  'invitation-needed': 403,
-  'invitation-invalid': 403,
-  'reason-needed': 403,
-  'application-pending': 403,
-  'application-refused': 403,
-  'user-not-found': 404,
-  'wrong-credentials': 401,
-};
+type Fields = Readonly<Record<string, unknown>>;
 
-interface GraphqlAnswer {
-  readonly data?: unknown;
-  readonly errors?: readonly { readonly message: string; readonly extensions?: Readonly<Record<string, unknown>> }[];
+export interface RestRoute {
+  readonly Params: Readonly<Record<string, string>>;
+  readonly Querystring: Fields;
 }
 
-/** Reads a request. @throws {Refusal} for a missing or malformed part. */
-export function parseCall(
-  endpoint: Endpoint,
-  request: FastifyRequest,
-  random: Random,
-  answer: (operation: { query: string; variables: object }) => Promise<GraphqlAnswer>,
-): Call {
-  const query = request.query as Readonly<Record<string, unknown>>;
-  const key = request.headers['idempotency-key'];
-  // A key of our own can be told in an error, so that nobody writes twice what is only late.
-  const commandId = endpoint.method === 'GET' ? undefined : typeof key === 'string' ? key : newCommandId(random);
+/** @throws {RestError} if a field is missing or malformed. */
+export function parseCall(endpoint: Endpoint, { params, query, headers, body }: FastifyRequest<RestRoute>, random: Random): Call {
+  const key = headers['idempotency-key'];
   return {
-    path: request.params as Record<string, string>,
-    ...readInput(endpoint, isRecord(request.body) ? request.body : {}, endpoint.method === 'POST' ? {} : query),
+    path: params,
+    input: readInput(endpoint, isRecord(body) ? body : {}, endpoint.method === 'POST' ? {} : query),
     page: readPage(endpoint, query),
-    commandId,
-    async graphql(document, variables) {
-      const { data, errors = [] } = await answer({ query: document, variables });
-      const [error] = errors;
-      if (error !== undefined) throw refusalOf(error, commandId);
-      throwUserErrors(data as GraphqlData);
-      return data as GraphqlData;
-    },
+    // A timeout reports the generated key, so that the client can retry without writing twice.
+    commandId: endpoint.method === 'GET' ? null : typeof key === 'string' ? key : newCommandId(random),
   };
 }
 
-function readInput(endpoint: Endpoint, body: Readonly<Record<string, unknown>>, query: Readonly<Record<string, unknown>>) {
-  const input: Record<string, string> = {};
-  const lists: Record<string, readonly string[]> = {};
-  for (const [name, { required, unless, secret, isList, description }] of Object.entries(endpoint.input ?? {})) {
+function readInput(endpoint: Endpoint, body: Fields, query: Fields): Fields {
+  const input: Record<string, string | readonly string[]> = {};
+  for (const [name, { required, unless, secret, isList, check, description }] of Object.entries(endpoint.input ?? {})) {
     const value = Object.hasOwn(body, name) ? body[name] : secret ? undefined : query[name];
-    const all = Array.isArray(value) ? value : [value];
     if (value === undefined || value === null) {
       if (required && !(unless && body[unless])) throw malformed(`"${name}" is missing. ${description}`);
     } else if (isList) {
-      if (!all.every((each) => typeof each === 'string')) throw malformed(`"${name}" has to be a list of texts.`);
-      lists[name] = all;
-    } else if (typeof value === 'string') input[name] = value;
-    else throw malformed(`"${name}" has to be one text.`);
+      input[name] = readList(name, value);
+    } else {
+      if (typeof value !== 'string') throw malformed(`"${name}" has to be one text.`);
+      check?.(value);
+      input[name] = value;
+    }
   }
-  return { input, lists };
+  return input;
 }
 
-function readPage({ isList }: Endpoint, { limit, after }: Readonly<Record<string, unknown>>): Call['page'] {
+function readList(name: string, value: unknown): readonly string[] {
+  const items: unknown[] = Array.isArray(value) ? value : [value];
+  if (!items.every((item) => typeof item === 'string')) throw malformed(`"${name}" has to be a list of texts.`);
+  if (items.length > limits.requestFieldsMax) throw malformed(`"${name}" has too many items.`);
+  return items;
+}
+
+function readPage({ isList }: Endpoint, { limit, after }: Fields): Call['page'] {
   if (!isList) return { first: limitDefault };
   const first = limit === undefined ? limitDefault : Number(limit);
   if (!Number.isInteger(first) || first < 1 || first > limitMax) throw malformed(`"limit" is a number from 1 to ${limitMax}.`);
   if (after !== undefined && typeof after !== 'string') throw malformed('"after" has to be one text.');
   return { first, ...(after !== undefined && { after }) };
-}
-
-function malformed(message: string): RestError {
-  return new RestError(400, 'BAD_USER_INPUT', message);
-}
-
-function refusalOf({ message, extensions = {} }: NonNullable<GraphqlAnswer['errors']>[number], commandId: string | undefined): RestError {
-  const { code, retryAfterMs, errorId } = extensions;
-  const details = {
-    ...(retryAfterMs !== undefined && { retryAfterMs }),
-    ...(errorId !== undefined && { errorId }),
-    ...((code === 'TIMEOUT' || code === 'NOT_CAUGHT_UP') && commandId !== undefined && { idempotency_key: commandId }),
-  };
-  if (code !== 'NOT_CAUGHT_UP') return new RestError(statusOf(code), String(code), message, details);
-  const written = 'It was written, but cannot be read yet. Repeat it with this Idempotency-Key for the answer.';
-  return new RestError(503, code, commandId === undefined ? message : written, details);
-}
-
-/** Each mutation has them in its payload. @throws {Refusal} */
-function throwUserErrors(data: GraphqlData): void {
-  for (const payload of Object.values(data)) {
-    const [error] = (payload as { userErrors?: { code: string; message: string }[] } | null)?.userErrors ?? [];
-    if (error !== undefined) throw new RestError(statuses[error.code] ?? 422, error.code, error.message);
-  }
 }

@@ -1,85 +1,86 @@
-// What an endpoint of the REST face is made of. The routes and the OpenAPI document come from the same entries.
+import type { Connection } from '../../gateway/connections.ts';
+import type { Context } from '../../network/model/context.ts';
 
-/** An input in the body, as JSON or as a form; of GET and DELETE also in the address. */
+/** The routes, the OpenAPI document and the documentation page are all generated from these definitions. */
+export interface Endpoint {
+  readonly method: 'GET' | 'POST' | 'DELETE';
+  /** `:name` marks a path parameter. */
+  readonly path: string;
+  readonly description: string;
+  /** For the documentation. The use case enforces it. */
+  readonly signedIn: boolean;
+  /** Clients may still send their old token when they sign in or register. */
+  readonly ignoresInvalidToken?: true;
+  readonly input?: Inputs;
+  /** An example of the response, or of one entry in a list. It also determines the OpenAPI schema. */
+  readonly example: Example;
+  /** A list accepts `limit` and `after`, and links to its next page. */
+  readonly isList?: true;
+  /** `Idempotency-Key` has no effect, because each request opens a new session or ends its own. */
+  readonly ignoresKey?: true;
+  /** Returns the response body, or a `RestPage`. */
+  run(context: Context, call: Call): Promise<object>;
+}
+
+/** A field in a JSON or form body. GET and DELETE also accept it in the query string. */
 export interface Input {
   readonly description: string;
   readonly required?: true;
-  /** With this other input it is not required. */
+  /** Another field whose presence makes this one optional. */
   readonly unless?: string;
-  /** It stands in the body alone: addresses are written to logs. */
+  /** Accepted only in the body, because URLs end up in logs. */
   readonly secret?: true;
-  /** Several values: an array in JSON, the field again and again in a form. */
+  /** An array in JSON, or a repeated field in a form. */
   readonly isList?: true;
+  /** Throws for a malformed value, before the request is authenticated. */
+  readonly check?: (value: string) => unknown;
   readonly example: string;
 }
 
-/** Fields of a JSON object, by name: an example of each, whose type is that of the field. */
+type Inputs = Readonly<Record<string, Input>>;
+
 export interface Example {
   readonly [name: string]: string | number | boolean | Example | readonly [Example];
 }
 
-export interface Endpoint {
-  readonly method: 'GET' | 'POST' | 'DELETE';
-  /** With `:name` for what stands in the address. */
-  readonly path: string;
-  readonly description: string;
-  readonly signedIn: boolean;
-  readonly input?: Readonly<Record<string, Input>>;
-  /** Also the shape in the OpenAPI document. A list takes `limit` and `after`, and links to its next page. */
-  readonly example: Example;
-  readonly isList?: true;
-  /** `Idempotency-Key` has no effect: each time is a sign-in of its own, or ends what the token was good for. */
-  readonly ignoresKey?: true;
-  run(call: Call): Promise<Answer>;
+/** A parsed request. */
+export interface Call<Parameter extends string = string, Values = object> {
+  readonly path: Readonly<Record<Parameter, string>>;
+  readonly input: Values;
+  /** The `limit` and `after` of a list. */
+  readonly page: { readonly first: number; readonly after?: string };
+  /** The `Idempotency-Key` header, or a generated key. Null for GET. */
+  readonly commandId: string | null;
 }
 
-export type Answer = Readonly<Record<string, unknown>> | RestPage;
+type ParameterOf<Path> = Path extends `${string}:${infer Name}` ? Name : never;
+type ValueOf<Field> =
+  | (Field extends { isList: true } ? readonly string[] : string)
+  | (Field extends { required: true; unless?: never } ? never : undefined);
 
-/** A page of a list. `next`: the cursor of the page behind it. */
+/** Derives the types of `call.path` and `call.input` from the definition. */
+export function defineEndpoint<Path extends string, const Fields extends Inputs = Record<never, Input>>(
+  endpoint: Omit<Endpoint, 'path' | 'input' | 'run'> & {
+    readonly path: Path;
+    readonly input?: Fields;
+    run(context: Context, call: Call<ParameterOf<Path>, { [Name in keyof Fields]: ValueOf<Fields[Name]> }>): Promise<object>;
+  },
+): Endpoint {
+  return endpoint;
+}
+
 export class RestPage {
   readonly entries: readonly object[];
+  /** The cursor of the next page, if there is one. */
   readonly next: string | undefined;
 
-  constructor(entries: readonly object[], next: string | undefined) {
+  constructor(entries: readonly object[], next?: string | null) {
     this.entries = entries;
-    this.next = next;
+    this.next = next ?? undefined;
   }
 }
 
-/** One request. */
-export interface Call {
-  /** What stands in the address at `:name`. */
-  readonly path: Readonly<Record<string, string>>;
-  /** Those of `Endpoint.input` that were sent. The required ones are there. */
-  readonly input: Readonly<Record<string, string>>;
-  /** Those that are lists. */
-  readonly lists: Readonly<Record<string, readonly string[]>>;
-  /** `limit` and `after` of a list. */
-  readonly page: { readonly first: number; readonly after?: string };
-  /** The header `Idempotency-Key`. */
-  readonly commandId: string | undefined;
-  /**
-   * The same operations as those of GraphQL clients, with the same rules and limits.
-   * @throws {Refusal} for what the network does not allow, and for every error.
-   */
-  graphql(document: string, variables: Readonly<Record<string, unknown>>): Promise<GraphqlData>;
-}
-
-// Shaped by the document that asks for it.
-// oxlint-disable-next-line typescript/no-explicit-any
-export type GraphqlData = Readonly<Record<string, any>>;
-
-/** A "no" with a status, a stable code and a sentence. */
-export class RestError extends Error {
-  override readonly name = 'RestError';
-  readonly status: number;
-  readonly code: string;
-  readonly details: Readonly<Record<string, unknown>>;
-
-  constructor(status: number, code: string, message: string, details: Readonly<Record<string, unknown>> = {}) {
-    super(message);
-    this.status = status;
-    this.code = code;
-    this.details = details;
-  }
+export function toPage<Node>({ edges, pageInfo }: Connection<Node>, format: (node: Node) => object): RestPage {
+  const entries = edges.map(({ node }) => format(node));
+  return new RestPage(entries, pageInfo.hasNextPage ? pageInfo.endCursor : null);
 }

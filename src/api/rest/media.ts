@@ -1,8 +1,16 @@
 import { limits } from '../../config/limits.ts';
+import { pictureUrl } from '../../network/instance/media/urls.ts';
+import type { Attachment } from '../../network/instance/media/urls.ts';
+import type { Context } from '../../network/model/context.ts';
 
-// Files go to `POST /media`, which all clients share. REST only tells of it, and shows pictures as that route does.
+// All clients upload files to `POST /media`. The REST API only documents that route, and formats pictures the same way.
 
-export const mediaFields = 'id url previewUrl width height animated description focus { x y } blurhash';
+export function formatMedia(context: Context, picture: Attachment): object {
+  const { id, width, height, animated, description = null, focus = null, blurhash } = picture;
+  const url = pictureUrl(context, picture, 'original');
+  const previewUrl = pictureUrl(context, picture, 'small');
+  return { id, url, previewUrl, width, height, animated, description, focus, blurhash };
+}
 
 export const mediaExample = {
   id: '9b1f…',

@@ -2,10 +2,9 @@ import { readVersion } from '../../platform/version.ts';
 import type { Endpoint, Example, Input } from './endpoint.ts';
 import { endpoints } from './endpoints/all.ts';
 import { mediaExample, upload } from './media.ts';
+import { userInput } from './users.ts';
 
-/** A name in the path, as `findUser` reads it. */
 const tweetInPath: Input = { description: 'The id of a tweet.', required: true, example: '0196a2…' };
-const inPath: Input = { description: 'The id or the handle of a user.', required: true, example: 'ada' };
 
 const errorSchema = {
   type: 'object',
@@ -80,7 +79,7 @@ function operationOf(endpoint: Endpoint): object {
   const { method, path, description, signedIn, isList, example } = endpoint;
   const inputs = Object.entries(endpoint.input ?? {});
   const row = schemaOf(example);
-  const names = [...path.matchAll(/:(\w+)/g)].map(([, name]) => parameter(name!, name === 'tweet_id' ? tweetInPath : inPath, 'path'));
+  const names = [...path.matchAll(/:(\w+)/g)].map(([, name]) => parameter(name!, name === 'tweet_id' ? tweetInPath : userInput, 'path'));
   const ofBody = method === 'POST' ? inputs : inputs.filter(([, { secret }]) => secret);
   const ofQuery = method === 'POST' ? [] : inputs.filter(([, { secret }]) => !secret);
   return {
@@ -129,7 +128,7 @@ function bodyOf(inputs: readonly (readonly [string, Input])[]): object {
   return { required: true, content: { 'application/json': { schema }, 'application/x-www-form-urlencoded': { schema } } };
 }
 
-/** Fields of answers, wherever they stand. */
+/** Response fields, at any depth. */
 const mayBeAbsent = new Set(['answer', 'avatar_url', 'header_url']);
 const mayBeNull = new Set(['description', 'focus']);
 

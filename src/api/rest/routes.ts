@@ -1,46 +1,53 @@
 import type { IncomingMessage } from 'node:http';
 import { errorCodes } from 'fastify';
-import type { FastifyInstance, FastifyReply, FastifyRequest, onRequestHookHandler } from 'fastify';
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { isRecord } from '../../platform/json.ts';
 import type { NetworkServices } from '../../network/model/context.ts';
-import { badUserInput, statusOf } from '../../gateway/errors.ts';
+import { badUserInput, statusOf, hasCode } from '../../gateway/errors.ts';
 import { parseCall } from './call.ts';
 import { createDocumentationPage } from './documentation-page.ts';
-import { RestPage, RestError } from './endpoint.ts';
+import { RestPage } from './endpoint.ts';
+import { RestError, fromThrown } from './errors.ts';
 import { endpoints } from './endpoints/all.ts';
 import { describeEndpoints } from './openapi.ts';
-import type { ExecuteOperation } from '../../gateway/http/execute-operation.ts';
 import { describeFault } from '../../gateway/http/faults.ts';
 import { readText } from '../../gateway/http/bodies.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
 import { parseForm, tooManyFields } from '../../gateway/http/forms.ts';
+import type { Routes } from '../../gateway/http/server.ts';
+import { findSession } from '../../gateway/sessions/find-session.ts';
+import type { SignedIn } from '../../gateway/sessions/sessions.ts';
+import { createNetworkContext } from '../context.ts';
+import type { RestRoute } from './call.ts';
+import type { Endpoint } from './endpoint.ts';
 
-interface RestPorts {
-  readonly services: NetworkServices;
-  readonly answerOperation: ExecuteOperation;
-  readonly admit: onRequestHookHandler;
-  readonly ready: () => Promise<{ readonly ready: boolean; readonly details: object }>;
-}
-
-/** `/rest`: for scripts. Bodies are JSON or forms, and answers are JSON. */
-export async function addRestRoutes(app: FastifyInstance, { services, answerOperation, admit, ready }: RestPorts): Promise<void> {
+/** The REST API, for scripts. It accepts JSON and forms, and responds with JSON. */
+export async function addRestRoutes(
+  app: FastifyInstance,
+  services: NetworkServices,
+  { admit, ready, clientInfoOf }: Parameters<Routes>[1],
+): Promise<void> {
   await app.register(
     (rest, _, done) => {
       acceptJsonAndForms(rest);
-      rest.setErrorHandler((error, _request, reply) => sendError(reply, refusalOf(error, services)));
+      rest.setErrorHandler((error, _request, reply) => sendError(reply, toRestError(error, services)));
       rest.setNotFoundHandler((_request, reply) =>
         sendError(reply, new RestError(404, 'BAD_USER_INPUT', 'There is nothing here. What there is stands at /rest/docs.')),
       );
       for (const endpoint of endpoints) {
-        rest.route({
+        rest.route<RestRoute>({
           method: endpoint.method,
           url: endpoint.path,
           onRequest: admit,
           async handler(request, reply) {
-            const response = await endpoint.run(
-              parseCall(endpoint, request, services.random, (operation) => answerOperation(operation, request.raw)),
-            );
-            return sendResponse(reply, request, response);
+            const call = parseCall(endpoint, request, services.random);
+            try {
+              const session = await authenticate(services, endpoint, request);
+              const context = createNetworkContext(services, session, clientInfoOf(request.raw));
+              return sendResponse(reply, request, await endpoint.run(context, call));
+            } catch (error) {
+              throw fromThrown(error, services.maskError, call.commandId);
+            }
           },
         });
       }
@@ -53,12 +60,21 @@ export async function addRestRoutes(app: FastifyInstance, { services, answerOper
         const { html, policy } = createDocumentationPage(publicUrlOf(request.raw, services.publicUrl));
         return reply.header('content-security-policy', policy).type('text/html; charset=utf-8').send(html);
       });
-      // The site has a page for every address that nobody else answers.
+      // Otherwise the site's catch-all route would respond.
       for (const path of ['/', '/*']) rest.get(path, (_request, reply) => reply.callNotFound());
       done();
     },
     { prefix: '/rest' },
   );
+}
+
+async function authenticate({ sessions }: NetworkServices, endpoint: Endpoint, { headers }: FastifyRequest): Promise<SignedIn | null> {
+  try {
+    return await findSession(sessions, headers.authorization);
+  } catch (error) {
+    if (endpoint.ignoresInvalidToken && hasCode(error, 'UNAUTHENTICATED')) return null;
+    throw error;
+  }
 }
 
 function acceptJsonAndForms(rest: FastifyInstance): void {
@@ -67,13 +83,13 @@ function acceptJsonAndForms(rest: FastifyInstance): void {
     ['application/json', 'application/x-www-form-urlencoded'],
     async (_: FastifyRequest, payload: IncomingMessage): Promise<unknown> => {
       const text = await readText(payload);
-      // By what it is: curl calls all that it sends a form.
+      // Detected from the content, because curl labels every body as a form.
       return text.trimStart().startsWith('{') ? parseJson(text) : readForm(text);
     },
   );
 }
 
-/** A field that comes again is a list. */
+/** A repeated field becomes a list. */
 function readForm(text: string): object {
   const fields = parseForm(text);
   if (fields === undefined) throw badUserInput(tooManyFields);
@@ -87,7 +103,7 @@ function parseJson(text: string): object {
     const value: unknown = JSON.parse(text);
     if (isRecord(value)) return value;
   } catch {
-    // Said below.
+    // Reported below.
   }
   throw badUserInput('The body is not a JSON object.');
 }
@@ -97,14 +113,14 @@ function sendResponse(reply: FastifyReply, request: FastifyRequest, response: Re
   if (!(response instanceof RestPage)) return reply.send(response);
   if (response.next !== undefined) {
     const parameters = new URLSearchParams({ ...(request.query as Record<string, string>), after: response.next });
-    // Relative, so that it holds behind every proxy.
+    // Relative, so that it works behind any proxy.
     void reply.header('link', `<?${parameters.toString()}>; rel="next"`);
   }
   return reply.send(response.entries);
 }
 
-/** Every error as GraphQL would tell it, with a status. */
-function refusalOf(thrown: unknown, { maskError }: NetworkServices): RestError {
+/** Covers errors that occur before an endpoint runs, such as an unreadable body. */
+function toRestError(thrown: unknown, { maskError }: NetworkServices): RestError {
   if (thrown instanceof RestError) return thrown;
   if (thrown instanceof errorCodes.FST_ERR_CTP_INVALID_MEDIA_TYPE)
     return new RestError(415, 'BAD_USER_INPUT', 'Send JSON or a form, with the header "Content-Type: application/json".');

@@ -1,33 +1,40 @@
 import { parseUserId } from '../../events/ids.ts';
 import { apiError } from '../../gateway/errors.ts';
+import { getSuspendedAccount } from '../../network/graph/blocks/service.ts';
+import { getUser, getViewer } from '../../network/identity/accounts/service/profile.ts';
+import { pictureUrl } from '../../network/instance/media/urls.ts';
+import type { Context } from '../../network/model/context.ts';
 import { readHandle } from '../../network/model/lookups.ts';
-import { RestError } from './endpoint.ts';
-import type { Call, GraphqlData } from './endpoint.ts';
+import type { UserRow } from '../../network/model/user-row.ts';
+import { RestError, fromUserError } from './errors.ts';
 
-/** Fields of a user, found by id or handle. @throws {Refusal} when there is none. */
-export async function findUser(call: Call, idOrHandle: string, fields: string, variables: object = {}): Promise<GraphqlData> {
-  const declared = Object.keys(variables).map((name) => `, $${name}: ${name === 'first' ? 'Int' : 'String'}`);
-  const found = parseUserId(idOrHandle)
-    ? `query ($user: ID!${declared.join('')}) { user: node(id: $user) { ... on User { ${fields} } } }`
-    : `query ($user: String!${declared.join('')}) { user(handle: $user) { ${fields} } }`;
-  const { user } = await call.graphql(found, { user: idOrHandle, ...variables });
-  // A node of another type has none of the fields.
-  if (user === null || Object.keys(user as object).length === 0) throw new RestError(404, 'user-not-found', 'There is no such user.');
-  return user as GraphqlData;
+type Account = Pick<UserRow, 'id' | 'handle' | 'avatar'>;
+
+export const userInput = { description: 'The id or the handle of a user.', required: true, example: 'ada' } as const;
+export const userExample = { user_id: '5f0c2d4e-…', name: 'ada', avatar_url: 'https://example.org/media/47c0…/original' };
+
+export function formatUser(context: Context, { id, handle, avatar }: Account): object {
+  return { user_id: id, name: handle, ...(avatar && { avatar_url: pictureUrl(context, avatar, 'original') }) };
 }
 
-/** The id and handle of a user who may be suspended. The mutation decides whether it applies to such a user. @throws {Refusal} */
-export async function findAccount(call: Call, idOrHandle: string): Promise<GraphqlData> {
-  const query = 'query ($user: String!) { account: suspendedAccount(idOrHandle: $user) { id handle } }';
-  const { account } = await call.graphql(query, { user: idOrHandle });
-  return (account as GraphqlData | null) ?? findUser(call, idOrHandle, 'id handle');
+/** @throws {RestError} if there is no such active user. */
+export async function requireUser(context: Context, idOrHandle: string): Promise<UserRow> {
+  const id = parseUserId(idOrHandle);
+  const user = await (id ? context.loaders.users.load(id) : getUser(context, { handle: idOrHandle }));
+  if (user === null) throw fromUserError({ code: 'user-not-found' });
+  return user;
 }
 
-/** For what works for oneself alone. @throws {Refusal} when somebody else is named. */
-export async function ownHandle(call: Call, idOrHandle: string): Promise<string> {
-  const { viewer } = await call.graphql('{ viewer { id handle } }', {});
+/** Also finds suspended users. Each use case decides whether it applies to them. @throws {RestError} */
+export async function requireAccount(context: Context, idOrHandle: string): Promise<Account> {
+  const { id, handle } = (await getSuspendedAccount(context, { idOrHandle })) ?? (await requireUser(context, idOrHandle));
+  return { id, handle };
+}
+
+/** Some paths name a user although their use case always acts as the viewer. @throws {RestError} if they name someone else. */
+export async function requireSelf(context: Context, idOrHandle: string): Promise<void> {
+  const viewer = await getViewer(context);
   if (viewer === null) throw apiError('UNAUTHENTICATED');
   if (idOrHandle !== viewer.id && readHandle(idOrHandle) !== viewer.handle)
     throw new RestError(403, 'FORBIDDEN', `This works for yourself alone, and you are signed in as ${viewer.handle}.`);
-  return viewer.handle as string;
 }

@@ -15,17 +15,10 @@ import { findSession } from '../sessions/find-session.ts';
 import type { SignedIn } from '../sessions/sessions.ts';
 import { HttpClientInfo } from './client-info.ts';
 
-/** The answer to one operation. `data` is undefined when it was not executed: the document, the variables or the limits were at fault. */
-export interface Answer {
-  readonly data?: unknown;
+/** The result of one operation. `json` is undefined if its document, its variables or a limit prevented execution. */
+export interface Written extends Pick<Executed, 'json'> {
   readonly errors?: readonly GraphQLFormattedError[];
 }
-
-/** Answers one operation of an HTTP request. */
-export type ExecuteOperation = (body: unknown, request: ClientRequest) => Promise<Answer>;
-
-/** An answer whose data is JSON already. */
-export type Written = Pick<Executed, 'json'> & Pick<Answer, 'errors'>;
 
 export function jsonOf({ json, errors }: Written): Json {
   if (json === undefined) return toJson({ errors });

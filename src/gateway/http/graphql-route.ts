@@ -1,3 +1,4 @@
+import mercurius from 'mercurius';
 import type { IncomingMessage } from 'node:http';
 import type { FastifyInstance, FastifyReply, FastifyRequest, onRequestHookHandler } from 'fastify';
 import { getOperationAST } from 'graphql';
@@ -15,21 +16,19 @@ import { bytesOf, toJson } from '../graphql/compiled-operations.ts';
 import type { Json } from '../graphql/compiled-operations.ts';
 import { acceptedType, contentType } from './media-types.ts';
 import { jsonOf, createOperationExecutor } from './execute-operation.ts';
-import type { ExecuteOperation, Written } from './execute-operation.ts';
-import mercurius from 'mercurius';
+import type { Written } from './execute-operation.ts';
 
 /**
  * /graphql: POST for one operation or a batch, GET for one query. What comes often is compiled, and Mercurius executes the rest. The route around both is
  * ours, for exact errors and limits.
  *
  * POST takes nothing but JSON, so that a page of another origin cannot make a browser send a mutation without asking.
- * @returns what answers an operation, for other faces.
  */
 export async function addGraphqlRoute(
   app: FastifyInstance,
   services: GatewayServices,
   options: { readonly schema: GraphQLSchema; readonly admit: onRequestHookHandler; readonly trustedProxies?: TrustedProxies },
-): Promise<ExecuteOperation> {
+): Promise<void> {
   const { maskError } = services;
   await app.register(mercurius, {
     schema: options.schema,
@@ -91,10 +90,6 @@ export async function addGraphqlRoute(
     return sendError(reply, fault.error, fault.status);
   });
   app.setNotFoundHandler((_, reply) => sendError(reply, badUserInput('There is nothing here. GraphQL is at /graphql.'), 404));
-  return async (body, request) => {
-    const { json, ...rest } = await answerOperation(body, request);
-    return json === undefined ? rest : { data: JSON.parse(bytesOf(json).toString()) as unknown, ...rest };
-  };
 
   function sendError(reply: FastifyReply, error: unknown, status?: number): FastifyReply {
     const masked = maskError(error);

@@ -15,7 +15,6 @@ import { listenFailure } from './listening.ts';
 import { connectionsPossible } from './open-files.ts';
 import { HttpClientInfo } from './client-info.ts';
 import { Origins } from './origins.ts';
-import type { ExecuteOperation } from './execute-operation.ts';
 import type { AddressInfo } from 'node:net';
 import type { FastifyInstance, RouteShorthandOptions, onRequestHookHandler } from 'fastify';
 
@@ -34,7 +33,6 @@ export interface Readiness {
 export type Routes = (
   app: FastifyInstance,
   gateway: {
-    readonly answerOperation: ExecuteOperation;
     /** Lets a request wait its turn, or refuses it when too many do. */
     readonly admit: onRequestHookHandler;
     readonly clientInfoOf: (request: ClientRequest) => ClientInfo;
@@ -88,12 +86,12 @@ export async function createGateway(services: GatewayServices, options: GatewayO
       void sendFault(reply.headers(origins.headersFor(request.raw)), 400, maskError(badUserInput('This request cannot be understood.'))),
   });
   const admit = guardRequests(app, services, { ...options, origins });
-  const answerOperation = await addGraphqlRoute(app, services, { ...options, admit });
+  await addGraphqlRoute(app, services, { ...options, admit });
   let stopping = false;
   const ready = async (): Promise<Readiness> => (stopping ? { ready: false, details: { stopping } } : options.ready());
   addOperatingRoutes(app, services, ready);
   const asking = { trustedProxies: options.trustedProxies, publicUrl: services.publicUrl };
-  await options.routes?.(app, { answerOperation, admit, ready, clientInfoOf: (request) => new HttpClientInfo(request, asking) });
+  await options.routes?.(app, { admit, ready, clientInfoOf: (request) => new HttpClientInfo(request, asking) });
   await app.ready();
   limitConnections(app.server, services.siblings);
   const attached = options.attach?.(app.server);

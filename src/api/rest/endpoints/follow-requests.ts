@@ -1,56 +1,60 @@
-import { RestPage } from '../endpoint.ts';
-import type { Endpoint, GraphqlData } from '../endpoint.ts';
-import { findAccount } from '../users.ts';
+import { viewerOf } from '../../../gateway/context.ts';
+import { acceptFollower, removeFollower, setAccountLocked } from '../../../network/graph/follow-requests/service.ts';
+import { hasRelationship, ownUserConnection } from '../../../network/graph/relationships/service.ts';
+import type { ChangeRelationship } from '../../../network/graph/relationships/service.ts';
+import { loadUserAt, waitForAtLeast } from '../../../network/model/read-your-writes.ts';
+import { defineEndpoint, toPage } from '../endpoint.ts';
+import type { Endpoint } from '../endpoint.ts';
+import { unwrap } from '../errors.ts';
+import { requireAccount, userInput } from '../users.ts';
 
-export const lockEndpoints: readonly Endpoint[] = [
-  changeLock('POST', 'lockAccount', 'Makes your account private: a follow is a request, and tweets are for followers by default.'),
-  changeLock('DELETE', 'unlockAccount', 'Ends that, and accepts all who wait.'),
-  {
+export const followRequestEndpoints: readonly Endpoint[] = [
+  changeLock('POST', 'Makes your account private: a follow is a request, and tweets are for followers by default.'),
+  changeLock('DELETE', 'Ends that, and accepts all who wait.'),
+  defineEndpoint({
     method: 'GET',
     path: '/follow_requests',
     description: 'Who waits to follow you, the latest first.',
     signedIn: true,
     isList: true,
     example: { user_id: '5f0c2d4e-…', name: 'ada' },
-    async run({ graphql, page }) {
-      const { followRequests } = await graphql(
-        'query ($first: Int, $after: String) { followRequests(first: $first, after: $after) { edges { node { id handle } } pageInfo { hasNextPage endCursor } } }',
-        page,
-      );
-      const { edges, pageInfo } = followRequests;
-      const entries = (edges as GraphqlData[]).map(({ node }) => ({ user_id: node.id, name: node.handle }));
-      return new RestPage(entries, pageInfo.hasNextPage ? pageInfo.endCursor : undefined);
+    async run(context, { page }) {
+      return toPage(await ownUserConnection(context, 'requests', page), ({ id, handle }) => ({ user_id: id, name: handle }));
     },
-  },
-  changeFollower('POST', 'acceptFollower', 'Accepts a request.'),
-  changeFollower('DELETE', 'removeFollower', 'Refuses a request, or removes a follower.'),
+  }),
+  changeFollower('POST', acceptFollower, 'Accepts a request.'),
+  changeFollower('DELETE', removeFollower, 'Refuses a request, or removes a follower.'),
 ];
 
-function changeLock(method: 'POST' | 'DELETE', mutation: string, description: string): Endpoint {
-  const document = `mutation ($input: LockInput) { done: ${mutation}(input: $input) { viewer { locked } userErrors { code message } } }`;
-  return {
+function changeLock(method: 'POST' | 'DELETE', description: string): Endpoint {
+  const locked = method === 'POST';
+  return defineEndpoint({
     method,
     path: '/lock',
     description,
     signedIn: true,
-    example: { locked: method === 'POST' },
-    run: async ({ graphql, commandId }) => (await graphql(document, { input: { commandId } }))['done'].viewer,
-  };
+    example: { locked },
+    async run(context, { commandId }) {
+      const { position } = await unwrap(setAccountLocked(context, { locked, commandId }));
+      await waitForAtLeast(context, ['network'], position);
+      return { locked: await context.loaders.shownRelation(viewerOf(context), 'locked') };
+    },
+  });
 }
 
-function changeFollower(method: 'POST' | 'DELETE', mutation: string, description: string): Endpoint {
-  const document = `mutation ($input: FollowInput!) { done: ${mutation}(input: $input) { user { followsViewer } userErrors { code message } } }`;
-  return {
+function changeFollower(method: 'POST' | 'DELETE', change: ChangeRelationship, description: string): Endpoint {
+  return defineEndpoint({
     method,
     path: '/followers',
     description,
     signedIn: true,
-    input: { user_id: { description: 'The id or the handle of a user.', required: true, example: 'ada' } },
+    input: { user_id: userInput },
     example: { follows: method === 'POST' },
-    async run(call) {
-      const { handle } = await findAccount(call, call.input['user_id']!);
-      const { done } = await call.graphql(document, { input: { handle, commandId: call.commandId } });
-      return { follows: done.user?.followsViewer ?? false };
+    async run(context, { input, commandId }) {
+      const { id, handle } = await requireAccount(context, input.user_id);
+      const { position } = await unwrap(change(context, { handle, commandId }));
+      const user = await loadUserAt(context, id, position);
+      return { follows: user !== null && (await hasRelationship(context, id, 'followedBy')) };
     },
-  };
+  });
 }

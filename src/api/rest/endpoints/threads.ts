@@ -1,94 +1,79 @@
-import { RestError, RestPage } from '../endpoint.ts';
-import type { Call, Endpoint, Example, GraphqlData, Input } from '../endpoint.ts';
+import { getPost } from '../../../network/content/posts/service/read.ts';
 import { parseReplyRule } from '../../../network/content/threads/events.ts';
+import type { ReplyRule } from '../../../network/content/threads/events.ts';
+import type { ThreadLine } from '../../../network/content/threads/lines.ts';
+import { hideReply, unhideReply } from '../../../network/content/threads/service/hide.ts';
+import { getPostOfLine, listDescendantLines } from '../../../network/content/threads/service/read.ts';
+import { setReplyRule } from '../../../network/content/threads/service/settings.ts';
+import type { Context } from '../../../network/model/context.ts';
+import { waitForAtLeast } from '../../../network/model/read-your-writes.ts';
+import { RestPage, defineEndpoint } from '../endpoint.ts';
+import type { Endpoint } from '../endpoint.ts';
+import { fromUserError, malformed, unwrap } from '../errors.ts';
+import { formatTweet, tweetExample } from '../tweets.ts';
 
 const rules = 'everybody, followed, mentioned or nobody';
-const whoMayAnswer: Input = { description: `Who may answer in the thread: ${rules}.`, example: 'everybody' };
+export const replyRuleInput = { description: `Who may answer in the thread: ${rules}.`, example: 'everybody' };
 
-/** What a new tweet may say of its thread and its readers. */
-export const talkInput = {
-  in_reply_to: { description: 'The id of the tweet that it answers. Who was told of that one is told of this one.', example: '0196a2…' },
-  who_may_answer: whoMayAnswer,
-  visibility: {
-    description: 'public, unlisted or followers. The last is the default for a private account, and for an answer to such a tweet.',
-    example: 'public',
-  },
-};
-
-/** The same as fields of `CreatePostInput`. */
-export const talkOf = (call: Call) => ({
-  inReplyTo: call.input['in_reply_to'],
-  whoMayAnswer: ruleOf(call),
-  visibility: visibilityOf(call),
-});
-
-function visibilityOf({ input: { visibility } }: Call): string | undefined {
-  if (visibility === undefined || ['public', 'unlisted', 'followers'].includes(visibility)) return visibility?.toUpperCase();
-  throw new RestError(400, 'BAD_USER_INPUT', '"visibility" is public, unlisted or followers.');
-}
-
-/** How the other endpoints show a tweet. */
-interface Tweets {
-  readonly fields: string;
-  readonly example: Example;
-  of(post: GraphqlData): object;
-}
-
-export function threadEndpoints(tweets: Tweets): Endpoint[] {
-  return [
-    {
-      method: 'GET',
-      path: '/answers/:tweet_id',
-      description: 'The answers below a tweet, each behind what it answers. One that is deleted, or not shown to you, has no "answer".',
-      signedIn: false,
-      isList: true,
-      example: { tweet_id: '0196a2…', in_reply_to: '0196a1…', deleted: false, hidden: false, answer: tweets.example },
-      async run({ graphql, path, page }) {
-        const { post } = await graphql(
-          `query ($id: ID!, $first: Int!, $after: ID) {
-            post(id: $id) { linesBelow(first: $first, after: $after) { id parentId deleted hidden post { ${tweets.fields} } } } }`,
-          { id: path['tweet_id'], first: page.first + 1, after: page.after },
-        );
-        if (post === null) throw new RestError(404, 'post-not-found', 'There is no such post.');
-        const lines = (post.linesBelow as GraphqlData[]).slice(0, page.first);
-        const entries = lines.map(({ id, parentId, deleted, hidden, post: answer }) => ({
-          tweet_id: id,
-          ...(answer && { answer: tweets.of(answer) }),
-          in_reply_to: parentId,
-          deleted,
-          hidden,
-        }));
-        return new RestPage(entries, post.linesBelow.length > page.first ? lines.at(-1)?.['id'] : undefined);
-      },
+export const threadEndpoints: readonly Endpoint[] = [
+  defineEndpoint({
+    method: 'GET',
+    path: '/answers/:tweet_id',
+    description: 'The answers below a tweet, each behind what it answers. One that is deleted, or not shown to you, has no "answer".',
+    signedIn: false,
+    isList: true,
+    example: { tweet_id: '0196a2…', in_reply_to: '0196a1…', deleted: false, hidden: false, answer: tweetExample },
+    async run(context, { path, page }) {
+      const post = await getPost(context, { id: path.tweet_id });
+      if (post === null) throw fromUserError({ code: 'post-not-found' });
+      // The extra line shows whether there is a next page.
+      const found = await listDescendantLines(context, post, { ...page, first: page.first + 1 });
+      const lines = found.slice(0, page.first);
+      const entries = await Promise.all(lines.map((line) => formatLine(context, line)));
+      return new RestPage(entries, found.length > page.first ? lines.at(-1)?.id : null);
     },
-    {
-      ...change('POST', 'answers', 'setWhoMayAnswer', 'Changes who may answer in a thread that you began.', 'WhoMayAnswerInput'),
-      input: { who_may_answer: { ...whoMayAnswer, required: true } },
+  }),
+  defineEndpoint({
+    method: 'POST',
+    path: '/answers/:tweet_id',
+    description: 'Changes who may answer in a thread that you began.',
+    signedIn: true,
+    input: { who_may_answer: { ...replyRuleInput, required: true, check: readReplyRule } },
+    example: { tweet_id: '0196a2…' },
+    async run(context, { path, input, commandId }) {
+      const rule = readReplyRule(input.who_may_answer);
+      const { position } = await unwrap(setReplyRule(context, { id: path.tweet_id, rule, commandId }));
+      await waitForAtLeast(context, ['network'], position);
+      return { tweet_id: path.tweet_id };
     },
-    change('POST', 'hidden_answer', 'hideAnswer', 'Hides an answer below a tweet of yours.'),
-    change('DELETE', 'hidden_answer', 'unhideAnswer', 'Shows an answer again that you have hidden.'),
-  ];
+  }),
+  changeHidden('POST', hideReply, 'Hides an answer below a tweet of yours.'),
+  changeHidden('DELETE', unhideReply, 'Shows an answer again that you have hidden.'),
+];
+
+export function readReplyRule(text: string): ReplyRule {
+  const rule = parseReplyRule(text);
+  if (rule === undefined) throw malformed(`"who_may_answer" is ${rules}.`);
+  return rule;
 }
 
-function change(method: 'POST' | 'DELETE', name: string, mutation: string, description: string, type = 'ThreadInput'): Endpoint {
-  return {
+function changeHidden(method: 'POST' | 'DELETE', change: typeof hideReply, description: string): Endpoint {
+  return defineEndpoint({
     method,
-    path: `/${name}/:tweet_id`,
+    path: '/hidden_answer/:tweet_id',
     description,
     signedIn: true,
     example: { tweet_id: '0196a2…' },
-    async run(call) {
-      const [id, rule] = [call.path['tweet_id'], ruleOf(call)];
-      await call.graphql(`mutation ($input: ${type}!) { ${mutation}(input: $input) { post { id } userErrors { code message } } }`, {
-        input: { id, commandId: call.commandId, ...(rule && { whoMayAnswer: rule }) },
-      });
-      return { tweet_id: id };
+    async run(context, { path, commandId }) {
+      const { position } = await unwrap(change(context, { id: path.tweet_id, commandId }));
+      await waitForAtLeast(context, ['network'], position);
+      return { tweet_id: path.tweet_id };
     },
-  };
+  });
 }
 
-function ruleOf({ input: { who_may_answer: typed } }: Call): string | undefined {
-  if (typed !== undefined && parseReplyRule(typed) === undefined)
-    throw new RestError(400, 'BAD_USER_INPUT', `"who_may_answer" is ${rules}.`);
-  return typed?.toUpperCase();
+async function formatLine(context: Context, line: ThreadLine): Promise<object> {
+  const { id, parentId, deleted, hidden } = line;
+  const post = await getPostOfLine(context, line);
+  return { tweet_id: id, ...(post && { answer: formatTweet(context, post) }), in_reply_to: parentId, deleted, hidden };
 }

@@ -7,12 +7,15 @@ import type { UserId } from '../../../../src/events/ids.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
 import { newPostId } from '../../../../src/network/model/post-id.ts';
 import type { PostId } from '../../../../src/network/model/post-id.ts';
-import type { GraphqlData as Data } from '../../../../src/api/rest/endpoint.ts';
 import { gql, gqlAnswer, register } from '../../../support/graphql-client.ts';
 import { subscribeLive } from '../../../support/live-entries.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
+
+// Shaped by the document that asks for it.
+// oxlint-disable-next-line typescript/no-explicit-any
+type Data = Readonly<Record<string, any>>;
 
 let system: WholeSystem;
 beforeAll(async () => void (system = await startWholeSystem({ livedIn: true })));

@@ -1,0 +1,70 @@
+import { translatorOf } from '../../i18n/catalogue.ts';
+import type { Language } from '../../i18n/text.ts';
+import { attachmentsOf, postUrl } from '../../network/content/posts/presentation.ts';
+import { getQuote } from '../../network/content/quotes/service.ts';
+import { pictureUrl } from '../../network/instance/media/urls.ts';
+import type { Context } from '../../network/model/context.ts';
+import { timeOfPost } from '../../network/model/post-id.ts';
+import type { PostRow } from '../../network/model/post-row.ts';
+import { html } from '../../platform/html.ts';
+import type { Html } from '../../platform/html.ts';
+import { avatarOf, image } from './images.ts';
+import { isolatedName, isolateMentions } from './text.ts';
+
+/** Renders the posts concurrently, so that their reads are batched. */
+export function articles(context: Context, language: Language, posts: readonly PostRow[]): Promise<Html[]> {
+  return Promise.all(posts.map((post) => article(context, language, post)));
+}
+
+async function article(context: Context, language: Language, post: PostRow): Promise<Html> {
+  const t = translatorOf(language);
+  const { author, contentWarning, edited, entry } = post;
+  const [quote, repostedBy] = await Promise.all([
+    getQuote(context, post),
+    entry?.repostedBy && context.loaders.shownUser(entry.repostedBy),
+  ]);
+  const createdAt = new Date(timeOfPost(post.id, post.createdAt));
+  const media = attachmentsOf(post);
+  const words = [post.text, ...(post.poll?.options ?? [])].join('\n○ ');
+  const quoted = quote?.post && postUrl(context, quote.post);
+  const text = [
+    words && html`<p class="text" dir="auto">${isolateMentions(words)}</p>`,
+    quoted && html`<p>❝ <a href="${quoted}" dir="ltr">${quoted}</a></p>`,
+  ];
+  const pictures = media.map(
+    (each) =>
+      html`<a href="${pictureUrl(context, each, 'original')}">${image(context, each, 'small', t('A picture without a description'))}</a>`,
+  );
+  const warning = contentWarning ?? (post.sensitive && media.length > 0 ? t('Marked as sensitive') : null);
+  // Links in the page are relative.
+  const path = postUrl(context, post).split('/').slice(-2).join('/');
+  return html`<article>
+    ${repostedBy && html`<p>${t('{names} reposted::{count}', { names: `\u2068${repostedBy.name}\u2069`, count: 1 })}</p>`}
+    <p>
+      ${avatarOf(context, author)} <a href="./@${author.handle}">${isolatedName(author)}</a> ·
+      <a href="./${path}"><time datetime="${createdAt.toISOString()}">${timeOf(createdAt, language)}</time></a>
+      ${edited && html`· ${t('Edited')} ${timeOf(edited.at, language)}`}
+    </p>
+    ${contentWarning === null && text}
+    ${
+      warning === null
+        ? pictures
+        : html`<details>
+            <summary dir="auto">${warning}</summary>
+            ${contentWarning !== null && text} ${pictures}
+          </details>`
+    }
+  </article>`;
+}
+
+/** Cached, because they are slow to create. */
+const timeFormats: Partial<Record<Language, Intl.DateTimeFormat>> = {};
+
+function timeOf(at: Date | number, language: Language): string {
+  const format = (timeFormats[language] ??= new Intl.DateTimeFormat(language, {
+    dateStyle: 'medium',
+    timeStyle: 'short',
+    timeZone: 'UTC',
+  }));
+  return `${format.format(at)} UTC`;
+}

@@ -1,0 +1,46 @@
+import { translatorOf } from '../../i18n/catalogue.ts';
+import type { Language } from '../../i18n/text.ts';
+import { attachmentsOf, postUrl, visibilityOf } from '../../network/content/posts/presentation.ts';
+import { getPostByUrl } from '../../network/content/posts/service/read.ts';
+import { getLine, listAncestors, listDescendants } from '../../network/content/threads/service/read.ts';
+import type { Context } from '../../network/model/context.ts';
+import type { PostRow } from '../../network/model/post-row.ts';
+import { html } from '../../platform/html.ts';
+import { articles } from './article.ts';
+import { avatarPreview, previewOf } from './images.ts';
+import type { PageContent } from './site-page.ts';
+import { isolatedName, nameOf, shortened } from './text.ts';
+
+const repliesMax = 100;
+
+/** `/@HANDLE/NUMBER`: a post with its ancestors and replies. Returns null if there is no such public post. */
+export async function postPage(context: Context, language: Language, url: string): Promise<PageContent | null> {
+  const post = await getPostByUrl(context, { url });
+  if (post === null) return null;
+  const [ancestors, replies] = await Promise.all([listAncestors(context, post), listShownReplies(context, post)]);
+  const [above, chosen, below] = await Promise.all([ancestors, [post], replies].map((posts) => articles(context, language, posts)));
+  const t = translatorOf(language);
+  const media = attachmentsOf(post);
+  // A link preview cannot hide a picture behind a warning.
+  const shown = post.sensitive || post.contentWarning !== null ? undefined : media[0];
+  return {
+    title: nameOf(post.author),
+    description: shortened(
+      post.contentWarning ?? (post.text || shown?.description || t('A picture|{count} pictures', { count: media.length })),
+    ),
+    image: shown ? { ...previewOf(context, shown), isLarge: true } : avatarPreview(context, post.author),
+    url: postUrl(context, post),
+    kind: 'article',
+    unlisted: visibilityOf(post) === 'UNLISTED',
+    body: html`<h1>${isolatedName(post.author)}</h1>
+      ${above}
+      <div class="chosen">${chosen}</div>
+      ${below}`,
+  };
+}
+
+async function listShownReplies(context: Context, post: PostRow): Promise<PostRow[]> {
+  const replies = await listDescendants(context, post, { first: repliesMax });
+  const lines = await Promise.all(replies.map(({ id }) => getLine(context, id)));
+  return replies.filter((_, index) => !lines[index]?.hidden);
+}

@@ -1,0 +1,45 @@
+import { translatorOf } from '../../i18n/catalogue.ts';
+import type { Language } from '../../i18n/text.ts';
+import { getUserTimeline } from '../../network/feeds/timelines/service.ts';
+import { getUser } from '../../network/identity/accounts/service/profile.ts';
+import type { Context } from '../../network/model/context.ts';
+import { profileUrl } from '../../network/model/user-row.ts';
+import { html } from '../../platform/html.ts';
+import { articles } from './article.ts';
+import { avatarOf, avatarPreview, image } from './images.ts';
+import type { PageContent } from './site-page.ts';
+import { isolatedName, nameOf, shortened, isolateMentions } from './text.ts';
+
+const pageSize = 20;
+
+/** `/@HANDLE`, with `?after=CURSOR` for older posts. Returns null if there is no such user. */
+export async function profilePage(context: Context, language: Language, handle: string, after: string | null): Promise<PageContent | null> {
+  const user = await getUser(context, { handle });
+  if (user === null) return null;
+  const posts = await getUserTimeline(context, user.id, { first: pageSize, after });
+  const timeline = await articles(
+    context,
+    language,
+    posts.edges.map(({ node }) => node),
+  );
+  const t = translatorOf(language);
+  const { bio, header } = user;
+  const counts = t('{posts} posts · {followers} followers · {following} following', {
+    posts: user.postCount,
+    followers: user.followerCount,
+    following: user.followingCount,
+  });
+  const { hasNextPage, endCursor } = posts.pageInfo;
+  return {
+    title: nameOf(user),
+    description: shortened(bio) || counts,
+    url: profileUrl(context.clientInfo.publicUrl, user),
+    kind: 'profile',
+    image: avatarPreview(context, user),
+    body: html`${header && image(context, header, 'original', '')}
+      <h1>${avatarOf(context, user)} ${isolatedName(user)}</h1>
+      ${bio && html`<p class="text" dir="auto">${isolateMentions(bio)}</p>`}
+      <p>${counts}</p>
+      ${timeline} ${hasNextPage && html`<p><a href="./@${user.handle}?after=${endCursor}">${t('Older posts')}</a></p>`}`,
+  };
+}

@@ -1,0 +1,44 @@
+import { followUser, unfollowUser } from '../../../network/graph/follows/service.ts';
+import { hasRelationship, userConnection } from '../../../network/graph/relationships/service.ts';
+import type { ChangeRelationship } from '../../../network/graph/relationships/service.ts';
+import { loadUserAt } from '../../../network/model/read-your-writes.ts';
+import { defineEndpoint, toPage } from '../endpoint.ts';
+import type { Endpoint } from '../endpoint.ts';
+import { unwrap } from '../errors.ts';
+import { formatUser, requireAccount, requireSelf, requireUser, userExample, userInput } from '../users.ts';
+
+export const followEndpoints: readonly Endpoint[] = [
+  defineEndpoint({
+    method: 'GET',
+    path: '/follow/:follower_id',
+    description: 'Whom a user follows, the latest first.',
+    signedIn: false,
+    isList: true,
+    example: userExample,
+    async run(context, { path, page }) {
+      const { id } = await requireUser(context, path.follower_id);
+      return toPage(await userConnection(context, 'following', id, page), (user) => formatUser(context, user));
+    },
+  }),
+  changeFollow('POST', followUser, 'Follows a user. A private account is asked: the answer then has "requested": true.'),
+  changeFollow('DELETE', unfollowUser, 'Ends a follow, or a request.'),
+];
+
+function changeFollow(method: 'POST' | 'DELETE', change: ChangeRelationship, description: string): Endpoint {
+  return defineEndpoint({
+    method,
+    path: '/follow/:follower_id',
+    description,
+    signedIn: true,
+    input: { followee_id: userInput },
+    example: userExample,
+    async run(context, { path, input, commandId }) {
+      await requireSelf(context, path.follower_id);
+      const account = await requireAccount(context, input.followee_id);
+      const { position } = await unwrap(change(context, { handle: account.handle, commandId }));
+      const user = await loadUserAt(context, account.id, position);
+      const requested = user !== null && (await hasRelationship(context, user.id, 'requested'));
+      return { ...formatUser(context, user ?? account), ...(requested && { requested }) };
+    },
+  });
+}

@@ -1,0 +1,104 @@
+import { limits } from '../../../config/limits.ts';
+import type { PostVisibility } from '../../../network/content/posts/input.ts';
+import { createPost } from '../../../network/content/posts/service/create.ts';
+import { deletePost } from '../../../network/content/posts/service/delete.ts';
+import { getPost } from '../../../network/content/posts/service/read.ts';
+import { getHomeTimeline, getUserTimeline } from '../../../network/feeds/timelines/service.ts';
+import { waitForAtLeast } from '../../../network/model/read-your-writes.ts';
+import { defineEndpoint, toPage } from '../endpoint.ts';
+import type { Endpoint } from '../endpoint.ts';
+import { malformed, unwrap } from '../errors.ts';
+import { mediaExample } from '../media.ts';
+import { formatTweet, tweetExample } from '../tweets.ts';
+import { requireSelf, requireUser } from '../users.ts';
+import { readReplyRule, replyRuleInput } from './threads.ts';
+
+export const postEndpoints: readonly Endpoint[] = [
+  defineEndpoint({
+    method: 'GET',
+    path: '/tweet/:user_id',
+    description: 'What a user has written, the latest first.',
+    signedIn: false,
+    isList: true,
+    example: tweetExample,
+    async run(context, { path, page }) {
+      const { id } = await requireUser(context, path.user_id);
+      const posts = await getUserTimeline(context, id, { ...page, reposts: false }, { counts: false });
+      return toPage(posts, (post) => formatTweet(context, post));
+    },
+  }),
+  defineEndpoint({
+    method: 'POST',
+    path: '/tweet/:user_id',
+    description: 'Writes something. Tweets for followers come with "visibility". With pictures in "media_ids" it needs no text.',
+    signedIn: true,
+    input: {
+      tweet: {
+        description: '1 to 500 characters, unless there are "media_ids". A link counts as at most 23.',
+        required: true,
+        unless: 'media_ids',
+        example: 'Hello, sky',
+      },
+      media_ids: { description: `Up to ${limits.mediaPerPostMax} ids that POST /media gave.`, isList: true, example: mediaExample.id },
+      in_reply_to: {
+        description: 'The id of the tweet that it answers. Who was told of that one is told of this one.',
+        example: '0196a2…',
+      },
+      who_may_answer: replyRuleInput,
+      visibility: {
+        description: 'public, unlisted or followers. The last is the default for a private account, and for an answer to such a tweet.',
+        example: 'public',
+      },
+    },
+    example: tweetExample,
+    async run(context, { path, input, commandId }) {
+      await requireSelf(context, path.user_id);
+      const { postId, position } = await unwrap(
+        createPost(context, {
+          text: input.tweet ?? '',
+          media: input.media_ids?.map((id) => ({ id })),
+          inReplyTo: input.in_reply_to,
+          replyRule: input.who_may_answer === undefined ? null : readReplyRule(input.who_may_answer),
+          visibility: input.visibility === undefined ? null : readVisibility(input.visibility),
+          commandId,
+        }),
+      );
+      const post = await getPost(context, { id: postId, atLeast: position });
+      return formatTweet(context, post!);
+    },
+  }),
+  defineEndpoint({
+    method: 'DELETE',
+    path: '/tweet/:user_id',
+    description: 'Deletes something that one has written.',
+    signedIn: true,
+    input: { tweet_id: { description: 'The id of the tweet.', required: true, example: '0196a2…' } },
+    example: { tweet_id: '0196a2…' },
+    async run(context, { path, input, commandId }) {
+      await requireSelf(context, path.user_id);
+      const { deletedId, position } = await unwrap(deletePost(context, { id: input.tweet_id, commandId }));
+      // The post is deleted even if the read model is late, so that error is only counted.
+      await waitForAtLeast(context, ['network'], position).catch(context.services.maskError);
+      return { tweet_id: deletedId };
+    },
+  }),
+  defineEndpoint({
+    method: 'GET',
+    path: '/feed/:user_id',
+    description: 'The latest of all whom one follows, without what one has written.',
+    signedIn: true,
+    isList: true,
+    example: tweetExample,
+    async run(context, { path, page }) {
+      await requireSelf(context, path.user_id);
+      const posts = await getHomeTimeline(context, { ...page, own: false }, { counts: false });
+      return toPage(posts, (post) => formatTweet(context, post));
+    },
+  }),
+];
+
+function readVisibility(text: string): PostVisibility {
+  const visibility = (['PUBLIC', 'UNLISTED', 'FOLLOWERS'] as const).find((name) => name.toLowerCase() === text);
+  if (visibility === undefined) throw malformed('"visibility" is public, unlisted or followers.');
+  return visibility;
+}

@@ -1,0 +1,18 @@
+import { listSuggestions } from '../../../network/feeds/suggestions/service.ts';
+import { RestPage, defineEndpoint } from '../endpoint.ts';
+import type { Endpoint } from '../endpoint.ts';
+
+export const suggestionEndpoints: readonly Endpoint[] = [
+  defineEndpoint({
+    method: 'GET',
+    path: '/suggestions',
+    description: 'Whom you might follow: one page.',
+    signedIn: true,
+    isList: true,
+    example: { user_id: '5f0c2d4e-…', name: 'ada', reason: 'FRIENDS' },
+    async run(context, { page }) {
+      const suggestions = await listSuggestions(context, { first: page.first });
+      return new RestPage(suggestions.map(({ user, reason }) => ({ user_id: user.id, name: user.handle, reason })));
+    },
+  }),
+];

@@ -1,0 +1,25 @@
+import { attachmentsOf, visibilityOf } from '../../network/content/posts/presentation.ts';
+import type { Context } from '../../network/model/context.ts';
+import { timeOfPost } from '../../network/model/post-id.ts';
+import type { PostRow } from '../../network/model/post-row.ts';
+import { formatMedia, mediaExample } from './media.ts';
+import { formatUser, userExample } from './users.ts';
+
+export const tweetExample = {
+  tweet_id: '0196a2…',
+  ...userExample,
+  tweet: 'Hello, sky',
+  created_at: '2026-12-18T17:05:00.000Z',
+  media: [mediaExample] as const,
+};
+
+export function formatTweet(context: Context, post: PostRow): object {
+  return {
+    tweet_id: post.id,
+    ...formatUser(context, post.author),
+    tweet: post.text,
+    created_at: new Date(timeOfPost(post.id, post.createdAt)).toISOString(),
+    media: attachmentsOf(post).map((picture) => formatMedia(context, picture)),
+    ...(visibilityOf(post) === 'FOLLOWERS' && { visibility: 'followers' }),
+  };
+}
