@@ -165,3 +165,12 @@ test('status and page are there', async () => {
     true,
   ]);
 });
+
+test('retrying a tweet that has been deleted responds with 404 and does not restore it', async () => {
+  const { token } = await signUp('retry');
+  const request = { token, form: { tweet: 'oops' }, key: 'a key' };
+  const { body } = await ask('POST', '/tweet/retry', request);
+  await ask('DELETE', '/tweet/retry', { token, form: { tweet_id: body.tweet_id } });
+  expect(await ask('POST', '/tweet/retry', request)).toMatchObject({ status: 404, body: { code: 'post-not-found' } });
+  expect((await ask('GET', '/tweet/retry')).body).toEqual([]);
+});

@@ -7,7 +7,7 @@ import { getHomeTimeline, getUserTimeline } from '../../../network/feeds/timelin
 import { waitForAtLeast } from '../../../network/model/read-your-writes.ts';
 import { defineEndpoint, toPage } from '../endpoint.ts';
 import type { Endpoint } from '../endpoint.ts';
-import { malformed, unwrap } from '../errors.ts';
+import { fromUserError, malformed, unwrap } from '../errors.ts';
 import { mediaExample } from '../media.ts';
 import { formatTweet, tweetExample } from '../tweets.ts';
 import { requireSelf, requireUser } from '../users.ts';
@@ -64,7 +64,9 @@ export const postEndpoints: readonly Endpoint[] = [
         }),
       );
       const post = await getPost(context, { id: postId, atLeast: position });
-      return formatTweet(context, post!);
+      // A retry returns the original post, which may have been deleted since.
+      if (post === null) throw fromUserError({ code: 'post-not-found' });
+      return formatTweet(context, post);
     },
   }),
   defineEndpoint({
