@@ -174,3 +174,10 @@ test('retrying a tweet that has been deleted responds with 404 and does not rest
   expect(await ask('POST', '/tweet/retry', request)).toMatchObject({ status: 404, body: { code: 'post-not-found' } });
   expect((await ask('GET', '/tweet/retry')).body).toEqual([]);
 });
+
+test('an invalid token is ignored only for registering and signing in', async () => {
+  const request = { token: 'st_expired', form: { name: 'returning', password: 'correct horse' } };
+  expect((await ask('POST', '/user', request)).status).toBe(200);
+  expect((await ask('POST', '/session', request)).status).toBe(200);
+  expect((await ask('GET', '/tweet/returning', { token: request.token })).status).toBe(401);
+});
