@@ -20,7 +20,7 @@ import type * as logger from '../src/platform/logger.ts';
 import type * as networkApi from '../src/api/graphql/api.ts';
 import type * as networkCommands from '../src/network/commands.ts';
 import type * as networkContext from '../src/network/model/loaders.ts';
-import type * as notificationsReadMarks from '../src/network/feeds/notifications/read-marks.ts';
+import type * as notificationsReadMarks from '../src/network/feeds/notifications/read-markers.ts';
 import type * as postsEvents from '../src/network/model/post-id.ts';
 import type * as timelineReads from '../src/network/feeds/timelines/reads.ts';
 import type * as timelinesEntry from '../src/network/model/edges.ts';
@@ -49,7 +49,7 @@ interface Modules {
   'dist/api/graphql/api.js': typeof networkApi;
   'dist/network/commands.js': typeof networkCommands;
   'dist/network/model/loaders.js': typeof networkContext;
-  'dist/network/feeds/notifications/read-marks.js': typeof notificationsReadMarks;
+  'dist/network/feeds/notifications/read-markers.js': typeof notificationsReadMarks;
   'dist/network/model/post-id.js': typeof postsEvents;
   'dist/network/feeds/timelines/reads.js': typeof timelineReads;
   'dist/network/model/edges.js': typeof timelinesEntry;

@@ -29,7 +29,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
   const { attachResolvers, createSchema } = await built('dist/gateway/graphql/schema.js');
   const { createPostgresSessions } = await built('dist/gateway/sessions/sessions-postgres.js');
   const { createPostgresAttemptLimits } = await built('dist/gateway/attempts/attempt-limits-postgres.js');
-  const { createReadMarks } = await built('dist/network/feeds/notifications/read-marks.js');
+  const { createReadMarks } = await built('dist/network/feeds/notifications/read-markers.js');
   const { Loaders } = await built('dist/network/model/loaders.js');
   const { loadNetworkApi } = await built('dist/api/graphql/api.js');
   const { Operators } = await built('dist/gateway/operators.js');

@@ -3,7 +3,7 @@ import { runNode } from '../../src/operations/run-node.ts';
 import { readConfig } from '../../src/config/config.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import type { Logger } from '../../src/platform/logger.ts';
-import type { Way } from '../../src/network/identity/registration/ways.ts';
+import type { Way } from '../../src/network/identity/registration/mode-cache.ts';
 import type { Node } from '../../src/node/node.ts';
 import { createShutdownStack } from '../../src/node/shutdown-stack.ts';
 import { startGateway } from '../../src/node/start-gateway.ts';

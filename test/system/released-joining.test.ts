@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { writeWay } from '../../src/network/identity/registration/ways.ts';
+import { writeWay } from '../../src/network/identity/registration/mode-cache.ts';
 import { register } from '../support/graphql-client.ts';
 import { startTestPostgres } from '../support/postgres.ts';
 import { releasedProgram } from '../support/released-version.ts';

@@ -2,7 +2,7 @@ import type { Command } from '../../actors/decider.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { CommandResult } from '../../gateway/context.ts';
 import { messageOf } from '../../network/errors.ts';
-import { createRegistrationMode } from '../../network/identity/registration/registration-mode.ts';
+import { createRegistrationMode } from '../../network/identity/registration/mode-store.ts';
 import type { CommandLine } from '../../network/identity/roles/caller.ts';
 import { createAbout } from '../../network/instance/about/about.ts';
 import type { Failure } from '../../network/model/result.ts';

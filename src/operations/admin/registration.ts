@@ -1,5 +1,5 @@
 import { setRegistrationMode, getRegistrationMode } from '../../network/identity/registration/service/mode.ts';
-import { ways } from '../../network/identity/registration/ways.ts';
+import { ways } from '../../network/identity/registration/mode-cache.ts';
 import { aSwitch, oneOf, aNumber, aText, job, optional } from '../jobs/job.ts';
 import { limits } from '../../config/limits.ts';
 import { linkOf } from '../../network/identity/registration/invitations.ts';

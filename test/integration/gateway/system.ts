@@ -14,11 +14,11 @@ import type { LiveFeed } from '../../../src/network/feeds/timelines/subscription
 import { createGateway } from '../../../src/gateway/http/server.ts';
 import { Dashboard } from '../../../src/network/reporting/dashboard/dashboard.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
-import { createRegistrationMode } from '../../../src/network/identity/registration/registration-mode.ts';
+import { createRegistrationMode } from '../../../src/network/identity/registration/mode-store.ts';
 import { createAbout } from '../../../src/network/instance/about/about.ts';
 import { Popular } from '../../../src/network/feeds/search/popular.ts';
 import { MutedWords } from '../../../src/network/graph/filters/muted-words.ts';
-import { createReadMarks } from '../../../src/network/feeds/notifications/read-marks.ts';
+import { createReadMarks } from '../../../src/network/feeds/notifications/read-markers.ts';
 import { Loaders } from '../../../src/network/model/loaders.ts';
 import { shareReads, createReadModel } from '../../../src/network/read-model.ts';
 import { createPasswords, hashPassword } from '../../../src/gateway/sessions/passwords.ts';

@@ -1,4 +1,4 @@
-import { noPassword } from '../../../src/network/identity/accounts/ways-in.ts';
+import { noPassword } from '../../../src/network/identity/accounts/sign-in-methods.ts';
 
 // The last sign-in method cannot be removed, so the tests of each method need the events of the others.
 

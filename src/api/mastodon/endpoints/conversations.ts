@@ -24,7 +24,7 @@ import { route } from '../route.ts';
 import type { Call, Route } from '../route.ts';
 import { allows } from '../transport/access.ts';
 import { found, lacking, notFound } from '../transport/refusal.ts';
-import { commit } from '../write.ts';
+import { commit } from '../commit.ts';
 import { attachmentsForRedraft } from './media.ts';
 
 export const conversationRoutes = [

@@ -10,7 +10,7 @@ import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
 import { found, invalid } from '../transport/refusal.ts';
-import { commit } from '../write.ts';
+import { commit } from '../commit.ts';
 
 type KeywordOfFilter = readonly [Filter, Keyword];
 

@@ -20,7 +20,7 @@ import { fromConnection, fromPages } from '../readers.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { found, invalid, lacking } from '../transport/refusal.ts';
-import { commit } from '../write.ts';
+import { commit } from '../commit.ts';
 import { idsIn } from './accounts.ts';
 import { respondWithStatuses } from './timelines.ts';
 

@@ -14,7 +14,7 @@ import { route } from '../route.ts';
 import type { Call, Route } from '../route.ts';
 import type { Params } from '../transport/params.ts';
 import { found, invalid } from '../transport/refusal.ts';
-import { commit } from '../write.ts';
+import { commit } from '../commit.ts';
 import { idsIn } from './accounts.ts';
 import { mediaErrors } from '../../../network/instance/media/errors.ts';
 import type { Upload } from '../../../network/instance/media/uploads.ts';

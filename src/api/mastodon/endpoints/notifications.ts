@@ -17,7 +17,7 @@ import type { Reader } from '../readers.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { found, lacking, notFound } from '../transport/refusal.ts';
-import { commit } from '../write.ts';
+import { commit } from '../commit.ts';
 
 type Told = NotificationRow | MessageRow;
 

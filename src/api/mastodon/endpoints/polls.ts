@@ -4,7 +4,7 @@ import { isOutsideScopes } from '../redaction.ts';
 import { openRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { found, invalid } from '../transport/refusal.ts';
-import { commit } from '../write.ts';
+import { commit } from '../commit.ts';
 import { voteInPoll } from '../../../network/content/polls/service.ts';
 
 export const pollRoutes = [

@@ -8,7 +8,7 @@ import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
 import { found, invalid, lacking, notFound } from '../transport/refusal.ts';
-import { commandIdOf, commit } from '../write.ts';
+import { commandIdOf, commit } from '../commit.ts';
 import { mediaIn } from './media.ts';
 import { defaultsOf } from './profile.ts';
 import { sendDirect } from './sending.ts';

@@ -12,7 +12,7 @@ import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
 import { found, invalid, lacking } from '../transport/refusal.ts';
-import { commit } from '../write.ts';
+import { commit } from '../commit.ts';
 import { takePictures } from './media.ts';
 
 /** What apps fill their composer with. */

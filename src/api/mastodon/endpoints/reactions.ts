@@ -5,7 +5,7 @@ import { checkMayAddToList, redactStatus } from '../redaction.ts';
 import { route } from '../route.ts';
 import type { Call, Scope } from '../route.ts';
 import { found, lacking } from '../transport/refusal.ts';
-import { commit } from '../write.ts';
+import { commit } from '../commit.ts';
 import { pinPost, unpinPost } from '../../../network/content/pins/service.ts';
 import type { PostActionInput } from '../../../network/content/posts/input.ts';
 import type { PostResult } from '../../../network/content/posts/result.ts';

@@ -8,7 +8,7 @@ import { anyUserAt, userIn } from '../ids.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { found, lacking } from '../transport/refusal.ts';
-import { commit } from '../write.ts';
+import { commit } from '../commit.ts';
 
 const notFollowing = { following: false, requested: false };
 const notFollowed = { followed_by: false, requested_by: false };

@@ -8,7 +8,7 @@ import { anyUserAt, postAt } from '../ids.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { found } from '../transport/refusal.ts';
-import { commit } from '../write.ts';
+import { commit } from '../commit.ts';
 import { idsIn } from './accounts.ts';
 
 /** Each is a report of its own, and counts against the reporter's allowance. */

@@ -12,7 +12,7 @@ import { directStatusOf } from '../entities/direct.ts';
 import { present } from '../paging.ts';
 import type { Call } from '../route.ts';
 import { found, invalid, lacking } from '../transport/refusal.ts';
-import { commandIdOf, commit } from '../write.ts';
+import { commandIdOf, commit } from '../commit.ts';
 import { mediaIn } from './media.ts';
 import { loadOwnUser } from './profile.ts';
 import { postUrl } from '../../../network/content/posts/presentation.ts';

@@ -16,7 +16,7 @@ import { redactStatus } from '../redaction.ts';
 import { openRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { found, notFound } from '../transport/refusal.ts';
-import { commit } from '../write.ts';
+import { commit } from '../commit.ts';
 import { idsIn } from './accounts.ts';
 import { respondWithStatuses } from './timelines.ts';
 import { listPostVersions } from '../../../network/content/edits/service/read.ts';

@@ -4,7 +4,7 @@ import { tagOf } from '../entities/words.ts';
 import { openRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { found } from '../transport/refusal.ts';
-import { commit } from '../write.ts';
+import { commit } from '../commit.ts';
 
 export const tagRoutes = [
   openRoute('GET tags/:name', 'read:follows', (call) => tagOf(tagIn(call), call.context)),

@@ -1,6 +1,6 @@
 import { readModelTable } from '../../model/table.ts';
 import { rowsIfPostHas } from '../posts/parts.ts';
-import { wasDeleted } from '../../identity/accounts/absences.ts';
+import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { pollBefore, pollVersions } from './versions.ts';
 
 /** When polls end. What they ask stands in the row of their post. */

@@ -1,5 +1,5 @@
 import { readModelTable } from '../../model/table.ts';
-import { wasDeleted } from '../../identity/accounts/absences.ts';
+import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 
 // What users did with posts that are still there. What comes after the end of a post adds nothing.
 const columns = {

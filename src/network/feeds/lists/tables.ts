@@ -1,5 +1,5 @@
 import { readModelTable } from '../../model/table.ts';
-import { wasDeleted } from '../../identity/accounts/absences.ts';
+import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { defaultReplyPolicy } from './events.ts';
 
 const lists = readModelTable({

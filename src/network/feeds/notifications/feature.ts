@@ -1,8 +1,8 @@
 import type { Feature } from '../../model/feature.ts';
 import { pollPatterns, postPatterns } from './pattern-tables.ts';
-import { postNews } from './post-news.ts';
-import { readMarksTable } from './read-marks.ts';
-import type { ReadMarks } from './read-marks.ts';
+import { postNews } from './post-updates.ts';
+import { readMarksTable } from './read-markers.ts';
+import type { ReadMarks } from './read-markers.ts';
 import { unfollows } from './repeated-requests.ts';
 import { notifications } from './table.ts';
 

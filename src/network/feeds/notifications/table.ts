@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { readModelTable } from '../../model/table.ts';
 import { notifiedParticipantsOf, rowsIfPostHas } from '../../content/posts/parts.ts';
-import { wasDeleted } from '../../identity/accounts/absences.ts';
+import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 
 const notified = (recipient: UserId, kind: string, actor: UserId, about: string) => ({ recipient, kind, actor, about });
 

@@ -9,7 +9,7 @@ import { findPostCounts } from '../../content/posts/queries.ts';
 import { findFollowsBegun } from '../../graph/follow-requests/queries.ts';
 import { readPublicTimeline, readUserTimelines } from './queries.ts';
 import { findHomesWith, findLastEdited } from '../../content/edits/queries.ts';
-import { findToldOfPost } from '../notifications/post-news.ts';
+import { findToldOfPost } from '../notifications/post-updates.ts';
 import { comparePositions } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import { findPostsToDeliver, findPostsToIndex } from './log/queries.ts';

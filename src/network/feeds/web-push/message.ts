@@ -11,7 +11,7 @@ import { findNotificationWarning } from '../../graph/filters/queries.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { PushMessage } from '../../model/push-notifier.ts';
 import { countNotifications, findNotifications } from '../notifications/queries.ts';
-import type { ReadMarks } from '../notifications/read-marks.ts';
+import type { ReadMarks } from '../notifications/read-markers.ts';
 import type { Subscription } from './tables.ts';
 
 export interface Reads {

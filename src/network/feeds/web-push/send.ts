@@ -6,8 +6,8 @@ import { parseUrl } from '../../../text/parse-url.ts';
 import { parseRetryAfter } from '../../instance/delivery/retry-after.ts';
 import { printableReason } from '../../instance/health/describe.ts';
 import { parseEndpoint } from './endpoint.ts';
-import { createPostClient, NotPublic } from './post.ts';
-import type { NameResolver } from './post.ts';
+import { createPostClient, NotPublic } from './http-client.ts';
+import type { NameResolver } from './http-client.ts';
 import { pushLifeSeconds } from './queue.ts';
 import type { PushKeys, Subscription } from './tables.ts';
 

@@ -1,5 +1,5 @@
 import { readModelTable } from '../../model/table.ts';
-import { wasDeleted } from '../../identity/accounts/absences.ts';
+import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 
 /** Who blocks whom, while it lasts. */
 export const blocks = readModelTable({

@@ -10,9 +10,9 @@ import { countingSql, countsOf } from '../../../projections/tables/count-sql.ts'
 import { inSchema } from '../../../projections/tables/table-sql.ts';
 import type { ReadModelTable } from '../../model/table.ts';
 import { readModelTable } from '../../model/table.ts';
-import { wasDeleted } from '../../identity/accounts/absences.ts';
+import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { rowsOfUser } from '../../identity/accounts/table.ts';
-import { mayBeginFollows } from './in-force.ts';
+import { mayBeginFollows } from './effective-follows.ts';
 import { follows } from '../follows/table.ts';
 
 // A wish to follow is one row: in `follow_requests` while it waits, otherwise in `follows`. It waits if it came after a lock that still holds, and no

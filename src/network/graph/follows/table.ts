@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { readModelTable } from '../../model/table.ts';
-import { wasDeleted } from '../../identity/accounts/absences.ts';
+import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 
 /** Who follows whom. A block ends the follows between the two, and while it lasts no other begins. What has to wait stands in `locks/tables.ts`. */
 export const follows = readModelTable({

@@ -1,11 +1,11 @@
 import type { Feature } from '../../model/feature.ts';
-import { absences } from './absences.ts';
+import { absences } from './inactive-accounts.ts';
 import { challengesTable } from './challenges.ts';
 import { accountCommands } from './commands.ts';
 import { accountErrors } from './errors.ts';
 import { accountEvents } from './events.ts';
 import { users, recoveryCodes, proofsOfSessions } from './table.ts';
-import { waysInCommands } from './ways-in.ts';
+import { waysInCommands } from './sign-in-methods.ts';
 
 export const accountsFeature: Feature<'accounts'> = {
   events: accountEvents,

@@ -6,7 +6,7 @@ import type { AppGrant } from '../../../gateway/sessions/sessions.ts';
 import type { Context } from '../../model/context.ts';
 import { fail } from '../../model/result.ts';
 import type { Failure, Success } from '../../model/result.ts';
-import { setProvedAt } from './proof.ts';
+import { setProvedAt } from './reauthentication.ts';
 import type { Credentials } from './queries.ts';
 
 export interface OpenedSession {

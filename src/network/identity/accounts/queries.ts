@@ -6,7 +6,7 @@ import type { UserColumns, UserRow } from '../../model/user-row.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow } from '../../model/user-row.ts';
 import { live } from '../../model/live-schema.ts';
-import type { KeptWays } from './ways-in.ts';
+import type { KeptWays } from './sign-in-methods.ts';
 
 /** What a log-in needs to know of a user. */
 export interface Credentials {

@@ -2,8 +2,8 @@ import type { UserId } from '../../../events/ids.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import { findAddress } from '../email/table.ts';
 import type { NetworkServices } from '../../model/context.ts';
-import { countMail } from '../../instance/mail/allowance.ts';
-import type { Letter } from '../../instance/mail/letter.ts';
+import { countMail } from '../../instance/mail/rate-limits.ts';
+import type { Letter } from '../../instance/mail/compose.ts';
 
 export type SecurityChange =
   | { readonly kind: 'passkey-added' | 'provider-linked' | 'recovery-code-created' | 'method-removed' }

@@ -2,7 +2,7 @@ import type { AppGrant } from '../../../gateway/sessions/sessions.ts';
 import type { Context } from '../../model/context.ts';
 import type { Result } from '../../model/result.ts';
 import type { SessionResult } from '../accounts/open-session.ts';
-import { demandProof } from '../accounts/proof.ts';
+import { demandProof } from '../accounts/reauthentication.ts';
 import { sendSecurityNotice } from '../accounts/security-notices.ts';
 import { register } from '../registration/service/register.ts';
 import type { RegisterInput } from '../registration/service/register.ts';

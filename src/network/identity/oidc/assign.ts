@@ -4,10 +4,10 @@ import type { Context } from '../../model/context.ts';
 import { fail, resultOf } from '../../model/result.ts';
 import type { Result } from '../../model/result.ts';
 import { sendSecurityNotice } from '../accounts/security-notices.ts';
-import { noPassword } from '../accounts/ways-in.ts';
+import { noPassword } from '../accounts/sign-in-methods.ts';
 import { findApplicationState, removeApplicationsOf } from '../registration/applications.ts';
-import { join } from '../registration/join.ts';
-import type { Joined, Newcomer } from '../registration/join.ts';
+import { join } from '../registration/sign-up.ts';
+import type { Joined, Newcomer } from '../registration/sign-up.ts';
 import { withIdentity } from './ownership.ts';
 
 /** Opens an account for an identity, or files its application. An identity has at most one of either. */

@@ -1,8 +1,8 @@
 import { accept, parsed } from '../../../actors/decider.ts';
 import type { Changes } from '../../../actors/decider.ts';
 import { parseDigest } from '../accounts/commands.ts';
-import { unlessLast } from '../accounts/ways-in.ts';
-import type { WayEntry, WaysState } from '../accounts/ways-in.ts';
+import { unlessLast } from '../accounts/sign-in-methods.ts';
+import type { WayEntry, WaysState } from '../accounts/sign-in-methods.ts';
 
 /** That nobody else has the identity was looked up by the gateway. */
 const linkIdentity: WayEntry<{ readonly type: 'LinkIdentity'; readonly identity: string }> = {

@@ -10,7 +10,7 @@ import { challengesOf } from '../accounts/challenges.ts';
 import { parseName } from '../accounts/names.ts';
 import { letIn, signIn } from '../accounts/open-session.ts';
 import type { OpenedSession, SessionResult } from '../accounts/open-session.ts';
-import { demandProof, noteProof } from '../accounts/proof.ts';
+import { demandProof, noteProof } from '../accounts/reauthentication.ts';
 import { findCredentials } from '../accounts/queries.ts';
 import { sendSecurityNotice } from '../accounts/security-notices.ts';
 import { findApplicationState } from '../registration/applications.ts';

@@ -2,8 +2,8 @@ import { accept, parsed, reject, storableText } from '../../../actors/decider.ts
 import type { Changes } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import { parseDigest } from '../accounts/commands.ts';
-import { unlessLast } from '../accounts/ways-in.ts';
-import type { WayEntry, WaysState } from '../accounts/ways-in.ts';
+import { unlessLast } from '../accounts/sign-in-methods.ts';
+import type { WayEntry, WaysState } from '../accounts/sign-in-methods.ts';
 import type { Passkey } from './events.ts';
 
 /** Characters of each part. A credential's id has at most 1,364, a key of RSA-4096 about 710. */

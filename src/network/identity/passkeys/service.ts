@@ -12,7 +12,7 @@ import { parseDigest } from '../accounts/commands.ts';
 import { parseName } from '../accounts/names.ts';
 import { letIn } from '../accounts/open-session.ts';
 import type { SessionResult } from '../accounts/open-session.ts';
-import { demandProof, noteProof } from '../accounts/proof.ts';
+import { demandProof, noteProof } from '../accounts/reauthentication.ts';
 import { findCredentials } from '../accounts/queries.ts';
 import { sendSecurityNotice } from '../accounts/security-notices.ts';
 import { unlinkDuplicateIdentity } from '../oidc/ownership.ts';

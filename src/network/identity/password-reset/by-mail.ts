@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import { findAddress, lockAddress } from '../email/table.ts';
 import type { OwnedAddress } from '../email/table.ts';
 import type { NetworkServices } from '../../model/context.ts';
-import { countMail } from '../../instance/mail/allowance.ts';
+import { countMail } from '../../instance/mail/rate-limits.ts';
 import { makeLink } from '../email/links.ts';
 
 /** One mail for each mailbox, with a link for each account. It goes to the address as it was confirmed, never as it was typed. */

@@ -5,7 +5,7 @@ import { networkOf } from '../../../gateway/attempts/client-network.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { isLongEnough } from '../../../gateway/sessions/passwords.ts';
-import { countMail } from '../../instance/mail/allowance.ts';
+import { countMail } from '../../instance/mail/rate-limits.ts';
 import type { Context } from '../../model/context.ts';
 import { readHandle } from '../../model/lookups.ts';
 import { waitForLogTail, waitForPosition } from '../../model/read-your-writes.ts';

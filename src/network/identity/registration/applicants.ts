@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import { readHandle } from '../../model/lookups.ts';
-import { noPassword } from '../accounts/ways-in.ts';
+import { noPassword } from '../accounts/sign-in-methods.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { findApplication } from './applications.ts';

@@ -1,7 +1,7 @@
 import { defineEvent, isId } from '../../../events/event-types.ts';
 import type { StreamName, UserId } from '../../../events/ids.ts';
-import { ways } from './ways.ts';
-import type { Way } from './ways.ts';
+import { ways } from './mode-cache.ts';
+import type { Way } from './mode-cache.ts';
 
 /** Holds nothing but changes of the registration mode, so its last event is the current mode. */
 export const registrationStream = 'registration' as StreamName;

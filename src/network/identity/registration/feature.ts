@@ -2,7 +2,7 @@ import type { Feature } from '../../model/feature.ts';
 import { joiningCommands } from './commands.ts';
 import { registrationErrors } from './errors.ts';
 import { joiningEvents, registrationEvents } from './events.ts';
-import type { RegistrationMode } from './registration-mode.ts';
+import type { RegistrationMode } from './mode-store.ts';
 import { joiningTables, originColumns } from './tables.ts';
 
 export const registrationFeature: Feature<'registration'> = {

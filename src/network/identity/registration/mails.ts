@@ -3,7 +3,7 @@ import { networkOf } from '../../../gateway/attempts/client-network.ts';
 import { allowAttempt } from '../accounts/check-password.ts';
 import { keepUnconfirmed, proposeAddress } from '../email/confirm.ts';
 import type { NetworkServices } from '../../model/context.ts';
-import { countMail } from '../../instance/mail/allowance.ts';
+import { countMail } from '../../instance/mail/rate-limits.ts';
 import { staffOf } from '../roles/roles.ts';
 import { listApplications } from './applications.ts';
 import type { Applicant } from './applications.ts';

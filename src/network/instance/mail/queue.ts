@@ -4,7 +4,7 @@ import { limits } from '../../../config/limits.ts';
 import type { MailServer } from '../../../config/addresses/mail-server.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { QueueDefinition } from '../delivery/queue.ts';
-import type { Message } from './letter.ts';
+import type { Message } from './compose.ts';
 import { inMs } from './tables.ts';
 
 export interface QueuedMail {

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { readModelTable } from '../../model/table.ts';
-import { wasDeleted } from '../../identity/accounts/absences.ts';
+import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { conversationIdOf } from './events.ts';
 import type { ConversationId } from './events.ts';
 

@@ -1,6 +1,6 @@
 import { describe, test } from 'vitest';
 import { parseHandle } from '../../../../src/events/ids.ts';
-import { noPassword } from '../../../../src/network/identity/accounts/ways-in.ts';
+import { noPassword } from '../../../../src/network/identity/accounts/sign-in-methods.ts';
 import { annRegistered, given } from '../../../support/given.ts';
 import { identityLinked, identityUnlinked, passkeyAdded, passwordRemoved } from '../sign-in-events.ts';
 

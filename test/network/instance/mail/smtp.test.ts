@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { readConfig } from '../../../../src/config/config.ts';
 import { readAddress } from '../../../../src/config/addresses/mail-address.ts';
-import { compose } from '../../../../src/network/instance/mail/letter.ts';
+import { compose } from '../../../../src/network/instance/mail/compose.ts';
 import { deliver } from '../../../../src/network/instance/mail/smtp.ts';
 import { startSmtpServer } from '../../../support/smtp-server.ts';
 

@@ -10,7 +10,7 @@ import type { Entry } from '../entry.ts';
 import type { Posted } from '../entry.ts';
 import type { UserFollowed } from '../../../graph/follows/events.ts';
 import { changesListTimeline } from '../../lists/events.ts';
-import { changesFollowers } from '../../../graph/follow-requests/in-force.ts';
+import { changesFollowers } from '../../../graph/follow-requests/effective-follows.ts';
 import type { FeedEvent } from '../../../model/live/watchers.ts';
 
 /** An event that affects timelines, subscriptions or sessions, with what has been looked up for it. */

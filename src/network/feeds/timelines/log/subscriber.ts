@@ -4,7 +4,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import { lastPositionOf } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { startOfLog } from '../../../../gateway/connections.ts';
-import { asFollowsInForce, changesFollowers, mayBeginFollows } from '../../../graph/follow-requests/in-force.ts';
+import { asFollowsInForce, changesFollowers, mayBeginFollows } from '../../../graph/follow-requests/effective-follows.ts';
 import { endsSessions, eventsOf } from './events.ts';
 import type { EnrichedEvent, Batch } from './events.ts';
 import { checkNotBehind } from '../reads.ts';

@@ -6,7 +6,7 @@ import { placeText } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { Session } from '../../../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../../../projections/runner/caught-up.ts';
-import { findToldOfPost } from '../../notifications/post-news.ts';
+import { findToldOfPost } from '../../notifications/post-updates.ts';
 
 export interface AppPushPorts {
   readonly database: Session;

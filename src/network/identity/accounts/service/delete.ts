@@ -3,7 +3,7 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
 import { resultOf } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
-import { demandProof } from '../proof.ts';
+import { demandProof } from '../reauthentication.ts';
 
 interface DeleteAccountInput {
   readonly password?: string | null;

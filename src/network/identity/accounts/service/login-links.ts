@@ -8,7 +8,7 @@ import type { Result } from '../../../model/result.ts';
 import { challengesOf } from '../challenges.ts';
 import { letIn } from '../open-session.ts';
 import type { SessionResult } from '../open-session.ts';
-import { demandProof } from '../proof.ts';
+import { demandProof } from '../reauthentication.ts';
 import { findCredentials } from '../queries.ts';
 
 const links = challengesOf<{ sessionId: string }>('link', limits.logInLinkMs);

@@ -9,10 +9,10 @@ import { checkStorable } from '../../../model/storable.ts';
 import { unlinkDuplicateIdentity } from '../../oidc/ownership.ts';
 import { confirmPassword } from '../check-password.ts';
 import type { SessionResult } from '../open-session.ts';
-import { demandProof, noteProof } from '../proof.ts';
+import { demandProof, noteProof } from '../reauthentication.ts';
 import { findCredentials } from '../queries.ts';
 import { sendSecurityNotice } from '../security-notices.ts';
-import { noPassword } from '../ways-in.ts';
+import { noPassword } from '../sign-in-methods.ts';
 
 interface ChangePasswordInput {
   readonly oldPassword?: string | null;

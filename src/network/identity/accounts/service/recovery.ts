@@ -14,7 +14,7 @@ import { checkStorable } from '../../../model/storable.ts';
 import { attempt } from '../check-password.ts';
 import { letIn, signIn } from '../open-session.ts';
 import type { SessionResult } from '../open-session.ts';
-import { demandProof } from '../proof.ts';
+import { demandProof } from '../reauthentication.ts';
 import { findCredentials, findRecoveryCode } from '../queries.ts';
 import { sendSecurityNotice } from '../security-notices.ts';
 

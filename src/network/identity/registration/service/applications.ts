@@ -15,8 +15,8 @@ import { markApproved, markRefused, removeApplication, countApplications, listAp
 import type { Application } from '../applications.ts';
 import { joiningEvents } from '../events.ts';
 import type { Admission } from '../events.ts';
-import { openAccount } from '../join.ts';
-import type { Joined } from '../join.ts';
+import { openAccount } from '../sign-up.ts';
+import type { Joined } from '../sign-up.ts';
 import { tellOfApproval } from '../mails.ts';
 
 // How staff let people in or keep them out. Each function checks the viewer's role and adds an entry to the moderation record.

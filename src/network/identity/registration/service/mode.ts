@@ -1,7 +1,7 @@
 import { authorizeOperator } from '../../roles/caller.ts';
 import type { Caller } from '../../roles/caller.ts';
-import { readWay } from '../ways.ts';
-import type { Way } from '../ways.ts';
+import { readWay } from '../mode-cache.ts';
+import type { Way } from '../mode-cache.ts';
 
 export function getRegistrationMode({ services }: Caller): Promise<Way> {
   return readWay(services.database);

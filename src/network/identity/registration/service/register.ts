@@ -13,7 +13,7 @@ import { signIn } from '../../accounts/open-session.ts';
 import type { SessionResult } from '../../accounts/open-session.ts';
 import { isPasswordOf } from '../applicants.ts';
 import { isInvited } from '../invitations.ts';
-import { join } from '../join.ts';
+import { join } from '../sign-up.ts';
 import { greet } from '../mails.ts';
 import { getRegistrationMode } from './mode.ts';
 

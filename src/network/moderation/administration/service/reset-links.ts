@@ -1,6 +1,6 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { admitIssuer } from '../../../identity/accounts/issuers.ts';
-import { demandProof } from '../../../identity/accounts/proof.ts';
+import { demandProof } from '../../../identity/accounts/reauthentication.ts';
 import { makeResetLink } from '../../../identity/password-reset/link.ts';
 import { isCommandLine, sendAs } from '../../../identity/roles/caller.ts';
 import type { Caller } from '../../../identity/roles/caller.ts';

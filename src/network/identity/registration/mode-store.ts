@@ -6,8 +6,8 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import type { Projection } from '../../../projections/projection.ts';
 import { findLostEnd } from '../../../projections/runner/checkpoints.ts';
 import { registrationEvents, registrationStream } from './events.ts';
-import { readWay, writeWay } from './ways.ts';
-import type { Way } from './ways.ts';
+import { readWay, writeWay } from './mode-cache.ts';
+import type { Way } from './mode-cache.ts';
 
 // The registration mode is the last event of its stream, and the row of `ways.ts` caches it. As long as the stream is empty, the row decides: earlier
 // versions know only the row, so the first event is appended when the last of their nodes has left.

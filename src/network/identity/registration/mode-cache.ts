@@ -1,7 +1,7 @@
 import { closedKey, closeRegistration, openRegistration } from '../../../gateway/sessions/operator-locks.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 
-// The row that caches the registration mode (`registration-mode.ts`). Earlier versions take its presence to mean that registration is not open, and
+// The row that caches the registration mode (`mode-store.ts`). Earlier versions take its presence to mean that registration is not open, and
 // its count to say who may register anyway.
 
 /** By the count of the row: the order stays. */
