@@ -15,10 +15,10 @@ import { launchStarling, runStarling, startStarling } from '../support/starling-
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { sized, soakMinutes } from '../support/soak.ts';
+import { seed } from '../support/seeds.ts';
 
 // A whole cluster of real processes, clients that write down every answer and every push, and one fault after the other. What the clients saw is compared with the
 // log and the read models at the end. STARLING_SEED=n repeats the random parts; STARLING_SOAK_MINUTES makes the faults longer, and adds the storms.
-const seed = Number(process.env['STARLING_SEED'] ?? Math.trunc(performance.timeOrigin % 1_000_000));
 // A server that is too old for replicas has the log alone: so its oldest version can be tried, too.
 const natsServers = 'path' in findNatsServer(process.env) ? 3 : 1;
 

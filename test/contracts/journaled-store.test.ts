@@ -19,7 +19,7 @@ import { createManualClock } from '../support/manual-clock.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { eventTypes } from '../../src/network/events.ts';
-import fc from 'fast-check';
+import { fc } from '../support/fast-check.ts';
 
 // The journal is a real file; the table behind it is a double, so that its writes can be held, refused, and cut off by a crash at any moment.
 

@@ -13,6 +13,7 @@ import { createWriter, handleOf, postIdOf } from '../integration/projections/wri
 import type { Writer } from '../integration/projections/writer.ts';
 import { compareWithModel } from '../support/model/verify-with-model.ts';
 import { sized } from '../support/soak.ts';
+import { seed } from '../support/seeds.ts';
 
 const postgres = usePostgres();
 
@@ -76,8 +77,6 @@ async function writeHistory(writer: Writer, seed: number, steps: number) {
   }
   return writer.register(people);
 }
-
-const seed = Number(process.env['STARLING_SEED'] ?? Math.trunc(performance.timeOrigin % 1_000_000));
 
 test(`whoever goes takes all rows and counts along, live and in a replay (STARLING_SEED=${seed})`, { timeout: 120_000 }, async () => {
   const writer = createWriter();

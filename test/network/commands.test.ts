@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import { fc } from '../support/fast-check.ts';
 import { describe, expect, test } from 'vitest';
 import { entryOf } from '../../src/actors/decider.ts';
 import type { Command } from '../../src/actors/decider.ts';

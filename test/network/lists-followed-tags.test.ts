@@ -11,6 +11,7 @@ import { tempDir } from '../support/temp-dir.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
 import { readZip } from '../support/zip.ts';
+import { seed } from '../support/seeds.ts';
 
 let system: WholeSystem;
 beforeAll(async () => void (system = await startWholeSystem({ livedIn: true, operators: 'ben' })));
@@ -121,8 +122,6 @@ interface Post {
   readonly answers: string;
   readonly isPublic: boolean;
 }
-
-const seed = Number(process.env['STARLING_SEED'] ?? 1);
 
 test(`pages from SQL, pages from memory and pushes agree with a model (seed ${seed})`, async () => {
   const random = seededRandom(seed);

@@ -1,14 +1,12 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { verifyWithModel } from '../support/model/verify-with-model.ts';
-import { newSeeds } from '../simulation/seeds.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
 import { actAtRandom } from './random-people.ts';
+import { seed } from '../support/seeds.ts';
 
 /** `STARLING_OPERATIONS=10000` looks longer. */
-const wanted = process.env['STARLING_OPERATIONS'];
-const operations = Number(wanted ?? 800);
-const [seed] = newSeeds(1);
+const operations = Number(process.env['STARLING_OPERATIONS'] ?? 800);
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 
 let system: WholeSystem;
@@ -18,7 +16,7 @@ afterAll(() => system?.stop());
 test(
   `the read models are sound after ${operations} random operations of 50 users, and a replay gives the same rows (STARLING_SEED=${seed})`,
   async () => {
-    const { asked } = await actAtRandom(system.urls, { seed: seed!, people: 50, operations, inPassing: wanted === undefined });
+    const { asked } = await actAtRandom(system.urls, { seed, people: 50, operations });
     expect(Object.keys(asked).length).toBeGreaterThan(10);
     await system.caughtUp();
     const { log, readSide } = system.node;

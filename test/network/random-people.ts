@@ -28,8 +28,6 @@ interface Wanted {
   readonly seed: number;
   readonly people: number;
   readonly operations: number;
-  /** A slow machine does fewer. */
-  readonly inPassing: boolean;
 }
 
 export interface Done {
@@ -39,10 +37,8 @@ export interface Done {
 
 const atOnceMax = 6;
 const circleSize = 4;
-/** After that a run in passing has looked at enough, if it has done a quarter. */
-const enoughMs = 8_000;
 
-export async function actAtRandom(urls: readonly string[], { seed, people: count, operations, inPassing }: Wanted): Promise<Done> {
+export async function actAtRandom(urls: readonly string[], { seed, people: count, operations }: Wanted): Promise<Done> {
   const random = seededRandom(seed);
   const people: Person[] = [];
   while (people.length < count) {
@@ -52,9 +48,7 @@ export async function actAtRandom(urls: readonly string[], { seed, people: count
   const written: Written[] = [];
   const asked: Record<string, number> = {};
 
-  const begunAt = performance.now();
-  const isEnough = (left: number) => inPassing && performance.now() - begunAt > enoughMs && left < operations * 0.75;
-  for (let left = operations; left > 0 && !isEnough(left);) {
+  for (let left = operations; left > 0;) {
     // A few meet often: so they block whom they follow, and follow whom they have blocked.
     const circle = Array.from({ length: circleSize }, () => people[Math.floor(random.float() ** 3 * people.length)]!);
     const round = Array.from({ length: Math.min(left, 1 + Math.floor(random.float() * atOnceMax)) }, () => draw(circle, written, random));

@@ -1,11 +1,12 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { ActorStream } from '../../src/actors/runtime/actor-stream.ts';
 import type { LogMutant } from './faulty-log.ts';
-import { allPass, firstFailure, fixedSeeds, isOneSeed, newSeeds } from './seeds.ts';
+import { allPass, firstFailure } from './seeds.ts';
+import { fixedSeeds, isOneSeed, seedsToRun } from '../support/seeds.ts';
 import { simulate } from './world.ts';
 
-// One seed, the whole behaviour; see seeds.ts for how to run one alone, or thousands.
-const seeds = newSeeds(400);
+// One seed, the whole behaviour; see support/seeds.ts for how to run one alone, or thousands.
+const seeds = seedsToRun(400);
 
 afterEach(() => {
   vi.restoreAllMocks();

@@ -5,7 +5,8 @@ import { comparable, startComparison } from './graphql/compare.ts';
 import type { Operation } from './graphql/compare.ts';
 import { randomOperation } from './graphql/random-operation.ts';
 import { written } from './graphql/written-operations.ts';
-import { allPass, newSeeds } from './seeds.ts';
+import { allPass } from './seeds.ts';
+import { seedsToRun } from '../support/seeds.ts';
 
 // The gateway compiles what comes often. Its answers have to stay those of GraphQL itself.
 
@@ -47,7 +48,7 @@ test(`${written.length} operations are answered as by GraphQL itself`, async () 
   expect(tooComplex).toEqual([]);
 });
 
-const seeds = newSeeds(200);
+const seeds = seedsToRun(200);
 test(
   `random operations are answered as by GraphQL itself: seeds from ${seeds[0]}`,
   { timeout: 120_000 + 1_000 * seeds.length },

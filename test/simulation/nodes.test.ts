@@ -2,10 +2,11 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { ActorStream } from '../../src/actors/runtime/actor-stream.ts';
 import { simulateCluster } from './cluster-world.ts';
 import type { Mutant } from './cluster-world.ts';
-import { allPass, firstFailure, fixedSeeds, isOneSeed, newSeeds } from './seeds.ts';
+import { allPass, firstFailure } from './seeds.ts';
+import { fixedSeeds, isOneSeed, seedsToRun } from '../support/seeds.ts';
 
-// Whole nodes, one seed for the whole behaviour; see seeds.ts for how to run one alone, or thousands.
-const seeds = newSeeds(200);
+// Whole nodes, one seed for the whole behaviour; see support/seeds.ts for how to run one alone, or thousands.
+const seeds = seedsToRun(200);
 
 afterEach(() => {
   vi.restoreAllMocks();

@@ -14,9 +14,9 @@ import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { readWholeLog } from '../support/whole-log.ts';
 import { sized } from '../support/soak.ts';
+import { seed } from '../support/seeds.ts';
 
 // An import runs and clients act while the process is killed again and again, at moments drawn from the seed: STARLING_SEED=n repeats them.
-const seed = Number(process.env['STARLING_SEED'] ?? Math.trunc(performance.timeOrigin % 1_000_000));
 const followLines = sized(1_500, { soak: 3_000 });
 const postLines = sized(1_000, { soak: 2_000 });
 const killsOfRunningNodes = sized(2, { soak: 5 });

@@ -5,7 +5,6 @@ import { WebSocket } from 'ws';
 import { errorCodes } from '../../../src/gateway/errors.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
-import { newSeeds } from '../../simulation/seeds.ts';
 import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
 import type { GraphqlAnswer } from '../../support/graphql-client.ts';
 import { eventually } from '../../support/wait-for.ts';
@@ -14,18 +13,18 @@ import type { WholeSystem } from '../../support/whole-system.ts';
 import { generateOperation, oneOf } from './generate-operation.ts';
 import type { Generated, OperationKind } from './generate-operation.ts';
 import { networkApi } from '../../support/network-api.ts';
+import { seed } from '../../support/seeds.ts';
+import { sized } from '../../support/soak.ts';
 
 // Whatever is asked, by whomever: never INTERNAL, and never what is another user's alone.
 
-const [seed] = newSeeds(1);
 const again = `(STARLING_SEED=${seed})`;
-const random = seededRandom(seed!);
+const random = seededRandom(seed);
 const schema = createSchema(networkApi);
 const password = 'correct horse battery';
 /** In all posts of `keeper`, who blocks `stranger`. */
 const hidden = 'nobody who is blocked reads this';
-/** A slow machine asks less. */
-const enoughMs = 5_000;
+const operationCount = sized(400, { soak: 2_000 });
 
 interface ClientInfo {
   handle: string;
@@ -110,10 +109,9 @@ async function renew(clientInfo: ClientInfo): Promise<void> {
 }
 
 test(`any query and mutation, as anybody ${again}`, async () => {
-  const begunAt = performance.now();
   let answered = 0;
   const asked = new Set<string>();
-  while (performance.now() - begunAt < enoughMs || asked.size < 20 || answered < 20) {
+  for (let count = 0; count < operationCount; count += 1) {
     const kind: OperationKind = random.float() < 0.6 ? 'query' : 'mutation';
     const clientInfo = oneOf([signedOut, friend, friend, stranger, stranger, stranger, revoked], random);
     const operation = generateOperation(schema, kind, known, random);
@@ -126,6 +124,8 @@ test(`any query and mutation, as anybody ${again}`, async () => {
       expect(isRefused || answer.data === null || /login|register/.test(operation.field), operation.query).toBe(true);
     else if (isRefused && clientInfo.token !== undefined) await renew(clientInfo);
   }
+  expect(asked.size).toBeGreaterThanOrEqual(20);
+  expect(answered).toBeGreaterThanOrEqual(20);
 });
 
 /** What anybody may ask for. All the rest is somebody's own. */

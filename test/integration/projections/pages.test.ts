@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import { fc } from '../../support/fast-check.ts';
 import { describe, expect, it } from 'vitest';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';

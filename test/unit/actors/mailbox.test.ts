@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import { fc } from '../../support/fast-check.ts';
 import { expect, test } from 'vitest';
 import type { Answer } from '../../../src/actors/messages.ts';
 import { Mailbox } from '../../../src/actors/runtime/mailbox.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import { fc } from '../../support/fast-check.ts';
 import { expect, test } from 'vitest';
 import { hashOfCommandId, RememberedCommands } from '../../../src/actors/runtime/remembered-commands.ts';
 import type { CommandId } from '../../../src/events/ids.ts';

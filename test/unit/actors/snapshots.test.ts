@@ -22,7 +22,7 @@ import { ann, annRegistered, bob } from '../../support/given.ts';
 import { decider } from '../../../src/network/commands.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import type { UserState } from '../../../src/network/commands.ts';
-import fc from 'fast-check';
+import { fc } from '../../support/fast-check.ts';
 
 const stream = userStreamOf(ann);
 const userIds = Array.from({ length: 9 }, (_, n) => `0b0b0b0b-0000-5000-8000-00000000000${n}` as UserId);

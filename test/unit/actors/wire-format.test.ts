@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import { fc } from '../../support/fast-check.ts';
 import { describe, expect, test } from 'vitest';
 import { answerMessage, commandMessage, newestFormat, readAnswerMessage, readCommandMessage } from '../../../src/actors/messages.ts';
 import type { Command } from '../../../src/actors/decider.ts';

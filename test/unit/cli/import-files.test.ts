@@ -9,7 +9,7 @@ import { parseCommandId } from '../../../src/events/ids.ts';
 import { parsePostId } from '../../../src/network/model/post-id.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { tempDir } from '../../support/temp-dir.ts';
-import fc from 'fast-check';
+import { fc } from '../../support/fast-check.ts';
 
 async function fileOf(content: string | Uint8Array): Promise<string> {
   const path = join(await tempDir(), 'file');

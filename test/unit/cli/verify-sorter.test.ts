@@ -1,5 +1,5 @@
 import { readdir } from 'node:fs/promises';
-import fc from 'fast-check';
+import { fc } from '../../support/fast-check.ts';
 import { expect, test, vi } from 'vitest';
 import { createFindings } from '../../../src/operations/verify/findings.ts';
 import { createSorter } from '../../../src/operations/verify/sorter.ts';

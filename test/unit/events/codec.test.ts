@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import { fc } from '../../support/fast-check.ts';
 import { describe, expect, it, test } from 'vitest';
 import { decodeCommit, encodeCommit } from '../../../src/events/codec.ts';
 import { LogCorrupt } from '../../../src/events/event-log.ts';

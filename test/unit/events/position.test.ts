@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import { fc } from '../../support/fast-check.ts';
 import { describe, expect, it } from 'vitest';
 import { parseLogId } from '../../../src/events/ids.ts';
 import type { LogId } from '../../../src/events/ids.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import { fc } from '../../support/fast-check.ts';
 import { describe, expect, it } from 'vitest';
 import type { StreamHead } from '../../../src/events/event-log.ts';
 import type { LogId, StreamName } from '../../../src/events/ids.ts';

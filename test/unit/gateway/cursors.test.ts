@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import { fc } from '../../support/fast-check.ts';
 import { describe, expect, test } from 'vitest';
 import type { LogId, UserId } from '../../../src/events/ids.ts';
 import { placeOf } from '../../../src/events/position.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import { fc } from '../../support/fast-check.ts';
 import { describe, expect, test } from 'vitest';
 import { textParts } from '../../../src/text/text-parts.ts';
 import { shortLink } from '../../../web/site/components/short-link.ts';

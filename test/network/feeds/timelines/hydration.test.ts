@@ -22,7 +22,6 @@ import { tellOfSwap } from '../../../../src/projections/runner/checkpoints.ts';
 import { watchDatabase } from '../../../../src/projections/runner/database-watch.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
 import { queries } from '../../../../web/site/model/documents.ts';
-import { newSeeds } from '../../../simulation/seeds.ts';
 import { tokenOf } from '../../../support/lived-in/log-in.ts';
 import { sized } from '../../../support/soak.ts';
 import { makeTempDir } from '../../../support/temp-dir.ts';
@@ -30,11 +29,11 @@ import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
 import { oneOf } from '../../../api/graphql/generate-operation.ts';
+import { seed } from '../../../support/seeds.ts';
 
 // The site's home page, posts and profiles from memory and pieces, against a gateway without memory where GraphQL itself executes.
 
-const [seed] = newSeeds(1);
-const random = seededRandom(seed!);
+const random = seededRandom(seed);
 const page = queries.home.replace('viewerMutes', 'viewerMutes followsViewer requestedViewer postCount followerCount followingCount');
 /** A document with a directive is never compiled. */
 const plainPage = page.replace('startsGroup', 'startsGroup @skip(if: false)');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import { fc } from '../../../support/fast-check.ts';
 import { expect, test } from 'vitest';
 import { systemClock } from '../../../../src/platform/clock.ts';
 import type { Connection } from '../../../../src/gateway/connections.ts';

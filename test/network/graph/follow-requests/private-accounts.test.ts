@@ -11,6 +11,7 @@ import type { Online } from '../../../support/people-online.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
+import { seed } from '../../../support/seeds.ts';
 
 let system: WholeSystem;
 beforeAll(async () => void (system = await startWholeSystem()));
@@ -87,7 +88,6 @@ function createModel() {
   return { follows, asks, locked, does, sees, hasAtHome };
 }
 
-const seed = Number(process.env['STARLING_SEED'] ?? 1);
 const weights = {
   post: 7,
   editPost: 2,

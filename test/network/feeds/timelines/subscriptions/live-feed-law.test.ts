@@ -8,6 +8,7 @@ import { seededRandom } from '../../../../../src/platform/random.ts';
 import { breathe, createWorld, userIdNumber } from './world.ts';
 import type { Happened, World } from './world.ts';
 import type { PostItem } from '../../../../../src/network/feeds/timelines/subscriptions/post-item.ts';
+import { seedsToRun } from '../../../../support/seeds.ts';
 
 // The meaning of a push, checked over seeded interleavings of everything that can happen: an entry comes exactly once where the relation held from the
 // cursor (or from the entry, if that is later) to its delivery, either way where it changed in between, and never where it did not hold.
@@ -33,7 +34,7 @@ const users = [1, 2, 3, 4].map(userIdNumber);
 let world: World | undefined;
 afterEach(() => world?.feed.close());
 
-const seeds = process.env['STARLING_SEED'] ? [Number(process.env['STARLING_SEED'])] : Array.from({ length: 200 }, (_, index) => index + 1);
+const seeds = seedsToRun(200);
 
 test('an entry is pushed exactly once, either way or never, as its relation says', { timeout: 60_000 }, async () => {
   let delivered = 0;

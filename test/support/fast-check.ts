@@ -1,0 +1,7 @@
+import fc from 'fast-check';
+import { seed } from './seeds.ts';
+
+// By default, fast-check picks a new seed for every run.
+fc.configureGlobal({ seed });
+
+export { fc };
