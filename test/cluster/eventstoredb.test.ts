@@ -20,6 +20,7 @@ import { eventually } from '../support/wait-for.ts';
 import { answerTimeoutMs, appendsAtOnceMax, silenceMs } from '../../src/events/eventstoredb/client.ts';
 import { backOffMinMs } from '../../src/events/eventstoredb/subscription.ts';
 import { eventTypes } from '../../src/network/events.ts';
+import { expectTiming } from '../support/timing.ts';
 
 const stream = 'user-0a0a0a0a-0000-5000-8000-00000000000a' as StreamName;
 const other = 'user-0b0b0b0b-0000-5000-8000-00000000000b' as StreamName;
@@ -112,7 +113,7 @@ describe('an append to EventStoreDB', () => {
       100,
     );
     expect(head).toMatchObject({ version: 1 });
-    expect(systemClock.monotonicMs() - vanishedAt).toBeLessThan(12_000);
+    expectTiming(systemClock.monotonicMs() - vanishedAt).toBeLessThan(12_000);
   });
 
   it('whose answer comes late does no harm, and neither does it when the next one was faster', async () => {

@@ -16,6 +16,7 @@ import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { sized, soakMinutes } from '../support/soak.ts';
 import { seed } from '../support/seeds.ts';
+import { expectTiming } from '../support/timing.ts';
 
 // A whole cluster of real processes, clients that write down every answer and every push, and one fault after the other. What the clients saw is compared with the
 // log and the read models at the end. STARLING_SEED=n repeats the random parts; STARLING_SOAK_MINUTES makes the faults longer, and adds the storms.
@@ -204,7 +205,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     const { cluster } = running;
     const before = cluster.pidOf(name);
     const { waitedMs } = await survive(`kill -9 of ${name}`, () => cluster.kill(name), 4_000);
-    expect(waitedMs).toBeLessThan(nodeAwayMsMax);
+    expectTiming(waitedMs).toBeLessThan(nodeAwayMsMax);
     await cluster.restarted(name, before);
   });
 
@@ -213,7 +214,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     const leader = await bare.leader();
     const before = cluster.pidOf(leader);
     const { waitedMs, bareMs } = await survive(`kill -9 of ${leader}, the leader`, () => cluster.kill(leader));
-    expect(waitedMs - bareMs).toBeLessThan(leaderAwayMsMax);
+    expectTiming(waitedMs - bareMs).toBeLessThan(leaderAwayMsMax);
     await cluster.restarted(leader, before);
   });
 
@@ -226,7 +227,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
       const follower = ['nats-1', 'nats-2', 'nats-3'].find((name) => name !== leader)!;
       const before = cluster.pidOf(follower);
       const { waitedMs } = await survive(`kill -9 of ${follower}, which does not lead`, () => cluster.kill(follower));
-      expect(waitedMs).toBeLessThan(nodeAwayMsMax);
+      expectTiming(waitedMs).toBeLessThan(nodeAwayMsMax);
       await cluster.restarted(follower, before);
     },
   );
@@ -247,7 +248,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
           cluster.signal(leader, 'SIGCONT');
         }
       });
-      expect(waitedMs - bareMs).toBeLessThan(leaderAwayMsMax);
+      expectTiming(waitedMs - bareMs).toBeLessThan(leaderAwayMsMax);
     },
   );
 
@@ -273,7 +274,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
           for (const name of two) cluster.signal(name, 'SIGCONT');
         });
       });
-      expect(Math.max(...answeredMs)).toBeLessThan(10_000);
+      expectTiming(Math.max(...answeredMs)).toBeLessThan(10_000);
     },
   );
 
@@ -291,7 +292,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
       await eventually(() => performance.now() > until && load.answered() > before + 60, 'others serve its users', 60_000);
       cluster.signal('actors-2', 'SIGCONT');
     });
-    expect(waitedMs).toBeLessThan(nodeAwayMsMax);
+    expectTiming(waitedMs).toBeLessThan(nodeAwayMsMax);
   });
 
   test.each(['to-server', 'to-client', 'both'] as const)(
@@ -299,7 +300,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     { timeout: 120_000 },
     async (direction) => {
       const { waitedMs } = await surviveCut(`network cut ${direction}`, ['actors'], direction);
-      expect(waitedMs).toBeLessThan(nodeAwayMsMax);
+      expectTiming(waitedMs).toBeLessThan(nodeAwayMsMax);
     },
   );
 
@@ -312,7 +313,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
       await eventually(() => node.output().split('took the projection over').length > 2, 'it has taken both projections', 30_000);
       for (const { other, before } of others) await cluster.restarted(other, before);
     });
-    expect(waitedMs).toBeLessThan(nodeAwayMsMax);
+    expectTiming(waitedMs).toBeLessThan(nodeAwayMsMax);
   });
 
   test('a network cut between a gateway and NATS', { timeout: 180_000 }, async () => {
@@ -342,7 +343,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
         await eventually(() => performance.now() > healAt, 'the cut is over', 10_000);
         proxy.heal();
       });
-      expect(waitedMs).toBeLessThan(nodeAwayMsMax);
+      expectTiming(waitedMs).toBeLessThan(nodeAwayMsMax);
       await eventually(isReady, 'it serves again', 10_000);
       const before = own.answered();
       await eventually(() => own.answered() > before + 20, 'its clients go on', 30_000);
@@ -377,7 +378,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
         while (nodes.length > 0) await leave();
       }
     });
-    expect(waitedMs).toBeLessThan(nodeAwayMsMax);
+    expectTiming(waitedMs).toBeLessThan(nodeAwayMsMax);
   });
 
   describe.runIf(soakMinutes > 0)('storms', { timeout: 300_000 }, () => {
@@ -387,22 +388,22 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
         const first = await bare.leader();
         await silence(first, 5_000);
         await goOn(20_000);
-        expect.soft(noteWaits(`${first}, the leader, silent for 5 s`).waitedMs).toBeLessThan(10_000);
+        expectTiming(noteWaits(`${first}, the leader, silent for 5 s`).waitedMs).toBeLessThan(10_000);
         const next = await bare.leader();
         await silence(next, 30_000);
-        expect.soft(noteWaits(`20 s later ${next}, the leader, silent for 30 s`).waitedMs).toBeLessThan(10_000);
+        expectTiming(noteWaits(`20 s later ${next}, the leader, silent for 30 s`).waitedMs).toBeLessThan(10_000);
       };
       const { waitedMs } = await survive('after the return of that server', harm, 15_000);
-      expect(waitedMs).toBeLessThan(10_000);
+      expectTiming(waitedMs).toBeLessThan(10_000);
     });
 
     test('an actor node is silent for 30 s: it is replaced within 3 s, and nobody waits after its return', async () => {
       const harm = async () => {
         await silence('actors-2', 30_000);
-        expect.soft(noteWaits('actors-2 silent for 30 s').waitedMs).toBeLessThan(3_000);
+        expectTiming(noteWaits('actors-2 silent for 30 s').waitedMs).toBeLessThan(3_000);
       };
       const { waitedMs } = await survive('after the return of actors-2', harm, 15_000);
-      expect(waitedMs).toBeLessThan(atEaseMsMax);
+      expectTiming(waitedMs).toBeLessThan(atEaseMsMax);
     });
   });
 

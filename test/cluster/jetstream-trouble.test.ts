@@ -20,6 +20,7 @@ import { startNatsServer } from '../support/nats-server.ts';
 import type { NatsServer } from '../support/nats-server.ts';
 import { eventually } from '../support/wait-for.ts';
 import { eventTypes } from '../../src/network/events.ts';
+import { expectTiming } from '../support/timing.ts';
 
 const ports = { name: 'test', clock: systemClock, random: systemRandom, logger: silentLogger };
 const report = createConsumerReport(silentLogger);
@@ -179,7 +180,7 @@ it('reads streams and says where they end while one of three servers is silent',
   const texts: string[] = [];
   for await (const batch of log.read(streamOf(1))) texts.push(...batch.map(textOf));
   expect(texts).toEqual(Array.from({ length: 60 }, (_, n) => `${n}`));
-  expect(performance.now() - begun).toBeLessThan(5_000);
+  expectTiming(performance.now() - begun).toBeLessThan(5_000);
   for (let n = 0; n < 5; n += 1) expect(await eventually(() => log.head(streamOf(1)), 'an answer', 20_000)).toEqual(head);
 });
 

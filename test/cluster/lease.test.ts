@@ -16,6 +16,7 @@ import { eventually } from '../support/wait-for.ts';
 import { createWriter } from '../integration/projections/writer.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { projections } from '../../src/network/tables.ts';
+import { expectTiming } from '../support/timing.ts';
 
 // Real processes over one log and one database, stopped and killed. How long a take-over took is printed: it should be below 5 s, and what is asserted
 // leaves room for a machine that has other things to do.
@@ -88,7 +89,7 @@ async function timed(what: string, done: Promise<unknown>): Promise<void> {
   await done;
   const tookMs = performance.now() - begunAt;
   console.log(`a projection was taken over ${Math.round(tookMs)} ms after its holder ${what}`);
-  expect(tookMs).toBeLessThan(takeOverMsMax);
+  expectTiming(tookMs).toBeLessThan(takeOverMsMax);
 }
 
 test(

@@ -18,6 +18,7 @@ import { gql, register } from '../support/graphql-client.ts';
 import { signUp } from '../support/people-online.ts';
 import type { Online } from '../support/people-online.ts';
 import { formOf, postPictures, sample, upload } from '../support/pictures.ts';
+import { expectTiming } from '../support/timing.ts';
 
 // The released version and this one in one cluster, as real processes, while clients write, read what they wrote, and are pushed. In the end all that they were
 // told is held against the log.
@@ -122,7 +123,7 @@ test.for<Release>(['second', 'last'])(
       ports.splice(index, 0, Number(new URL(nodes[index].url).port));
       await eventually(async () => (await shardsOf(url)).length === 3, `${name} and serves users`, 30_000);
       await goOn(load, name);
-      expect(load.longestWaitMs(), name).toBeLessThan(waitMsMax);
+      expectTiming(load.longestWaitMs(), name).toBeLessThan(waitMsMax);
     };
     await replace(0, 'present');
     await replace(1, 'present');

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { NoResponders, RequestTimeout, TransportClosed } from '../../src/transport/transport.ts';
 import type { Message, Transport } from '../../src/transport/transport.ts';
 import { eventually } from '../support/wait-for.ts';
+import { expectTiming } from '../support/timing.ts';
 
 const message = (type: string, body: unknown = null): Message => ({ type, format: 1, body });
 const echo = (received: Message) => Promise.resolve(message('echo', received.body));
@@ -35,7 +36,7 @@ export function transportContract(name: string, create: () => Promise<TransportH
     it('says at once when nobody serves a subject', async () => {
       const began = performance.now();
       await expect(here.request('t.nobody', message('ask'), inTime)).rejects.toThrow(NoResponders);
-      expect(performance.now() - began).toBeLessThan(2_000);
+      expectTiming(performance.now() - began).toBeLessThan(2_000);
     });
 
     it('does not count a subscriber of the subject as somebody who serves it elsewhere', async () => {
@@ -48,7 +49,7 @@ export function transportContract(name: string, create: () => Promise<TransportH
       await there.respond('t.silent', 'q', (received) => new Promise((resolve) => (finish = () => resolve(received))));
       const began = performance.now();
       await expect(here.request('t.silent', message('ask'), { timeoutMs: 100 })).rejects.toThrow(RequestTimeout);
-      expect(performance.now() - began).toBeGreaterThanOrEqual(95);
+      expectTiming(performance.now() - began).toBeGreaterThanOrEqual(95);
       finish();
     });
 

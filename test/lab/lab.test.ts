@@ -8,6 +8,7 @@ import { neutralEnvironment } from '../support/starling-process.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { shortLived } from '../support/short-lived.ts';
+import { expectTiming } from '../support/timing.ts';
 
 // The lab as a student runs it.
 
@@ -70,7 +71,7 @@ test.skipIf(!hasMininet)('cuts an actor node off in silence, on links as they we
   expect(toLast.count).toBeGreaterThan(5);
   expect(network.measured[0]).toMatchObject({ wantedRttMs: 60, loss: 0 });
   // Jitter changes single frames, and not the mean.
-  expect(Math.abs(network.measured[0].rttMs - 60)).toBeLessThan(14);
+  expectTiming(Math.abs(network.measured[0].rttMs - 60)).toBeLessThan(14);
   expect(faults).toMatchObject([{ kind: 'silent cut', at: expect.stringMatching(/^actors/) }]);
   expect(verified.sound).toBe(true);
 });

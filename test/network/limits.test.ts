@@ -9,6 +9,7 @@ import type { UserId } from '../../src/events/ids.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { startSystem } from '../integration/gateway/system.ts';
 import type { System } from '../integration/gateway/system.ts';
+import { expectTiming } from '../support/timing.ts';
 
 let system: System;
 beforeAll(async () => (system = await startSystem()));
@@ -121,7 +122,7 @@ describe('a text', () => {
       expect(await act(token, mutation, type, { handle: long })).toEqual({ userErrors: [{ code: 'user-not-found' }] });
     }
     expect(await system.gql('query ($long: String!) { user(handle: $long) { id } }', { long })).toEqual({ user: null });
-    expect(performance.now() - begunAt).toBeLessThan(3_000);
+    expectTiming(performance.now() - begunAt).toBeLessThan(3_000);
     const short = { text: `@${'a'.repeat(499)}` };
     expect((await act(token, 'createPost', 'CreatePostInput', short, fields)).post.mentions).toEqual([]);
   });
@@ -152,7 +153,7 @@ test('a thread that is 5,000 deep is read from both ends', async () => {
     { top: posts[0], bottom: posts.at(-1) },
     token,
   );
-  expect(performance.now() - begunAt).toBeLessThan(5_000);
+  expectTiming(performance.now() - begunAt).toBeLessThan(5_000);
   expect(top.replyCount).toBe(1);
   expect(top.thread.map((post: Data) => post.id)).toEqual(posts.slice(1, 4_097));
   expect(top.rest.map((post: Data) => post.id)).toEqual(posts.slice(4_097));

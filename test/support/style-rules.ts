@@ -232,15 +232,33 @@ const sleeping: Rule = {
   instead: "eventually(() => condition, 'its name'), or a manual clock",
   bad: { path: 'test/unit/x.test.ts', text: 'await new Promise((resolve) => setTimeout(resolve, 500));' },
   find: (file) =>
-    /^test\/(?!support)/.test(file.path)
-      ? withoutComments(file.text)
-          .split('\n')
-          .flatMap((line, index) =>
-            /new Promise.*setTimeout\(|import \{.*\bset(?:Timeout|Interval)\b.*'node:timers|await systemClock\.sleep\(/.test(line)
-              ? [{ line: index + 1, what: line.trim().slice(0, 120) }]
-              : [],
-          )
-      : [],
+    findInTests(file, /new Promise.*setTimeout\(|import \{.*\bset(?:Timeout|Interval)\b.*'node:timers|await systemClock\.sleep\(/),
 };
 
-export const rules: readonly Rule[] = [siteImports, vendors, ...bans.map(banRule), names, length, sleeping];
+/** Finds the lines of tests that match a pattern. The support code is exempt. */
+function findInTests({ path, text }: SourceFile, pattern: RegExp): ReturnType<Rule['find']> {
+  if (!/^test\/(?!support)/.test(path)) return [];
+  return withoutComments(text)
+    .split('\n')
+    .flatMap((line, index) => (pattern.test(line) ? [{ line: index + 1, what: line.trim().slice(0, 120) }] : []));
+}
+
+const readsRealTime = /performance\.now\(|systemClock\.monotonicMs\(|process\.hrtime|longestWaitMs\(/;
+const limitsDuration = /\bexpect(?:\.soft)?\(.*(?:performance\.now|hrtime|Ms\b|At\b|took|elapsed).*\)\.toBeLessThan/;
+
+const elapsedTime: Rule = {
+  name: 'a test does not limit real elapsed time',
+  instead: 'use a manual clock, a count or an ordering, or expectTiming() for a limit that only the soak checks',
+  bad: { path: 'test/unit/x.test.ts', text: 'const tookMs = performance.now() - start;\nexpect(tookMs).toBeLessThan(50);' },
+  find: (file) => (readsRealTime.test(file.text) ? findInTests(file, limitsDuration) : []),
+};
+
+const fixedSeeds: Rule = {
+  name: 'a randomized test is reproducible',
+  instead: 'import `seed` from support/seeds.ts, and `fc` from support/fast-check.ts',
+  bad: { path: 'test/unit/x.test.ts', text: 'const seed = Date.now();' },
+  find: (file) =>
+    findInTests(file, /from 'fast-check'|\bMath\.random\(|\b(?:seeds? =|seededRandom\().*(?:Date\.now|performance\.|process\.env)/),
+};
+
+export const rules: readonly Rule[] = [siteImports, vendors, ...bans.map(banRule), names, length, sleeping, elapsedTime, fixedSeeds];

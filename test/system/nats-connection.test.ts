@@ -16,6 +16,7 @@ import { startNatsServer } from '../support/nats-server.ts';
 import type { NatsServer, NatsServerOptions } from '../support/nats-server.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
+import { expectTiming } from '../support/timing.ts';
 
 async function server(options: NatsServerOptions): Promise<NatsServer> {
   const started = await startNatsServer(options);
@@ -100,7 +101,7 @@ it('asks the system for names, so that a name server which answers nothing holds
   setServers([`127.0.0.1:${silent.address().port}`]);
   const began = performance.now();
   expect(await works(nats.url.replace('127.0.0.1', 'localhost'))).toBe(true);
-  expect(performance.now() - began).toBeLessThan(4_000);
+  expectTiming(performance.now() - began).toBeLessThan(4_000);
 });
 
 /** A connection to a server of its own, by a way that can be cut; and what the connection tells of itself. */
@@ -132,7 +133,7 @@ it('gives a server up within seconds whose machine vanishes without a word, also
   for (let sent = 0; sent < 64; sent++) connection.publish('much', new Uint8Array(512 * 1024));
   const began = performance.now();
   await eventually(() => countOf(Events.Disconnect) > 0, 'it is given up', 30_000);
-  expect(performance.now() - began).toBeLessThan(10_000);
+  expectTiming(performance.now() - began).toBeLessThan(10_000);
   await eventually(() => countOf(Events.Reconnect) > 0, 'it is connected again');
 });
 

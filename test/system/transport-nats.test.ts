@@ -15,6 +15,7 @@ import { startCuttableProxy } from '../support/cuttable-proxy.ts';
 import { watchLeaks } from '../support/leaks.ts';
 import type { NatsServer, NatsServerOptions } from '../support/nats-server.ts';
 import { eventually } from '../support/wait-for.ts';
+import { expectTiming } from '../support/timing.ts';
 
 const message = (body: unknown): Message => ({ type: 'ask', format: 1, body });
 const echo = (received: Message) => Promise.resolve(received);
@@ -68,7 +69,7 @@ describe('when the connection breaks', () => {
     await eventually(() => here.connected(), 'it is back');
     const backAt = performance.now();
     await asked;
-    expect(answeredAt - backAt).toBeLessThan(1_000);
+    expectTiming(answeredAt - backAt).toBeLessThan(1_000);
     expect(here.losses()).toBe(1);
   });
 
@@ -89,7 +90,7 @@ describe('when the connection breaks', () => {
     await nats.restart();
     const began = performance.now();
     await eventually(() => here.connected(), 'it is back');
-    expect(performance.now() - began).toBeLessThan(3_500);
+    expectTiming(performance.now() - began).toBeLessThan(3_500);
   });
 
   it('comes back after the server was killed and started again, and serves as before', async () => {

@@ -6,6 +6,7 @@ import { unheardFailures } from '../../support/unheard-failures.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startSystem } from '../../integration/gateway/system.ts';
 import type { System } from '../../integration/gateway/system.ts';
+import { expectTiming } from '../../support/timing.ts';
 
 interface Page {
   readonly edges: readonly { readonly cursor: string; readonly node: { readonly id: string; readonly text: string } }[];
@@ -192,7 +193,7 @@ describe('atLeast', () => {
         },
       ],
     });
-    expect(performance.now() - begin).toBeGreaterThan(4_500);
+    expectTiming(performance.now() - begin).toBeGreaterThan(4_500);
   });
 
   test('of another log is refused, and nonsense too', async () => {

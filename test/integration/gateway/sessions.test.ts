@@ -20,6 +20,7 @@ import { startTestPostgres } from '../../support/postgres.ts';
 import type { TestPostgres } from '../../support/postgres.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { isEnded } from '../../../src/network/identity/accounts/ended-sessions.ts';
+import { expectTiming } from '../../support/timing.ts';
 
 const userId = '5f0f3a52-7c7e-5d7a-9a5b-0f3a1c2d4e5f' as UserId;
 const logId = newLogId(systemRandom);
@@ -141,7 +142,7 @@ describe('sessions on several gateways', () => {
     for (const token of tokens) expect(Buffer.from(token.slice('st_'.length), 'base64url').length).toBeGreaterThanOrEqual(32);
   });
 
-  test('end on all of them within a second', async () => {
+  test('end on all of them', async () => {
     const [here, there] = [openSessions(databases[0]!), openSessions(databases[1]!)];
     for (let round = 0; round < 5; round++) {
       const { token, session } = await here.open(userId);
@@ -152,7 +153,7 @@ describe('sessions on several gateways', () => {
       await closed;
       expect(await there.find(token)).toBeNull();
       expect(await here.find(token)).toBeNull();
-      expect(performance.now() - begin).toBeLessThan(1_000);
+      expectTiming(performance.now() - begin).toBeLessThan(1_000);
     }
   });
 

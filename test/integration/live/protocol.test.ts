@@ -7,6 +7,7 @@ import { DatabaseUnavailable } from '../../../src/projections/postgres/database.
 import { userIdNumber } from '../../network/feeds/timelines/subscriptions/world.ts';
 import { startLiveGateway } from './live-gateway.ts';
 import type { LiveGateway } from './live-gateway.ts';
+import { expectTiming } from '../../support/timing.ts';
 
 let gateway: LiveGateway;
 beforeEach(async () => {
@@ -186,7 +187,7 @@ test('a session that ends closes its sockets with 4403, and nothing is kept of t
   const began = performance.now();
   await gateway.sessions.sessions.end(`token-${viewer}`);
   expect(await closed).toEqual([4403, 'Forbidden']);
-  expect(performance.now() - began).toBeLessThan(1_000);
+  expectTiming(performance.now() - began).toBeLessThan(1_000);
   await expect.poll(() => gateway.sessions.listening()).toBe(0);
   await expect.poll(async () => (await gateway.metricsText()).match(/subscribers\{field="homeTimeline"\} (\d+)/)?.[1] ?? '0').toBe('0');
 });

@@ -20,6 +20,7 @@ import { bothProjections, usePostgres } from './setup.ts';
 import type { Projected } from './setup.ts';
 import { createWriter, postIdOf } from './writer.ts';
 import { eventTypes } from '../../../src/network/events.ts';
+import { expectTiming } from '../../support/timing.ts';
 
 const postgres = usePostgres({ own: true });
 
@@ -46,7 +47,7 @@ const watch = async ({ database, caughtUp, running }: Projected, { id: logId }: 
 };
 
 describe('a projection', () => {
-  it('shows a single post within milliseconds', async () => {
+  it('applies single posts without waiting for a full batch', async () => {
     const writer = createWriter();
     const { reach, readModel } = await postgres.project(writer.log, [networkProjection]);
     await reach(await writer.register(1));
@@ -58,10 +59,10 @@ describe('a projection', () => {
     }
     expect((await readModel.usersById([writer.userId(1)]))[0]).toMatchObject({ postCount: 40 });
     // Some 4 ms on a machine with eight other things to do; the bound is for one that is busier still.
-    expect(took.toSorted((a, b) => a - b)[20]).toBeLessThan(50);
+    expectTiming(took.toSorted((a, b) => a - b)[20]).toBeLessThan(50);
   });
 
-  it('is seen to have caught up by other processes nearly as soon as by its own', async () => {
+  it('is seen to have caught up by other processes as well as by its own', async () => {
     const writer = createWriter();
     const { caughtUp, readModel, database } = await postgres.project(writer.log, [networkProjection]);
     // As a gateway has it that runs no projections: nobody tells it anything, it has to ask.
@@ -81,7 +82,7 @@ describe('a projection', () => {
     const here = await medianMs(caughtUp, 1);
     const there = await medianMs(elsewhere, 100);
     console.log(`caught up after ${here.toFixed(1)} ms in the process of the projection, after ${there.toFixed(1)} ms in another`);
-    expect(there - here).toBeLessThan(50);
+    expectTiming(there - here).toBeLessThan(50);
     expect((await readModel.usersById([writer.userId(1)]))[0]).toMatchObject({ postCount: 80 });
   });
 

@@ -1,5 +1,7 @@
+import { createHook } from 'node:async_hooks';
 import { describe, expect, test } from 'vitest';
 import { createPasswords, hashPassword } from '../../../src/gateway/sessions/passwords.ts';
+import { expectTiming } from '../../support/timing.ts';
 
 describe('passwords', () => {
   test('are kept as argon2id with the parameters of OWASP', async () => {
@@ -24,10 +26,17 @@ describe('passwords', () => {
     expect(await passwords.verify('zürich mañana', await passwords.hash('zu\u0308rich man\u0303ana'))).toBe(true);
   });
 
-  test('take as long to check for somebody who does not exist', async () => {
+  test('are hashed even for a user who does not exist, so that timing reveals nothing', async () => {
     const passwords = createPasswords();
     const hash = await passwords.hash('correct horse');
     await passwords.verify('warm', null);
+    for (const recorded of [hash, null, 'no hash']) {
+      // Each hash is one job for the thread pool.
+      let jobs = 0;
+      const hook = createHook({ init: (_, type) => void (jobs += Number(type.includes('napi'))) }).enable();
+      await passwords.verify('wrong horse', recorded).finally(() => hook.disable());
+      expect(jobs).toBe(1);
+    }
     // In turns, so that whatever else the machine does falls on all of them.
     const best = new Map<string | null, number>();
     for (let round = 0; round < 9; round++) {
@@ -39,9 +48,9 @@ describe('passwords', () => {
     }
     const [known, unknown, unusable] = [best.get(hash)!, best.get(null)!, best.get('no hash')!];
     // The same work: the quickest of several runs differs by noise alone, and no work at all would be a thousandth.
-    expect(unknown / known).toBeGreaterThan(0.4);
-    expect(unknown / known).toBeLessThan(2.5);
-    expect(unusable / known).toBeGreaterThan(0.4);
+    expectTiming(unknown / known).toBeGreaterThan(0.4);
+    expectTiming(unknown / known).toBeLessThan(2.5);
+    expectTiming(unusable / known).toBeGreaterThan(0.4);
   });
 
   test('are hashed a few at a time, and refused when too many wait', async () => {

@@ -1,10 +1,11 @@
-import { expect, test } from 'vitest';
+import { test } from 'vitest';
 import { limits } from '../../../src/config/limits.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { wordsOf } from '../../../src/text/search-words.ts';
 import { textParts } from '../../../src/text/text-parts.ts';
+import { expectTiming } from '../../support/timing.ts';
 
-/** With a rule that looks at each pair of places, ten times the longest post takes minutes. */
+/** A quadratic rule takes minutes at this length, so the test times out even where its timing is not checked. */
 const length = 10 * limits.postBytesMax;
 const mostMs = 3_000;
 
@@ -12,7 +13,7 @@ function expectQuick(text: string): void {
   const begun = performance.now();
   textParts(text);
   wordsOf(text);
-  expect(performance.now() - begun, JSON.stringify(text.slice(0, 100))).toBeLessThan(mostMs);
+  expectTiming(performance.now() - begun, JSON.stringify(text.slice(0, 100))).toBeLessThan(mostMs);
 }
 
 test.for([

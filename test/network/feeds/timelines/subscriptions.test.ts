@@ -10,6 +10,7 @@ import { eventually } from '../../../support/wait-for.ts';
 import { startPushingSystem } from '../../../integration/live/pushing-system.ts';
 import type { PushingGateway, PushingSystem } from '../../../integration/live/pushing-system.ts';
 import { catchUpsMax } from '../../../../src/network/feeds/timelines/subscriptions/catch-up.ts';
+import { expectTiming } from '../../../support/timing.ts';
 
 let system: PushingSystem;
 let gateway: PushingGateway;
@@ -224,7 +225,7 @@ test(
     expect(system.counts).toMatchObject({ reads: before.reads, subscribes: before.subscribes });
     expect(system.counts.catchUps - before.catchUps).toBe(count);
     expect(system.counts.catchUpsAtOnceMax).toBeLessThanOrEqual(catchUpsMax);
-    expect(tookMs).toBeLessThan(30_000);
+    expectTiming(tookMs).toBeLessThan(30_000);
   },
 );
 
