@@ -53,13 +53,13 @@ describe.each([null, 'nora', 'ada', 'ben', 'hiro', 'wei'])('%s sees', (handle) =
     expect(await usersOf('repostedBy', ids)).toEqual(new Map(posts.map(({ id, reposters }) => [id, newestFirst(reposters)])));
   });
 
-  test('the posts that one likes', async () => {
-    const viewer = viewerOf();
-    if (viewer === undefined) return;
-    const liked = await allPages((range) => readModel.likedPosts(viewer.id, range));
-    const expected = [...model.posts.values()].filter(({ author, likes }) => likes.has(viewer.id) && shows(author));
-    expect(new Set(liked.map(({ id }) => id))).toEqual(new Set(expected.map(({ id }) => id)));
-  });
+  if (handle !== null)
+    test('the posts that one likes', async () => {
+      const viewer = viewerOf()!;
+      const liked = await allPages((range) => readModel.likedPosts(viewer.id, range));
+      const expected = [...model.posts.values()].filter(({ author, likes }) => likes.has(viewer.id) && shows(author));
+      expect(new Set(liked.map(({ id }) => id))).toEqual(new Set(expected.map(({ id }) => id)));
+    });
 
   test('who follows whom', async () => {
     const users = [...model.users.values()];

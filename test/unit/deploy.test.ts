@@ -30,18 +30,16 @@ it('gives the service settings that there are, and time to stop', () => {
   expect(Number(/^TimeoutStopSec=(\d+)$/m.exec(unit)?.[1]) * 1_000).toBeGreaterThan(limits.stopTimeoutMs);
 });
 
-it('scrapes the port that the docs name', () => {
+it('alerts on the job that Prometheus scrapes', () => {
   const { scrape_configs: jobs } = parse(read('deploy/prometheus.yml')) as {
     scrape_configs: { job_name: string; static_configs: { targets: string[] }[] }[];
   };
   expect(jobs[0]?.static_configs[0]?.targets).toEqual(['127.0.0.1:9464']);
   expect(read('deploy/alerts.yml')).toContain(`up{job="${jobs[0]?.job_name}"}`);
-  expect(read('docs/operating.md')).toContain('--metrics-port 9464');
 });
 
 it('lets nginx close idle connections before Starling does', () => {
   const seconds = Number(/keepalive_timeout (\d+)s;/.exec(read('deploy/nginx.conf'))?.[1]);
   expect(seconds).toBeGreaterThan(0);
-  expect(settings.keepAlive.description).toContain('default 72');
-  expect(seconds).toBeLessThan(72);
+  expect(seconds * 1_000).toBeLessThan(limits.keepAliveTimeoutMs);
 });

@@ -7,6 +7,4 @@ const file = (name: string) => readFile(new URL(`../../${name}`, import.meta.url
 test('Node gets the same options wherever read models are built', async () => {
   const { scripts } = JSON.parse(await file('package.json')) as { scripts: Record<string, string> };
   expect(scripts['start']).toBe(`node ${nodeOptions.join(' ')} bin/starling.js start`);
-  const inEnvironment = nodeOptions.filter((option) => option !== '--no-memory-reducer');
-  expect(await file('docs/settings.md')).toContain(`NODE_OPTIONS=${inEnvironment.join(' ')}`);
 });

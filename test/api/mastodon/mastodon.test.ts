@@ -490,7 +490,8 @@ describe('the whole surface', () => {
     expect(lines.filter((line) => !walked.has(line))).toEqual([]);
   });
 
-  it.runIf(hasMastodonSchema)('is held against a schema that misses a single field', async () => {
+  it('is validated against the OpenAPI description, which notices a single wrong field', async ({ skip }) => {
+    skip(!hasMastodonSchema, 'Mastodon responses were not validated: put mastodon-openapi.json.gz into STARLING_TEST_DATA');
     const [status] = await ada.get('timelines/home');
     expect(faultsOf('GET', '/api/v1/timelines/home', 200, [{ ...status, mentions: null }])).toHaveLength(1);
   });
