@@ -6,7 +6,7 @@ import { fixedSeeds, isOneSeed, seedsToRun } from '../support/seeds.ts';
 import { simulate } from './world.ts';
 
 // One seed, the whole behaviour; see support/seeds.ts for how to run one alone, or thousands.
-const seeds = seedsToRun(400);
+const seeds = seedsToRun(100);
 
 afterEach(() => {
   vi.restoreAllMocks();

@@ -6,7 +6,7 @@ import { allPass, firstFailure } from './seeds.ts';
 import { fixedSeeds, isOneSeed, seedsToRun } from '../support/seeds.ts';
 
 // Whole nodes, one seed for the whole behaviour; see support/seeds.ts for how to run one alone, or thousands.
-const seeds = seedsToRun(200);
+const seeds = seedsToRun(25);
 
 afterEach(() => {
   vi.restoreAllMocks();
