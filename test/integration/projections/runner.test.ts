@@ -59,7 +59,7 @@ describe('a projection', () => {
     }
     expect((await readModel.usersById([writer.userId(1)]))[0]).toMatchObject({ postCount: 40 });
     // Some 4 ms on a machine with eight other things to do; the bound is for one that is busier still.
-    expectTiming(took.toSorted((a, b) => a - b)[20]).toBeLessThan(50);
+    expectTiming(took.toSorted((a, b) => a - b)[20]!).toBeLessThan(50);
   });
 
   it('is seen to have caught up by other processes as well as by its own', async () => {

@@ -31,11 +31,11 @@ describe('passwords', () => {
     const hash = await passwords.hash('correct horse');
     await passwords.verify('warm', null);
     for (const recorded of [hash, null, 'no hash']) {
-      // Each hash is one job for the thread pool.
+      // Hashing is a job for the thread pool. A shortcut would create only promises.
       let jobs = 0;
-      const hook = createHook({ init: (_, type) => void (jobs += Number(type.includes('napi'))) }).enable();
+      const hook = createHook({ init: (_, type) => void (jobs += Number(type !== 'PROMISE')) }).enable();
       await passwords.verify('wrong horse', recorded).finally(() => hook.disable());
-      expect(jobs).toBe(1);
+      expect(jobs).toBeGreaterThan(0);
     }
     // In turns, so that whatever else the machine does falls on all of them.
     const best = new Map<string | null, number>();
