@@ -29,7 +29,7 @@ async function expectSound({ log }: Writer, projected: Projected) {
 }
 
 /** People who do everything to each other. Some are suspended and come back, and some go for good while others still react to them. */
-async function writeHistory(writer: Writer, seed: number, steps: number) {
+async function writeHistory(writer: Writer, steps: number) {
   const random = seededRandom(seed);
   const pick = (count: number) => Math.floor(random.float() * count);
   const people = 10;
@@ -81,7 +81,7 @@ async function writeHistory(writer: Writer, seed: number, steps: number) {
 test(`whoever goes takes all rows and counts along, live and in a replay (STARLING_SEED=${seed})`, { timeout: 120_000 }, async () => {
   const writer = createWriter();
   const projected = await postgres.project(writer.log);
-  await projected.reach(await writeHistory(writer, seed, 1_500));
+  await projected.reach(await writeHistory(writer, 1_500));
   await expectSound(writer, projected);
 });
 

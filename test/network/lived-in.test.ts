@@ -53,14 +53,6 @@ describe.each([null, 'nora', 'ada', 'ben', 'hiro', 'wei'])('%s sees', (handle) =
     expect(await usersOf('repostedBy', ids)).toEqual(new Map(posts.map(({ id, reposters }) => [id, newestFirst(reposters)])));
   });
 
-  if (handle !== null)
-    test('the posts that one likes', async () => {
-      const viewer = viewerOf()!;
-      const liked = await allPages((range) => readModel.likedPosts(viewer.id, range));
-      const expected = [...model.posts.values()].filter(({ author, likes }) => likes.has(viewer.id) && shows(author));
-      expect(new Set(liked.map(({ id }) => id))).toEqual(new Set(expected.map(({ id }) => id)));
-    });
-
   test('who follows whom', async () => {
     const users = [...model.users.values()];
     const ids = users.map(({ id }) => id);
@@ -117,4 +109,13 @@ async function allPages(read: (range: PageRange) => Promise<Page<PostRow>>): Pro
 test('there are people who have left, and what they did is gone with them', () => {
   expect([...fates.suspended, ...fates.deleted].some((handle) => isThere(idOf(handle)))).toBe(false);
   expect(fates.restored.every((handle) => isThere(idOf(handle)))).toBe(true);
+});
+
+test.each(['nora', 'ada', 'ben', 'hiro', 'wei'])('%s sees the posts that they like', async (handle) => {
+  const viewer = model.users.get(idOf(handle))!;
+  const liked = await allPages((range) => readModel.likedPosts(viewer.id, range));
+  const expected = [...model.posts.values()].filter(
+    ({ author, likes }) => likes.has(viewer.id) && isThere(author) && !separates(viewer, author),
+  );
+  expect(new Set(liked.map(({ id }) => id))).toEqual(new Set(expected.map(({ id }) => id)));
 });
