@@ -18,7 +18,7 @@ import { startEndingMutes } from '../network/graph/filters/expiry.ts';
 import { MutedWords } from '../network/graph/filters/muted-words.ts';
 import { isEnded } from '../network/identity/accounts/ended-sessions.ts';
 import { applyOperatorChanges } from '../network/identity/accounts/issuers.ts';
-import { findAddresses } from '../network/identity/email/table.ts';
+import { findAddresses } from '../network/identity/email/queries.ts';
 import { createProvider } from '../network/identity/oidc/provider.ts';
 import { startVisibilityMigration } from '../network/identity/privacy/default-visibility.ts';
 import { createRegistrationMode, startRegistrationSync } from '../network/identity/registration/mode-store.ts';

@@ -1,7 +1,7 @@
 import { Kind } from 'graphql';
 import type { FragmentDefinitionNode, GraphQLResolveInfo, SelectionNode } from 'graphql';
 import { parseRunId, parseUserId } from '../../events/ids.ts';
-import type { NotificationRow } from '../../network/feeds/notifications/queries.ts';
+import type { NotificationRow } from '../../network/feeds/notifications/notification.ts';
 import { getNotification } from '../../network/feeds/notifications/service.ts';
 import type { Resolvers } from '../../network/model/graphql/resolvers.ts';
 import { parsePostId } from '../../network/model/post-id.ts';

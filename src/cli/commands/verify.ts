@@ -26,7 +26,7 @@ import { verifySystem } from '../../operations/verify/verify-system.ts';
 import type { VerifyOptions } from '../../operations/verify/verify-system.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
-import { warningsOfPasskeys } from '../../network/identity/passkeys/table.ts';
+import { warningsOfPasskeys } from '../../network/identity/passkeys/queries.ts';
 import { JobFailed } from '../../operations/jobs/job-failed.ts';
 
 export const spec: CommandSpec = {

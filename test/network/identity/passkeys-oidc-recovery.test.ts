@@ -4,7 +4,7 @@ import type { UserId } from '../../../src/events/ids.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { parseProviderAddress } from '../../../src/config/addresses/provider-address.ts';
 import { live } from '../../../src/network/model/live-schema.ts';
-import { warningsOfPasskeys } from '../../../src/network/identity/passkeys/table.ts';
+import { warningsOfPasskeys } from '../../../src/network/identity/passkeys/queries.ts';
 import { makeAuthenticator } from '../../support/authenticator.ts';
 import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
 import { startIdentityProvider } from '../../support/identity-provider.ts';

@@ -5,7 +5,7 @@ import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { placeOf } from '../../../src/events/position.ts';
 import { entitiesOf } from '../../../src/text/entities.ts';
-import type { NotificationKind } from '../../../src/network/feeds/notifications/queries.ts';
+import type { NotificationKind } from '../../../src/network/feeds/notifications/notification.ts';
 import type { NetworkModel } from './network-model.ts';
 
 // What users did with posts and with each other, and what others were told of it: one event after the other, in the simplest way.

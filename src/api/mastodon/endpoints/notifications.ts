@@ -1,6 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import { comparePositions, numberOf, positionOfNumber } from '../../../events/position.ts';
-import type { NotificationRow } from '../../../network/feeds/notifications/queries.ts';
+import type { NotificationRow } from '../../../network/feeds/notifications/notification.ts';
 import { getNotification, getReadMarker, listNotifications, markNotificationsRead } from '../../../network/feeds/notifications/service.ts';
 import { typeOfKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import { notesOf } from '../../../network/identity/oauth/app-state.ts';

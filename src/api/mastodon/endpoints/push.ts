@@ -1,7 +1,7 @@
 import { sealAccessToken } from '../../../network/feeds/web-push/apps/access-token.ts';
 import { typeOfKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import { getAppSubscription, replaceSealedToken, subscribeToPush, unsubscribeFromPush } from '../../../network/feeds/web-push/service.ts';
-import type { AppAlerts } from '../../../network/feeds/web-push/tables.ts';
+import type { AppAlerts } from '../../../network/feeds/web-push/subscriptions.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';

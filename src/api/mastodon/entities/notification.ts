@@ -1,6 +1,6 @@
 import { numberOf } from '../../../events/position.ts';
 import type { Context } from '../../../network/model/context.ts';
-import type { NotificationRow } from '../../../network/feeds/notifications/queries.ts';
+import type { NotificationRow } from '../../../network/feeds/notifications/notification.ts';
 import { accountOf } from './account.ts';
 import { typeOfKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import { originalOf } from './status.ts';

@@ -14,7 +14,7 @@ import type { AtLeast } from '../../model/read-your-writes.ts';
 import type { Result } from '../../model/result.ts';
 import { NotificationItem } from '../timelines/subscriptions/items.ts';
 import { countNotifications, readNotifications } from './queries.ts';
-import type { NotificationList, NotificationRow } from './queries.ts';
+import type { NotificationList, NotificationRow } from './notification.ts';
 
 /** More unread notifications are not counted. */
 const unreadMax = 100;

@@ -12,7 +12,7 @@ import type { PostRow } from '../../model/post-row.ts';
 import type { PushMessage } from '../../model/push-notifier.ts';
 import { countNotifications, findNotifications } from '../notifications/queries.ts';
 import type { ReadMarks } from '../notifications/read-markers.ts';
-import type { Subscription } from './tables.ts';
+import type { Subscription } from './subscriptions.ts';
 
 export interface Reads {
   readonly database: Session;

@@ -6,7 +6,7 @@ import type { Language } from '../../../i18n/text.ts';
 import { isEnded } from '../../identity/accounts/ended-sessions.ts';
 import type { QueueDefinition } from '../../instance/delivery/queue.ts';
 import type { PushMessage } from '../../model/push-notifier.ts';
-import type { Subscription } from './tables.ts';
+import type { Subscription } from './subscriptions.ts';
 
 /** After a day it is no news. */
 export const pushLifeSeconds = 24 * 3_600;

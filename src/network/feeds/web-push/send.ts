@@ -9,7 +9,8 @@ import { parseEndpoint } from './endpoint.ts';
 import { createPostClient, NotPublic } from './http-client.ts';
 import type { NameResolver } from './http-client.ts';
 import { pushLifeSeconds } from './queue.ts';
-import type { PushKeys, Subscription } from './tables.ts';
+import type { PushKeys } from './keys.ts';
+import type { Subscription } from './subscriptions.ts';
 
 export { generateVAPIDKeys as makeKeys } from 'web-push';
 

@@ -6,8 +6,8 @@ import type { Context } from '../../model/context.ts';
 import type { Result } from '../../model/result.ts';
 import { beginCollecting } from './collect.ts';
 import { parseEndpoint } from './endpoint.ts';
-import { deleteSubscription, saveSubscription, findAppSubscription, saveSealedToken } from './tables.ts';
-import type { Subscription, AppSubscription } from './tables.ts';
+import { deleteSubscription, saveSubscription, findAppSubscription, saveSealedToken } from './subscriptions.ts';
+import type { Subscription, AppSubscription } from './subscriptions.ts';
 
 type Input = Omit<Subscription, 'language' | 'site'> & { readonly language?: string | null };
 

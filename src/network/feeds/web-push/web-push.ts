@@ -20,7 +20,7 @@ import type { OutcomePorts } from './outcomes.ts';
 import { cleanUp, enqueue, pushQueue } from './queue.ts';
 import type { QueuedPush } from './queue.ts';
 import type { PushSender } from './send.ts';
-import { readKeys } from './tables.ts';
+import { readKeys } from './keys.ts';
 import type { PushNotifier } from '../../model/push-notifier.ts';
 
 // Each gateway turns new posts into rows of one queue (collect.ts), and sends the rows that it leases. What a row says is read only when it is

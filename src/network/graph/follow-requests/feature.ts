@@ -1,7 +1,8 @@
 import type { Feature } from '../../model/feature.ts';
 import { lockCommands } from './commands.ts';
 import { lockEvents } from './events.ts';
-import { lockTables, movingOfFollows } from './tables.ts';
+import { lockTables } from './tables.ts';
+import { movingOfFollows } from './transitions.ts';
 
 export const followRequestsFeature: Feature<'followRequests'> = {
   events: lockEvents,

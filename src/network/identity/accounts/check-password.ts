@@ -4,7 +4,7 @@ import type { Attempt } from '../../../gateway/attempts/attempt-limits.ts';
 import { apiError } from '../../../gateway/errors.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { readHandle } from '../../model/lookups.ts';
-import { findOwners } from '../email/table.ts';
+import { findOwners } from '../email/queries.ts';
 import { findCredentials } from './queries.ts';
 import type { Credentials } from './queries.ts';
 

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
-import { findAddress } from '../email/table.ts';
+import { findAddress } from '../email/queries.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { countMail } from '../../instance/mail/rate-limits.ts';
 import type { Letter } from '../../instance/mail/compose.ts';

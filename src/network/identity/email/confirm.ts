@@ -12,7 +12,7 @@ import type { WriteLetter } from '../../instance/mail/compose.ts';
 import { dropLinks, findOpenLinks, makeLink, takeLink } from './links.ts';
 import type { Link } from './links.ts';
 import type { Recipient } from '../../instance/mail/recipient.ts';
-import { findAddress, lockAddress, setEstablished, storeAddress } from './table.ts';
+import { findAddress, lockAddress, setEstablished, storeAddress } from './queries.ts';
 
 // An address is proposed, and counts once its link is used. The previous address is notified and, if it was established, gets an undo link.
 

@@ -15,7 +15,7 @@ import { noPassword } from '../accounts/sign-in-methods.ts';
 import { proposeAddress, replaceAddress, restoreAddress } from './confirm.ts';
 import { dropLinks, findLink, findOpenLinks } from './links.ts';
 import type { Link } from './links.ts';
-import { findAddress, storeLanguage } from './table.ts';
+import { findAddress, storeLanguage } from './queries.ts';
 
 interface ChangeEmailInput {
   readonly address: string;

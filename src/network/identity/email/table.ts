@@ -1,11 +1,4 @@
-import type { Handle } from '../../../platform/handle.ts';
-import type { UserId } from '../../../events/ids.ts';
-import { limits } from '../../../config/limits.ts';
 import type { StateTableSql } from '../../../projections/migrate.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
-import type { Language } from '../../../i18n/text.ts';
-import { live } from '../../model/live-schema.ts';
-import type { Recipient } from '../../instance/mail/recipient.ts';
 
 /** Confirmed e-mail addresses. They are no events, since the log forgets nothing. Accounts may share one, so nobody learns that it is taken. */
 export const addressesTable: StateTableSql = {
@@ -19,66 +12,6 @@ create table if not exists starling.addresses (
   refused boolean not null default false);
 create index if not exists addresses_by_text on starling.addresses (lower(address));`,
 };
-
-export interface OwnedAddress extends Recipient {
-  readonly userId: UserId;
-  readonly handle: Handle;
-  /** The mail server has refused the last mail to it. */
-  readonly refused: boolean;
-  /** It has belonged to the account long enough to get an undo link when it is replaced. */
-  readonly isEstablished: boolean;
-}
-
-/** A class may share the address of its teacher. */
-const ownersMax = 100;
-
-const owned = `select user_id as "userId", handle, address, language, refused,
-    coalesce(trusted_since <= now() - interval '${limits.undoAddressAgeMs} milliseconds', true) as "isEstablished"
-  from starling.addresses join ${live}.users on id = user_id
-  where not exists (select from ${live}.absences where absences.user_id = id and state <> 'suspended')`;
-
-export function findAddresses(session: Session, users: readonly UserId[]): Promise<OwnedAddress[]> {
-  return session.query({ text: `${owned} and user_id = any($1::uuid[])`, values: [users] });
-}
-
-export async function findAddress(session: Session, userId: UserId): Promise<OwnedAddress | undefined> {
-  return (await findAddresses(session, [userId]))[0];
-}
-
-/** In upper or lower case. */
-export function findOwners(session: Session, address: string): Promise<OwnedAddress[]> {
-  return session.query({ text: `${owned} and lower(address) = lower($1) order by handle limit ${ownersMax}`, values: [address] });
-}
-
-/** Until the transaction ends, nobody else changes the address of this user or makes links for it. */
-export async function lockAddress(session: Session, userId: UserId): Promise<void> {
-  await session.query({ text: 'select pg_advisory_xact_lock(hashtextextended($1, 0))', values: [`address ${userId}`] });
-}
-
-export async function storeAddress(session: Session, userId: UserId, recipient: Recipient | null): Promise<void> {
-  if (recipient === null) {
-    await session.query({ text: 'delete from starling.addresses where user_id = $1', values: [userId] });
-    return;
-  }
-  await session.query({
-    text: `insert into starling.addresses as former (user_id, address, language, trusted_since) values ($1, $2, $3, now())
-      on conflict (user_id) do update set address = $2, language = $3, refused = false,
-        trusted_since = case when former.address = $2 then former.trusted_since else now() end`,
-    values: [userId, recipient.address, recipient.language],
-  });
-}
-
-/** With false, the address counts as if it had just been confirmed. */
-export async function setEstablished(session: Session, userId: UserId, isEstablished: boolean): Promise<void> {
-  await session.query({
-    text: 'update starling.addresses set trusted_since = case when $2 then null else now() end where user_id = $1',
-    values: [userId, isEstablished],
-  });
-}
-
-export async function storeLanguage(session: Session, userId: UserId, language: Language): Promise<void> {
-  await session.query({ text: 'update starling.addresses set language = $2 where user_id = $1', values: [userId, language] });
-}
 
 /** Rows from earlier releases and their backups have null here, and stay valid. */
 export const addressTrustColumn: StateTableSql = {

@@ -6,7 +6,7 @@ import { apiError, retryAfterMs } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
-import { findLinkState, findOwner } from './table.ts';
+import { findLinkState, findOwner } from './queries.ts';
 
 // An identity belongs to one account, but each account has its own actor. Gateways therefore take a lease on the identity before they
 // assign it. The lease is a short-lived row among the challenges: an advisory lock would hold a pooled connection while the work waits

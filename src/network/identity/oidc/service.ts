@@ -18,7 +18,7 @@ import { joinWithIdentity, linkIdentity } from './assign.ts';
 import { beginFlow, finishFlow } from './flow.ts';
 import type { BeginInput, BeginResult, ProviderResponse } from './flow.ts';
 import { nameFor, proposeHandle } from './proposal.ts';
-import { findLinkState } from './table.ts';
+import { findLinkState } from './queries.ts';
 
 interface JoinInput {
   readonly ticket: string;

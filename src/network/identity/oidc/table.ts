@@ -1,8 +1,5 @@
-import type { UserId } from '../../../events/ids.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
 import { readModelTable } from '../../model/table.ts';
 import { rowsOfUser } from '../accounts/table.ts';
-import { live } from '../../model/live-schema.ts';
 
 /** Who people are at the identity provider. */
 export const identities = readModelTable({
@@ -14,17 +11,3 @@ export const identities = readModelTable({
   removedBy: { IdentityLinked: rowsOfUser, IdentityUnlinked: rowsOfUser },
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
-
-/** Earlier releases could link one identity to several accounts. The first in the log owns it. */
-export async function findOwner(session: Session, identity: string): Promise<UserId | undefined> {
-  const text = `select user_id from ${live}.identities where identity = $1 order by place limit 1`;
-  return (await session.query<{ user_id: UserId }>({ text, values: [identity] }))[0]?.user_id;
-}
-
-/** `duplicate`: the user has linked an identity that another account owns. */
-export async function findLinkState(session: Session, userId: UserId): Promise<'unlinked' | 'linked' | 'duplicate'> {
-  const text = `select identity from ${live}.identities where user_id = $1`;
-  const [link] = await session.query<{ identity: string }>({ text, values: [userId] });
-  if (link === undefined) return 'unlinked';
-  return (await findOwner(session, link.identity)) === userId ? 'linked' : 'duplicate';
-}

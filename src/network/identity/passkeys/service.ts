@@ -18,7 +18,7 @@ import { sendSecurityNotice } from '../accounts/security-notices.ts';
 import { unlinkDuplicateIdentity } from '../oidc/ownership.ts';
 import { addPasskey } from './commands.ts';
 import type { Passkey } from './events.ts';
-import { findPasskeys } from './table.ts';
+import { findPasskeys } from './queries.ts';
 import { creationOptions, isSigned, parseAnswer, requestOptions, verifyCreation } from './webauthn.ts';
 import type { Answer } from './webauthn.ts';
 

@@ -1,6 +1,6 @@
 import { limits } from '../../../config/limits.ts';
-import { findAddress, lockAddress } from '../email/table.ts';
-import type { OwnedAddress } from '../email/table.ts';
+import { findAddress, lockAddress } from '../email/queries.ts';
+import type { OwnedAddress } from '../email/queries.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { countMail } from '../../instance/mail/rate-limits.ts';
 import { makeLink } from '../email/links.ts';

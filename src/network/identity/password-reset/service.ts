@@ -21,7 +21,7 @@ import { sendSecurityNotice } from '../accounts/security-notices.ts';
 import { revokeUndoLinks } from '../email/confirm.ts';
 import { findLink, takeLink } from '../email/links.ts';
 import type { Link } from '../email/links.ts';
-import { findAddresses, findOwners } from '../email/table.ts';
+import { findAddresses, findOwners } from '../email/queries.ts';
 import { mailResetLinks } from './by-mail.ts';
 
 export async function requestPasswordReset({ services, clientInfo }: Context, input: { readonly account: string }): Promise<Result> {

@@ -3,9 +3,9 @@ import type { UserId } from '../../../../events/ids.ts';
 import { placeOf, positionOf } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { formatCursor } from '../../../../gateway/cursors.ts';
-import { notificationEdge } from '../../notifications/queries.ts';
+import { notificationEdge } from '../../notifications/notification.ts';
 import type { GoneEntry } from './queries.ts';
-import type { NotificationRow } from '../../notifications/queries.ts';
+import type { NotificationRow } from '../../notifications/notification.ts';
 import { OnceEdge } from '../../../model/edges.ts';
 import type { FeedItem, Invalidations } from '../../../model/live/feed-item.ts';
 

@@ -10,7 +10,7 @@ import { pushOfMessage } from '../../../messaging/direct-messages/push.ts';
 import { findMessage } from '../../../messaging/direct-messages/queries/messages.ts';
 import { findNotifications } from '../../notifications/queries.ts';
 import { bodyOf, fitted } from '../message.ts';
-import type { AppAlerts, Subscription } from '../tables.ts';
+import type { AppAlerts, Subscription } from '../subscriptions.ts';
 import { typeOfKind } from './notification-types.ts';
 
 interface Ports {

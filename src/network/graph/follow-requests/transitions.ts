@@ -1,0 +1,56 @@
+import type { RecordedCommit } from '../../../events/event-log.ts';
+import { userOfStream } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { placeOfEvent } from '../../../events/position.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { Write } from '../../../projections/postgres/database.ts';
+import type { SchemaName } from '../../../projections/projection.ts';
+import type { AfterBatchHook } from '../../../projections/tables/projection-of.ts';
+import { countingSql, countsOf } from '../../../projections/tables/count-sql.ts';
+import { inSchema } from '../../../projections/tables/table-sql.ts';
+import { mayBeginFollows } from './effective-follows.ts';
+import { follows } from '../follows/table.ts';
+
+function* movesOf(schema: SchemaName, commits: readonly RecordedCommit[]): Generator<Write> {
+  const [followed, admitting] = [new Set<UserId>(), new Set<UserId>()];
+  for (const { stream, events } of commits) {
+    for (const event of events) {
+      if (event.type === 'UserFollowed') followed.add(event.followeeId);
+      else if (event.type === 'FollowerAccepted' || event.type === 'AccountUnlocked') admitting.add(userOfStream(stream)!);
+    }
+  }
+  const statement = (name: string, sql: string, ...values: string[]) => ({
+    name: `${schema} ${name}`,
+    text: inSchema(sql, schema),
+    values,
+  });
+  if (followed.size > 0) yield statement('hold back', holdBackNew, plainArray([...followed]), String(placeOfEvent(commits[0]!.commit, 0)));
+  if (admitting.size > 0) yield statement('let in', letIn, plainArray([...admitting]));
+}
+
+const waits = `(exists (select from schema.locks where user_id = wish.followee and locks.place < wish.place and ended is null)
+  and not exists (select from schema.acceptances yes where (yes.followee, yes.follower) = (wish.followee, wish.follower) and yes.place > wish.place))`;
+
+/** `change` changes `follows` by the rows of `moved`, and the counts of users follow. */
+function moving(moved: string, change: string, sign: '+' | '-'): string {
+  return countingSql(change, countsOf([follows]), sign).replace('with', () => `with ${moved},`);
+}
+
+const holdBack = (which: string) =>
+  moving(
+    `moved as (select * from schema.follows wish where ${which} and ${waits}),
+      kept as (insert into schema.follow_requests select * from moved on conflict do nothing)`,
+    'delete from schema.follows using moved where (follows.follower, follows.followee) = (moved.follower, moved.followee)',
+    '-',
+  );
+
+const holdBackNew = holdBack('followee = any($1::uuid[]) and place >= $2');
+
+const letIn = moving(
+  `moved as (delete from schema.follow_requests wish where followee = any($1::uuid[]) and not ${waits} returning *)`,
+  'insert into schema.follows select * from moved on conflict do nothing',
+  '+',
+);
+
+/** Moves rows between the two tables. */
+export const movingOfFollows: AfterBatchHook = { after: mayBeginFollows, statements: movesOf, afterLoad: holdBack('true') };

@@ -1,0 +1,25 @@
+import type { UserId } from '../../../events/ids.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { live } from '../../model/live-schema.ts';
+import type { Passkey } from './events.ts';
+
+/** The oldest first. */
+export function findPasskeys(session: Session, userId: UserId): Promise<(Passkey & { createdAt: number })[]> {
+  return session.query<Passkey & { createdAt: number }>({
+    text: `select key_id as "keyId", credential_id as "credentialId", public_key as "publicKey", domain, name,
+      created_at::float8 as "createdAt" from ${live}.passkeys where user_id = $1 order by place`,
+    values: [userId],
+  });
+}
+
+/** A sentence for each domain with passkeys that `publicUrl` does not name. */
+export async function warningsOfPasskeys(session: Session, publicUrl: string): Promise<string[]> {
+  const { hostname } = new URL(publicUrl);
+  const others = await session.query<{ domain: string; count: string }>({
+    text: `select domain, count(*) from ${live}.passkeys where domain <> $1 group by domain order by count desc, domain limit 10`,
+    values: [hostname],
+  });
+  return others.map(
+    ({ domain, count }) => `Passkeys made for ${domain} (${count}) do not work at ${hostname}: their owners need another way in.`,
+  );
+}
