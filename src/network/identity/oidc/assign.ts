@@ -18,7 +18,7 @@ export function joinWithIdentity(
 ): Promise<Joined> {
   const { services } = context;
   return withIdentity(services, identity, async (owner) => {
-    if (owner) return { refusal: fail('identity-taken') };
+    if (owner) return fail('identity-taken');
     const state = await findApplicationState(services, identity);
     const joined = await join(context, {
       handle,
@@ -30,7 +30,7 @@ export function joinWithIdentity(
       command: async () => ({ type: 'RegisterUser', handle, name, passwordHash: noPassword, identity }),
       hasSent: async ({ command }) => command.identity === identity,
     });
-    if (state !== undefined && !('refusal' in joined)) await removeApplicationsOf(services, identity);
+    if (state !== undefined && joined.ok) await removeApplicationsOf(services, identity);
     return joined;
   });
 }

@@ -4,7 +4,7 @@ import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
 import { readHandle } from '../../model/lookups.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
-import { fail, resultOf } from '../../model/result.ts';
+import { fail } from '../../model/result.ts';
 import type { Result } from '../../model/result.ts';
 import { challengesOf } from '../accounts/challenges.ts';
 import { parseName } from '../accounts/names.ts';
@@ -71,9 +71,9 @@ export async function joinByProvider(context: Context, input: JoinInput): Promis
   if (handle === undefined) return fail('handle-invalid', 'handle');
   const name = parseName(input.name ?? '') ?? handle;
   const joined = await joinWithIdentity(context, identity, { ...input, handle, name });
-  if ('refusal' in joined) return joined.refusal;
+  if (!joined.ok) return joined;
   await newcomers.take(context, input.ticket);
-  return { ...resultOf(joined.result, 'handle'), ...signIn(context, joined.userId, placeText(joined.result.position)) };
+  return { ...joined, ...signIn(context, joined.userId, placeText(joined.position)) };
 }
 
 export async function beginProviderLink(context: Context, input: BeginInput): Promise<BeginResult> {

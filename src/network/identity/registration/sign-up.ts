@@ -4,13 +4,13 @@ import { userIdOf } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { parseChosenId, sendCommand } from '../../../gateway/send-command.ts';
-import type { CommandResult } from '../../../gateway/context.ts';
 import { parseText } from '../../instance/about/typed-text.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { fail, failureOf } from '../../model/result.ts';
-import type { Failure } from '../../model/result.ts';
+import type { Position } from '../../../events/position.ts';
+import type { Result } from '../../model/result.ts';
 import { allowAttempt } from '../accounts/check-password.ts';
 import type { RegisterUser } from '../accounts/commands.ts';
 import { apply, findApplication, removeApplication } from './applications.ts';
@@ -23,32 +23,29 @@ export interface Newcomer {
   readonly name: string;
   readonly invitation?: string | null | undefined;
   readonly reason?: string | null | undefined;
-  /** Somebody whom the operator trusts has let this person in, even when registration is closed. */
+  /** A trusted identity provider has admitted this person, even if registration is closed. */
   readonly admitted?: boolean | undefined;
   /** The same person has already applied, possibly for another handle. */
   readonly hasPendingApplication?: boolean;
   readonly mailbox?: Applicant['mailbox'];
   readonly commandId?: string | null | undefined;
-  /** Not called for whom the door is shut, since hashing a password is dear. */
+  /** Called as late as possible, because hashing a password is expensive. */
   command(): Promise<RegisterUser>;
   /** Did the same person send this application? By default: if it has the same command. */
   hasSent?(application: Application): Promise<boolean>;
 }
 
-export type Joined =
-  | { readonly refusal: Failure }
-  | { readonly userId: UserId; readonly result: Extract<CommandResult, { accepted: true }> };
+export type Joined = Result<{ readonly userId: UserId; readonly position: Position; readonly repeated: boolean }>;
 
-const no = (...error: Parameters<typeof fail>): Joined => ({ refusal: fail(...error) });
-const handleTaken = () => no('handle-taken', 'handle');
-const invitationInvalid = () => no('invitation-invalid', 'invitation');
+const handleTaken = () => fail('handle-taken', 'handle');
+const invitationInvalid = () => fail('invitation-invalid', 'invitation');
 
-/** The one door for all who sign up by themselves. An application ends in the refusal `application-pending`. @throws RATE_LIMITED */
+/** Every self-service registration goes through this function. An application results in the error `application-pending`. @throws RATE_LIMITED */
 export async function join(context: Context, newcomer: Newcomer): Promise<Joined> {
   const { services } = context;
   const { handle, name, invitation, commandId, mailbox = null } = newcomer;
   const reason = parseText(newcomer.reason ?? '', 'reason', limits.siteTextLengthMax);
-  // Before it can cost a place of an invitation.
+  // Validated first, so that a malformed id does not use up an invitation.
   parseChosenId(commandId);
   const userId = userIdOf(handle, services.namespace);
   const [way, application] = await Promise.all([
@@ -56,28 +53,28 @@ export async function join(context: Context, newcomer: Newcomer): Promise<Joined
     findApplication(services, handle),
   ]);
   const code = invitation && way !== 'CLOSED' && (await isInvited(services, invitation, userId)) ? invitation : undefined;
-  // An invitation has a count of its own, and a whole school may stand behind one address.
+  // Invitations have their own limit, and a whole school may share one IP address.
   const countAttempt = async () => code || newcomer.admitted || allowAttempt(await services.attempts.register(context.clientInfo.address));
   const isReserved = services.operators.reserve(userId);
 
-  // For a user who exists the actor answers: a client may repeat a command whose answer was lost.
+  // The actor decides for an existing user, because a client may retry a command whose response was lost.
   if ((way === 'OPEN' && !isReserved && !code && !application) || (await wasGiven(services, userId))) {
     await countAttempt();
     return openAccount(context, userId, await newcomer.command(), commandId);
   }
 
   if (isReserved) return handleTaken();
-  if (way === 'CLOSED') return no('registration-closed');
+  if (way === 'CLOSED') return fail('registration-closed');
   const mustApply = way !== 'OPEN' && !code;
   if (mustApply && invitation) return invitationInvalid();
-  if (mustApply && way === 'INVITED') return no('invitation-needed', 'invitation');
-  if (mustApply && newcomer.hasPendingApplication) return no('application-pending');
-  if (mustApply && reason === '') return no('reason-needed', 'reason');
+  if (mustApply && way === 'INVITED') return fail('invitation-needed', 'invitation');
+  if (mustApply && newcomer.hasPendingApplication) return fail('application-pending');
+  if (mustApply && reason === '') return fail('reason-needed', 'reason');
   await countAttempt();
   const command = await newcomer.command();
   const isHeld = application !== undefined && application.state !== 'refused';
   if (isHeld && !((await newcomer.hasSent?.(application)) ?? isDeepStrictEqual(application.command, command))) return handleTaken();
-  if (mustApply) return isHeld ? no('application-pending') : askToJoin(context, { handle, name, reason, mailbox, command });
+  if (mustApply) return isHeld ? fail('application-pending') : askToJoin(context, { handle, name, reason, mailbox, command });
 
   if (code && !(await takePlace(services, code, userId)) && way !== 'OPEN') return invitationInvalid();
   const joined = await openAccount(context, userId, command, commandId);
@@ -92,16 +89,17 @@ export async function openAccount(
   commandId: Newcomer['commandId'],
 ): Promise<Joined> {
   const result = await sendCommand(context, command, commandId, userId);
-  return result.accepted ? { userId, result } : { refusal: failureOf(result, 'handle') };
+  if (!result.accepted) return failureOf(result, 'handle');
+  return { ok: true, userId, commandId: result.commandId, position: result.position, repeated: result.repeated };
 }
 
 async function askToJoin(context: Context, applicant: Applicant): Promise<Joined> {
   if (!(await apply(context, applicant))) return handleTaken();
   await tellOfApplication(context.services, applicant);
-  return no('application-pending');
+  return fail('application-pending');
 }
 
-/** Also to somebody who is suspended or has left. */
+/** Includes suspended and deleted accounts. */
 async function wasGiven(services: NetworkServices, userId: UserId): Promise<boolean> {
   await waitForLogTail(services);
   return (await services.database.query({ text: `select from ${live}.users where id = $1`, values: [userId] })).length > 0;

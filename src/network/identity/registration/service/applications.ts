@@ -45,7 +45,7 @@ export async function approveApplication(context: Context, id: string): Promise<
   if ('userId' in joined)
     await record(context, { kind: 'APPLICATION_APPROVED', by, count: null, until: null }, joined.userId, `approval-${id}`);
   const isFirst = await removeApplication(services, id);
-  if ('refusal' in joined) return joined.refusal;
+  if (!joined.ok) return joined;
   if (isFirst) await tellOfApproval(services, joined.userId, application);
   return { ok: true };
 }
@@ -66,7 +66,7 @@ async function openApprovedAccount(context: Context, { id, handle, command }: Ap
   // The handle may have been added to `--operators` since the application was filed.
   if (services.operators.reserve(userId)) return { refusal: fail('handle-taken') };
   const open = async (owner?: UserId): Promise<Joined> =>
-    owner && owner !== userId ? { refusal: fail('identity-taken') } : openAccount(context, userId, command, id);
+    owner && owner !== userId ? fail('identity-taken') : openAccount(context, userId, command, id);
   return command.identity === undefined ? open() : withIdentity(services, command.identity, open);
 }
 

@@ -5,7 +5,7 @@ import { parseRecipient } from '../../../instance/mail/recipient.ts';
 import type { Context } from '../../../model/context.ts';
 import { readHandle } from '../../../model/lookups.ts';
 import { waitForPosition } from '../../../model/read-your-writes.ts';
-import { fail, resultOf } from '../../../model/result.ts';
+import { fail } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { allowAttempt, checkPassword } from '../../accounts/check-password.ts';
 import { parseName } from '../../accounts/names.ts';
@@ -54,19 +54,19 @@ export async function register(context: Context, input: RegisterInput, app?: App
       return isPasswordOf(services, application, password);
     },
   });
-  if ('refusal' in joined) return joined.refusal;
-  const { userId, result } = joined;
+  if (!joined.ok) return joined;
+  const { userId, position, repeated } = joined;
   // A client that repeats its command signs in again, but must know the password: others may know the command id.
   // Without an id from the client, the command was only repeated on its way to the actor.
-  let place = placeText(result.position);
-  if (result.repeated && typeof commandId === 'string') {
-    const credentials = await checkPassword(context, handle, password, () => waitForPosition(services, ['network'], result.position));
+  let place = placeText(position);
+  if (repeated && typeof commandId === 'string') {
+    const credentials = await checkPassword(context, handle, password, () => waitForPosition(services, ['network'], position));
     if (credentials === null) return fail('handle-taken', 'handle');
     if (credentials.suspended) return fail('account-suspended');
     place = credentials.sessionsFrom;
   }
   await greet(services, userId, { handle, mailbox }, context.clientInfo.address);
-  return { ...resultOf(result, 'handle'), ...signIn(context, userId, place, app) };
+  return { ...joined, ...signIn(context, userId, place, app) };
 }
 
 export async function isInvitationValid(context: Context, code: string): Promise<boolean> {
