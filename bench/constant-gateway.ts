@@ -7,7 +7,7 @@ import type { ReadModel } from '../src/network/model/read-model.ts';
 import type { Node } from '../src/node/node.ts';
 import type { TrackerStore } from '../src/network/reporting/trackers/store.ts';
 import { built } from './built.ts';
-import { isEnded } from '../src/network/identity/accounts/ended-sessions.ts';
+import { isRevoked } from '../src/network/identity/accounts/ended-sessions.ts';
 import type { PushCounts } from '../src/gateway/live/push-counts.ts';
 import type { Throughput } from '../src/gateway/live/throughput.ts';
 import type { TimelinePages } from '../src/network/feeds/timelines/pages.ts';
@@ -29,7 +29,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
   const { attachResolvers, createSchema } = await built('dist/gateway/graphql/schema.js');
   const { createPostgresSessions } = await built('dist/gateway/sessions/sessions-postgres.js');
   const { createPostgresAttemptLimits } = await built('dist/gateway/attempts/attempt-limits-postgres.js');
-  const { createReadMarks } = await built('dist/network/feeds/notifications/read-markers.js');
+  const { createReadMarkers } = await built('dist/network/feeds/notifications/read-markers.js');
   const { Loaders } = await built('dist/network/model/loaders.js');
   const { loadNetworkApi } = await built('dist/api/graphql/api.js');
   const { Operators } = await built('dist/gateway/operators.js');
@@ -40,7 +40,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
   const { log, clock } = node;
   const readSide = node.readSide!;
   const { database } = readSide;
-  const sessions = createPostgresSessions({ isEnded, ...node, database });
+  const sessions = createPostgresSessions({ isRevoked, ...node, database });
   const services: NetworkServices = {
     ...node,
     ...readSide,
@@ -74,7 +74,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     accountStatusWatchers: {} as NetworkServices['accountStatusWatchers'],
     pushNotifier: { push: async () => undefined },
     webPush: {} as NetworkServices['webPush'],
-    readMarks: createReadMarks(database),
+    readMarkers: createReadMarkers(database),
     trackers: {} as TrackerStore,
     trackerSources: () => undefined,
     passwords: createPasswords(),

@@ -14,7 +14,7 @@ import type { Person } from './stand.ts';
 import type { SocialSizes } from './social-load.ts';
 import { eventTypes } from '../src/network/events.ts';
 import { projections } from '../src/network/tables.ts';
-import { isEnded } from '../src/network/identity/accounts/ended-sessions.ts';
+import { isRevoked } from '../src/network/identity/accounts/ended-sessions.ts';
 
 // The system under test: what `starling start` runs, in a process of its own, and beside its gateway one that returns constants.
 
@@ -123,7 +123,7 @@ const handlers = {
              where $1::int is null or place % greatest(1, users / $1::int) = 0 order by place limit $1::int`,
       values: [usersMax ?? null, handles ?? null],
     });
-    const sessions = createPostgresSessions({ isEnded, ...node, ...node.readSide! });
+    const sessions = createPostgresSessions({ isRevoked, ...node, ...node.readSide! });
     try {
       const opened: Person[] = [];
       for (let from = 0; from < users.length; from += 64) {

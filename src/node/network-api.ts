@@ -9,19 +9,19 @@ import { subscribeActivity } from '../meters/activity-reports.ts';
 import { decider } from '../network/commands.ts';
 import { startEndingPolls } from '../network/content/polls/expiry.ts';
 import { ThreadWatchers } from '../network/content/threads/watchers.ts';
-import { createReadMarks } from '../network/feeds/notifications/read-markers.ts';
+import { createReadMarkers } from '../network/feeds/notifications/read-markers.ts';
 import { Popular } from '../network/feeds/search/popular.ts';
 import { createTimelineReads } from '../network/feeds/timelines/reads.ts';
 import { startTimelines } from '../network/feeds/timelines/start.ts';
 import { startWebPush } from '../network/feeds/web-push/web-push.ts';
-import { startEndingMutes } from '../network/graph/filters/expiry.ts';
+import { startMuteExpiry } from '../network/graph/filters/expiry.ts';
 import { MutedWords } from '../network/graph/filters/muted-words.ts';
-import { isEnded } from '../network/identity/accounts/ended-sessions.ts';
+import { isRevoked } from '../network/identity/accounts/ended-sessions.ts';
 import { applyOperatorChanges } from '../network/identity/accounts/issuers.ts';
 import { findAddresses } from '../network/identity/email/queries.ts';
 import { createProvider } from '../network/identity/oidc/provider.ts';
 import { startVisibilityMigration } from '../network/identity/privacy/default-visibility.ts';
-import { createRegistrationMode, startRegistrationSync } from '../network/identity/registration/mode-store.ts';
+import { createRegistrationModeStore, startRegistrationSync } from '../network/identity/registration/mode-store.ts';
 import { createAbout } from '../network/instance/about/about.ts';
 import { startDependencyHealth } from '../network/instance/health/health.ts';
 import { startMail } from '../network/instance/mail/mail.ts';
@@ -48,7 +48,7 @@ import type { ShutdownStack } from './shutdown-stack.ts';
 const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
 
 export async function loadNetworkApiModule(): Promise<ApiModule> {
-  return { api: await loadNetworkApi(), isSessionEnded: isEnded, start };
+  return { api: await loadNetworkApi(), isSessionEnded: isRevoked, start };
 }
 
 async function start(engineServices: GatewayServices, ports: GatewayPorts, config: Config, stack: ShutdownStack): Promise<StartedApi> {
@@ -79,15 +79,15 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
   stack.push('timelines', close);
   const mail = startMail({ ...ports, about, health, findAddresses }, config);
   stack.push('mail', () => mail.close());
-  const readMarks = createReadMarks(database);
-  const webPush = startWebPush({ ...ports, about, health, siteKey, readMarks }, config.pushServices);
+  const readMarkers = createReadMarkers(database);
+  const webPush = startWebPush({ ...ports, about, health, siteKey, readMarkers }, config.pushServices);
   stack.push('Web Push', () => webPush.close());
   const pictures = await startPictures({ ...ports, health }, config);
   stack.push('pictures', () => pictures.close());
   const services: NetworkServices = {
     ...engineServices,
     about,
-    registrationMode: createRegistrationMode({ ...ports, projections }),
+    registrationMode: createRegistrationModeStore({ ...ports, projections }),
     Loaders,
     readModel: shareReads(readModel),
     liveFeed,
@@ -107,7 +107,7 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
     popular: new Popular(database, ports.clock),
     dashboard,
     evidenceLog: ports.log,
-    readMarks,
+    readMarkers,
     siteKey,
     webPush,
     pushNotifier: webPush,
@@ -124,7 +124,7 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
     if (pictures.storage) stack.push('rebuild of uploads', startRebuildingUploads(ports, pictures.storage.store));
     stack.push('registration mode', await startRegistrationSync(services.registrationMode, ports));
     stack.push('migration of default visibilities', startVisibilityMigration(services));
-    stack.push('ends of mutes', startEndingMutes(services));
+    stack.push('ends of mutes', startMuteExpiry(services));
     stack.push('ends of polls', startEndingPolls(services));
     stack.push('ends of measures', startMeasureExpiry(services));
   }

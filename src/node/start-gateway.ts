@@ -24,7 +24,7 @@ export async function startGateway(
   stack: ShutdownStack,
 ): Promise<{ readonly url: string }> {
   const { log, database, clock, siblings } = ports;
-  const sessions = createPostgresSessions({ ...ports, isEnded: face.isSessionEnded });
+  const sessions = createPostgresSessions({ ...ports, isRevoked: face.isSessionEnded });
   stack.push('sessions', () => sessions.close());
   const throughput = startThroughput(ports, stack);
   const machine: GatewayServices = {

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { systemClock } from '../../src/platform/clock.ts';
-import { startEndingMutes } from '../../src/network/graph/filters/expiry.ts';
+import { startMuteExpiry } from '../../src/network/graph/filters/expiry.ts';
 import { MutedWords } from '../../src/network/graph/filters/muted-words.ts';
 import { live } from '../../src/network/model/live-schema.ts';
 import type { UserId } from '../../src/events/ids.ts';
@@ -140,7 +140,7 @@ test('mutes for a time end by themselves, unless they were renewed', async () =>
     now: () => Date.now() + 60_000,
     sleep: (ms: number, signal?: AbortSignal) => systemClock.sleep(ms / 100, signal),
   };
-  onTestFinished(startEndingMutes({ ...system.node, ...system.node.readSide!, clock, cluster: { nodes: () => [] } }));
+  onTestFinished(startMuteExpiry({ ...system.node, ...system.node.readSide!, clock, cluster: { nodes: () => [] } }));
   await eventually(async () => (await tired.read('mutedWords { word }')).length === 1, 'the time is up');
   expect(await tired.told()).toEqual(['MENTION loud']);
   expect((await rest(tired, 'GET', '/muted_words')).body).toEqual({ words: [{ word: 'louder' }] });

@@ -3,7 +3,7 @@ import { runNode } from '../../src/operations/run-node.ts';
 import { readConfig } from '../../src/config/config.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import type { Logger } from '../../src/platform/logger.ts';
-import type { Way } from '../../src/network/identity/registration/mode-cache.ts';
+import type { RegistrationMode } from '../../src/network/identity/registration/mode-cache.ts';
 import type { Node } from '../../src/node/node.ts';
 import { createShutdownStack } from '../../src/node/shutdown-stack.ts';
 import { startGateway } from '../../src/node/start-gateway.ts';
@@ -20,7 +20,7 @@ export interface WholeSystem {
   readonly urls: readonly [string, string];
   /** Runs a job of the command line, such as `replay`. */
   readonly runJob: Awaited<ReturnType<typeof runNode>>['runJob'];
-  setRegistration(way: Way): Promise<unknown>;
+  setRegistration(way: RegistrationMode): Promise<unknown>;
   /** Waits until the read models show all that is in the log. */
   caughtUp(): Promise<void>;
   stop(): Promise<void>;

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { writeWay } from '../../src/network/identity/registration/mode-cache.ts';
+import { writeCachedMode } from '../../src/network/identity/registration/mode-cache.ts';
 import { register } from '../support/graphql-client.ts';
 import { startTestPostgres } from '../support/postgres.ts';
 import { releasedProgram } from '../support/released-version.ts';
@@ -16,9 +16,9 @@ test('a gateway of the last release lets nobody in unless joining is open', asyn
   const starling = await startStarling({ ...released, env, dataDirectory: await tempDir('released') });
   onTestFinished(async () => void (await starling.stop()));
   for (const way of ['INVITED', 'APPROVAL', 'CLOSED'] as const) {
-    await writeWay(database, way);
+    await writeCachedMode(database, way);
     await expect(register(starling.url, 'stranger'), way).rejects.toThrow('registration-closed');
   }
-  await writeWay(database, 'OPEN');
+  await writeCachedMode(database, 'OPEN');
   await register(starling.url, 'stranger');
 });

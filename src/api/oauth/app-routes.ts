@@ -43,7 +43,7 @@ export const appRoutes = [
       invitation: params.text('invite_code') ?? null,
     };
     const result = await registerThroughApp(context, app, input);
-    if (!result.ok) throw whyNotJoined(result.error);
+    if (!result.ok) throw registrationError(result.error);
     return tokenOf({ token: (await result.session).token!, scopes: app.scopes }, context);
   }),
 ];
@@ -79,7 +79,7 @@ const fieldErrors: Partial<Record<UserErrorCode, readonly [field: string, error:
   'reason-needed': ['reason', 'ERR_BLANK'],
 };
 
-function whyNotJoined(error: UserError): Refusal {
+function registrationError(error: UserError): Refusal {
   const [about, message] = [fieldErrors[error.code], messageOf(error)];
   return about ? invalidField(...about, message) : new Refusal(403, message);
 }

@@ -1,5 +1,5 @@
 import { unescape } from 'node:querystring';
-import { findApp, makeAppToken } from '../../network/identity/oauth/apps.ts';
+import { findApp, createAppToken } from '../../network/identity/oauth/apps.ts';
 import type { App } from '../../network/identity/oauth/apps.ts';
 import { redeemCode } from '../../network/identity/oauth/codes.ts';
 import type { Granted } from '../../network/identity/oauth/codes.ts';
@@ -46,7 +46,7 @@ async function grantByCode({ context, params }: Call, app: App): Promise<Granted
 async function grantToApp({ context, params }: Call, app: App): Promise<Granted> {
   const scopes = parseScopes(params.text('scope') ?? app.scopes.join(' '), app.scopes);
   if (scopes === undefined) throw refusal(400, 'invalid_scope', `The app has registered only: ${app.scopes.join(' ')}.`);
-  return { token: await makeAppToken(context, { ...app, scopes }), scopes };
+  return { token: await createAppToken(context, { ...app, scopes }), scopes };
 }
 
 /** By HTTP Basic, or else by parameters. */

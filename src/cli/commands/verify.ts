@@ -26,7 +26,7 @@ import { verifySystem } from '../../operations/verify/verify-system.ts';
 import type { VerifyOptions } from '../../operations/verify/verify-system.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
-import { warningsOfPasskeys } from '../../network/identity/passkeys/queries.ts';
+import { passkeyDomainWarnings } from '../../network/identity/passkeys/queries.ts';
 import { JobFailed } from '../../operations/jobs/job-failed.ts';
 
 export const spec: CommandSpec = {
@@ -79,7 +79,7 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     if (given.switches.has('json')) terminal.print(JSON.stringify(report, null, 2));
     else for (const line of table(report, terminal)) terminal.print(line);
     if (config.publicUrl !== undefined && system.database && 'read models' in report.looked)
-      for (const warning of await warningsOfPasskeys(system.database, config.publicUrl)) logger.warn({}, warning);
+      for (const warning of await passkeyDomainWarnings(system.database, config.publicUrl)) logger.warn({}, warning);
     return report.sound ? 0 : 1;
   } catch (cause) {
     if (!(cause instanceof MediaStoreUnavailable)) throw cause;

@@ -12,7 +12,7 @@ export interface FoundSession extends SignedIn {
 type Columns = { token_hash: Buffer; app: AppGrant | null; used_at: string };
 
 /** The statements on the table `starling.sessions`. It holds hashes of tokens, which are the ids of sessions. */
-export function createSessionTable(database: Database, isEnded = 'false') {
+export function createSessionTable(database: Database, isRevoked = 'false') {
   return {
     async insert({ sessionId, userId, expiresAt }: SignedIn, createdAt: number, { place, device, app }: Opening): Promise<void> {
       await database.query({
@@ -27,7 +27,7 @@ export function createSessionTable(database: Database, isEnded = 'false') {
       const rows = await database.query<Columns & { user_id: UserId; expires_at: string; place: string | null }>({
         name: 'find-session',
         text: `select token_hash, user_id, expires_at, place, app, coalesce(last_used_at, created_at) as used_at from starling.sessions
-          where token_hash = any($1::bytea[]) and not ${isEnded}`,
+          where token_hash = any($1::bytea[]) and not ${isRevoked}`,
         values: [sessionIds.map((sessionId) => hashOf(sessionId))],
       });
       const found = new Map(rows.map((row) => [row.token_hash.toString('base64url'), row]));
@@ -53,7 +53,7 @@ export function createSessionTable(database: Database, isEnded = 'false') {
       const rows = await database.query<Columns & { device: string | null; created_at: string }>({
         name: 'list-sessions',
         text: `select token_hash, device, app, created_at, coalesce(last_used_at, created_at) as used_at from starling.sessions
-          where user_id = $1 and expires_at > $2 and not ${isEnded} order by used_at desc, token_hash`,
+          where user_id = $1 and expires_at > $2 and not ${isRevoked} order by used_at desc, token_hash`,
         values: [userId, now],
       });
       return rows.map((row) => ({
@@ -99,7 +99,7 @@ export function createSessionTable(database: Database, isEnded = 'false') {
     async existing(sessionIds: readonly string[]): Promise<ReadonlySet<string>> {
       const rows = await database.query<{ token_hash: Buffer }>({
         name: 'check-sessions',
-        text: `select token_hash from starling.sessions where token_hash = any($1::bytea[]) and not ${isEnded}`,
+        text: `select token_hash from starling.sessions where token_hash = any($1::bytea[]) and not ${isRevoked}`,
         values: [sessionIds.map((sessionId) => hashOf(sessionId))],
       });
       return new Set(rows.map((row) => row.token_hash.toString('base64url')));

@@ -33,11 +33,11 @@ export function createPostgresSessions(ports: {
   random: Random;
   logger: Logger;
   /** SQL of a boolean over a row of `starling.sessions`: has the log ended it? */
-  isEnded?: string | undefined;
+  isRevoked?: string | undefined;
   siblings?: Siblings;
 }): Sessions & { close(): Promise<void> } {
   const { clock, random, siblings = alone } = ports;
-  const table = createSessionTable(ports.database, ports.isEnded);
+  const table = createSessionTable(ports.database, ports.isRevoked);
   // While news are late, each request needs a look-up. That is when the process has too little CPU, so those that were read together share a statement.
   const lookUps = new DataLoader(table.find, { cache: false, batchScheduleFn: (send) => void setImmediate(send) });
   const cache = new SessionCache((sessionId) => lookUps.load(sessionId));

@@ -2,7 +2,7 @@ import type { Command } from '../../actors/decider.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { CommandResult } from '../../gateway/context.ts';
 import { messageOf } from '../../network/errors.ts';
-import { createRegistrationMode } from '../../network/identity/registration/mode-store.ts';
+import { createRegistrationModeStore } from '../../network/identity/registration/mode-store.ts';
 import type { CommandLine } from '../../network/identity/roles/caller.ts';
 import { createAbout } from '../../network/instance/about/about.ts';
 import type { Failure } from '../../network/model/result.ts';
@@ -19,7 +19,7 @@ export function asOperator(node: Node, context: JobContext): CommandLine {
   const { log, clock, random, logger } = node;
   const { database } = readSideOf(node);
   const cluster = { understands: (generation: number) => generation <= node.membership.understood().events };
-  const registrationMode = createRegistrationMode({ log, database, clock, cluster, projections });
+  const registrationMode = createRegistrationModeStore({ log, database, clock, cluster, projections });
   return {
     kind: 'command-line',
     services: { database, namespace: log.namespace, evidenceLog: log, clock, random, logger, about: createAbout(node), registrationMode },

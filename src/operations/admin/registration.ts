@@ -1,5 +1,5 @@
 import { setRegistrationMode, getRegistrationMode } from '../../network/identity/registration/service/mode.ts';
-import { ways } from '../../network/identity/registration/mode-cache.ts';
+import { registrationModes } from '../../network/identity/registration/mode-cache.ts';
 import { aSwitch, oneOf, aNumber, aText, job, optional } from '../jobs/job.ts';
 import { limits } from '../../config/limits.ts';
 import { linkOf } from '../../network/identity/registration/invitations.ts';
@@ -42,7 +42,11 @@ export const endInvitationJob = job('end-invitation', { code: aText }, async (no
   throw new JobFailed('INVITATION_NOT_FOUND', 'there is no such invitation: "starling invitation list" shows them');
 });
 
-export const registrationJob = job('registration', { open: aSwitch, way: optional(oneOf(ways)) }, async (node, { open, way }, context) => {
-  await setRegistrationMode(asOperator(node, context), way ?? (open ? 'OPEN' : 'CLOSED'));
-  return {};
-});
+export const registrationJob = job(
+  'registration',
+  { open: aSwitch, way: optional(oneOf(registrationModes)) },
+  async (node, { open, way }, context) => {
+    await setRegistrationMode(asOperator(node, context), way ?? (open ? 'OPEN' : 'CLOSED'));
+    return {};
+  },
+);

@@ -13,7 +13,7 @@ import type { Picture } from '../../network/model/picture.ts';
 import { picturesInEvent } from '../../network/instance/media/pictures-in-event.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { readCommits } from './read-commits.ts';
-import { faces } from '../../network/identity/accounts/events.ts';
+import { profileImageKinds } from '../../network/identity/accounts/events.ts';
 
 // What users have deleted stays in the log, since events are never changed. A copy can leave out what they wrote: each event keeps its place, its
 // type and its ids, and the fields that say something about a person are empty. What a report or an appeal names is spared while it is open.
@@ -61,7 +61,7 @@ export async function forgetDeleted(log: EventLog, { signal, report }: JobContex
         if (event.type === 'AppealMade') openAppeals.add(event.decisionId);
         if (event.type === 'AppealAnswered') openAppeals.delete(event.decisionId);
         if (event.type !== 'ProfileChanged') continue;
-        for (const face of faces.filter((each) => event[each] !== undefined)) {
+        for (const face of profileImageKinds.filter((each) => event[each] !== undefined)) {
           const former = currentFaces.get(`${stream} ${face}`);
           if (former) formerFaces.add(former);
           if (event[face]) currentFaces.set(`${stream} ${face}`, `${commit} ${index} ${face}`);
@@ -121,7 +121,7 @@ function personalFieldsOf({ posts, accounts, formerFaces, openReports }: Deleted
     const isDeleted = accounts.has(stream) || (isVersion(event) && posts.has(event.postId));
     if (!isDeleted) {
       if (event.type !== 'ProfileChanged' || isKept(stream, event)) return undefined;
-      const former = faces.filter((face) => formerFaces.has(`${commit} ${index} ${face}`));
+      const former = profileImageKinds.filter((face) => formerFaces.has(`${commit} ${index} ${face}`));
       return former.length > 0 ? former : undefined;
     }
     const personal: readonly string[] = eventTypes[event.type].personal;
@@ -152,7 +152,8 @@ function without(event: DomainEvent, forgotten: readonly string[]): DomainEvent 
     }
     if (name === 'media' && event.type === 'MessageSent') return [[name, event.media?.map(placeholderFor)]];
     // Null records that the picture was removed.
-    if (event.type === 'ProfileChanged' && faces.some((face) => face === name)) return [[name, value && placeholderFor(value as Picture)]];
+    if (event.type === 'ProfileChanged' && profileImageKinds.some((face) => face === name))
+      return [[name, value && placeholderFor(value as Picture)]];
     return typeof value === 'string' ? [[name, '']] : [];
   });
   return Object.fromEntries(fields) as DomainEvent;

@@ -8,7 +8,7 @@ import type { Encoded } from '../../media/picture.ts';
 import { picturesOfFiles, storeAt } from '../../media/storage.ts';
 import type { StoreAddress } from '../../config/addresses/media-store.ts';
 import { readFiles } from '../../media/store/read-files.ts';
-import { faces } from '../../network/identity/accounts/events.ts';
+import { profileImageKinds } from '../../network/identity/accounts/events.ts';
 import { readUploads } from '../../network/instance/media/uploads.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { Findings } from './findings.ts';
@@ -52,7 +52,8 @@ export function createMediaCheck(address: StoreAddress, database: Database | und
     if (event.type === 'ModerationDecided') for (const id of event.reportIds) evidence.add(id, place, []);
     if (event.type === 'ReportClosed') evidence.add(event.reportId, place, []);
     if (event.type === 'ProfileChanged')
-      for (const face of faces) if (event[face] !== undefined) show(`the ${face} of ${stream}`, event[face] ? [event[face]] : []);
+      for (const face of profileImageKinds)
+        if (event[face] !== undefined) show(`the ${face} of ${stream}`, event[face] ? [event[face]] : []);
   }
 
   async function noteShown(): Promise<void> {

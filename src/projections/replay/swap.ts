@@ -53,7 +53,7 @@ export async function swapIn(
     const { place } = (await findCheckpoint(session, incoming))!;
     const explained = live?.place == null || (place !== null && BigInt(place) >= BigInt(live.place));
     const isSame = isEqual && place === live?.place && !(await projection.cleanUp?.isNeeded(session, incoming));
-    if (live !== undefined) await lockTables(session, clock, projection, name);
+    if (live !== undefined) await followRequestTables(session, clock, projection, name);
     if (kind === 'old') await rename(session, incoming, `${name}_shadow`);
     if (!explained) await dropSchema(session, name);
     else if (live !== undefined) await rename(session, name, `${name}_old`);
@@ -90,7 +90,7 @@ async function rename(session: Session, kind: SchemaName, to: SchemaName): Promi
  * Waits for queries that read the tables to end and holds new ones back for the moment of the swap, so that no page mixes old rows with the new
  * checkpoint. Queries lock their tables one by one in an order of their own: so this gives way soon, before anybody calls it a deadlock.
  */
-async function lockTables(session: Session, clock: Clock, projection: Projection, schema: SchemaName): Promise<void> {
+async function followRequestTables(session: Session, clock: Clock, projection: Projection, schema: SchemaName): Promise<void> {
   const tables = tablesOf(projection, schema);
   for (let tries = 1; ; tries += 1) {
     await session.query({ text: `savepoint before_lock; set local lock_timeout = ${swapLockMs + tries}` });

@@ -19,7 +19,7 @@ import { systemRandom } from '../../../src/platform/random.ts';
 import { startTestPostgres } from '../../support/postgres.ts';
 import type { TestPostgres } from '../../support/postgres.ts';
 import { eventually } from '../../support/wait-for.ts';
-import { isEnded } from '../../../src/network/identity/accounts/ended-sessions.ts';
+import { isRevoked } from '../../../src/network/identity/accounts/ended-sessions.ts';
 import { expectTiming } from '../../support/timing.ts';
 
 const userId = '5f0f3a52-7c7e-5d7a-9a5b-0f3a1c2d4e5f' as UserId;
@@ -60,7 +60,7 @@ function openSessions(on: Database, clock: Clock = systemClock) {
       return on.query(statement);
     },
   };
-  const sessions = createPostgresSessions({ isEnded, ...ports, clock, database: counted });
+  const sessions = createPostgresSessions({ isRevoked, ...ports, clock, database: counted });
   opened.push(sessions);
   return sessions;
 }

@@ -14,11 +14,11 @@ import type { LiveFeed } from '../../../src/network/feeds/timelines/subscription
 import { createGateway } from '../../../src/gateway/http/server.ts';
 import { Dashboard } from '../../../src/network/reporting/dashboard/dashboard.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
-import { createRegistrationMode } from '../../../src/network/identity/registration/mode-store.ts';
+import { createRegistrationModeStore } from '../../../src/network/identity/registration/mode-store.ts';
 import { createAbout } from '../../../src/network/instance/about/about.ts';
 import { Popular } from '../../../src/network/feeds/search/popular.ts';
 import { MutedWords } from '../../../src/network/graph/filters/muted-words.ts';
-import { createReadMarks } from '../../../src/network/feeds/notifications/read-markers.ts';
+import { createReadMarkers } from '../../../src/network/feeds/notifications/read-markers.ts';
 import { Loaders } from '../../../src/network/model/loaders.ts';
 import { shareReads, createReadModel } from '../../../src/network/read-model.ts';
 import { createPasswords, hashPassword } from '../../../src/gateway/sessions/passwords.ts';
@@ -45,7 +45,7 @@ import { gql, gqlAnswer } from '../../support/graphql-client.ts';
 import { startTestPostgres } from '../../support/postgres.ts';
 import { decider } from '../../../src/network/commands.ts';
 import { eventTypes } from '../../../src/network/events.ts';
-import { isEnded } from '../../../src/network/identity/accounts/ended-sessions.ts';
+import { isRevoked } from '../../../src/network/identity/accounts/ended-sessions.ts';
 import { networkApi } from '../../support/network-api.ts';
 import { networkRoutes } from '../../../src/api/routes.ts';
 import type { PushCounts } from '../../../src/gateway/live/push-counts.ts';
@@ -89,7 +89,7 @@ export async function startSystem(
       startProjection({ ...ports, nodeId: 'test', projection, log, database, caughtUp }),
     ),
   );
-  const sessions = createPostgresSessions({ isEnded, ...ports, database: counted });
+  const sessions = createPostgresSessions({ isRevoked, ...ports, database: counted });
   const sources = createSources([], { log, clock: systemClock, caughtUp });
   const tracking = startTrackerWorker({ ...ports, node: 'test', database, sourceOf: sources, keepDays: 30 });
   const commands = createCommandClient({ decider, ...ports, transport, space: 'test' });
@@ -109,7 +109,7 @@ export async function startSystem(
     ...ports,
     database: counted,
     mail: { on: false, toUsers: async () => undefined } as unknown as NetworkServices['mail'],
-    registrationMode: createRegistrationMode({ projections, log, database, clock: systemClock, cluster: { understands: () => true } }),
+    registrationMode: createRegistrationModeStore({ projections, log, database, clock: systemClock, cluster: { understands: () => true } }),
     about: createAbout({ log, clock: systemClock }),
     Loaders,
     logId: log.id,
@@ -137,7 +137,7 @@ export async function startSystem(
     accountStatusWatchers: {} as NetworkServices['accountStatusWatchers'],
     pushNotifier: { push: async () => undefined },
     webPush: { push: async () => undefined, publicKey: async () => '', ownServices: [], wake() {}, async close() {} },
-    readMarks: createReadMarks(counted),
+    readMarkers: createReadMarkers(counted),
     trackers: createTrackerStore(counted),
     trackerSources: sources,
     passwords: createPasswords(),

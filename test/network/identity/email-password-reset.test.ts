@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { UserId } from '../../../src/events/ids.ts';
 import { applyRetention } from '../../../src/network/retention.ts';
-import { makeResetLink } from '../../../src/network/identity/password-reset/link.ts';
+import { issueResetLink } from '../../../src/network/identity/password-reset/link.ts';
 import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { startSmtpServer } from '../../support/smtp-server.ts';
@@ -52,7 +52,7 @@ async function person(name: string, address = `${name}@example.org`, language = 
   const { token, userId } = await register(url, handle, password);
   await smtp.giveAddress(url, token, address, language);
   const ports = { ...system.node, ...system.node.readSide! };
-  const link = async () => (await makeResetLink(ports, userId as UserId, ''))!.url.split('#')[1]!;
+  const link = async () => (await issueResetLink(ports, userId as UserId, ''))!.url.split('#')[1]!;
   return { handle, token, userId, address, link };
 }
 

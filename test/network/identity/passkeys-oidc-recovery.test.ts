@@ -4,7 +4,7 @@ import type { UserId } from '../../../src/events/ids.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { parseProviderAddress } from '../../../src/config/addresses/provider-address.ts';
 import { live } from '../../../src/network/model/live-schema.ts';
-import { warningsOfPasskeys } from '../../../src/network/identity/passkeys/queries.ts';
+import { passkeyDomainWarnings } from '../../../src/network/identity/passkeys/queries.ts';
 import { makeAuthenticator } from '../../support/authenticator.ts';
 import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
 import { startIdentityProvider } from '../../support/identity-provider.ts';
@@ -155,8 +155,8 @@ describe('a passkey', () => {
     expect(await no('addPasskey', await create('https://other.test'), token)).toBe('wrong-credentials');
     expect(await no('addPasskey', await create(origin), other.token)).toBe('wrong-credentials');
     expect(await no('addPasskey', { ...(await create(origin)), name: 'a\nb' }, token)).toBe('BAD_USER_INPUT');
-    expect(await warningsOfPasskeys(database(), origin)).toEqual([]);
-    expect(await warningsOfPasskeys(database(), 'https://moved.test')).toEqual([expect.stringContaining('made for social.test')]);
+    expect(await passkeyDomainWarnings(database(), origin)).toEqual([]);
+    expect(await passkeyDomainWarnings(database(), 'https://moved.test')).toEqual([expect.stringContaining('made for social.test')]);
   });
 
   test('stays as the last way in, also when all are removed at once', async () => {

@@ -1,6 +1,6 @@
 import { comparePositions, numberOf } from '../../../events/position.ts';
 import { getReadMarker, markNotificationsRead } from '../../../network/feeds/notifications/service.ts';
-import { notesOf } from '../../../network/identity/oauth/app-state.ts';
+import { appStateOf } from '../../../network/identity/oauth/app-state.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { timeOf } from '../entities/time.ts';
 import { markOf } from '../paging.ts';
@@ -9,7 +9,7 @@ import type { Call } from '../route.ts';
 
 /** Elk fails where a marker is missing. */
 const neverRead = { last_read_id: '0', version: 0, updated_at: timeOf(0) };
-const markers = notesOf<typeof neverRead>('marker');
+const markers = appStateOf<typeof neverRead>('marker');
 const timelines = ['home', 'notifications'];
 
 export const markerRoutes = [

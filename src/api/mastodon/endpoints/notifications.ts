@@ -3,7 +3,7 @@ import { comparePositions, numberOf, positionOfNumber } from '../../../events/po
 import type { NotificationRow } from '../../../network/feeds/notifications/notification.ts';
 import { getNotification, getReadMarker, listNotifications, markNotificationsRead } from '../../../network/feeds/notifications/service.ts';
 import { typeOfKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
-import { notesOf } from '../../../network/identity/oauth/app-state.ts';
+import { appStateOf } from '../../../network/identity/oauth/app-state.ts';
 import { changePrivacySettings, getPrivacySettings } from '../../../network/identity/privacy/service.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
 import type { Context } from '../../../network/model/context.ts';
@@ -22,7 +22,7 @@ import { commit } from '../commit.ts';
 type Told = NotificationRow | MessageRow;
 
 /** By their ids; under "all" the one up to which all were cleared. The site goes on showing them. */
-const dismissals = notesOf<string>('dismissed');
+const dismissals = appStateOf<string>('dismissed');
 
 const fixedPolicy = {
   for_not_followers: 'accept',

@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import { setAccountLocked } from '../../../network/graph/follow-requests/service.ts';
 import { ownUserConnection } from '../../../network/graph/relationships/service.ts';
 import { getViewer, updateProfile } from '../../../network/identity/accounts/service/profile.ts';
-import { notesOf } from '../../../network/identity/oauth/app-state.ts';
+import { appStateOf } from '../../../network/identity/oauth/app-state.ts';
 import { chooseDefaultVisibility, readDefaultVisibility } from '../../../network/identity/privacy/default-visibility.ts';
 import type { DefaultVisibility } from '../../../network/identity/privacy/events.ts';
 import { changePrivacySettings, getPrivacySettings } from '../../../network/identity/privacy/service.ts';
@@ -16,7 +16,7 @@ import { commit } from '../commit.ts';
 import { takePictures } from './media.ts';
 
 /** What apps fill their composer with. */
-const postingDefaults = notesOf<string | boolean | null>('posting');
+const postingDefaults = appStateOf<string | boolean | null>('posting');
 
 export const profileRoutes = [
   route('GET accounts/verify_credentials', 'profile', ({ context }) => credentialsOf(context)),

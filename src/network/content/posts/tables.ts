@@ -1,5 +1,5 @@
 import { readModelTable } from '../../model/table.ts';
-import { faces } from '../../identity/accounts/events.ts';
+import { profileImageKinds } from '../../identity/accounts/events.ts';
 import { createdAtOf } from './history.ts';
 import { isOpen, isPublic } from './details.ts';
 import type { PostContent } from './events.ts';
@@ -125,7 +125,7 @@ export const pictureUses = readModelTable({
     PostCreated: picturesOf,
     PostEdited: picturesOf,
     ProfileChanged: (event, { user }) =>
-      faces.flatMap((purpose) =>
+      profileImageKinds.flatMap((purpose) =>
         event[purpose] ? { id: event[purpose].id, ended: null, owner: user, shown_by: user, purpose, open: true } : [],
       ),
     MessageSent: ({ messageId, media = [] }, { user }) =>
@@ -134,7 +134,8 @@ export const pictureUses = readModelTable({
   removedBy: {
     PostEdited: ({ postId }, { user }) => ({ shown_by: postId, owner: user }),
     PostDeleted: ({ postId }, { user }) => ({ shown_by: postId, owner: user }),
-    ProfileChanged: (event, { user }) => faces.filter((face) => event[face] !== undefined).map((purpose) => ({ shown_by: user, purpose })),
+    ProfileChanged: (event, { user }) =>
+      profileImageKinds.filter((face) => event[face] !== undefined).map((purpose) => ({ shown_by: user, purpose })),
     MessageDeleted: ({ messageId }, { user }) => ({ shown_by: messageId, owner: user }),
     AccountDeleted: (_, { user }) => [{ shown_by: user }, { owner: user, purpose: 'message' }],
   },

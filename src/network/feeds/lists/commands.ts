@@ -9,10 +9,10 @@ import { defaultReplyPolicy, parseListId, parseReplyPolicy } from './events.ts';
 import type { ListId, ReplyPolicy, WithMember, WithReplyPolicy, WithTitle } from './events.ts';
 
 interface ListsState {
-  lists: Record<string, KeptList> | null;
+  lists: Record<string, ListState> | null;
 }
 
-interface KeptList {
+interface ListState {
   /** Actors and their snapshots hold no text. */
   titleHash: string;
   members: UserId[];
@@ -112,9 +112,9 @@ const changes: Changes<ListsState> = {
   ListReplyPolicyChanged: (state, { listId, replyPolicy }) => (state.lists![listId]!.replyPolicy = replyPolicy),
   ListDeleted: (state, { listId }) => delete state.lists![listId],
   ListMemberAdded: (state, { listId, memberId }) => state.lists![listId]!.members.push(memberId),
-  ListMemberRemoved: (state, { listId, memberId }) => takeOut(memberId, [state.lists![listId]!]),
-  UserUnfollowed: (state, { followeeId }) => takeOut(followeeId, Object.values(state.lists ?? {})),
-  UserBlocked: (state, { blockedId }) => takeOut(blockedId, Object.values(state.lists ?? {})),
+  ListMemberRemoved: (state, { listId, memberId }) => removeMember(memberId, [state.lists![listId]!]),
+  UserUnfollowed: (state, { followeeId }) => removeMember(followeeId, Object.values(state.lists ?? {})),
+  UserBlocked: (state, { blockedId }) => removeMember(blockedId, Object.values(state.lists ?? {})),
 };
 
 export const listCommands = {
@@ -124,7 +124,7 @@ export const listCommands = {
   changes,
 } as const;
 
-function takeOut(memberId: UserId, from: readonly KeptList[]): void {
+function removeMember(memberId: UserId, from: readonly ListState[]): void {
   for (const list of from) list.members = list.members.filter((id) => id !== memberId);
 }
 

@@ -1,15 +1,15 @@
 import type { Feature } from '../../model/feature.ts';
 import { pollPatterns, postPatterns } from './pattern-tables.ts';
-import { postNews } from './post-updates.ts';
-import { readMarksTable } from './read-markers.ts';
-import type { ReadMarks } from './read-markers.ts';
+import { postUpdates } from './post-updates.ts';
+import { readMarkersTable } from './read-markers.ts';
+import type { ReadMarkers } from './read-markers.ts';
 import { unfollows } from './repeated-requests.ts';
 import { notifications } from './table.ts';
 
 export const notificationsFeature: Feature = {
-  tables: [postPatterns, pollPatterns, postNews, notifications, unfollows],
+  tables: [postPatterns, pollPatterns, postUpdates, notifications, unfollows],
   state: {
-    migrations: [readMarksTable],
+    migrations: [readMarkersTable],
     tables: [
       {
         name: 'starling.read_marks',
@@ -27,6 +27,6 @@ export const notificationsFeature: Feature = {
 
 declare module '../../model/context.ts' {
   interface NetworkServices {
-    readonly readMarks: ReadMarks;
+    readonly readMarkers: ReadMarkers;
   }
 }

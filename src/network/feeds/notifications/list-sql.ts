@@ -11,19 +11,19 @@ import { isRenewedRequest } from './repeated-requests.ts';
 import type { NotificationList } from './notification.ts';
 
 /** SQL of a boolean: does what the actor does belong into this list? Only followers hear of who is limited. */
-function belongs(list: NotificationList, recipient: UserSql, actor: UserSql): string {
+function belongsInList(list: NotificationList, recipient: UserSql, actor: UserSql): string {
   if (list === 'STRANGERS') return `not (${doesFollow(recipient, actor)} or ${isLimited(actor)})`;
   return `(not (${hasChosen(recipient, 'strangersApart')} or ${isLimited(actor)}) or ${doesFollow(recipient, actor)})`;
 }
 
 /** The post of the other kinds is the recipient's own. */
-const isWritten = `kind not in ('FOLLOW', 'LIKE', 'REPOST')`;
+const isAboutActorsPost = `kind not in ('FOLLOW', 'LIKE', 'REPOST')`;
 
 /**
  * What others did that concerns the recipient, and where the recipient is mentioned. `recipient`: SQL of a user's id. `hides`: SQL of a boolean, for SQL of
  * another user's.
  */
-export const events = (
+export const notificationsSql = (
   list: NotificationList,
   recipient: UserSql,
   hides: (other: UserSql) => string,
@@ -34,12 +34,12 @@ export const events = (
     (select place, case when kind = 'FOLLOW' and ${hasRequested('notifications.actor', recipient)} then 'FOLLOW_REQUEST' else kind end as kind,
         actor, case kind when 'FOLLOW' then null else about end as post_id, notified_at from ${live}.notifications
       where recipient = ${recipient} and not undone and not ${hides('notifications.actor')}
-        and ${belongs(list, recipient, 'notifications.actor')} ${list === 'MENTIONS' ? `and ${isWritten}` : ''}
+        and ${belongsInList(list, recipient, 'notifications.actor')} ${list === 'MENTIONS' ? `and ${isAboutActorsPost}` : ''}
         and (kind <> 'FOLLOW' or not exists (select from ${live}.follow_requests request
           where (request.follower, request.followee) = (notifications.actor, ${recipient}) and ${isRenewedRequest} offset 0))
         ${exceptGroups ? `and kind || '-' || about <> all(${exceptGroups}::text[])` : ''}
-        and (not ${isWritten} or (select ${isInAudience(recipient, 'told')} from ${live}.posts told where told.id = notifications.about) is not false)
-        and not (${isWritten} and ${hasMutedWord(recipient, 'notifications.about')})
+        and (not ${isAboutActorsPost} or (select ${isInAudience(recipient, 'told')} from ${live}.posts told where told.id = notifications.about) is not false)
+        and not (${isAboutActorsPost} and ${hasMutedWord(recipient, 'notifications.about')})
         and not ${isNotificationSuppressed(recipient, 'notifications.kind', 'notifications.about', 'notifications.place')} and ${condition})
     union all
     (select mentions.place, 'MENTION', posts.author_id, posts.id,
@@ -50,16 +50,16 @@ export const events = (
           -- Not in one's own post; and an answer that also mentions its receiver is an answer.
           and exists (select from ${live}.posts where posts.id = post_id and author_id <> ${recipient}
             and parent_author_id is distinct from ${recipient} and not ${hides('posts.author_id')}
-            and ${belongs(list, recipient, 'posts.author_id')} and not ${hasMutedWord(recipient, 'posts.id')}
+            and ${belongsInList(list, recipient, 'posts.author_id')} and not ${hasMutedWord(recipient, 'posts.id')}
             and not ${isNotificationSuppressed(recipient, "'MENTION'", 'posts.id', 'mentions.place')})
           and ${condition}) mentions
       join ${live}.posts on posts.id = mentions.post_id)
     ${list === 'MENTIONS' ? '' : `union all (${renewedRequests(list, recipient, hides)} and ${condition})`}
-    ${list === 'ALL' ? `union all (${newsFor(recipient, hides)} and ${condition})` : ''}
+    ${list === 'ALL' ? `union all (${postUpdatesFor(recipient, hides)} and ${condition})` : ''}
   ) events where ${condition}`;
 
 /** The recipient took part, so it is never a stranger's. Once for each post (or rewording of a poll), and an edit that mentions the recipient is a mention. */
-const newsFor = (recipient: UserSql, hides: (other: UserSql) => string): string => `
+const postUpdatesFor = (recipient: UserSql, hides: (other: UserSql) => string): string => `
   select place, kind, actor, post_id, notified_at from ${live}.post_news news
   where news.recipient = ${recipient} and not ${hides('news.actor')} and not ${hasMutedWord(recipient, 'news.post_id')}
     and (select ${isMeantFor(recipient)} from ${live}.posts where posts.id = news.post_id)
@@ -71,12 +71,13 @@ const newsFor = (recipient: UserSql, hides: (other: UserSql) => string): string 
 const renewedRequests = (list: NotificationList, recipient: UserSql, hides: (other: UserSql) => string): string => `
   select place, 'FOLLOW_REQUEST', follower, null::uuid, followed_at from ${live}.follow_requests request
   where request.followee = ${recipient} and ${isRenewedRequest}
-    and not ${hides('request.follower')} and ${belongs(list, recipient, 'request.follower')}`;
+    and not ${hides('request.follower')} and ${belongsInList(list, recipient, 'request.follower')}`;
 
 /** Of the recipient `$3`. */
-export const listOf = (list: NotificationList, exceptGroups?: '$4'): List => ({
+export const notificationList = (list: NotificationList, exceptGroups?: '$4'): List => ({
   name: `notifications ${list}`,
   schema: live,
   with: `${hiddenFrom('$3')},`,
-  entries: (condition) => events(list, '$3', (other) => `(${isMutedOrBlocked(other)} or ${isInactive(other)})`, condition, exceptGroups),
+  entries: (condition) =>
+    notificationsSql(list, '$3', (other) => `(${isMutedOrBlocked(other)} or ${isInactive(other)})`, condition, exceptGroups),
 });

@@ -21,7 +21,7 @@ const toAll =
   });
 
 /** Who reposted or quoted a post is told of its next edit; who voted in a poll, and its author, of its end. */
-export const postNews = readModelTable({
+export const postUpdates = readModelTable({
   name: 'post_news',
   columns: {
     post_id: 'uuid not null',
@@ -59,7 +59,7 @@ export const postNews = readModelTable({
 });
 
 /** Whom the event at a position may tell of a post. */
-export async function findToldOfPost(session: Session, post: PostId, position: Position): Promise<UserId[]> {
+export async function findPostUpdateRecipients(session: Session, post: PostId, position: Position): Promise<UserId[]> {
   const found = await session.query<{ recipient: UserId }>({
     name: 'told-of-post',
     text: `select distinct recipient from ${live}.post_news where post_id = $1 and place = $2`,

@@ -11,10 +11,10 @@ import { userColumns, userRow } from '../../model/user-row.ts';
 import type { UserColumns } from '../../model/user-row.ts';
 import { live } from '../../model/live-schema.ts';
 import type { NotificationKind, NotificationRow, NotificationList } from './notification.ts';
-import { events, listOf } from './list-sql.ts';
+import { notificationsSql, notificationList } from './list-sql.ts';
 
 /** One user may be told of the event at a position. */
-export interface MaybeNotified {
+export interface NotificationKey {
   readonly recipient: UserId;
   readonly position: Position;
 }
@@ -55,11 +55,11 @@ export function readNotifications(
   list: NotificationList = 'ALL',
   exceptGroups: readonly string[] = [],
 ): Promise<Page<NotificationRow>> {
-  return readPage(session, logId, listOf(list, '$4'), rows, range, [recipient, textArray(exceptGroups)]);
+  return readPage(session, logId, notificationList(list, '$4'), rows, range, [recipient, textArray(exceptGroups)]);
 }
 
 /** What the lists of some recipients have at some positions. */
-export async function findNotifications(session: Session, logId: LogId, wanted: readonly MaybeNotified[]): Promise<NotificationsAsOf> {
+export async function findNotifications(session: Session, logId: LogId, wanted: readonly NotificationKey[]): Promise<NotificationsAsOf> {
   const found = await session.query<{ read_at: string | null } & ((Columns & { number: string; place: string }) | { number: null })>({
     name: 'notifications-at',
     text: `
@@ -68,14 +68,14 @@ export async function findNotifications(session: Session, logId: LogId, wanted: 
       left join (
         select wanted.number, ${columnsOf('wanted.recipient')}
         from unnest($1::uuid[], $2::bigint[]) with ordinality as wanted (recipient, place, number)
-        cross join lateral (${events('ALL', 'wanted.recipient', (other) => isHidden('wanted.recipient', other), 'place = wanted.place')}) page
+        cross join lateral (${notificationsSql('ALL', 'wanted.recipient', (other) => isHidden('wanted.recipient', other), 'place = wanted.place')}) page
         join ${live}.users on users.id = page.actor
       ) rows on true`,
     values: [plainArray(wanted.map(({ recipient }) => recipient)), plainArray(wanted.map(({ position }) => placeText(position)))],
   });
-  const told = wanted.map((): NotificationRow | null => null);
-  for (const columns of found) if (columns.number !== null) told[Number(columns.number) - 1] = rows.toRow(logId, columns);
-  return { position: positionOrNull(logId, found[0]?.read_at ?? null), notifications: told };
+  const notifications = wanted.map((): NotificationRow | null => null);
+  for (const columns of found) if (columns.number !== null) notifications[Number(columns.number) - 1] = rows.toRow(logId, columns);
+  return { position: positionOrNull(logId, found[0]?.read_at ?? null), notifications };
 }
 
 /** How many came after a position; no more than `max` are counted. */
@@ -88,7 +88,7 @@ export async function countNotifications(
 ): Promise<number> {
   const [found] = await session.query<{ count: string }>({
     name: `count-notifications ${list}`,
-    text: `with ${hiddenFrom('$3')} select count(*) as count from (${listOf(list).entries('place > $1 order by place limit $2')}) counted`,
+    text: `with ${hiddenFrom('$3')} select count(*) as count from (${notificationList(list).entries('place > $1 order by place limit $2')}) counted`,
     values: [after === null ? '-1' : placeText(after), max, recipient],
   });
   return Number(found?.count ?? 0);

@@ -3,20 +3,20 @@ import type { Database } from '../../../projections/postgres/database.ts';
 import type { StateTableSql } from '../../../projections/migrate.ts';
 
 /** Up to where each user has read the notifications. It is kept beside the sessions and not in the log: it is nothing that happened. */
-export interface ReadMarks {
+export interface ReadMarkers {
   /** A place of the log; null when nothing was marked yet. */
   find(user: UserId): Promise<string | null>;
   /** Never goes back. */
   set(user: UserId, place: string): Promise<void>;
 }
 
-export const readMarksTable: StateTableSql = {
+export const readMarkersTable: StateTableSql = {
   name: 'read marks',
   schema: 'starling',
   sql: 'create table if not exists starling.read_marks (user_id uuid primary key, place bigint not null)',
 };
 
-export function createReadMarks(database: Database): ReadMarks {
+export function createReadMarkers(database: Database): ReadMarkers {
   return {
     async find(user) {
       const select = {

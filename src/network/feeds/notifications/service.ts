@@ -60,16 +60,16 @@ export function watchNotifications(context: Context, args: Since): LiveStream<No
 
 /** The position up to which the viewer has read their notifications. */
 export function getReadMarker(context: Context): Promise<Position> {
-  const { readMarks, logId } = context.services;
+  const { readMarkers, logId } = context.services;
   return context.loaders.once('read mark', async () => {
-    const place = await readMarks.find(viewerOf(context));
+    const place = await readMarkers.find(viewerOf(context));
     return place === null ? startOfLog(logId) : positionOf(logId, place);
   });
 }
 
 /** The marker never moves back. */
 export async function markNotificationsRead(context: Context, upTo: Position): Promise<Result> {
-  await context.services.readMarks.set(viewerOf(context), placeText(upTo));
+  await context.services.readMarkers.set(viewerOf(context), placeText(upTo));
   return { ok: true };
 }
 

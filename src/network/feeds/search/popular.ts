@@ -6,27 +6,27 @@ import { countedTags } from './search-hashtags.ts';
 import type { CountedTag } from './search-hashtags.ts';
 
 /** A search for what one in a hundred is called finds a hundred among so many. */
-const keptMax = 10_000;
+const cachedMax = 10_000;
 
 /** Reading them looks at every row. An index of the counts would slow each follow and post instead. */
-const keptMs = 10 * 60_000;
+const cachedMs = 10 * 60_000;
 
 /** Each word stands behind a space. */
 const mostFollowed = `
   select id, coalesce((select ' ' || array_to_string(handle_words || name_words, ' ') from ${live}.user_words where user_id = most.id), '') as words
-  from (select id, handle, follower_count from ${live}.users order by follower_count desc, handle limit ${keptMax}) most
+  from (select id, handle, follower_count from ${live}.users order by follower_count desc, handle limit ${cachedMax}) most
   order by follower_count desc, handle`;
 
-const mostUsed = `${countedTags('true')} order by post_count desc, tag limit ${keptMax}`;
+const mostUsed = `${countedTags('true')} order by post_count desc, tag limit ${cachedMax}`;
 
 /** The most followed users and the most used hashtags, for searches that too many fit to rank them all. */
 export class Popular {
-  readonly #users: KeptRows<{ readonly id: UserId; readonly words: string }>;
-  readonly #hashtags: KeptRows<CountedTag>;
+  readonly #users: CachedRows<{ readonly id: UserId; readonly words: string }>;
+  readonly #hashtags: CachedRows<CountedTag>;
 
   constructor(session: Session, clock: Clock) {
-    this.#users = new KeptRows(() => session.query({ text: mostFollowed }), clock);
-    this.#hashtags = new KeptRows(() => session.query({ text: mostUsed }), clock);
+    this.#users = new CachedRows(() => session.query({ text: mostFollowed }), clock);
+    this.#hashtags = new CachedRows(() => session.query({ text: mostUsed }), clock);
   }
 
   /** So that the first search need not wait. Never rejects. */
@@ -48,7 +48,7 @@ export class Popular {
 }
 
 /** Read when they are first needed, and later renewed behind a search. */
-class KeptRows<Row> {
+class CachedRows<Row> {
   readonly #read: () => Promise<readonly Row[]>;
   readonly #clock: Clock;
   #known: readonly Row[] | undefined;
@@ -61,7 +61,7 @@ class KeptRows<Row> {
   }
 
   async get(): Promise<readonly Row[]> {
-    if (this.#clock.monotonicMs() - this.#readAt >= keptMs) {
+    if (this.#clock.monotonicMs() - this.#readAt >= cachedMs) {
       this.#readAt = this.#clock.monotonicMs();
       this.#reading = this.#read().then((rows) => (this.#known = rows));
       this.#reading.catch(() => (this.#readAt = -Infinity));
@@ -72,6 +72,6 @@ class KeptRows<Row> {
   async readAhead(): Promise<void> {
     const rows = await this.get().catch(() => []);
     // A small network is soon read again, and may be about to be imported.
-    if (rows.length < keptMax) [this.#known, this.#readAt] = [undefined, -Infinity];
+    if (rows.length < cachedMax) [this.#known, this.#readAt] = [undefined, -Infinity];
   }
 }

@@ -17,7 +17,7 @@ import { readPagesWithHistory } from '../timelines/history-pages.ts';
 import type { HistoryRange } from '../timelines/history-pages.ts';
 
 /** What is best among all that was found, the best first. */
-export interface Best<Row> {
+export interface RankedResults<Row> {
   readonly rows: readonly Row[];
   readonly position: Position | null;
 }
@@ -172,6 +172,6 @@ export function bestOf<Found extends { readonly read_at: string | null }, Row>(
   logId: LogId,
   found: readonly Found[],
   rowsOf: (columns: Found) => readonly Row[],
-): Best<Row> {
+): RankedResults<Row> {
   return { rows: found.flatMap(rowsOf), position: positionOrNull(logId, found[0]?.read_at ?? null) };
 }

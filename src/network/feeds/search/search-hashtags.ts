@@ -5,7 +5,7 @@ import { entitiesOf } from '../../../text/entities.ts';
 import { isInactive, isLimited } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { bestMax, bestOf, readAt } from './queries.ts';
-import type { Best, HashtagRow } from './queries.ts';
+import type { RankedResults, HashtagRow } from './queries.ts';
 
 export interface CountedTag {
   readonly tag: string;
@@ -23,7 +23,7 @@ export async function searchHashtags(
   logId: LogId,
   prefix: string | null,
   popular: { hashtags(prefix: string): Promise<readonly CountedTag[]> },
-): Promise<Best<HashtagRow>> {
+): Promise<RankedResults<HashtagRow>> {
   // Nothing that begins with the prefix comes after the second.
   const bounds = [prefix, prefix && `${prefix}\u{10FFFF}`];
   const beyond = await session.query({

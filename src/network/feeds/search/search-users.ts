@@ -3,7 +3,7 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import { plainArray, textArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { Popular } from './popular.ts';
-import type { Best } from './queries.ts';
+import type { RankedResults } from './queries.ts';
 import type { UserColumns, UserRow } from '../../model/user-row.ts';
 import { initialsOfUser, wordsOfUser } from './tables.ts';
 import { isInactive, isHidden, isLimited } from '../../visibility/accounts-sql.ts';
@@ -63,7 +63,7 @@ export async function searchUsers(
   viewer: UserId | null,
   { words, handle, isLookup = false }: UserSearch,
   popular: Popular,
-): Promise<Best<UserRow>> {
+): Promise<RankedResults<UserRow>> {
   const some = await findSome(session, words);
   const candidates =
     some.length > fewFitting

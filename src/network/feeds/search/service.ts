@@ -21,7 +21,7 @@ import type { AtLeast } from '../../model/read-your-writes.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import { hasAnyTerm, parsePostSearch } from './parse-search.ts';
 import { searchPosts } from './queries.ts';
-import type { Best, HashtagRow } from './queries.ts';
+import type { RankedResults, HashtagRow } from './queries.ts';
 import { searchHashtags } from './search-hashtags.ts';
 import { searchUsers } from './search-users.ts';
 
@@ -77,13 +77,16 @@ function authorOf(typed: string, context: Context): UserId | null {
 }
 
 /** Ranked results have no log position, so a cursor holds the rank. */
-function rankedConnection<Row>(best: Best<Row>, kind: CursorKind, range: PageRange, logId: LogId): Connection<Row> {
+function rankedConnection<Row>(best: RankedResults<Row>, kind: CursorKind, range: PageRange, logId: LogId): Connection<Row> {
   return connectionOf(pageOfBest(best, range), logId, ({ rank, row }) => new Edge(kind, { logId, commit: rank, index: 0 }, noId, row));
 }
 
 const noId = '00000000-0000-0000-0000-000000000000';
 
-function pageOfBest<Row>({ rows, position }: Best<Row>, { after, count }: PageRange): Page<{ readonly rank: number; readonly row: Row }> {
+function pageOfBest<Row>(
+  { rows, position }: RankedResults<Row>,
+  { after, count }: PageRange,
+): Page<{ readonly rank: number; readonly row: Row }> {
   const start = after?.commit ?? 0;
   const ranked = rows.map((row, index) => ({ rank: index + 1, row }));
   return { rows: ranked.slice(start, start + count), hasNextPage: start + count < rows.length, hasPreviousPage: start > 0, position };

@@ -57,17 +57,17 @@ const sources = {
         ) counted group by id order by points desc, id limit ${candidatesMax}) found`,
 };
 
-const hasTold = (actor: string, recipient: string, kinds: string) =>
+const hasNotified = (actor: string, recipient: string, kinds: string) =>
   `exists (select from ${live}.notifications where recipient = ${recipient} and kind in (${kinds}) and actor = ${actor} and not undone)`;
 
 /** Who has written to the viewer, and got neither an answer nor a like, may be somebody whom the viewer avoids. */
-const isIgnored = `((${hasTold('candidate.id', '$1', "'REPLY'")} or candidate.id in (
+const isIgnored = `((${hasNotified('candidate.id', '$1', "'REPLY'")} or candidate.id in (
     select (select author_id from ${live}.posts where posts.id = post_id) from ${live}.mentions
     where handle = (select handle from ${live}.users where id = $1) order by place desc limit ${postsMax}))
-  and not ${hasTold('$1', 'candidate.id', "'REPLY', 'LIKE', 'REPOST'")})`;
+  and not ${hasNotified('$1', 'candidate.id', "'REPLY', 'LIKE', 'REPOST'")})`;
 
 /** `$2`: since when a sanction counts. */
-const never = [
+const exclusions = [
   'candidate.id = $1',
   doesFollow('$1', 'candidate.id'),
   hasRequested('$1', 'candidate.id'),
@@ -91,7 +91,7 @@ export async function findSuggestions(
     const rows = await session.query<UserColumns & { through: UserId[] }>({
       name: `suggestions ${reason}`,
       text: `select through, ${userColumns} from (
-          select * from (${sources[reason]} order by score desc, id offset 0) candidate where (${never}) is not true limit $3
+          select * from (${sources[reason]} order by score desc, id offset 0) candidate where (${exclusions}) is not true limit $3
         ) best join ${live}.users using (id) order by score desc, id`,
       values: [viewer, Math.round(now - sanctionCountsMs), count, ...(reason === 'CHOSEN' ? [textArray(chosen)] : [])],
     });

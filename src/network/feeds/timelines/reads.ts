@@ -9,7 +9,7 @@ import { findPostCounts } from '../../content/posts/queries.ts';
 import { findFollowsBegun } from '../../graph/follow-requests/queries.ts';
 import { readPublicTimeline, readUserTimelines } from './queries.ts';
 import { findHomesWith, findLastEdited } from '../../content/edits/queries.ts';
-import { findToldOfPost } from '../notifications/post-updates.ts';
+import { findPostUpdateRecipients } from '../notifications/post-updates.ts';
 import { comparePositions } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import { findPostsToDeliver, findPostsToIndex } from './log/queries.ts';
@@ -43,7 +43,7 @@ function bindQueries(database: Database, logId: LogId) {
     followsBegun: findFollowsBegun.bind(null, database, logId),
     goneEntries: findGoneEntries.bind(null, database, logId),
     notificationsAt: findNotifications.bind(null, database, logId),
-    toldOfPost: findToldOfPost.bind(null, database),
+    toldOfPost: findPostUpdateRecipients.bind(null, database),
     lastEdited: findLastEdited.bind(null, database),
     homesWith: findHomesWith.bind(null, database),
   };

@@ -7,7 +7,7 @@ import type { Position } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { newlyMentioned } from '../../content/edits/events.ts';
-import { concernedInApps } from './apps/recipients.ts';
+import { appRecipients } from './apps/recipients.ts';
 import type { AppPushPorts } from './apps/recipients.ts';
 import { timeOfMessage } from '../../messaging/direct-messages/events.ts';
 import { timeOfPost } from '../../model/post-id.ts';
@@ -61,13 +61,13 @@ async function collectBetween(ports: Ports, checkpoint: Position, tail: Position
 async function advance(ports: Ports, from: Position, to: Position, commits: readonly RecordedCommit[]): Promise<boolean> {
   const { log, database, clock } = ports;
   const recent = commits.filter(({ time }) => time > clock.now() - pushLifeSeconds * 1_000);
-  const told = recent.flatMap(({ commit, time, events }) =>
+  const recipients = recent.flatMap(({ commit, time, events }) =>
     events.flatMap((event, index) =>
-      concernedBy(event, time, log.namespace).map((user) => ({ user, place: placeText({ logId: log.id, commit, index }) })),
+      recipientsOf(event, time, log.namespace).map((user) => ({ user, place: placeText({ logId: log.id, commit, index }) })),
     ),
   );
-  const inApps = await concernedInApps(ports, log.id, recent);
-  const columnsOf = (rows: typeof told) => [plainArray(rows.map(({ user }) => user)), plainArray(rows.map(({ place }) => place))];
+  const inApps = await appRecipients(ports, log.id, recent);
+  const columnsOf = (rows: typeof recipients) => [plainArray(rows.map(({ user }) => user)), plainArray(rows.map(({ place }) => place))];
   const moved = await database.query({
     name: 'collect-pushes',
     text: `with moved as (update starling.push_checkpoints set place = $3 where log_id = $1 and place = $2 returning place),
@@ -79,13 +79,13 @@ async function advance(ports: Ports, from: Position, to: Position, commits: read
         join starling.sessions using (user_id) join starling.push_subscriptions using (token_hash)
         where (on_site or subscription ? 'app') and exists (select from moved) order by told.place for key share of push_subscriptions)
       select place from moved`,
-    values: [log.id, placeText(from), placeText(to), ...columnsOf(told), ...columnsOf(inApps)],
+    values: [log.id, placeText(from), placeText(to), ...columnsOf(recipients), ...columnsOf(inApps)],
   });
   return moved.length > 0;
 }
 
 /** What was written long before it was `recorded` comes from an import, and is no news. */
-function concernedBy(event: DomainEvent, recorded: number, namespace: string): readonly UserId[] {
+function recipientsOf(event: DomainEvent, recorded: number, namespace: string): readonly UserId[] {
   if (event.type === 'MessageSent') return timeOfMessage(event.messageId, recorded) === recorded ? event.to : [];
   // Only the read model knows whether it is a request.
   if (event.type === 'UserFollowed') return [event.followeeId];

@@ -72,8 +72,8 @@ async function readBeginning(response: IncomingMessage): Promise<string> {
 /** The socket gets the very addresses that were checked: a second look-up might give others. */
 function publicLookup(resolver: NameResolver): LookupFunction {
   return (name, { all }, done) =>
-    void Promise.allSettled([resolver.resolve4(name), resolver.resolve6(name)]).then((answers) => {
-      const found = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []));
+    void Promise.allSettled([resolver.resolve4(name), resolver.resolve6(name)]).then((results) => {
+      const found = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
       const addresses = found.filter(isPublicAddress).map((address) => ({ address, family: isIP(address) }));
       const [first] = addresses;
       if (first) done(null, all ? addresses : first.address, first.family);

@@ -11,12 +11,12 @@ import { findNotificationWarning } from '../../graph/filters/queries.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { PushMessage } from '../../model/push-notifier.ts';
 import { countNotifications, findNotifications } from '../notifications/queries.ts';
-import type { ReadMarks } from '../notifications/read-markers.ts';
+import type { ReadMarkers } from '../notifications/read-markers.ts';
 import type { Subscription } from './subscriptions.ts';
 
 export interface Reads {
   readonly database: Session;
-  readonly readMarks: ReadMarks;
+  readonly readMarkers: ReadMarkers;
 }
 
 const unreadMax = 100;
@@ -25,27 +25,30 @@ const [titleCodePointsMax, bodyCodePointsMax] = [120, 300];
 
 /** Undefined unless the recipient's notifications show that post or follow request now, and the device wants its kind. Requests go with mentions. */
 export async function messageAbout(
-  { database, readMarks }: Reads,
+  { database, readMarkers }: Reads,
   wanted: { readonly recipient: UserId; readonly position: Position },
   { mentions, answers }: Subscription,
   t: Translate,
 ): Promise<PushMessage | undefined> {
   const { recipient, position } = wanted;
-  const [told] = (await findNotifications(database, wanted.position.logId, [wanted])).notifications;
+  const [notification] = (await findNotifications(database, wanted.position.logId, [wanted])).notifications;
   const countUnread = async () =>
-    countNotifications(database, recipient, positionOrNull(position.logId, await readMarks.find(recipient)), unreadMax);
-  if (told?.kind === 'FOLLOW_REQUEST' && mentions) {
-    const { actor } = told;
+    countNotifications(database, recipient, positionOrNull(position.logId, await readMarkers.find(recipient)), unreadMax);
+  if (notification?.kind === 'FOLLOW_REQUEST' && mentions) {
+    const { actor } = notification;
     const title = t('{name} would like to follow you', { name: actor.name });
     return { title, body: `@${actor.handle}`, path: 'notifications', tag: actor.id, unread: await countUnread() };
   }
-  if (!told?.postId || !(told.kind === 'MENTION' || told.kind === 'QUOTE' ? mentions : answers)) return undefined;
-  const [post] = await findPosts(database, wanted.position.logId, [{ id: told.postId, viewer: recipient }]);
+  if (!notification?.postId || !(notification.kind === 'MENTION' || notification.kind === 'QUOTE' ? mentions : answers)) return undefined;
+  const [post] = await findPosts(database, wanted.position.logId, [{ id: notification.postId, viewer: recipient }]);
   if (!post) return undefined;
   const { name, handle } = post.author;
   const [thread = post.id] = await findThreadIds(database, [post.id]);
   return {
-    title: t(told.kind === 'MENTION' ? '{name} mentioned you' : told.kind === 'QUOTE' ? '{name} quoted you' : '{name} answered', { name }),
+    title: t(
+      notification.kind === 'MENTION' ? '{name} mentioned you' : notification.kind === 'QUOTE' ? '{name} quoted you' : '{name} answered',
+      { name },
+    ),
     body: bodyOf(post, await findNotificationWarning(database, recipient, post), t),
     path: `@${handle}/${numberOf(post.position)}`,
     tag: thread,

@@ -3,7 +3,7 @@ import { limits } from '../../../config/limits.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { Language } from '../../../i18n/text.ts';
-import { isEnded } from '../../identity/accounts/ended-sessions.ts';
+import { isRevoked } from '../../identity/accounts/ended-sessions.ts';
 import type { QueueDefinition } from '../../instance/delivery/queue.ts';
 import type { PushMessage } from '../../model/push-notifier.ts';
 import type { Subscription } from './subscriptions.ts';
@@ -19,7 +19,7 @@ export interface QueuedPush {
   readonly messages: Readonly<Record<Language, PushMessage>> | null;
 }
 
-const isOver = `(${isEnded} or sessions.expires_at <= extract(epoch from now()) * 1000)`;
+const isOver = `(${isRevoked} or sessions.expires_at <= extract(epoch from now()) * 1000)`;
 const isExpired = `job.created_at < now() - interval '${pushLifeSeconds} seconds'`;
 
 export const pushQueue: QueueDefinition = {

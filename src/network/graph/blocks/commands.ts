@@ -4,8 +4,8 @@ import { accept, parsed, reject } from '../../../actors/decider.ts';
 import type { Changes, CommandEntry } from '../../../actors/decider.ts';
 import type { FollowState } from '../follows/commands.ts';
 import { IdSet } from '../../../actors/id-set.ts';
-import { parseTimed } from '../relationships/mute-term.ts';
-import type { Timed } from '../relationships/mute-term.ts';
+import { parseMuteTiming } from '../relationships/mute-term.ts';
+import type { MuteTiming } from '../relationships/mute-term.ts';
 
 export interface BlocksState {
   blocked: IdSet | undefined;
@@ -15,8 +15,8 @@ export interface BlocksState {
 
 export type BlockUser = { readonly type: 'BlockUser'; readonly otherId: UserId };
 export type UnblockUser = { readonly type: 'UnblockUser'; readonly otherId: UserId };
-export type MuteUser = { readonly type: 'MuteUser'; readonly otherId: UserId } & Timed;
-export type UnmuteUser = { readonly type: 'UnmuteUser'; readonly otherId: UserId } & Timed;
+export type MuteUser = { readonly type: 'MuteUser'; readonly otherId: UserId } & MuteTiming;
+export type UnmuteUser = { readonly type: 'UnmuteUser'; readonly otherId: UserId } & MuteTiming;
 
 const rejections = ['cannot-block-self', 'cannot-mute-self'] as const;
 type Entry<Command extends { readonly type: string }> = CommandEntry<
@@ -25,7 +25,7 @@ type Entry<Command extends { readonly type: string }> = CommandEntry<
   (typeof rejections)[number]
 >;
 
-function towards<Command extends BlockUser | UnblockUser | MuteUser | UnmuteUser>(
+function aboutUser<Command extends BlockUser | UnblockUser | MuteUser | UnmuteUser>(
   type: Command['type'],
   decide: Entry<Command>['decide'],
 ): Entry<Command> {
@@ -42,25 +42,25 @@ function towards<Command extends BlockUser | UnblockUser | MuteUser | UnmuteUser
   };
 }
 
-const blockUser = towards<BlockUser>('BlockUser', ({ otherId }, { userId, blocked }) => {
+const blockUser = aboutUser<BlockUser>('BlockUser', ({ otherId }, { userId, blocked }) => {
   if (otherId === userId) return reject('cannot-block-self');
   return blocked?.has(otherId) ? accept() : accept({ type: 'UserBlocked', blockedId: otherId });
 });
 
-const unblockUser = towards<UnblockUser>('UnblockUser', ({ otherId }, { userId, blocked }) => {
+const unblockUser = aboutUser<UnblockUser>('UnblockUser', ({ otherId }, { userId, blocked }) => {
   if (otherId === userId) return reject('cannot-block-self');
   return blocked?.has(otherId) ? accept({ type: 'UserUnblocked', blockedId: otherId }) : accept();
 });
 
 function timed<Command extends MuteUser | UnmuteUser>(type: Command['type'], decide: Entry<Command>['decide']): Entry<Command> {
-  const plain = towards<Command>(type, (command, state) =>
+  const plain = aboutUser<Command>(type, (command, state) =>
     command.otherId === state.userId ? reject('cannot-mute-self') : decide(command, state),
   );
   return {
     ...plain,
     newerFormat: ({ term, due }) => ((term ?? due) === undefined ? undefined : 6),
     parse(body) {
-      const [command, times] = [plain.parse(body), parseTimed(body)];
+      const [command, times] = [plain.parse(body), parseMuteTiming(body)];
       return command && times && { ...command, ...times };
     },
     fingerprintFields: ({ otherId, term }) => (term ? [otherId, term.seconds] : [otherId]),

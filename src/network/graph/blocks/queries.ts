@@ -4,7 +4,7 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 
 /** When the viewer's mute of each of `others` ends; null without such a time. */
-export async function findMuteEnds(session: Session, viewer: UserId, others: readonly UserId[]): Promise<(number | null)[]> {
+export async function findMuteExpiries(session: Session, viewer: UserId, others: readonly UserId[]): Promise<(number | null)[]> {
   const found = await session.query<{ until: number | null }>({
     name: 'mute-ends',
     text: `select (select until::float8 from ${live}.mute_ends where (muter, muted) = ($1, other.id)) as until

@@ -8,12 +8,12 @@ import type { Context } from '../../model/context.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
 import { checkStorable } from '../../model/storable.ts';
-import { termOf } from '../relationships/mute-duration.ts';
+import { parseDuration } from '../relationships/mute-duration.ts';
 import { changeRelationship } from '../relationships/service.ts';
 import type { OtherUserInput, RelationshipResult } from '../relationships/service.ts';
 import { findSuspended, findSuspendedByHandle, listSuspended } from '../relationships/suspended.ts';
 import type { SuspendedAccount, SuspendedRelation } from '../relationships/suspended.ts';
-import { findMuteEnds } from './queries.ts';
+import { findMuteExpiries } from './queries.ts';
 
 export function blockUser(context: Context, input: OtherUserInput): Promise<RelationshipResult> {
   return changeRelationship(context, input, (otherId) => ({ type: 'BlockUser', otherId }));
@@ -25,7 +25,11 @@ export function unblockUser(context: Context, input: OtherUserInput): Promise<Re
 
 /** Without `seconds`, the mute does not expire. */
 export function muteUser(context: Context, input: OtherUserInput & { readonly seconds?: number | null }): Promise<RelationshipResult> {
-  return changeRelationship(context, input, (otherId) => ({ type: 'MuteUser', otherId, ...termOf(input.seconds, context.services.clock) }));
+  return changeRelationship(context, input, (otherId) => ({
+    type: 'MuteUser',
+    otherId,
+    ...parseDuration(input.seconds, context.services.clock),
+  }));
 }
 
 export function unmuteUser(context: Context, input: OtherUserInput): Promise<RelationshipResult> {
@@ -34,7 +38,7 @@ export function unmuteUser(context: Context, input: OtherUserInput): Promise<Rel
 
 export function getMuteExpiry({ viewerId, loaders, services }: Context, otherId: UserId): MaybePromise<number | null> {
   if (viewerId === null) return null;
-  const read = (others: readonly UserId[]) => findMuteEnds(services.database, viewerId, others);
+  const read = (others: readonly UserId[]) => findMuteExpiries(services.database, viewerId, others);
   return loaders.once('mute ends', () => new DataLoader(read)).load(otherId);
 }
 

@@ -3,15 +3,15 @@ import { accept, parsed, reject, storableText } from '../../../actors/decider.ts
 import type { Changes, CommandEntry } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import { patternOf } from './patterns.ts';
-import { parseTimed } from '../relationships/mute-term.ts';
-import type { Timed } from '../relationships/mute-term.ts';
+import { parseMuteTiming } from '../relationships/mute-term.ts';
+import type { MuteTiming } from '../relationships/mute-term.ts';
 
 interface MutedWordsState {
   /** When each ends, by `keyOf`. */
   mutedWords: Record<string, number | null> | null;
 }
 
-type AboutWord<Type> = { readonly type: Type; readonly word: string } & Timed;
+type AboutWord<Type> = { readonly type: Type; readonly word: string } & MuteTiming;
 
 const rejections = ['too-many-muted-words'] as const;
 type Entry<Type extends string> = CommandEntry<AboutWord<Type>, MutedWordsState, (typeof rejections)[number]>;
@@ -24,7 +24,7 @@ function entry<const Type extends string>(type: Type, decide: Entry<Type>['decid
     type,
     format: 6,
     parse(body) {
-      const [word, timed] = [parsed(body['word'], storableText), parseTimed(body)];
+      const [word, timed] = [parsed(body['word'], storableText), parseMuteTiming(body)];
       return word && timed ? { type, word, ...timed } : undefined;
     },
     fingerprintFields: ({ word, term }) => [word, term?.seconds ?? null],

@@ -8,20 +8,20 @@ import { isUpgrading } from './during-upgrade.ts';
 import { conversionOf, listFilters } from './list-filters.ts';
 import { secondsMin } from '../relationships/mute-duration.ts';
 
-const firstLookMs = 5_000;
+const firstCheckMs = 5_000;
 const pauseMs = 1_000;
 
 type Ports = Pick<GatewayServices, 'database' | 'commands' | 'clock' | 'logger'> & { readonly cluster: Pick<ClusterView, 'nodes'> };
 
 /** Returns what stops it. */
-export function startEndingMutes(ports: Ports): () => Promise<void> {
+export function startMuteExpiry(ports: Ports): () => Promise<void> {
   const failure = 'mutes whose time is up could not be ended: it is tried every minute';
   // No mute that begins between two looks ends before the second.
-  return repeat(ports, { firstMs: firstLookMs, everyMs: secondsMin * 1_000, failure }, (signal) => endDue(ports, signal));
+  return repeat(ports, { firstMs: firstCheckMs, everyMs: secondsMin * 1_000, failure }, (signal) => expireDue(ports, signal));
 }
 
 /** Actors of suspended accounts decide nothing: their mutes end when they are back. */
-const nextEnds = `
+const nextExpiries = `
   (select muter as owner, muted, null as word, until from ${live}.mute_ends where not ${isInactive('mute_ends.muter')} order by until limit 100)
   union all
   (select user_id, null, word, until from ${live}.muted_words
@@ -29,9 +29,9 @@ const nextEnds = `
   order by until limit 100`;
 
 /** Returns in how many milliseconds there is more to do. */
-async function endDue(ports: Ports, signal: AbortSignal): Promise<number> {
+async function expireDue(ports: Ports, signal: AbortSignal): Promise<number> {
   const { database, commands, clock } = ports;
-  const ends = await database.query<{ owner: UserId; muted: UserId | null; word: string; until: string }>({ text: nextEnds });
+  const ends = await database.query<{ owner: UserId; muted: UserId | null; word: string; until: string }>({ text: nextExpiries });
   for (const { owner, muted, word, until } of ends) {
     const due = Number(until);
     if (due > clock.now() || signal.aborted) return Math.max(due - clock.now(), pauseMs);

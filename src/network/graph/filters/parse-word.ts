@@ -1,7 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import { patternOf } from './patterns.ts';
 
-const saysSomething = /[\p{L}\p{N}\p{So}\p{Sc}]/u;
+const hasWordOrSymbol = /[\p{L}\p{N}\p{So}\p{Sc}]/u;
 /** Taken as it stands it would hide nothing, and its writer would not know why. */
 const regularExpression = /^\/.+\/[a-z]{0,3}$|[.)\]][*+]|\\[bdsw]|\S\|\S|\[.+-.+\]|^\^\p{L}|\p{L}\*$/iu;
 /** Some characters unfold into whole phrases, and a key of PostgreSQL has a limit. */
@@ -13,5 +13,5 @@ export function parseMutedWord(typed: string): { readonly word: string } | 'word
   if (word.length > limits.mutedWordLengthMax) return 'word-invalid';
   if (regularExpression.test(word)) return 'word-is-expression';
   const pattern = patternOf(word);
-  return saysSomething.test(pattern) && Buffer.byteLength(pattern) <= patternBytesMax ? { word } : 'word-invalid';
+  return hasWordOrSymbol.test(pattern) && Buffer.byteLength(pattern) <= patternBytesMax ? { word } : 'word-invalid';
 }

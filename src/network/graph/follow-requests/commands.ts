@@ -40,7 +40,7 @@ const changes: Changes<LockState> = {
   AccountUnlocked: (state) => (state.locked = false),
 };
 
-export const lockCommands = {
+export const followRequestCommands = {
   initial: { locked: false } as LockState,
   rejections: [],
   commands: [

@@ -8,17 +8,17 @@ export const mayBeginFollows: readonly EventType[] = ['UserFollowed', 'FollowerA
 export const changesFollowers: readonly EventType[] = [...mayBeginFollows, 'FollowerRemoved'];
 
 /** `begun`: whose follows the event has begun. */
-export function asFollowsInForce<Happened extends Logged>(happened: Happened, begun: readonly UserId[] = []): Happened | Happened[] {
-  const { event, user } = happened;
+export function toEffectiveFollows<Enriched extends Logged>(enriched: Enriched, begun: readonly UserId[] = []): Enriched | Enriched[] {
+  const { event, user } = enriched;
   switch (event.type) {
     case 'UserFollowed':
-      return begun.length > 0 ? happened : { ...happened, event: { type: 'CommandNoted' }, request: event };
+      return begun.length > 0 ? enriched : { ...enriched, event: { type: 'CommandNoted' }, request: event };
     case 'FollowerAccepted':
     case 'AccountUnlocked':
-      return begun.map((follower) => ({ ...happened, user: follower, event: { type: 'UserFollowed', followeeId: user } }));
+      return begun.map((follower) => ({ ...enriched, user: follower, event: { type: 'UserFollowed', followeeId: user } }));
     case 'FollowerRemoved':
-      return { ...happened, user: event.followerId, event: { type: 'UserUnfollowed', followeeId: user } };
+      return { ...enriched, user: event.followerId, event: { type: 'UserUnfollowed', followeeId: user } };
     default:
-      return happened;
+      return enriched;
   }
 }

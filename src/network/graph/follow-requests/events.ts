@@ -12,7 +12,7 @@ type FollowerAccepted = { readonly type: 'FollowerAccepted'; readonly followerId
 /** Ends a follow or a request. */
 type FollowerRemoved = { readonly type: 'FollowerRemoved'; readonly followerId: UserId };
 
-export const lockEvents = {
+export const followRequestEvents = {
   AccountLocked: bareEvent<AccountLocked>('AccountLocked', 4),
   AccountUnlocked: bareEvent<AccountUnlocked>('AccountUnlocked', 4),
   FollowerAccepted: eventAbout<FollowerAccepted>('FollowerAccepted', 'followerId', 4),

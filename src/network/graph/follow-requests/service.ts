@@ -16,7 +16,7 @@ export async function setAccountLocked(
 }
 
 export async function acceptFollower(context: Context, input: OtherUserInput): Promise<RelationshipResult> {
-  return onceInForce(
+  return onceApplied(
     context,
     await changeRelationship(context, input, (followerId) => ({ type: 'AcceptFollower', followerId }), findOther),
   );
@@ -24,11 +24,11 @@ export async function acceptFollower(context: Context, input: OtherUserInput): P
 
 /** Also declines a follow request. */
 export async function removeFollower(context: Context, input: OtherUserInput): Promise<RelationshipResult> {
-  return onceInForce(context, await changeRelationship(context, input, (followerId) => ({ type: 'RemoveFollower', followerId })));
+  return onceApplied(context, await changeRelationship(context, input, (followerId) => ({ type: 'RemoveFollower', followerId })));
 }
 
 /** These changes decide who can read followers-only posts, so they should apply at every gateway before they are confirmed. */
-async function onceInForce({ services }: Context, result: RelationshipResult): Promise<RelationshipResult> {
+async function onceApplied({ services }: Context, result: RelationshipResult): Promise<RelationshipResult> {
   if (result.ok && result.position) await services.caughtUp.waitFor(['network'], result.position, limits.caughtUpTimeoutMs);
   return result;
 }

@@ -43,4 +43,4 @@ const followRequests: ReadModelTable = {
   onAccountDeletion: 'in-batches',
 };
 
-export const lockTables = [locks, acceptances, followRequests];
+export const followRequestTables = [locks, acceptances, followRequests];

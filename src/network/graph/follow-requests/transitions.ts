@@ -11,7 +11,7 @@ import { inSchema } from '../../../projections/tables/table-sql.ts';
 import { mayBeginFollows } from './effective-follows.ts';
 import { follows } from '../follows/table.ts';
 
-function* movesOf(schema: SchemaName, commits: readonly RecordedCommit[]): Generator<Write> {
+function* transitionsOf(schema: SchemaName, commits: readonly RecordedCommit[]): Generator<Write> {
   const [followed, admitting] = [new Set<UserId>(), new Set<UserId>()];
   for (const { stream, events } of commits) {
     for (const event of events) {
@@ -24,33 +24,34 @@ function* movesOf(schema: SchemaName, commits: readonly RecordedCommit[]): Gener
     text: inSchema(sql, schema),
     values,
   });
-  if (followed.size > 0) yield statement('hold back', holdBackNew, plainArray([...followed]), String(placeOfEvent(commits[0]!.commit, 0)));
-  if (admitting.size > 0) yield statement('let in', letIn, plainArray([...admitting]));
+  if (followed.size > 0)
+    yield statement('hold back', demoteNewFollows, plainArray([...followed]), String(placeOfEvent(commits[0]!.commit, 0)));
+  if (admitting.size > 0) yield statement('let in', promoteRequests, plainArray([...admitting]));
 }
 
-const waits = `(exists (select from schema.locks where user_id = wish.followee and locks.place < wish.place and ended is null)
+const isPending = `(exists (select from schema.locks where user_id = wish.followee and locks.place < wish.place and ended is null)
   and not exists (select from schema.acceptances yes where (yes.followee, yes.follower) = (wish.followee, wish.follower) and yes.place > wish.place))`;
 
 /** `change` changes `follows` by the rows of `moved`, and the counts of users follow. */
-function moving(moved: string, change: string, sign: '+' | '-'): string {
+function withCounts(moved: string, change: string, sign: '+' | '-'): string {
   return countingSql(change, countsOf([follows]), sign).replace('with', () => `with ${moved},`);
 }
 
-const holdBack = (which: string) =>
-  moving(
-    `moved as (select * from schema.follows wish where ${which} and ${waits}),
+const demoteFollows = (which: string) =>
+  withCounts(
+    `moved as (select * from schema.follows wish where ${which} and ${isPending}),
       kept as (insert into schema.follow_requests select * from moved on conflict do nothing)`,
     'delete from schema.follows using moved where (follows.follower, follows.followee) = (moved.follower, moved.followee)',
     '-',
   );
 
-const holdBackNew = holdBack('followee = any($1::uuid[]) and place >= $2');
+const demoteNewFollows = demoteFollows('followee = any($1::uuid[]) and place >= $2');
 
-const letIn = moving(
-  `moved as (delete from schema.follow_requests wish where followee = any($1::uuid[]) and not ${waits} returning *)`,
+const promoteRequests = withCounts(
+  `moved as (delete from schema.follow_requests wish where followee = any($1::uuid[]) and not ${isPending} returning *)`,
   'insert into schema.follows select * from moved on conflict do nothing',
   '+',
 );
 
 /** Moves rows between the two tables. */
-export const movingOfFollows: AfterBatchHook = { after: mayBeginFollows, statements: movesOf, afterLoad: holdBack('true') };
+export const followTransitions: AfterBatchHook = { after: mayBeginFollows, statements: transitionsOf, afterLoad: demoteFollows('true') };

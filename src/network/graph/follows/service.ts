@@ -37,6 +37,6 @@ async function hasBlockWith(otherId: UserId, context: Context): Promise<boolean>
 /** The viewer's actor does not learn when the other user ends a follow, so it may still hold one. */
 async function hasNoFollow(followeeId: UserId, position: Position, context: Context): Promise<boolean> {
   await waitForAtLeast(context, ['network'], position);
-  const { follows: isInForce, requested } = await context.loaders.relations.clear(followeeId).load(followeeId);
-  return !isInForce && !requested;
+  const { follows: isFollowing, requested } = await context.loaders.relations.clear(followeeId).load(followeeId);
+  return !isFollowing && !requested;
 }

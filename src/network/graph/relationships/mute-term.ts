@@ -1,25 +1,25 @@
 import { isRecord } from '../../../platform/json.ts';
 
 /** How long a mute lasts. `seconds` is the wish; `until`, in milliseconds since the epoch, is what the gateway made of it at this try. */
-export interface Term {
+export interface MuteDuration {
   readonly seconds: number;
   readonly until: number;
 }
 
 /** What commands about muted people and words may say of time. */
-export interface Timed {
+export interface MuteTiming {
   /** Of a mute; without one it is for good. */
-  readonly term?: Term;
+  readonly term?: MuteDuration;
   /** Of an unmute because time is up: the `until` that was read. A mute that has got another end since then stays. */
   readonly due?: number;
 }
 
-const isWhole = (value: unknown): value is number => Number.isSafeInteger(value);
+const isInteger = (value: unknown): value is number => Number.isSafeInteger(value);
 
 /** Undefined if it is malformed. */
-export function parseTimed({ term, due }: Readonly<Record<string, unknown>>): Timed | undefined {
-  if (due !== undefined) return isWhole(due) ? { due } : undefined;
+export function parseMuteTiming({ term, due }: Readonly<Record<string, unknown>>): MuteTiming | undefined {
+  if (due !== undefined) return isInteger(due) ? { due } : undefined;
   if (term === undefined) return {};
   const { seconds, until } = isRecord(term) ? term : {};
-  return isWhole(seconds) && isWhole(until) ? { term: { seconds, until } } : undefined;
+  return isInteger(seconds) && isInteger(until) ? { term: { seconds, until } } : undefined;
 }

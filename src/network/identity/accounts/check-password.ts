@@ -27,7 +27,7 @@ export async function checkPassword(
   const handle = readHandle(typedHandle);
   return attempt(services, [handle ?? typedHandle.toLowerCase(), clientInfo.address], async () => {
     await ready();
-    return whoHas(handle ?? nobody, password, services);
+    return verifyCredentials(handle ?? nobody, password, services);
   });
 }
 
@@ -44,7 +44,7 @@ export function checkPasswordByEmail(
   return attempt(services, [attemptNameOf(email), clientInfo.address], async () => {
     await ready();
     const owners = await findOwners(services.database, email);
-    return whoHas(owners.length === 1 ? owners[0]!.handle : nobody, password, services);
+    return verifyCredentials(owners.length === 1 ? owners[0]!.handle : nobody, password, services);
   });
 }
 
@@ -60,7 +60,7 @@ function attemptNameOf(email: string): string {
 export async function confirmPassword({ services, session, loaders }: Context, password: string): Promise<boolean> {
   if (session === null) throw apiError('UNAUTHENTICATED');
   const viewer = await loaders.users.load(session.userId);
-  const check = () => whoHas(viewer?.handle ?? nobody, password, services);
+  const check = () => verifyCredentials(viewer?.handle ?? nobody, password, services);
   return (await attempt(services, [session.userId, session.sessionId], check)) !== null;
 }
 
@@ -88,7 +88,7 @@ export async function attempt(
   });
 }
 
-async function whoHas(handle: Handle, password: string, { passwords, database }: NetworkServices): Promise<Credentials | null> {
+async function verifyCredentials(handle: Handle, password: string, { passwords, database }: NetworkServices): Promise<Credentials | null> {
   const recorded = await findCredentials(database, handle);
   const possible = [...password].length <= limits.passwordLengthMax;
   const fits = await passwords.verify(possible ? password : '', (possible && recorded?.passwordHash) || null);

@@ -4,8 +4,8 @@ import type { Operated } from '../../model/operated.ts';
 import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
 import type { Changes, CommandEntry } from '../../../actors/decider.ts';
 import { formatOfOperators, parseOperated } from '../../model/operated.ts';
-import { areFaces } from './events.ts';
-import type { Faces } from './events.ts';
+import { areProfileImages } from './events.ts';
+import type { ProfileImages } from './events.ts';
 
 /** UTF-16 units of a display name, a bio and a password hash as they travel: what the gateway lets through, and argon2id with room to grow. */
 const nameLengthMax = 4_096;
@@ -30,7 +30,7 @@ export type RegisterUser = {
 /** What is absent stays as it is. */
 export type UpdateProfile = { readonly type: 'UpdateProfile'; readonly name?: string; readonly bio?: string };
 /** The same with pictures, which older nodes would pass over. */
-export type ChangeFaces = { readonly type: 'ChangeFaces'; readonly faces: Faces } & Omit<UpdateProfile, 'type'>;
+export type ChangeFaces = { readonly type: 'ChangeFaces'; readonly faces: ProfileImages } & Omit<UpdateProfile, 'type'>;
 
 /** The gateway has demanded a proof. */
 export type ChangePassword = {
@@ -92,18 +92,18 @@ const updateProfile: Entry<UpdateProfile> = {
       : accept({ type: 'ProfileChanged', ...(name !== undefined && { name }), ...(bio !== undefined && { bio }) }),
 };
 
-const changeFaces: Entry<ChangeFaces> = {
+const changeProfileImages: Entry<ChangeFaces> = {
   type: 'ChangeFaces',
   rateLimit: 'profile',
   format: 6,
   parse(body) {
     const texts = updateProfile.parse(body);
-    return texts && areFaces(body['faces']) ? { ...texts, type: 'ChangeFaces', faces: body['faces'] } : undefined;
+    return texts && areProfileImages(body['faces']) ? { ...texts, type: 'ChangeFaces', faces: body['faces'] } : undefined;
   },
   fingerprintFields: ({ name, bio, faces: { avatar, header } }) => [
     name ?? null,
     bio ?? null,
-    ...[avatar, header].map((face) => (face === null ? '' : (face?.id ?? null))),
+    ...[avatar, header].map((image) => (image === null ? '' : (image?.id ?? null))),
   ],
   conflictKey: () => undefined,
   decide: ({ faces, ...texts }) => accept({ ...texts, ...faces, type: 'ProfileChanged' }),
@@ -198,6 +198,6 @@ const changes: Changes<AccountState> = {
 export const accountCommands = {
   initial: { registered: false, standing: 'active' } as AccountState,
   rejections,
-  commands: [registerUser, updateProfile, changeFaces, changePassword, endSessions, deleteAccount, suspendAccount, restoreAccount],
+  commands: [registerUser, updateProfile, changeProfileImages, changePassword, endSessions, deleteAccount, suspendAccount, restoreAccount],
   changes,
 } as const;

@@ -13,10 +13,10 @@ export type UserRegistered = {
   readonly passwordHash: string;
 };
 /** What is absent stays as it was. */
-export type ProfileChanged = { readonly type: 'ProfileChanged'; readonly name?: string; readonly bio?: string } & Faces;
+export type ProfileChanged = { readonly type: 'ProfileChanged'; readonly name?: string; readonly bio?: string } & ProfileImages;
 /** The pictures of a profile. Null takes one away. */
-export type Faces = { [Face in (typeof faces)[number]]?: Picture | null };
-export const faces = ['avatar', 'header'] as const;
+export type ProfileImages = { [Kind in (typeof profileImageKinds)[number]]?: Picture | null };
+export const profileImageKinds = ['avatar', 'header'] as const;
 /** It ends the sessions that were open, as do the next three, but for one: `keptSession`, by the hash of its token. */
 export type PasswordChanged = {
   readonly type: 'PasswordChanged';
@@ -44,17 +44,17 @@ export const accountEvents = {
     fromFields: ([handle, name, passwordHash]) => ({ type: 'UserRegistered', handle, name, passwordHash }),
   }),
 
-  ProfileChanged: defineEvent<ProfileChanged, [string | null, string | null, Faces?]>({
+  ProfileChanged: defineEvent<ProfileChanged, [string | null, string | null, ProfileImages?]>({
     version: 2,
     generation: 4,
-    personal: ['name', 'bio', ...faces],
-    oldest: (event) => (facesOf(event) ? { version: 2, generation: 4 } : { version: 1, generation: 2 }),
+    personal: ['name', 'bio', ...profileImageKinds],
+    oldest: (event) => (profileImagesOf(event) ? { version: 2, generation: 4 } : { version: 1, generation: 2 }),
     toFields(event) {
-      const [name, bio, changed] = [event.name ?? null, event.bio ?? null, facesOf(event)];
+      const [name, bio, changed] = [event.name ?? null, event.bio ?? null, profileImagesOf(event)];
       return changed ? [name, bio, changed] : [name, bio];
     },
     fits: ([name, bio, ...rest]) =>
-      [name, bio].every((field) => field === null || isText(field)) && rest.length <= 1 && rest.every(areFaces),
+      [name, bio].every((field) => field === null || isText(field)) && rest.length <= 1 && rest.every(areProfileImages),
     fromFields: ([name, bio, changed]) => ({
       type: 'ProfileChanged',
       ...(name !== null && { name }),
@@ -108,13 +108,14 @@ export const accountEvents = {
 };
 
 /** The pictures that change, to be spread over a row of the user; undefined if none does. */
-export function facesOf({ avatar, header }: Faces): Faces | undefined {
+export function profileImagesOf({ avatar, header }: ProfileImages): ProfileImages | undefined {
   if (avatar === undefined && header === undefined) return undefined;
   return { ...(avatar !== undefined && { avatar }), ...(header !== undefined && { header }) };
 }
 
-export function areFaces(value: unknown): value is Faces {
-  const fits = ([name, picture]: [string, unknown]) => faces.some((face) => face === name) && (picture === null || isPicture(picture));
+export function areProfileImages(value: unknown): value is ProfileImages {
+  const fits = ([name, picture]: [string, unknown]) =>
+    profileImageKinds.some((kind) => kind === name) && (picture === null || isPicture(picture));
   return isRecord(value) && Object.entries(value).every(fits);
 }
 

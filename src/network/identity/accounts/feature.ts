@@ -1,19 +1,19 @@
 import type { Feature } from '../../model/feature.ts';
-import { absences } from './inactive-accounts.ts';
+import { inactiveAccounts } from './inactive-accounts.ts';
 import { challengesTable } from './challenges.ts';
 import { accountCommands } from './commands.ts';
 import { accountErrors } from './errors.ts';
 import { accountEvents } from './events.ts';
-import { users, recoveryCodes, proofsOfSessions } from './table.ts';
-import { waysInCommands } from './sign-in-methods.ts';
+import { users, recoveryCodes, reauthenticationColumn } from './table.ts';
+import { signInMethodCommands } from './sign-in-methods.ts';
 
 export const accountsFeature: Feature<'accounts'> = {
   events: accountEvents,
-  commands: [accountCommands, waysInCommands],
+  commands: [accountCommands, signInMethodCommands],
   errors: accountErrors,
-  tables: [users, recoveryCodes, absences],
+  tables: [users, recoveryCodes, inactiveAccounts],
   state: {
-    migrations: [proofsOfSessions, challengesTable],
+    migrations: [reauthenticationColumn, challengesTable],
     tables: [
       {
         name: 'starling.challenges',
@@ -31,6 +31,10 @@ export const accountsFeature: Feature<'accounts'> = {
 
 declare module '../../model/feature.ts' {
   interface FeatureTypes {
-    accounts: { events: typeof accountEvents; commands: [typeof accountCommands, typeof waysInCommands]; errors: typeof accountErrors };
+    accounts: {
+      events: typeof accountEvents;
+      commands: [typeof accountCommands, typeof signInMethodCommands];
+      errors: typeof accountErrors;
+    };
   }
 }

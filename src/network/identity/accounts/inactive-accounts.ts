@@ -1,7 +1,7 @@
 import { readModelTable } from '../../model/table.ts';
 
 /** Whom nobody sees: users who are suspended, or whose account is deleted. */
-export const absences = readModelTable({
+export const inactiveAccounts = readModelTable({
   name: 'absences',
   columns: {
     user_id: 'uuid not null',

@@ -6,7 +6,7 @@ import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { isCommandLine } from '../roles/caller.ts';
 import type { Caller } from '../roles/caller.ts';
-import { admitModerator } from '../roles/roles.ts';
+import { requireModerator } from '../roles/roles.ts';
 import type { Role } from '../roles/roles.ts';
 
 // Reset links and invitations are valid only while their issuer has held the role without interruption. This is checked against the
@@ -23,7 +23,7 @@ export interface Issuer {
 export const commandLine: Issuer = { id: null, role: 'OPERATOR', term: null };
 
 /** A signed-in caller must be a moderator or an operator. @throws UNAUTHENTICATED @throws FORBIDDEN */
-export async function admitIssuer(caller: Caller): Promise<Issuer> {
+export async function authorizeIssuer(caller: Caller): Promise<Issuer> {
   if (isCommandLine(caller)) return commandLine;
   const { services } = caller;
   const id = viewerOf(caller);
@@ -31,7 +31,7 @@ export async function admitIssuer(caller: Caller): Promise<Issuer> {
   await waitForLogTail(services);
   // The term is read first, so a concurrent demotion either fails the role check or ends this term.
   const [current] = await services.database.query<{ term: number }>({ text: `select ${termOf('$1', '$2')} as term`, values: [id, role] });
-  await admitModerator(caller);
+  await requireModerator(caller);
   return { id, role, term: current!.term };
 }
 

@@ -6,7 +6,7 @@ import type { AppGrant } from '../../../gateway/sessions/sessions.ts';
 import type { Context } from '../../model/context.ts';
 import { fail } from '../../model/result.ts';
 import type { Failure, Success } from '../../model/result.ts';
-import { setProvedAt } from './reauthentication.ts';
+import { setAuthenticatedAt } from './reauthentication.ts';
 import type { Credentials } from './queries.ts';
 
 export interface OpenedSession {
@@ -18,12 +18,12 @@ export interface OpenedSession {
 /** `suspendedId` is set if the user has authenticated, but is suspended. */
 export type SessionResult = (Success & OpenedSession) | (Failure & { readonly suspendedId?: UserId });
 
-/** The last step of every sign-in method. `provedAt`: when the user authenticated, if that was before this request. */
-export async function letIn(context: Context, credentials: Credentials, provedAt?: number): Promise<SessionResult> {
+/** The last step of every sign-in method. `authenticatedAt`: when the user authenticated, if that was before this request. */
+export async function completeSignIn(context: Context, credentials: Credentials, authenticatedAt?: number): Promise<SessionResult> {
   const { services } = context;
   if (credentials.suspended) return { ...fail('account-suspended'), suspendedId: credentials.userId };
   const position: Position = (await services.readModel.position('network')) ?? startOfLog(services.logId);
-  return { ok: true, position, ...signIn(context, credentials.userId, credentials.sessionsFrom, undefined, provedAt) };
+  return { ok: true, position, ...signIn(context, credentials.userId, credentials.sessionsFrom, undefined, authenticatedAt) };
 }
 
 /**
@@ -35,11 +35,11 @@ export function signIn(
   userId: UserId,
   place: string,
   app?: AppGrant,
-  provedAt?: number,
+  authenticatedAt?: number,
 ): OpenedSession {
   const opened = services.sessions.open(userId, { place, device: app?.name ?? deviceOf(clientInfo.userAgent), app });
   const session = opened.then(async ({ token, session: { sessionId, expiresAt } }) => {
-    if (provedAt !== undefined) await setProvedAt(services.database, sessionId, provedAt);
+    if (authenticatedAt !== undefined) await setAuthenticatedAt(services.database, sessionId, authenticatedAt);
     return { token, expiresAt };
   });
   // Whoever awaits it reports the error. A new account exists regardless.

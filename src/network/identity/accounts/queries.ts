@@ -6,7 +6,7 @@ import type { UserColumns, UserRow } from '../../model/user-row.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow } from '../../model/user-row.ts';
 import { live } from '../../model/live-schema.ts';
-import type { KeptWays } from './sign-in-methods.ts';
+import type { KeptSignInMethods } from './sign-in-methods.ts';
 
 /** What a log-in needs to know of a user. */
 export interface Credentials {
@@ -52,9 +52,9 @@ export async function findCredentials(session: Session, who: Handle | UserId, by
 }
 
 /** The ways in that a user has had since this place of the log, or longer. */
-export async function findWaysUpTo(session: Session, userId: UserId, place: string): Promise<KeptWays> {
+export async function findSignInMethodsUpTo(session: Session, userId: UserId, place: string): Promise<KeptSignInMethods> {
   const old = (table: string) => `from ${live}.${table} where user_id = $1 and place <= $2`;
-  const [found] = await session.query<KeptWays>({
+  const [found] = await session.query<KeptSignInMethods>({
     text: `select array(select key_id ${old('passkeys')} union all select code_hash ${old('recovery_codes')}) as kept,
       exists (select ${old('identities')}) as "keepsIdentity"`,
     values: [userId, place],

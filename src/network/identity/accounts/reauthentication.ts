@@ -12,7 +12,11 @@ import { confirmPassword } from './check-password.ts';
  * Returns a failure unless the password is right or, without one, the user has authenticated recently. `field` names the password in the input.
  * @throws UNAUTHENTICATED @throws RATE_LIMITED
  */
-export async function demandProof(context: Context, password?: string | null, field = 'password'): Promise<Failure | undefined> {
+export async function requireReauthentication(
+  context: Context,
+  password?: string | null,
+  field = 'password',
+): Promise<Failure | undefined> {
   if (context.session?.app) return fail('proof-needed');
   if (typeof password === 'string')
     return (await confirmPassword(context, password))
@@ -27,15 +31,15 @@ export async function demandProof(context: Context, password?: string | null, fi
 }
 
 /** Records that the viewer has just authenticated. */
-export async function noteProof(context: Context): Promise<Result> {
+export async function recordReauthentication(context: Context): Promise<Result> {
   const { database, clock } = context.services;
   viewerOf(context);
-  await setProvedAt(database, context.session!.sessionId, clock.now());
+  await setAuthenticatedAt(database, context.session!.sessionId, clock.now());
   return { ok: true };
 }
 
 /** `time`: milliseconds since the epoch. */
-export async function setProvedAt(database: Session, sessionId: string, time: number): Promise<void> {
+export async function setAuthenticatedAt(database: Session, sessionId: string, time: number): Promise<void> {
   await database.query({
     text: 'update starling.sessions set proved_at = $2 where token_hash = $1',
     values: [Buffer.from(sessionId, 'base64url'), time],

@@ -3,7 +3,7 @@ import type { Translate } from '../../../i18n/catalogue.ts';
 import { findAddress } from '../email/queries.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { countMail } from '../../instance/mail/rate-limits.ts';
-import type { Letter } from '../../instance/mail/compose.ts';
+import type { MailContent } from '../../instance/mail/compose.ts';
 
 export type SecurityChange =
   | { readonly kind: 'passkey-added' | 'provider-linked' | 'recovery-code-created' | 'method-removed' }
@@ -20,13 +20,13 @@ export async function sendSecurityNotice(services: NetworkServices, userId: User
     const owner = mail.on ? await findAddress(database, userId) : undefined;
     if (owner === undefined) return;
     const { allowed } = await countMail(services, 'security notices of user', `${userId} ${owner.address} ${change.kind}`);
-    if (allowed) await mail.toUsers([userId], (t, site) => letterFor(change, t, site, owner.handle));
+    if (allowed) await mail.toUsers([userId], (t, site) => contentFor(change, t, site, owner.handle));
   } catch (error) {
     logger.warn({ err: error, kind: change.kind }, 'a security notice could not be queued');
   }
 }
 
-function letterFor(change: SecurityChange, t: Translate, site: string, handle: string): Letter {
+function contentFor(change: SecurityChange, t: Translate, site: string, handle: string): MailContent {
   const advice = t('If this was not you, change your password and review your settings:');
   switch (change.kind) {
     case 'passkey-added':

@@ -9,7 +9,7 @@ import { parseDigest, parsePasswordHash } from './commands.ts';
 export const noPassword = '!';
 
 /** The actor counts the ways in, so that two requests cannot each remove the last but one. */
-export interface WaysState {
+export interface SignInMethodsState {
   hasPassword: boolean;
   /** Their ids. Replaced and never changed: all who have none share one list. */
   passkeys: readonly string[];
@@ -21,27 +21,27 @@ export interface WaysState {
 type RemovePassword = { readonly type: 'RemovePassword'; readonly keptSession: string };
 type MakeRecoveryCode = { readonly type: 'MakeRecoveryCode'; readonly codeHash: string };
 type RecoverAccount = { readonly type: 'RecoverAccount'; readonly codeHash: string; readonly passwordHash: string };
-type ResetWaysIn = { readonly type: 'ResetWaysIn'; readonly passwordHash: string } & KeptWays & Operated;
+type ResetWaysIn = { readonly type: 'ResetWaysIn'; readonly passwordHash: string } & KeptSignInMethods & Operated;
 
-export interface KeptWays {
+export interface KeptSignInMethods {
   /** Ids of passkeys, and the hash of a recovery code. */
   readonly kept: readonly string[];
   readonly keepsIdentity: boolean;
 }
 
 const rejections = ['last-way-in', 'wrong-recovery-code'] as const;
-export type WayEntry<Command extends { readonly type: string }, No extends string = never> = CommandEntry<
+export type SignInMethodEntry<Command extends { readonly type: string }, No extends string = never> = CommandEntry<
   Command,
-  WaysState,
+  SignInMethodsState,
   No | (typeof rejections)[number]
 >;
 
 /** `removal` takes one way in away. */
-export function unlessLast({ hasPassword, passkeys, hasIdentity }: WaysState, removal: UserEvent): Decision<'last-way-in'> {
+export function unlessLast({ hasPassword, passkeys, hasIdentity }: SignInMethodsState, removal: UserEvent): Decision<'last-way-in'> {
   return Number(hasPassword) + passkeys.length + Number(hasIdentity) > 1 ? accept(removal) : reject('last-way-in');
 }
 
-const removePassword: WayEntry<RemovePassword> = {
+const removePassword: SignInMethodEntry<RemovePassword> = {
   type: 'RemovePassword',
   format: 6,
   parse(body) {
@@ -54,7 +54,7 @@ const removePassword: WayEntry<RemovePassword> = {
     state.hasPassword ? unlessLast(state, { type: 'PasswordChanged', passwordHash: noPassword, keptSession }) : accept(),
 };
 
-const makeRecoveryCode: WayEntry<MakeRecoveryCode> = {
+const makeRecoveryCode: SignInMethodEntry<MakeRecoveryCode> = {
   type: 'MakeRecoveryCode',
   format: 6,
   parse(body) {
@@ -66,7 +66,7 @@ const makeRecoveryCode: WayEntry<MakeRecoveryCode> = {
   decide: ({ codeHash }) => accept({ type: 'RecoveryCodeMade', codeHash }),
 };
 
-const recoverAccount: WayEntry<RecoverAccount> = {
+const recoverAccount: SignInMethodEntry<RecoverAccount> = {
   type: 'RecoverAccount',
   rateLimit: 'unlimited',
   format: 6,
@@ -84,7 +84,7 @@ const recoverAccount: WayEntry<RecoverAccount> = {
 };
 
 /** Takes an account back from a thief. It names what stays and is one commit, so that no way in can add another meanwhile. */
-const resetWaysIn: WayEntry<ResetWaysIn> = {
+const resetSignInMethods: SignInMethodEntry<ResetWaysIn> = {
   type: 'ResetWaysIn',
   rateLimit: 'unlimited',
   format: 6,
@@ -105,16 +105,16 @@ const resetWaysIn: WayEntry<ResetWaysIn> = {
   },
 };
 
-const changes: Changes<WaysState> = {
+const changes: Changes<SignInMethodsState> = {
   UserRegistered: (state, { passwordHash }) => void (state.hasPassword = passwordHash !== noPassword),
   PasswordChanged: (state, { passwordHash }) => void (state.hasPassword = passwordHash !== noPassword),
   RecoveryCodeMade: (state, { codeHash }) => void (state.recoveryCode = codeHash),
   RecoveryCodeUsed: (state) => void (state.recoveryCode = null),
 };
 
-export const waysInCommands = {
-  initial: { hasPassword: false, passkeys: [], hasIdentity: false, recoveryCode: null } as WaysState,
+export const signInMethodCommands = {
+  initial: { hasPassword: false, passkeys: [], hasIdentity: false, recoveryCode: null } as SignInMethodsState,
   rejections,
-  commands: [removePassword, makeRecoveryCode, recoverAccount, resetWaysIn],
+  commands: [removePassword, makeRecoveryCode, recoverAccount, resetSignInMethods],
   changes,
 } as const;

@@ -80,7 +80,7 @@ export const recoveryCodes = readModelTable({
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
-export const proofsOfSessions: StateTableSql = {
+export const reauthenticationColumn: StateTableSql = {
   name: 'proofs of sessions',
   schema: 'starling',
   // Milliseconds since the epoch; null while the log-in is the last proof.

@@ -8,8 +8,8 @@ import type { NetworkServices } from '../../model/context.ts';
 import { countMail } from '../../instance/mail/rate-limits.ts';
 import { enqueue } from '../../instance/mail/queue.ts';
 import { compose } from '../../instance/mail/compose.ts';
-import type { WriteLetter } from '../../instance/mail/compose.ts';
-import { dropLinks, findOpenLinks, makeLink, takeLink } from './links.ts';
+import type { MailTemplate } from '../../instance/mail/compose.ts';
+import { deleteLinks, findOpenLinks, createLink, consumeLink } from './links.ts';
 import type { Link } from './links.ts';
 import type { Recipient } from '../../instance/mail/recipient.ts';
 import { findAddress, lockAddress, setEstablished, storeAddress } from './queries.ts';
@@ -28,9 +28,9 @@ export async function proposeAddress(
   await waitForLogTail(services);
   await services.mail.transaction(async (session, send) => {
     await lockAddress(session, userId);
-    await dropLinks(session, userId, ['confirm']);
+    await deleteLinks(session, userId, ['confirm']);
     const goodForMs = limits.confirmLinkMs;
-    const link = await makeLink(session, services.random, { purpose: 'confirm', userId, recipient, goodForMs });
+    const link = await createLink(session, services.random, { purpose: 'confirm', userId, recipient, goodForMs });
     if (link === undefined) return;
     await send({ ...recipient, userId }, (t, site) => ({
       subject: t('Confirm your address for {site}', { site }),
@@ -48,7 +48,7 @@ export async function proposeAddress(
 export async function keepUnconfirmed(services: NetworkServices, userId: UserId, recipient: Recipient): Promise<void> {
   await waitForLogTail(services);
   if ((await findOpenLinks(services, userId, 'confirm')).length > 0) return;
-  await makeLink(services.database, services.random, { purpose: 'confirm', userId, recipient, goodForMs: limits.confirmLinkMs });
+  await createLink(services.database, services.random, { purpose: 'confirm', userId, recipient, goodForMs: limits.confirmLinkMs });
 }
 
 /** Puts the address of a link in the place of the user's, or with null none. False if the link was used meanwhile. */
@@ -60,14 +60,14 @@ export async function replaceAddress(
   const tail = await logTail();
   return mail.transaction(async (session, send) => {
     await lockAddress(session, userId);
-    if (confirmed && !(await takeLink(session, confirmed))) return false;
+    if (confirmed && !(await consumeLink(session, confirmed))) return false;
     const old = await findAddress(session, userId);
     await storeAddress(session, userId, confirmed?.recipient ?? null);
-    await dropLinks(session, userId, ['confirm', 'reset']);
+    await deleteLinks(session, userId, ['confirm', 'reset']);
     if (!mail.on || old === undefined || old.address === confirmed?.recipient?.address) return true;
 
     const undo = old.isEstablished
-      ? await makeLink(session, random, {
+      ? await createLink(session, random, {
           purpose: 'undo',
           userId,
           recipient: old,
@@ -85,7 +85,7 @@ export async function replaceAddress(
 export function revokeUndoLinks(database: Database, userId: UserId): Promise<void> {
   return database.transaction({}, async (session) => {
     await lockAddress(session, userId);
-    await dropLinks(session, userId, ['undo']);
+    await deleteLinks(session, userId, ['undo']);
     await setEstablished(session, userId, false);
   });
 }
@@ -96,7 +96,7 @@ export function forgetAddress(database: Database, userId: UserId, siteName: stri
     await lockAddress(session, userId);
     const old = await findAddress(session, userId);
     await storeAddress(session, userId, null);
-    await dropLinks(session, userId, ['confirm', 'reset', 'undo']);
+    await deleteLinks(session, userId, ['confirm', 'reset', 'undo']);
     if (old === undefined) return;
     const { message } = compose(addressChanged(old.handle), old.language, { name: siteName, url: '' });
     await enqueue(session, { userId, address: old.address, message }, limits.mailKeptMs);
@@ -108,19 +108,19 @@ export function restoreAddress({ mail, random }: NetworkServices, undo: Link): P
   const { userId } = undo;
   return mail.transaction(async (session, send) => {
     await lockAddress(session, userId);
-    if (!(await takeLink(session, undo))) return undefined;
+    if (!(await consumeLink(session, undo))) return undefined;
     const displaced = await findAddress(session, userId);
     if (displaced && displaced.address !== undo.recipient?.address) await send(displaced, addressChanged(displaced.handle));
     await storeAddress(session, userId, undo.recipient);
     await setEstablished(session, userId, true);
-    await dropLinks(session, userId, ['confirm', 'reset']);
+    await deleteLinks(session, userId, ['confirm', 'reset']);
     // A thief who changed the address twice holds an undo too. The earlier one wins, whichever is used first.
-    await dropLinks(session, userId, ['undo'], undo);
-    return (await makeLink(session, random, { purpose: 'reset', userId, goodForMs: limits.resetLinkMs }))?.token;
+    await deleteLinks(session, userId, ['undo'], undo);
+    return (await createLink(session, random, { purpose: 'reset', userId, goodForMs: limits.resetLinkMs }))?.token;
   });
 }
 
-function addressChanged(handle: string, undo?: { readonly path: string }): WriteLetter {
+function addressChanged(handle: string, undo?: { readonly path: string }): MailTemplate {
   return (t, site) => ({
     subject: t('Your address on {site} was changed', { site }),
     text: [

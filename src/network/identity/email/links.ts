@@ -52,7 +52,7 @@ type Ports = Pick<GatewayServices, 'database' | 'operators'>;
 const expiresAt = 'floor(extract(epoch from expires_at) * 1000)::float8 as "expiresAt"';
 
 /** Undefined for a user who is unknown, suspended or deleted. */
-export async function makeLink(
+export async function createLink(
   session: Session,
   random: Random,
   { purpose, userId, goodForMs, recipient, place, issuer, endsOnPromotion = false }: NewLink,
@@ -110,12 +110,12 @@ export async function findOpenLinks({ database, operators }: Ports, userId: User
 }
 
 /** Uses a link up. True for one caller alone. */
-export async function takeLink(session: Session, { hash }: Link): Promise<boolean> {
+export async function consumeLink(session: Session, { hash }: Link): Promise<boolean> {
   return (await session.query({ text: 'delete from starling.links where token_hash = $1 returning 1', values: [hash] })).length > 0;
 }
 
 /** `after`: only those that were made later than this one. */
-export async function dropLinks(session: Session, userId: UserId, purposes: readonly Purpose[], after?: Link): Promise<void> {
+export async function deleteLinks(session: Session, userId: UserId, purposes: readonly Purpose[], after?: Link): Promise<void> {
   await session.query({
     text: 'delete from starling.links where user_id = $1 and purpose = any($2) and number > $3',
     values: [userId, purposes, after?.number ?? 0],

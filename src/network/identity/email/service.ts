@@ -9,11 +9,11 @@ import { fail } from '../../model/result.ts';
 import type { Result, Success } from '../../model/result.ts';
 import { loadViewer } from '../../model/viewer.ts';
 import { allowAttempt } from '../accounts/check-password.ts';
-import { demandProof } from '../accounts/reauthentication.ts';
-import { findWaysUpTo } from '../accounts/queries.ts';
+import { requireReauthentication } from '../accounts/reauthentication.ts';
+import { findSignInMethodsUpTo } from '../accounts/queries.ts';
 import { noPassword } from '../accounts/sign-in-methods.ts';
 import { proposeAddress, replaceAddress, restoreAddress } from './confirm.ts';
-import { dropLinks, findLink, findOpenLinks } from './links.ts';
+import { deleteLinks, findLink, findOpenLinks } from './links.ts';
 import type { Link } from './links.ts';
 import { findAddress, storeLanguage } from './queries.ts';
 
@@ -48,7 +48,7 @@ export async function changeEmail(context: Context, input: ChangeEmailInput): Pr
   const recipient = parseRecipient(input.address, input.language);
   if (viewer === null) return fail('account-suspended');
   if (!services.mail.on) return fail('no-mail');
-  const refusal = await demandProof(context, input.password);
+  const refusal = await requireReauthentication(context, input.password);
   if (refusal) return refusal;
   allowAttempt(await countMail(services, 'requests of client', networkOf(clientInfo.address)));
   await proposeAddress(services, viewer, recipient);
@@ -56,7 +56,7 @@ export async function changeEmail(context: Context, input: ChangeEmailInput): Pr
 }
 
 export async function cancelEmailChange(context: Context): Promise<Result> {
-  await dropLinks(context.services.database, viewerOf(context), ['confirm']);
+  await deleteLinks(context.services.database, viewerOf(context), ['confirm']);
   return done;
 }
 
@@ -69,7 +69,7 @@ export async function confirmEmail({ services }: Context, input: { readonly toke
 
 export async function removeEmail(context: Context, input: Pick<ChangeEmailInput, 'password'>): Promise<Result> {
   const viewerId = viewerOf(context);
-  const refusal = await demandProof(context, input.password);
+  const refusal = await requireReauthentication(context, input.password);
   if (refusal) return refusal;
   await replaceAddress(context.services, viewerId, null);
   return done;
@@ -83,7 +83,7 @@ export async function undoEmailChange(
   await waitForLogTail(services);
   const link = await findLink(services, input.token);
   if (link?.purpose !== 'undo') return linkInvalid;
-  const older = await findWaysUpTo(services.database, link.userId, link.place);
+  const older = await findSignInMethodsUpTo(services.database, link.userId, link.place);
   // First, so that the link is still good if this fails. The password ends too, or a thief would come back before the new one is chosen.
   const ended = await sendCommand(context, { type: 'ResetWaysIn', passwordHash: noPassword, ...older }, null, link.userId);
   if (!ended.accepted) return fail(ended.rejection);

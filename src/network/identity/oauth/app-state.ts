@@ -2,7 +2,7 @@ import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
 
 /** The viewer's rows of one kind in `app_notes`, by name. */
-export function notesOf<Value>(kind: string) {
+export function appStateOf<Value>(kind: string) {
   const query = (context: Context, name: string, text: string, ...values: unknown[]) =>
     context.services.database.query<{ name: string; value: Value }>({ name, text, values: [viewerOf(context), kind, ...values] });
   const own = 'starling.app_notes where user_id = $1 and kind = $2';

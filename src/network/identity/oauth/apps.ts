@@ -43,7 +43,7 @@ export async function findApp({ services }: GatewayContext, id: string, secret?:
 }
 
 /** A token without a user. @throws RATE_LIMITED */
-export async function makeAppToken(context: GatewayContext, { id, scopes }: AppGrant): Promise<string> {
+export async function createAppToken(context: GatewayContext, { id, scopes }: AppGrant): Promise<string> {
   const { attempts, database } = context.services;
   allowAttempt(await attempts.app(context.clientInfo.address));
   const token = `sc_${newSecret(context)}`;
@@ -64,6 +64,6 @@ export async function findAppToken({ services }: GatewayContext, token: string):
   return grant;
 }
 
-export async function endAppToken({ services }: GatewayContext, token: string): Promise<void> {
+export async function revokeAppToken({ services }: GatewayContext, token: string): Promise<void> {
   await services.database.query({ text: 'delete from starling.app_tokens where token_hash = $1', values: [hashOf(token)] });
 }

@@ -25,7 +25,7 @@ interface Claim {
 }
 
 /** The viewer allows what the app has asked for. */
-export async function makeCode(context: Context, { app, redirectUri, challenge }: AppRequest): Promise<string> {
+export async function createCode(context: Context, { app, redirectUri, challenge }: AppRequest): Promise<string> {
   const { userId, sessionId } = context.session!;
   await makeAppPermanent(context.services.database, app.id);
   return codes.make(context, { app, redirectUri, challenge, userId, sessionId });

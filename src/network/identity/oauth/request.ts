@@ -42,9 +42,9 @@ function matchesRedirectUri(registered: string, requested: string): boolean {
 }
 
 /** Where the browser goes with the answer. The address stays as it was written: apps compare it as text. */
-export function answerUrl({ redirectUri, state }: AppRequest, answer: `code=${string}` | `error=${string}`): string | null {
+export function redirectUrlOf({ redirectUri, state }: AppRequest, parameter: `code=${string}` | `error=${string}`): string | null {
   if (redirectUri === outOfBand) return null;
-  return `${redirectUri}${redirectUri.includes('?') ? '&' : '?'}${answer}${state === null ? '' : `&state=${encodeURIComponent(state)}`}`;
+  return `${redirectUri}${redirectUri.includes('?') ? '&' : '?'}${parameter}${state === null ? '' : `&state=${encodeURIComponent(state)}`}`;
 }
 
 /** The site goes there by script, so it must be nothing that a browser would run or show as ours. */

@@ -11,11 +11,11 @@ export const knownScopes = [
 ];
 
 /** Mastodon has these, and some apps always ask for them. They are left out of what is granted. */
-const lacking = /^(?:admin:.*|crypto|\w+:collections)$/;
+const unsupportedScopes = /^(?:admin:.*|crypto|\w+:collections)$/;
 
 /** Undefined if one is unknown, or goes beyond `allowed`. Some apps encode the spaces twice. */
 export function parseScopes(text: string | null | undefined, allowed: readonly string[] = knownScopes): string[] | undefined {
-  const scopes = [...new Set(text?.match(/[^\s+]+/g) ?? ['read'])].filter((scope) => !lacking.test(scope));
+  const scopes = [...new Set(text?.match(/[^\s+]+/g) ?? ['read'])].filter((scope) => !unsupportedScopes.test(scope));
   return scopes.length > 0 && scopes.every((scope) => knownScopes.includes(scope) && covers(allowed, scope)) ? scopes : undefined;
 }
 

@@ -2,15 +2,15 @@ import type { AppGrant } from '../../../gateway/sessions/sessions.ts';
 import type { Context } from '../../model/context.ts';
 import type { Result } from '../../model/result.ts';
 import type { SessionResult } from '../accounts/open-session.ts';
-import { demandProof } from '../accounts/reauthentication.ts';
+import { requireReauthentication } from '../accounts/reauthentication.ts';
 import { sendSecurityNotice } from '../accounts/security-notices.ts';
 import { register } from '../registration/service/register.ts';
 import type { RegisterInput } from '../registration/service/register.ts';
-import { endAppToken, findApp, findAppToken } from './apps.ts';
+import { revokeAppToken, findApp, findAppToken } from './apps.ts';
 import type { App } from './apps.ts';
-import { makeCode } from './codes.ts';
+import { createCode } from './codes.ts';
 import { makeAppPermanent } from './idle-apps.ts';
-import { answerUrl, parseRequest } from './request.ts';
+import { redirectUrlOf, parseRequest } from './request.ts';
 
 /** Authorizes an app. `query` is the query string of its authorization request. */
 export async function allowApp(
@@ -18,12 +18,12 @@ export async function allowApp(
   input: { readonly query: string },
 ): Promise<Result<{ readonly code: string; readonly url: string | null }>> {
   // Otherwise a stolen token could be made into one that never expires.
-  const refusal = await demandProof(context);
+  const refusal = await requireReauthentication(context);
   if (refusal) return refusal;
   const request = await parseRequest(context, input.query);
-  const code = await makeCode(context, request);
+  const code = await createCode(context, request);
   await sendSecurityNotice(context.services, context.session!.userId, { kind: 'app-authorized', app: request.app.name });
-  return { ok: true, code, url: answerUrl(request, `code=${code}`) };
+  return { ok: true, code, url: redirectUrlOf(request, `code=${code}`) };
 }
 
 /** Signs a user up through an app, which gets the session. */
@@ -38,7 +38,7 @@ export async function revokeToken(context: Context, app: App, token: string): Pr
   const session = await context.services.sessions.find(token);
   const holder = session ? session.app : ((await findAppToken(context, token)) ?? app);
   if (holder?.id !== app.id) return false;
-  await (session ? context.services.sessions.end(session.sessionId) : endAppToken(context, token));
+  await (session ? context.services.sessions.end(session.sessionId) : revokeAppToken(context, token));
   return true;
 }
 

@@ -6,21 +6,21 @@ import type { Result } from '../../model/result.ts';
 import { sendSecurityNotice } from '../accounts/security-notices.ts';
 import { noPassword } from '../accounts/sign-in-methods.ts';
 import { findApplicationState, removeApplicationsOf } from '../registration/applications.ts';
-import { join } from '../registration/sign-up.ts';
-import type { Joined, Newcomer } from '../registration/sign-up.ts';
+import { signUp } from '../registration/sign-up.ts';
+import type { SignUpResult, SignUpRequest } from '../registration/sign-up.ts';
 import { withIdentity } from './ownership.ts';
 
 /** Opens an account for an identity, or files its application. An identity has at most one of either. */
-export function joinWithIdentity(
+export function signUpWithIdentity(
   context: Context,
   identity: string,
-  { handle, name, invitation, reason }: Pick<Newcomer, 'handle' | 'name' | 'invitation' | 'reason'>,
-): Promise<Joined> {
+  { handle, name, invitation, reason }: Pick<SignUpRequest, 'handle' | 'name' | 'invitation' | 'reason'>,
+): Promise<SignUpResult> {
   const { services } = context;
   return withIdentity(services, identity, async (owner) => {
     if (owner) return fail('identity-taken');
     const state = await findApplicationState(services, identity);
-    const joined = await join(context, {
+    const joined = await signUp(context, {
       handle,
       name,
       invitation,

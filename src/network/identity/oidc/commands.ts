@@ -2,10 +2,10 @@ import { accept, parsed } from '../../../actors/decider.ts';
 import type { Changes } from '../../../actors/decider.ts';
 import { parseDigest } from '../accounts/commands.ts';
 import { unlessLast } from '../accounts/sign-in-methods.ts';
-import type { WayEntry, WaysState } from '../accounts/sign-in-methods.ts';
+import type { SignInMethodEntry, SignInMethodsState } from '../accounts/sign-in-methods.ts';
 
 /** That nobody else has the identity was looked up by the gateway. */
-const linkIdentity: WayEntry<{ readonly type: 'LinkIdentity'; readonly identity: string }> = {
+const linkIdentity: SignInMethodEntry<{ readonly type: 'LinkIdentity'; readonly identity: string }> = {
   type: 'LinkIdentity',
   format: 6,
   parse(body) {
@@ -17,7 +17,7 @@ const linkIdentity: WayEntry<{ readonly type: 'LinkIdentity'; readonly identity:
   decide: ({ identity }) => accept({ type: 'IdentityLinked', identity }),
 };
 
-const unlinkIdentity: WayEntry<{ readonly type: 'UnlinkIdentity' }> = {
+const unlinkIdentity: SignInMethodEntry<{ readonly type: 'UnlinkIdentity' }> = {
   type: 'UnlinkIdentity',
   rateLimit: 'unlimited',
   format: 6,
@@ -27,7 +27,7 @@ const unlinkIdentity: WayEntry<{ readonly type: 'UnlinkIdentity' }> = {
   decide: (_, state) => (state.hasIdentity ? unlessLast(state, { type: 'IdentityUnlinked' }) : accept()),
 };
 
-const changes: Changes<WaysState> = {
+const changes: Changes<SignInMethodsState> = {
   IdentityLinked: (state) => void (state.hasIdentity = true),
   IdentityUnlinked: (state) => void (state.hasIdentity = false),
 };

@@ -78,10 +78,10 @@ export function createProvider(address: ProviderAddress, origins: readonly strin
       }).href;
     },
 
-    /** `answer`: the query with which the browser came back. Undefined where it proves nothing. @throws OVERLOADED */
-    async personOf({ redirectUri, state, nonce, verifier, maxAge }: Flow, answer: string): Promise<Person | undefined> {
+    /** `callbackQuery`: the query with which the browser came back. Undefined where it proves nothing. @throws OVERLOADED */
+    async personOf({ redirectUri, state, nonce, verifier, maxAge }: Flow, callbackQuery: string): Promise<Person | undefined> {
       const { client, configuration } = await connect();
-      const url = Object.assign(new URL(redirectUri), { search: answer });
+      const url = Object.assign(new URL(redirectUri), { search: callbackQuery });
       const checks = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: verifier, ...(maxAge !== undefined && { maxAge }) };
       const tokens = await client.authorizationCodeGrant(configuration, url, checks).catch(async (cause: unknown) => {
         if (isOutage(cause)) await away(tokenExchange, cause);

@@ -8,13 +8,13 @@ import { fail } from '../../model/result.ts';
 import type { Result } from '../../model/result.ts';
 import { challengesOf } from '../accounts/challenges.ts';
 import { parseName } from '../accounts/names.ts';
-import { letIn, signIn } from '../accounts/open-session.ts';
+import { completeSignIn, signIn } from '../accounts/open-session.ts';
 import type { OpenedSession, SessionResult } from '../accounts/open-session.ts';
-import { demandProof, noteProof } from '../accounts/reauthentication.ts';
+import { requireReauthentication, recordReauthentication } from '../accounts/reauthentication.ts';
 import { findCredentials } from '../accounts/queries.ts';
 import { sendSecurityNotice } from '../accounts/security-notices.ts';
 import { findApplicationState } from '../registration/applications.ts';
-import { joinWithIdentity, linkIdentity } from './assign.ts';
+import { signUpWithIdentity, linkIdentity } from './assign.ts';
 import { beginFlow, finishFlow } from './flow.ts';
 import type { BeginInput, BeginResult, ProviderResponse } from './flow.ts';
 import { nameFor, proposeHandle } from './proposal.ts';
@@ -52,8 +52,8 @@ export async function loginByProvider(context: Context, input: ProviderResponse)
   const { owner, identity, logoutUrl } = person;
   const credentials = owner && (await findCredentials(services.database, owner, 'id'));
   // Otherwise logging in through an old session at the provider would get around reauthentication.
-  const provedAt = person.authenticatedAt && Math.min(person.authenticatedAt, services.clock.now());
-  if (credentials) return { ...(await letIn(context, credentials, provedAt)), logoutUrl };
+  const authenticatedAt = person.authenticatedAt && Math.min(person.authenticatedAt, services.clock.now());
+  if (credentials) return { ...(await completeSignIn(context, credentials, authenticatedAt)), logoutUrl };
   const application = await findApplicationState(services, identity);
   const claims = await person.claims();
   const [ticket, handle] = await Promise.all([newcomers.make(context, { identity }), proposeHandle(services, claims)]);
@@ -70,14 +70,14 @@ export async function joinByProvider(context: Context, input: JoinInput): Promis
   const handle = readHandle(input.handle);
   if (handle === undefined) return fail('handle-invalid', 'handle');
   const name = parseName(input.name ?? '') ?? handle;
-  const joined = await joinWithIdentity(context, identity, { ...input, handle, name });
+  const joined = await signUpWithIdentity(context, identity, { ...input, handle, name });
   if (!joined.ok) return joined;
   await newcomers.take(context, input.ticket);
   return { ...joined, ...signIn(context, joined.userId, placeText(joined.position)) };
 }
 
 export async function beginProviderLink(context: Context, input: BeginInput): Promise<BeginResult> {
-  return (await demandProof(context)) ?? beginFlow('link', input, context);
+  return (await requireReauthentication(context)) ?? beginFlow('link', input, context);
 }
 
 export async function linkProvider(context: Context, input: ProviderResponse): Promise<Result> {
@@ -86,7 +86,7 @@ export async function linkProvider(context: Context, input: ProviderResponse): P
 }
 
 export async function unlinkProvider(context: Context): Promise<Result> {
-  const refusal = await demandProof(context);
+  const refusal = await requireReauthentication(context);
   if (refusal) return refusal;
   await waitForLogTail(context.services);
   const wasLinked = await hasLinkedProvider(context);
@@ -106,5 +106,5 @@ export function beginProviderReauthentication(context: Context, input: BeginInpu
 export async function reauthenticateByProvider(context: Context, input: ProviderResponse): Promise<Result> {
   const person = await finishFlow('proof', input, context);
   if ('error' in person) return person;
-  return person.owner === context.viewerId ? noteProof(context) : fail('provider-refused');
+  return person.owner === context.viewerId ? recordReauthentication(context) : fail('provider-refused');
 }

@@ -3,13 +3,13 @@ import type { Changes } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import { parseDigest } from '../accounts/commands.ts';
 import { unlessLast } from '../accounts/sign-in-methods.ts';
-import type { WayEntry, WaysState } from '../accounts/sign-in-methods.ts';
+import type { SignInMethodEntry, SignInMethodsState } from '../accounts/sign-in-methods.ts';
 import type { Passkey } from './events.ts';
 
 /** Characters of each part. A credential's id has at most 1,364, a key of RSA-4096 about 710. */
 const partLengthMax = 4_096;
 
-export const addPasskey: WayEntry<{ readonly type: 'AddPasskey' } & Passkey, 'too-many-passkeys'> = {
+export const addPasskey: SignInMethodEntry<{ readonly type: 'AddPasskey' } & Passkey, 'too-many-passkeys'> = {
   type: 'AddPasskey',
   format: 6,
   parse(body) {
@@ -28,7 +28,7 @@ export const addPasskey: WayEntry<{ readonly type: 'AddPasskey' } & Passkey, 'to
   },
 };
 
-const removePasskey: WayEntry<{ readonly type: 'RemovePasskey'; readonly keyId: string }> = {
+const removePasskey: SignInMethodEntry<{ readonly type: 'RemovePasskey'; readonly keyId: string }> = {
   type: 'RemovePasskey',
   rateLimit: 'unlimited',
   format: 6,
@@ -41,7 +41,7 @@ const removePasskey: WayEntry<{ readonly type: 'RemovePasskey'; readonly keyId: 
   decide: ({ keyId }, state) => (state.passkeys.includes(keyId) ? unlessLast(state, { type: 'PasskeyRemoved', keyId }) : accept()),
 };
 
-const changes: Changes<WaysState> = {
+const changes: Changes<SignInMethodsState> = {
   PasskeyAdded: (state, { keyId }) => void (state.passkeys = [...state.passkeys, keyId]),
   PasskeyRemoved: (state, { keyId }) => void (state.passkeys = state.passkeys.filter((id) => id !== keyId)),
 };

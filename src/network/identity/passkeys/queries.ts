@@ -13,7 +13,7 @@ export function findPasskeys(session: Session, userId: UserId): Promise<(Passkey
 }
 
 /** A sentence for each domain with passkeys that `publicUrl` does not name. */
-export async function warningsOfPasskeys(session: Session, publicUrl: string): Promise<string[]> {
+export async function passkeyDomainWarnings(session: Session, publicUrl: string): Promise<string[]> {
   const { hostname } = new URL(publicUrl);
   const others = await session.query<{ domain: string; count: string }>({
     text: `select domain, count(*) from ${live}.passkeys where domain <> $1 group by domain order by count desc, domain limit 10`,

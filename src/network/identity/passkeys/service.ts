@@ -10,17 +10,17 @@ import type { Failure, Result } from '../../model/result.ts';
 import { challengesOf } from '../accounts/challenges.ts';
 import { parseDigest } from '../accounts/commands.ts';
 import { parseName } from '../accounts/names.ts';
-import { letIn } from '../accounts/open-session.ts';
+import { completeSignIn } from '../accounts/open-session.ts';
 import type { SessionResult } from '../accounts/open-session.ts';
-import { demandProof, noteProof } from '../accounts/reauthentication.ts';
+import { requireReauthentication, recordReauthentication } from '../accounts/reauthentication.ts';
 import { findCredentials } from '../accounts/queries.ts';
 import { sendSecurityNotice } from '../accounts/security-notices.ts';
 import { unlinkDuplicateIdentity } from '../oidc/ownership.ts';
 import { addPasskey } from './commands.ts';
 import type { Passkey } from './events.ts';
 import { findPasskeys } from './queries.ts';
-import { creationOptions, isSigned, parseAnswer, requestOptions, verifyCreation } from './webauthn.ts';
-import type { Answer } from './webauthn.ts';
+import { creationOptions, hasValidSignature, parseCredential, requestOptions, verifyCreation } from './webauthn.ts';
+import type { ParsedCredential } from './webauthn.ts';
 
 interface CredentialInput {
   /** The browser's response, as JSON. */
@@ -44,7 +44,7 @@ export function listPasskeys(context: Context): Promise<readonly Passkey[]> {
 }
 
 export async function beginPasskey(context: Context): Promise<OptionsResult> {
-  const refusal = await demandProof(context);
+  const refusal = await requireReauthentication(context);
   if (refusal) return refusal;
   const { userId, sessionId } = context.session!;
   const own = await currentKeys(context, userId);
@@ -62,9 +62,9 @@ export async function registerPasskey(context: Context, input: CredentialInput):
   viewerOf(context);
   const { clientInfo, session } = context;
   const name = parseName(input.name ?? '') ?? deviceOf(clientInfo.userAgent) ?? 'Passkey';
-  const answer = parseAnswer(input.credential);
-  if ((await creations.take(context, answer.challenge))?.sessionId !== session!.sessionId) return wrongPasskey;
-  const key = await verifyCreation(clientInfo.publicUrl, answer);
+  const parsed = parseCredential(input.credential);
+  if ((await creations.take(context, parsed.challenge))?.sessionId !== session!.sessionId) return wrongPasskey;
+  const key = await verifyCreation(clientInfo.publicUrl, parsed);
   const command = key && addPasskey.parse({ ...key, name });
   if (command === undefined) return wrongPasskey;
   const result = await sendCommand(context, command, null);
@@ -73,7 +73,7 @@ export async function registerPasskey(context: Context, input: CredentialInput):
 }
 
 export async function removePasskey(context: Context, input: { readonly id: string }): Promise<Result> {
-  const refusal = await demandProof(context);
+  const refusal = await requireReauthentication(context);
   if (refusal) return refusal;
   const keyId = parseDigest(input.id);
   const own = await currentKeys(context, viewerOf(context));
@@ -90,11 +90,11 @@ export function beginPasskeyLogin(context: Context): Promise<OptionsResult> {
 
 export async function loginByPasskey(context: Context, input: CredentialInput): Promise<SessionResult> {
   const { database, metrics } = context.services;
-  const answer = parseAnswer(input.credential);
-  const { userId } = answer;
-  const credentials = userId && (await isOf(context, userId, answer)) && (await findCredentials(database, userId, 'id'));
+  const parsed = parseCredential(input.credential);
+  const { userId } = parsed;
+  const credentials = userId && (await verifyAssertion(context, userId, parsed)) && (await findCredentials(database, userId, 'id'));
   metrics.logInAttempts.inc({ outcome: credentials ? 'succeeded' : 'wrong-credentials' });
-  return credentials ? letIn(context, credentials) : wrongPasskey;
+  return credentials ? completeSignIn(context, credentials) : wrongPasskey;
 }
 
 export async function beginPasskeyReauthentication(context: Context): Promise<OptionsResult> {
@@ -102,16 +102,18 @@ export async function beginPasskeyReauthentication(context: Context): Promise<Op
 }
 
 export async function reauthenticateByPasskey(context: Context, input: CredentialInput): Promise<Result> {
-  return (await isOf(context, viewerOf(context), parseAnswer(input.credential))) ? noteProof(context) : wrongPasskey;
+  return (await verifyAssertion(context, viewerOf(context), parseCredential(input.credential)))
+    ? recordReauthentication(context)
+    : wrongPasskey;
 }
 
 async function request(context: Context, allowed: readonly Passkey[]): Promise<OptionsResult> {
   return { ok: true, options: requestOptions(context.clientInfo.publicUrl, await requests.make(context, {}), allowed) };
 }
 
-async function isOf(context: Context, userId: UserId, answer: Answer): Promise<boolean> {
-  if ((await requests.take(context, answer.challenge)) === undefined) return false;
-  return isSigned(context.clientInfo.publicUrl, answer, await currentKeys(context, userId));
+async function verifyAssertion(context: Context, userId: UserId, parsed: ParsedCredential): Promise<boolean> {
+  if ((await requests.take(context, parsed.challenge)) === undefined) return false;
+  return hasValidSignature(context.clientInfo.publicUrl, parsed, await currentKeys(context, userId));
 }
 
 /** One that was removed a moment ago is not among them. */

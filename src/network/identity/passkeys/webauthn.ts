@@ -12,7 +12,7 @@ import type { Passkey } from './events.ts';
 const algorithms = [-8, -7, -257];
 
 /** What a browser has sent, and claims. */
-export interface Answer {
+export interface ParsedCredential {
   readonly response: AuthenticationResponseJSON & RegistrationResponseJSON;
   readonly challenge: string;
   readonly userId: UserId | undefined;
@@ -45,9 +45,9 @@ export function requestOptions(site: string, challenge: string, allowed: readonl
 }
 
 /** @throws BAD_USER_INPUT */
-export function parseAnswer(text: string): Answer {
+export function parseCredential(text: string): ParsedCredential {
   try {
-    const response = JSON.parse(text) as Answer['response'];
+    const response = JSON.parse(text) as ParsedCredential['response'];
     const { challenge } = JSON.parse(decoded(response.response.clientDataJSON)) as { challenge: unknown };
     if (typeof challenge === 'string') return { response, challenge, userId: parseUserId(decoded(response.response.userHandle ?? '')) };
   } catch {
@@ -57,14 +57,14 @@ export function parseAnswer(text: string): Answer {
 }
 
 /** The key that was made for this site, or undefined. */
-export async function verifyCreation(site: string, answer: Answer): Promise<Omit<Passkey, 'name'> | undefined> {
+export async function verifyCreation(site: string, parsed: ParsedCredential): Promise<Omit<Passkey, 'name'> | undefined> {
   const { verifyRegistrationResponse } = await import('@simplewebauthn/server');
   const { decodeAttestationObject } = await import('@simplewebauthn/server/helpers');
   try {
     // No certificates were asked for. To check some, the library would fetch revocation lists from addresses that they name.
-    const attestation = decodeAttestationObject(bytesOf(answer.response.response.attestationObject));
+    const attestation = decodeAttestationObject(bytesOf(parsed.response.response.attestationObject));
     if (!['none', 'packed'].includes(attestation.get('fmt')) || attestation.get('attStmt').get('x5c')) return undefined;
-    const { registrationInfo } = await verifyRegistrationResponse({ ...expected(site, answer), supportedAlgorithmIDs: algorithms });
+    const { registrationInfo } = await verifyRegistrationResponse({ ...expected(site, parsed), supportedAlgorithmIDs: algorithms });
     if (registrationInfo === undefined) return undefined;
     const { id, publicKey } = registrationInfo.credential;
     return {
@@ -79,19 +79,19 @@ export async function verifyCreation(site: string, answer: Answer): Promise<Omit
 }
 
 /** Has one of the keys signed the answer, on this site? */
-export async function isSigned(site: string, answer: Answer, keys: readonly Passkey[]): Promise<boolean> {
-  const key = keys.find(({ credentialId, domain }) => credentialId === answer.response.id && domain === domainOf(site));
+export async function hasValidSignature(site: string, parsed: ParsedCredential, keys: readonly Passkey[]): Promise<boolean> {
+  const key = keys.find(({ credentialId, domain }) => credentialId === parsed.response.id && domain === domainOf(site));
   if (key === undefined) return false;
   const { verifyAuthenticationResponse } = await import('@simplewebauthn/server');
   // The counters of synced passkeys may fall, so none is kept.
   const credential = { id: key.credentialId, publicKey: bytesOf(key.publicKey), counter: 0 };
-  return verifyAuthenticationResponse({ ...expected(site, answer), credential }).then(
+  return verifyAuthenticationResponse({ ...expected(site, parsed), credential }).then(
     ({ verified }) => verified,
     () => false,
   );
 }
 
-function expected(site: string, { response, challenge }: Answer) {
+function expected(site: string, { response, challenge }: ParsedCredential) {
   const { origin, host } = new URL(site);
   // Without a configured address, nobody knows whether a proxy ends TLS.
   return { response, expectedChallenge: challenge, expectedOrigin: [origin, `https://${host}`], expectedRPID: domainOf(site) };

@@ -3,7 +3,7 @@ import { findAddress, lockAddress } from '../email/queries.ts';
 import type { OwnedAddress } from '../email/queries.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { countMail } from '../../instance/mail/rate-limits.ts';
-import { makeLink } from '../email/links.ts';
+import { createLink } from '../email/links.ts';
 
 /** One mail for each mailbox, with a link for each account. It goes to the address as it was confirmed, never as it was typed. */
 export async function mailResetLinks(services: NetworkServices, owners: readonly OwnedAddress[]): Promise<void> {
@@ -23,7 +23,7 @@ function mailTo({ mail, random }: NetworkServices, owners: readonly OwnedAddress
       // An address that was replaced a moment ago must get no link.
       await lockAddress(session, userId);
       if ((await findAddress(session, userId))?.address !== address) continue;
-      const link = await makeLink(session, random, { purpose: 'reset', userId, goodForMs });
+      const link = await createLink(session, random, { purpose: 'reset', userId, goodForMs });
       if (link) links.push({ handle, path: link.path });
     }
     if (links.length === 0) return;

@@ -3,19 +3,19 @@ import type { GatewayServices } from '../../../gateway/context.ts';
 import { limits } from '../../../config/limits.ts';
 import { commandLine } from '../accounts/issuers.ts';
 import type { Issuer } from '../accounts/issuers.ts';
-import { makeLink } from '../email/links.ts';
+import { createLink } from '../email/links.ts';
 
 /**
  * A link to pass on by hand. It opens the account, so the caller checks who may have it.
  * Undefined for a user who is unknown, suspended or deleted.
  */
-export async function makeResetLink(
+export async function issueResetLink(
   { database, random }: Pick<GatewayServices, 'database' | 'random'>,
   userId: UserId,
   publicUrl: string,
   issuer: Issuer = commandLine,
 ): Promise<{ url: string; expiresAt: number } | undefined> {
-  const link = await makeLink(database, random, {
+  const link = await createLink(database, random, {
     purpose: 'reset',
     userId,
     goodForMs: limits.operatorLinkMs,

@@ -19,7 +19,7 @@ import { findCredentials } from '../accounts/queries.ts';
 import type { Credentials } from '../accounts/queries.ts';
 import { sendSecurityNotice } from '../accounts/security-notices.ts';
 import { revokeUndoLinks } from '../email/confirm.ts';
-import { findLink, takeLink } from '../email/links.ts';
+import { findLink, consumeLink } from '../email/links.ts';
 import type { Link } from '../email/links.ts';
 import { findAddresses, findOwners } from '../email/queries.ts';
 import { mailResetLinks } from './by-mail.ts';
@@ -72,7 +72,7 @@ async function changeOnce(context: Context, link: Link, password: string): Promi
     await waitForPosition(services, ['network'], result.position);
   }
   const credentials = await findCredentials(services.database, link.handle);
-  const isTaken = await takeLink(services.database, link);
+  const isTaken = await consumeLink(services.database, link);
   if (credentials === null || credentials.passwordHash === passwordHash) return credentials;
   // Who repeats a request that broke off gets in. A link is good for one such guess.
   return isTaken && (await services.passwords.verify(password, credentials.passwordHash)) ? credentials : null;

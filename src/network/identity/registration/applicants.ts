@@ -8,7 +8,7 @@ import { findApplication } from './applications.ts';
 import type { Application } from './applications.ts';
 
 /** Why a log-in has failed. Applicants learn in this way how things stand, also where there is no mail. */
-export async function whyNotLoggedIn({ services, clientInfo }: Context, typedHandle: string, password: string) {
+export async function loginFailureCode({ services, clientInfo }: Context, typedHandle: string, password: string) {
   const handle = readHandle(typedHandle);
   const application = handle && (await findApplication(services, handle));
   if (!application || !(await isPasswordOf(services, application, password))) return 'wrong-credentials';

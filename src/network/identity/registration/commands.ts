@@ -19,4 +19,4 @@ const recordAdmission: CommandEntry<{ readonly type: 'RecordAdmission' } & Admis
   decide: ({ kind, by, count, until }) => accept({ type: 'AdmissionRecorded', kind, by, count, until }),
 };
 
-export const joiningCommands = { initial: {}, rejections: [], commands: [recordAdmission], changes: {} } as const;
+export const admissionCommands = { initial: {}, rejections: [], commands: [recordAdmission], changes: {} } as const;

@@ -1,20 +1,20 @@
 import { defineEvent, isId } from '../../../events/event-types.ts';
 import type { StreamName, UserId } from '../../../events/ids.ts';
-import { ways } from './mode-cache.ts';
-import type { Way } from './mode-cache.ts';
+import { registrationModes } from './mode-cache.ts';
+import type { RegistrationMode } from './mode-cache.ts';
 
 /** Holds nothing but changes of the registration mode, so its last event is the current mode. */
 export const registrationStream = 'registration' as StreamName;
 
-export type RegistrationModeChanged = { readonly type: 'RegistrationModeChanged'; readonly mode: Way };
+export type RegistrationModeChanged = { readonly type: 'RegistrationModeChanged'; readonly mode: RegistrationMode };
 
 export const registrationEvents = {
-  RegistrationModeChanged: defineEvent<RegistrationModeChanged, [Way]>({
+  RegistrationModeChanged: defineEvent<RegistrationModeChanged, [RegistrationMode]>({
     version: 1,
     generation: 5,
     personal: [],
     toFields: ({ mode }) => [mode],
-    fits: ([mode, ...rest]) => ways.includes(mode as Way) && rest.length === 0,
+    fits: ([mode, ...rest]) => registrationModes.includes(mode as RegistrationMode) && rest.length === 0,
     fromFields: ([mode]) => ({ type: 'RegistrationModeChanged', mode }),
   }),
 };
@@ -34,7 +34,7 @@ export interface Admission {
 /** For the moderation record. An approval is in the new member's stream, and the other kinds are in the staff member's. */
 export type AdmissionRecorded = { readonly type: 'AdmissionRecorded' } & Admission;
 
-export const joiningEvents = {
+export const admissionEvents = {
   AdmissionRecorded: defineEvent<AdmissionRecorded, [Admission['kind'], UserId, number | null, number | null]>({
     version: 1,
     generation: 5,

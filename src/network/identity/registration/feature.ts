@@ -1,16 +1,16 @@
 import type { Feature } from '../../model/feature.ts';
-import { joiningCommands } from './commands.ts';
+import { admissionCommands } from './commands.ts';
 import { registrationErrors } from './errors.ts';
-import { joiningEvents, registrationEvents } from './events.ts';
-import type { RegistrationMode } from './mode-store.ts';
-import { joiningTables, originColumns } from './tables.ts';
+import { admissionEvents, registrationEvents } from './events.ts';
+import type { RegistrationModeStore } from './mode-store.ts';
+import { registrationTables, originColumns } from './tables.ts';
 
 export const registrationFeature: Feature<'registration'> = {
-  events: { ...joiningEvents, ...registrationEvents },
-  commands: [joiningCommands],
+  events: { ...admissionEvents, ...registrationEvents },
+  commands: [admissionCommands],
   errors: registrationErrors,
   state: {
-    migrations: [joiningTables, originColumns],
+    migrations: [registrationTables, originColumns],
     tables: [
       {
         name: 'starling.invitations',
@@ -35,8 +35,8 @@ export const registrationFeature: Feature<'registration'> = {
 declare module '../../model/feature.ts' {
   interface FeatureTypes {
     registration: {
-      events: typeof joiningEvents & typeof registrationEvents;
-      commands: [typeof joiningCommands];
+      events: typeof admissionEvents & typeof registrationEvents;
+      commands: [typeof admissionCommands];
       errors: typeof registrationErrors;
     };
   }
@@ -44,6 +44,6 @@ declare module '../../model/feature.ts' {
 
 declare module '../../model/context.ts' {
   interface NetworkServices {
-    readonly registrationMode: RegistrationMode;
+    readonly registrationMode: RegistrationModeStore;
   }
 }

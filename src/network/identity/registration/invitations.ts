@@ -29,7 +29,7 @@ const isUsable = `code = $1 and expires_at > $2 and (cardinality(used_by) < uses
   and ${hasValidIssuer('invitations', '$4')}`;
 
 /** 32 signs without i, l, o and u, since a link may be copied from a blackboard. 16 of them are 80 bits. */
-const signs = '0123456789abcdefghjkmnpqrstvwxyz';
+const alphabet = '0123456789abcdefghjkmnpqrstvwxyz';
 
 /** Behind `#`, so that no proxy logs it. */
 export const linkOf = ({ code }: Invitation, publicUrl: string): string => `${publicUrl}/join#${code}`;
@@ -40,7 +40,7 @@ export async function createInvitation(
   issuer: Issuer = commandLine,
   expiresAt: number = clock.now() + days * 86_400_000,
 ): Promise<Invitation> {
-  const code = Array.from(random.bytes(16), (byte) => signs[byte % signs.length]).join('');
+  const code = Array.from(random.bytes(16), (byte) => alphabet[byte % alphabet.length]).join('');
   const [made] = await database.query<Invitation>({
     text: `insert into starling.invitations (code, note, uses_max, created_at, expires_at, issuer_id, issuer_role, issuer_term)
       values ($1, $2, $3, $4, $5, $6, $7, $8) returning ${columns}`,
@@ -81,7 +81,7 @@ export async function isInvited(services: NetworkServices, code: string, userId:
 }
 
 /** One statement, so that of many at once no more get in than there are places. */
-export async function takePlace({ database, clock, operators }: NetworkServices, code: string, userId: UserId): Promise<boolean> {
+export async function redeemInvitation({ database, clock, operators }: NetworkServices, code: string, userId: UserId): Promise<boolean> {
   const taken = await database.query({
     text: `update starling.invitations set used_by = array_remove(used_by, $3::uuid) || $3::uuid where ${isUsable} returning 1`,
     values: [codeOf(code), clock.now(), userId, operators.named],

@@ -9,14 +9,14 @@ import { listApplications } from './applications.ts';
 import type { Applicant } from './applications.ts';
 
 /** Asks to confirm the address that a newcomer gave. The mail counts against `clientAddress`, which is null if a moderator caused it. */
-export async function greet(
+export async function requestEmailConfirmation(
   services: NetworkServices,
   id: UserId,
   { handle, mailbox }: Pick<Applicant, 'handle' | 'mailbox'>,
   clientAddress: string | null,
 ): Promise<void> {
   if (mailbox === null) return;
-  await beside(services, async () => {
+  await bestEffort(services, async () => {
     try {
       if (clientAddress !== null) allowAttempt(await countMail(services, 'requests of client', networkOf(clientAddress)));
       await proposeAddress(services, { id, handle }, mailbox);
@@ -27,22 +27,22 @@ export async function greet(
   });
 }
 
-export async function tellOfApproval(services: NetworkServices, id: UserId, applicant: Applicant): Promise<void> {
+export async function notifyOfApproval(services: NetworkServices, id: UserId, applicant: Applicant): Promise<void> {
   const { handle, mailbox } = applicant;
   if (mailbox === null) return;
-  await beside(services, () =>
+  await bestEffort(services, () =>
     services.mail.toAddress(mailbox, (t, site) => ({
       subject: t('Welcome to {site}', { site }),
       text: [t('Your request was approved. You can log in as {handle} now.', { handle })],
       path: 'login',
     })),
   );
-  await greet(services, id, applicant, null);
+  await requestEmailConfirmation(services, id, applicant, null);
 }
 
 /** Only of the first that waits, so that a flood of applications is no flood of mails. */
-export function tellOfApplication(services: NetworkServices, { handle }: Applicant): Promise<void> {
-  return beside(services, async () => {
+export function notifyStaffOfApplication(services: NetworkServices, { handle }: Applicant): Promise<void> {
+  return bestEffort(services, async () => {
     const [oldest] = await listApplications(services, 1);
     if (oldest?.handle !== handle) return;
     const staff = await staffOf(services);
@@ -53,7 +53,7 @@ export function tellOfApplication(services: NetworkServices, { handle }: Applica
     }));
     const { name: site } = await services.about.read();
     // The applicant does not wait for push services.
-    void beside(services, () =>
+    void bestEffort(services, () =>
       services.pushNotifier.push(staff, (t) => ({
         title: t('Somebody would like to join {site}', { site }),
         body: `@${handle}`,
@@ -65,6 +65,6 @@ export function tellOfApplication(services: NetworkServices, { handle }: Applica
 }
 
 /** What was done is done, also when nobody can be told. */
-async function beside({ logger }: NetworkServices, tell: () => Promise<unknown>): Promise<void> {
-  await tell().catch((error: Error) => logger.warn({ error: error.message }, 'a message about joining was not sent'));
+async function bestEffort({ logger }: NetworkServices, send: () => Promise<unknown>): Promise<void> {
+  await send().catch((error: Error) => logger.warn({ error: error.message }, 'a message about joining was not sent'));
 }

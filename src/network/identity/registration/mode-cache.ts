@@ -5,19 +5,19 @@ import type { Session } from '../../../projections/postgres/database.ts';
 // its count to say who may register anyway.
 
 /** By the count of the row: the order stays. */
-const guarded = ['CLOSED', 'INVITED', 'APPROVAL'] as const;
+const restrictedModes = ['CLOSED', 'INVITED', 'APPROVAL'] as const;
 
-export const ways = ['OPEN', ...guarded] as const;
-export type Way = (typeof ways)[number];
+export const registrationModes = ['OPEN', ...restrictedModes] as const;
+export type RegistrationMode = (typeof registrationModes)[number];
 
-/** For display. Use `RegistrationMode.read` to decide whether to admit someone. */
-export async function readWay(database: Session): Promise<Way> {
+/** For display. Use `RegistrationModeStore.read` to decide whether to admit someone. */
+export async function readCachedMode(database: Session): Promise<RegistrationMode> {
   const text = 'select count from starling.log_in_attempts where key = $1';
   const [row] = await database.query<{ count: number }>({ name: 'way-of-joining', text, values: [closedKey] });
-  return row === undefined ? 'OPEN' : (guarded[row.count] ?? 'CLOSED');
+  return row === undefined ? 'OPEN' : (restrictedModes[row.count] ?? 'CLOSED');
 }
 
-/** Changes only the row. Use `RegistrationMode.set` to change the mode. */
-export async function writeWay(database: Session, way: Way): Promise<void> {
-  await (way === 'OPEN' ? openRegistration(database) : closeRegistration(database, guarded.indexOf(way)));
+/** Changes only the row. Use `RegistrationModeStore.set` to change the mode. */
+export async function writeCachedMode(database: Session, mode: RegistrationMode): Promise<void> {
+  await (mode === 'OPEN' ? openRegistration(database) : closeRegistration(database, restrictedModes.indexOf(mode)));
 }

@@ -6,17 +6,17 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import type { Projection } from '../../../projections/projection.ts';
 import { findLostEnd } from '../../../projections/runner/checkpoints.ts';
 import { registrationEvents, registrationStream } from './events.ts';
-import { readWay, writeWay } from './mode-cache.ts';
-import type { Way } from './mode-cache.ts';
+import { readCachedMode, writeCachedMode } from './mode-cache.ts';
+import type { RegistrationMode } from './mode-cache.ts';
 
 // The registration mode is the last event of its stream, and the row of `ways.ts` caches it. As long as the stream is empty, the row decides: earlier
 // versions know only the row, so the first event is appended when the last of their nodes has left.
 
-export interface RegistrationMode {
+export interface RegistrationModeStore {
   /** Reads the log, so the result is also right while the database is being rebuilt. @throws {LogUnavailable} */
-  read(): Promise<Way>;
+  read(): Promise<RegistrationMode>;
   /** @throws as `EventLog.append` does. */
-  set(mode: Way): Promise<void>;
+  set(mode: RegistrationMode): Promise<void>;
   /** Migrates the row to the log, or repairs the row from the log. Returns false if the migration has to wait for an upgrade. */
   synchronize(): Promise<boolean>;
 }
@@ -30,8 +30,8 @@ interface Ports extends Pick<GatewayServices, 'database' | 'clock'> {
 const synchronizeEveryMs = 60_000;
 const retryMs = 1_000;
 
-export function createRegistrationMode({ log, database, clock, cluster, projections }: Ports): RegistrationMode {
-  async function readRecorded(): Promise<{ readonly head: ExpectedVersion; readonly mode?: Way }> {
+export function createRegistrationModeStore({ log, database, clock, cluster, projections }: Ports): RegistrationModeStore {
+  async function readRecorded(): Promise<{ readonly head: ExpectedVersion; readonly mode?: RegistrationMode }> {
     const head = await log.head(registrationStream);
     if (head === 'no-stream') return { head };
     const event = (await log.commitAt(head.position))?.events[0];
@@ -40,11 +40,11 @@ export function createRegistrationMode({ log, database, clock, cluster, projecti
   }
 
   /** Without `wanted`, keeps the current mode. Returns whether the log agrees with the row afterwards. */
-  async function update(session: Session, wanted?: Way): Promise<boolean> {
+  async function update(session: Session, wanted?: RegistrationMode): Promise<boolean> {
     await session.query({ text: `select pg_advisory_xact_lock(hashtext('starling.registration'))` });
-    const [recorded, cached] = await Promise.all([readRecorded(), readWay(session)]);
+    const [recorded, cached] = await Promise.all([readRecorded(), readCachedMode(session)]);
     const mode = wanted ?? recorded.mode ?? cached;
-    if (mode !== cached) await writeWay(session, mode);
+    if (mode !== cached) await writeCachedMode(session, mode);
     if (mode === (recorded.mode ?? 'OPEN')) return true;
     if (recorded.mode === undefined && !cluster.understands?.(registrationEvents.RegistrationModeChanged.generation)) return false;
     // Appending to a log that has lost its end would hide the loss.
@@ -55,7 +55,7 @@ export function createRegistrationMode({ log, database, clock, cluster, projecti
   }
 
   return {
-    read: async () => (await readRecorded()).mode ?? readWay(database),
+    read: async () => (await readRecorded()).mode ?? readCachedMode(database),
     set: async (mode) => void (await database.transaction({}, (session) => update(session, mode))),
     synchronize: () => database.transaction({}, update),
   };
@@ -63,7 +63,7 @@ export function createRegistrationMode({ log, database, clock, cluster, projecti
 
 /** Synchronizes once before it resolves, and then periodically. Returns a function that stops it. */
 export async function startRegistrationSync(
-  mode: RegistrationMode,
+  mode: RegistrationModeStore,
   ports: Pick<GatewayServices, 'clock' | 'logger'>,
 ): Promise<() => Promise<void>> {
   const round = async (): Promise<number> => ((await mode.synchronize()) ? synchronizeEveryMs : retryMs);

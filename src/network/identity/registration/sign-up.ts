@@ -15,10 +15,10 @@ import { allowAttempt } from '../accounts/check-password.ts';
 import type { RegisterUser } from '../accounts/commands.ts';
 import { apply, findApplication, removeApplication } from './applications.ts';
 import type { Applicant, Application } from './applications.ts';
-import { isInvited, takePlace } from './invitations.ts';
-import { tellOfApplication } from './mails.ts';
+import { isInvited, redeemInvitation } from './invitations.ts';
+import { notifyStaffOfApplication } from './mails.ts';
 
-export interface Newcomer {
+export interface SignUpRequest {
   readonly handle: Handle;
   readonly name: string;
   readonly invitation?: string | null | undefined;
@@ -35,48 +35,48 @@ export interface Newcomer {
   hasSent?(application: Application): Promise<boolean>;
 }
 
-export type Joined = Result<{ readonly userId: UserId; readonly position: Position; readonly repeated: boolean }>;
+export type SignUpResult = Result<{ readonly userId: UserId; readonly position: Position; readonly repeated: boolean }>;
 
 const handleTaken = () => fail('handle-taken', 'handle');
 const invitationInvalid = () => fail('invitation-invalid', 'invitation');
 
 /** Every self-service registration goes through this function. An application results in the error `application-pending`. @throws RATE_LIMITED */
-export async function join(context: Context, newcomer: Newcomer): Promise<Joined> {
+export async function signUp(context: Context, newcomer: SignUpRequest): Promise<SignUpResult> {
   const { services } = context;
   const { handle, name, invitation, commandId, mailbox = null } = newcomer;
   const reason = parseText(newcomer.reason ?? '', 'reason', limits.siteTextLengthMax);
   // Validated first, so that a malformed id does not use up an invitation.
   parseChosenId(commandId);
   const userId = userIdOf(handle, services.namespace);
-  const [way, application] = await Promise.all([
+  const [mode, application] = await Promise.all([
     newcomer.admitted ? 'OPEN' : services.registrationMode.read(),
     findApplication(services, handle),
   ]);
-  const code = invitation && way !== 'CLOSED' && (await isInvited(services, invitation, userId)) ? invitation : undefined;
+  const code = invitation && mode !== 'CLOSED' && (await isInvited(services, invitation, userId)) ? invitation : undefined;
   // Invitations have their own limit, and a whole school may share one IP address.
   const countAttempt = async () => code || newcomer.admitted || allowAttempt(await services.attempts.register(context.clientInfo.address));
   const isReserved = services.operators.reserve(userId);
 
   // The actor decides for an existing user, because a client may retry a command whose response was lost.
-  if ((way === 'OPEN' && !isReserved && !code && !application) || (await wasGiven(services, userId))) {
+  if ((mode === 'OPEN' && !isReserved && !code && !application) || (await isRegistered(services, userId))) {
     await countAttempt();
     return openAccount(context, userId, await newcomer.command(), commandId);
   }
 
   if (isReserved) return handleTaken();
-  if (way === 'CLOSED') return fail('registration-closed');
-  const mustApply = way !== 'OPEN' && !code;
+  if (mode === 'CLOSED') return fail('registration-closed');
+  const mustApply = mode !== 'OPEN' && !code;
   if (mustApply && invitation) return invitationInvalid();
-  if (mustApply && way === 'INVITED') return fail('invitation-needed', 'invitation');
+  if (mustApply && mode === 'INVITED') return fail('invitation-needed', 'invitation');
   if (mustApply && newcomer.hasPendingApplication) return fail('application-pending');
   if (mustApply && reason === '') return fail('reason-needed', 'reason');
   await countAttempt();
   const command = await newcomer.command();
   const isHeld = application !== undefined && application.state !== 'refused';
   if (isHeld && !((await newcomer.hasSent?.(application)) ?? isDeepStrictEqual(application.command, command))) return handleTaken();
-  if (mustApply) return isHeld ? fail('application-pending') : askToJoin(context, { handle, name, reason, mailbox, command });
+  if (mustApply) return isHeld ? fail('application-pending') : submitApplication(context, { handle, name, reason, mailbox, command });
 
-  if (code && !(await takePlace(services, code, userId)) && way !== 'OPEN') return invitationInvalid();
+  if (code && !(await redeemInvitation(services, code, userId)) && mode !== 'OPEN') return invitationInvalid();
   const joined = await openAccount(context, userId, command, commandId);
   if (application) await removeApplication(services, application.id);
   return joined;
@@ -86,21 +86,21 @@ export async function openAccount(
   context: Context,
   userId: UserId,
   command: RegisterUser,
-  commandId: Newcomer['commandId'],
-): Promise<Joined> {
+  commandId: SignUpRequest['commandId'],
+): Promise<SignUpResult> {
   const result = await sendCommand(context, command, commandId, userId);
   if (!result.accepted) return failureOf(result, 'handle');
   return { ok: true, userId, commandId: result.commandId, position: result.position, repeated: result.repeated };
 }
 
-async function askToJoin(context: Context, applicant: Applicant): Promise<Joined> {
+async function submitApplication(context: Context, applicant: Applicant): Promise<SignUpResult> {
   if (!(await apply(context, applicant))) return handleTaken();
-  await tellOfApplication(context.services, applicant);
+  await notifyStaffOfApplication(context.services, applicant);
   return fail('application-pending');
 }
 
 /** Includes suspended and deleted accounts. */
-async function wasGiven(services: NetworkServices, userId: UserId): Promise<boolean> {
+async function isRegistered(services: NetworkServices, userId: UserId): Promise<boolean> {
   await waitForLogTail(services);
   return (await services.database.query({ text: `select from ${live}.users where id = $1`, values: [userId] })).length > 0;
 }

@@ -1,7 +1,7 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
 
 /** Times are milliseconds since the epoch. A row counts until `expires_at`. */
-export const joiningTables: StateTableSql = {
+export const registrationTables: StateTableSql = {
   name: 'invitations and applications',
   schema: 'starling',
   sql: `

@@ -4,7 +4,7 @@ import { sendCommand } from '../../../gateway/send-command.ts';
 import type { CommandResult } from '../../../gateway/context.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
-import { admitModerator } from './roles.ts';
+import { requireModerator } from './roles.ts';
 import { admitOperator } from '../../model/operators.ts';
 
 /** The first argument of a staff use case that both the APIs and the command line offer. */
@@ -33,7 +33,7 @@ export function isCommandLine(caller: Caller): caller is CommandLine {
 
 /** Returns the id of the moderator or operator, or null for the command line. @throws UNAUTHENTICATED @throws FORBIDDEN */
 export async function authorizeModerator(caller: Caller): Promise<UserId | null> {
-  return isCommandLine(caller) ? null : admitModerator(caller);
+  return isCommandLine(caller) ? null : requireModerator(caller);
 }
 
 /** Returns the id of the operator, or null for the command line. @throws UNAUTHENTICATED @throws FORBIDDEN */

@@ -19,7 +19,7 @@ export async function roleOf({ operators, database }: Services, userId: UserId):
 }
 
 /** The viewer, who is a moderator or an operator by name. @throws UNAUTHENTICATED @throws FORBIDDEN */
-export async function admitModerator(context: GatewayContext): Promise<UserId> {
+export async function requireModerator(context: GatewayContext): Promise<UserId> {
   const viewerId = viewerOf(context);
   if ((await roleOf(context.services, viewerId)) !== null) return viewerId;
   throw apiError('FORBIDDEN', 'Only moderators do this. An operator can make you one.');

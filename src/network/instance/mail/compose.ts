@@ -3,7 +3,7 @@ import { directionOf } from '../../../i18n/text.ts';
 import type { Language } from '../../../i18n/text.ts';
 
 /** What a mail says. A path is relative to the site, and becomes a link. */
-export interface Letter {
+export interface MailContent {
   readonly subject: string;
   /** Paragraphs. */
   readonly text: readonly (string | { readonly path: string })[];
@@ -14,7 +14,7 @@ export interface Letter {
 }
 
 /** `site`: its name. */
-export type WriteLetter = (t: ReturnType<typeof translatorOf>, site: string) => Letter;
+export type MailTemplate = (t: ReturnType<typeof translatorOf>, site: string) => MailContent;
 
 /** A letter as it is sent. */
 export interface Message {
@@ -26,7 +26,7 @@ export interface Message {
 }
 
 /** The HTML says the same as the text: plain text cannot tell a mail program that it runs from right to left. */
-export function compose(write: WriteLetter, language: Language, site: { readonly name: string; readonly url: string }) {
+export function compose(write: MailTemplate, language: Language, site: { readonly name: string; readonly url: string }) {
   const { subject, text, path, goodForMs } = write(translatorOf(language), site.name);
   const parts = [...text, ...(path === undefined ? [] : [{ path }])];
   const plain = (part: (typeof parts)[number]) => (typeof part === 'string' ? part : `${site.url}/${part.path}`);

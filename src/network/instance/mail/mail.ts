@@ -3,7 +3,7 @@ import { apiError, retryAfterMs } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { compose } from './compose.ts';
-import type { WriteLetter } from './compose.ts';
+import type { MailTemplate } from './compose.ts';
 import { enqueue } from './queue.ts';
 import type { Recipient } from './recipient.ts';
 import { startSender } from './sender.ts';
@@ -11,13 +11,13 @@ import type { SenderPorts } from './sender.ts';
 import type { MailServer } from '../../../config/addresses/mail-server.ts';
 
 /** With `userId`, a mail that still waits leaves with that account. */
-type Send = (to: Recipient & { readonly userId?: UserId }, write: WriteLetter) => Promise<void>;
+type Send = (to: Recipient & { readonly userId?: UserId }, write: MailTemplate) => Promise<void>;
 
 /** A mail is a row first: nobody waits for the mail server. Without a server, mails are dropped. */
 export interface Mail {
   readonly on: boolean;
   /** To those of them who have a confirmed address that takes mail. */
-  toUsers(users: readonly UserId[], write: WriteLetter): Promise<void>;
+  toUsers(users: readonly UserId[], write: MailTemplate): Promise<void>;
   readonly toAddress: Send;
   /** For changes that must not happen without their mail. */
   transaction<T>(work: (session: Session, send: Send) => Promise<T>): Promise<T>;

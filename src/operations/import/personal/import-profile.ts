@@ -1,6 +1,6 @@
 import { type UserId, userIdOf } from '../../../events/ids.ts';
 import { MediaRefused } from '../../../media/picture.ts';
-import { faces } from '../../../network/identity/accounts/events.ts';
+import { profileImageKinds } from '../../../network/identity/accounts/events.ts';
 import { parseBio, parseName } from '../../../network/identity/accounts/names.ts';
 import { live } from '../../../network/model/live-schema.ts';
 import type { Picture } from '../../../network/model/picture.ts';
@@ -9,7 +9,7 @@ import { handleOf } from '../users.ts';
 import type { ArchivedAccount } from './archived-account.ts';
 import type { Tally } from './tally.ts';
 
-type ProfilePictures = Partial<Record<(typeof faces)[number], Picture>>;
+type ProfilePictures = Partial<Record<(typeof profileImageKinds)[number], Picture>>;
 
 const selectBlank = `select from ${live}.users where id = $1 and lower(name) = handle and bio = '' and avatar is null and header is null`;
 
@@ -47,7 +47,7 @@ async function takePictures(
   context: ImportContext,
 ): Promise<ProfilePictures> {
   const pictures: ProfilePictures = {};
-  for (const purpose of faces) {
+  for (const purpose of profileImageKinds) {
     const name = profile[purpose];
     if (!name) continue;
     const intake = await context.openIntake?.();

@@ -1,7 +1,7 @@
 import { type Handle } from '../../../platform/handle.ts';
 import { userIdOf } from '../../../events/ids.ts';
 import { isInactive } from '../../../network/visibility/accounts-sql.ts';
-import type { Timed } from '../../../network/graph/relationships/mute-term.ts';
+import type { MuteTiming } from '../../../network/graph/relationships/mute-term.ts';
 import { live } from '../../../network/model/live-schema.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { ImportContext } from '../context.ts';
@@ -83,7 +83,7 @@ export async function importBlocksAndMutes(
 }
 
 /** Undefined if the mute has expired. */
-export function remainingTerm(until: number | undefined, { clock }: ImportContext): Timed | undefined {
+export function remainingTerm(until: number | undefined, { clock }: ImportContext): MuteTiming | undefined {
   if (until === undefined) return {};
   return until > clock.now() ? { term: { until, seconds: Math.ceil((until - clock.now()) / 1000) } } : undefined;
 }

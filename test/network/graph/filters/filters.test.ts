@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { limits } from '../../../../src/config/limits.ts';
-import { startEndingMutes } from '../../../../src/network/graph/filters/expiry.ts';
+import { startMuteExpiry } from '../../../../src/network/graph/filters/expiry.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
 import { numberOfHex } from '../../../../src/network/model/numeric-ids.ts';
 import { systemClock } from '../../../../src/platform/clock.ts';
@@ -217,7 +217,7 @@ describe('filters in the format of older nodes', () => {
       now: () => Date.now() + 700_000,
       sleep: (_: number, signal?: AbortSignal) => systemClock.sleep(20, signal),
     };
-    onTestFinished(startEndingMutes({ ...system.node, ...system.node.readSide!, clock, cluster: { nodes: () => [] } }));
+    onTestFinished(startMuteExpiry({ ...system.node, ...system.node.readSide!, clock, cluster: { nodes: () => [] } }));
     const text = `select from ${live}.muted_words where word = 'frost'`;
     await eventually(async () => (await system.node.readSide!.database.query({ text })).length === 0, 'the muted word has ended');
     expect([await reader.get(v2), await sees(reader, await author.say('frost'))]).toEqual([before, false]);

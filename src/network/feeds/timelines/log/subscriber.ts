@@ -4,7 +4,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import { lastPositionOf } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { startOfLog } from '../../../../gateway/connections.ts';
-import { asFollowsInForce, changesFollowers, mayBeginFollows } from '../../../graph/follow-requests/effective-follows.ts';
+import { toEffectiveFollows, changesFollowers, mayBeginFollows } from '../../../graph/follow-requests/effective-follows.ts';
 import { endsSessions, eventsOf } from './events.ts';
 import type { EnrichedEvent, Batch } from './events.ts';
 import { checkNotBehind } from '../reads.ts';
@@ -136,7 +136,7 @@ export class LogSubscriber {
         checkNotBehind(position, asked);
         for (const [at, each] of asked.entries()) begun.set(each, followers[at]!);
       });
-    return logged.flatMap((each) => asFollowsInForce(each, begun.get(each)));
+    return logged.flatMap((each) => toEffectiveFollows(each, begun.get(each)));
   }
 
   #push(feed: Feed): Promise<void> {

@@ -58,9 +58,9 @@ export async function payloadForApp(
 }
 
 async function ofNotification({ database }: Ports, wanted: Wanted, t: Translate) {
-  const [told] = (await findNotifications(database, wanted.position.logId, [wanted])).notifications;
-  if (!told) return undefined;
-  const { kind, actor, postId } = told;
+  const [notification] = (await findNotifications(database, wanted.position.logId, [wanted])).notifications;
+  if (!notification) return undefined;
+  const { kind, actor, postId } = notification;
   const [post] = postId === null ? [] : await findPosts(database, wanted.position.logId, [{ id: postId, viewer: wanted.recipient }]);
   if (post === null) return undefined;
   return {

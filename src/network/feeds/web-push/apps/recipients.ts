@@ -6,7 +6,7 @@ import { placeText } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { Session } from '../../../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../../../projections/runner/caught-up.ts';
-import { findToldOfPost } from '../../notifications/post-updates.ts';
+import { findPostUpdateRecipients } from '../../notifications/post-updates.ts';
 
 export interface AppPushPorts {
   readonly database: Session;
@@ -14,21 +14,21 @@ export interface AppPushPorts {
 }
 
 /** Apps are pushed more than the site: follows, likes, reposts, edits and ends of polls. Whom those among the commits may concern. */
-export async function concernedInApps(ports: AppPushPorts, logId: LogId, commits: readonly RecordedCommit[]) {
-  const told: { user: UserId; place: string }[] = [];
+export async function appRecipients(ports: AppPushPorts, logId: LogId, commits: readonly RecordedCommit[]) {
+  const recipients: { user: UserId; place: string }[] = [];
   for (const { commit, events } of commits) {
     for (const [index, event] of events.entries()) {
       const position = { logId, commit, index };
-      for (const user of await concernedBy(ports, event, position)) told.push({ user, place: placeText(position) });
+      for (const user of await recipientsOf(ports, event, position)) recipients.push({ user, place: placeText(position) });
     }
   }
-  return told;
+  return recipients;
 }
 
-async function concernedBy({ database, caughtUp }: AppPushPorts, event: DomainEvent, position: Position): Promise<UserId[]> {
+async function recipientsOf({ database, caughtUp }: AppPushPorts, event: DomainEvent, position: Position): Promise<UserId[]> {
   if (event.type === 'UserFollowed') return [event.followeeId];
   if (event.type === 'PostLiked' || event.type === 'PostReposted') return [event.authorId];
   if (event.type !== 'PostEdited' && event.type !== 'PollEnded') return [];
   if (!(await caughtUp.waitFor(['network'], position, limits.caughtUpTimeoutMs, true))) throw new Error('the read model is behind');
-  return findToldOfPost(database, event.postId, position);
+  return findPostUpdateRecipients(database, event.postId, position);
 }

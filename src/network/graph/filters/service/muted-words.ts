@@ -7,7 +7,7 @@ import type { AtLeast } from '../../../model/read-your-writes.ts';
 import { fail, resultOf } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
-import { termOf } from '../../relationships/mute-duration.ts';
+import { parseDuration } from '../../relationships/mute-duration.ts';
 import { actsAsMutedWord, isActive } from '../filter.ts';
 import { parseMutedWord } from '../parse-word.ts';
 import { patternOf } from '../patterns.ts';
@@ -35,7 +35,7 @@ async function changeMutedWord(context: Context, type: 'MuteWord' | 'UnmuteWord'
   checkStorable(input.word, 'word');
   const valid = parseMutedWord(input.word);
   if (typeof valid === 'string') return fail(valid, 'word');
-  const command = { type, word: valid.word, ...termOf(input.seconds, context.services.clock) };
+  const command = { type, word: valid.word, ...parseDuration(input.seconds, context.services.clock) };
   const rejected = type === 'UnmuteWord' ? await removeFromFilters(context, valid.word) : undefined;
   return resultOf(rejected ?? (await sendCommand(context, command, input.commandId)), 'word');
 }

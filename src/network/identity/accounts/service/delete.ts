@@ -3,7 +3,7 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
 import { resultOf } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
-import { demandProof } from '../reauthentication.ts';
+import { requireReauthentication } from '../reauthentication.ts';
 
 interface DeleteAccountInput {
   readonly password?: string | null;
@@ -12,7 +12,7 @@ interface DeleteAccountInput {
 
 export async function deleteAccount(context: Context, input: DeleteAccountInput): Promise<Result> {
   const viewerId = viewerOf(context);
-  const refusal = await demandProof(context, input.password);
+  const refusal = await requireReauthentication(context, input.password);
   if (refusal) return refusal;
   const result = await sendCommand(context, { type: 'DeleteAccount' }, input.commandId);
   if (result.accepted) await context.services.sessions.endAll(viewerId, result.position);

@@ -6,15 +6,15 @@ import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import { challengesOf } from '../challenges.ts';
-import { letIn } from '../open-session.ts';
+import { completeSignIn } from '../open-session.ts';
 import type { SessionResult } from '../open-session.ts';
-import { demandProof } from '../reauthentication.ts';
+import { requireReauthentication } from '../reauthentication.ts';
 import { findCredentials } from '../queries.ts';
 
 const links = challengesOf<{ sessionId: string }>('link', limits.logInLinkMs);
 
 export async function createLoginLink(context: Context): Promise<Result<{ readonly url: string }>> {
-  const refusal = await demandProof(context);
+  const refusal = await requireReauthentication(context);
   if (refusal) return refusal;
   await waitForLogTail(context.services);
   const viewer = await context.loaders.users.load(viewerOf(context));
@@ -33,5 +33,5 @@ export async function loginByLink(context: Context, input: { readonly handle: st
   if (!credentials) return fail('login-expired');
   // It ends with the session that made it, which must be one of the account that the page has named.
   const sessions = await services.sessions.list(credentials.userId);
-  return sessions.some(({ sessionId }) => sessionId === link.sessionId) ? letIn(context, credentials) : fail('login-expired');
+  return sessions.some(({ sessionId }) => sessionId === link.sessionId) ? completeSignIn(context, credentials) : fail('login-expired');
 }

@@ -9,7 +9,7 @@ import { checkStorable } from '../../../model/storable.ts';
 import { unlinkDuplicateIdentity } from '../../oidc/ownership.ts';
 import { confirmPassword } from '../check-password.ts';
 import type { SessionResult } from '../open-session.ts';
-import { demandProof, noteProof } from '../reauthentication.ts';
+import { requireReauthentication, recordReauthentication } from '../reauthentication.ts';
 import { findCredentials } from '../queries.ts';
 import { sendSecurityNotice } from '../security-notices.ts';
 import { noPassword } from '../sign-in-methods.ts';
@@ -26,7 +26,7 @@ export async function changePassword(context: Context, input: ChangePasswordInpu
   const isRepeatable = typeof input.commandId === 'string';
   checkStorable(input.newPassword, 'newPassword');
   if (!isLongEnough(input.newPassword)) return fail('password-too-short', 'newPassword');
-  const refusal = await demandProof(context, input.oldPassword, 'oldPassword');
+  const refusal = await requireReauthentication(context, input.oldPassword, 'oldPassword');
   // In a retry after a lost response, the old password is no longer valid.
   if (refusal && !(isRepeatable && input.oldPassword != null && (await confirmPassword(context, input.newPassword)))) return refusal;
 
@@ -45,7 +45,7 @@ export async function changePassword(context: Context, input: ChangePasswordInpu
 }
 
 export async function removePassword(context: Context): Promise<Result> {
-  const refusal = await demandProof(context);
+  const refusal = await requireReauthentication(context);
   if (refusal) return refusal;
   const { userId, sessionId } = context.session!;
   await unlinkDuplicateIdentity(context);
@@ -58,7 +58,7 @@ export async function removePassword(context: Context): Promise<Result> {
 }
 
 export async function reauthenticateByPassword(context: Context, input: { readonly password: string }): Promise<Result> {
-  return (await demandProof(context, input.password)) ?? noteProof(context);
+  return (await requireReauthentication(context, input.password)) ?? recordReauthentication(context);
 }
 
 export async function hasPassword(context: Context): Promise<boolean> {

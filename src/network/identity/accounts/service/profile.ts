@@ -11,8 +11,8 @@ import { fail, resultOf } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import type { UserRow } from '../../../model/user-row.ts';
 import { loadViewer } from '../../../model/viewer.ts';
-import { faces, facesOf } from '../events.ts';
-import type { Faces } from '../events.ts';
+import { profileImageKinds, profileImagesOf } from '../events.ts';
+import type { ProfileImages } from '../events.ts';
 import { parseBio, parseName } from '../names.ts';
 
 interface UpdateProfileInput {
@@ -46,15 +46,15 @@ export async function updateProfile(context: Context, input: UpdateProfileInput)
   // An empty name falls back to the handle.
   const name = input.name == null ? undefined : (typed ?? (await context.loaders.users.load(viewerId))?.handle);
   const bio = input.bio == null ? undefined : parseBio(input.bio);
-  const changed: Faces = {};
-  for (const face of faces) {
-    const id = input[face];
+  const changed: ProfileImages = {};
+  for (const kind of profileImageKinds) {
+    const id = input[kind];
     if (id === undefined) continue;
-    changed[face] = id === null ? null : await claimPicture(context, face, { id });
-    if (changed[face] === undefined) return fail('media-not-found', face);
+    changed[kind] = id === null ? null : await claimPicture(context, kind, { id });
+    if (changed[kind] === undefined) return fail('media-not-found', kind);
   }
   const texts = { ...(name !== undefined && { name }), ...(bio !== undefined && { bio }) };
-  const command = facesOf(changed)
+  const command = profileImagesOf(changed)
     ? ({ type: 'ChangeFaces', faces: changed, ...texts } as const)
     : ({ type: 'UpdateProfile', ...texts } as const);
   return resultOf(await sendCommand(context, command, input.commandId), 'commandId');

@@ -12,9 +12,9 @@ import { fail, resultOf } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { attempt } from '../check-password.ts';
-import { letIn, signIn } from '../open-session.ts';
+import { completeSignIn, signIn } from '../open-session.ts';
 import type { SessionResult } from '../open-session.ts';
-import { demandProof } from '../reauthentication.ts';
+import { requireReauthentication } from '../reauthentication.ts';
 import { findCredentials, findRecoveryCode } from '../queries.ts';
 import { sendSecurityNotice } from '../security-notices.ts';
 
@@ -25,7 +25,7 @@ interface RecoverInput {
 }
 
 export async function createRecoveryCode(context: Context): Promise<Result<{ readonly code: string }>> {
-  const refusal = await demandProof(context);
+  const refusal = await requireReauthentication(context);
   if (refusal) return refusal;
   const code = newCode(context);
   const result = await sendCommand(context, { type: 'MakeRecoveryCode', codeHash: hashOfCode(viewerOf(context), code) }, null);
@@ -53,7 +53,7 @@ export async function recoverAccount(context: Context, input: RecoverInput): Pro
     return fits ? findCredentials(services.database, handle) : null;
   });
   if (credentials === null) return fail('wrong-recovery-code');
-  if (credentials.suspended) return letIn(context, credentials);
+  if (credentials.suspended) return completeSignIn(context, credentials);
 
   const passwordHash = await services.passwords.hash(input.newPassword);
   const result = await sendCommand(context, { type: 'RecoverAccount', codeHash, passwordHash }, null, userId);

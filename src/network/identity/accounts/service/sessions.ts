@@ -6,9 +6,9 @@ import type { OwnSession } from '../../../../gateway/sessions/sessions.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
 import { fail, resultOf } from '../../../model/result.ts';
 import type { Failure, Result } from '../../../model/result.ts';
-import { whyNotLoggedIn } from '../../registration/applicants.ts';
+import { loginFailureCode } from '../../registration/applicants.ts';
 import { checkPassword, checkPasswordByEmail } from '../check-password.ts';
-import { letIn } from '../open-session.ts';
+import { completeSignIn } from '../open-session.ts';
 import type { SessionResult } from '../open-session.ts';
 
 interface LoginInput {
@@ -30,15 +30,15 @@ const wrongEmailOrPassword: Failure = {
 
 export async function login(context: Context, input: LoginInput): Promise<SessionResult> {
   const { services } = context;
-  const ready = () => catchUpForAMoment(services);
+  const ready = () => catchUpBriefly(services);
   const email = readAddress(input.handle);
   if (email !== undefined) {
     const owner = await checkPasswordByEmail(context, email, input.password, ready);
-    return owner === null ? wrongEmailOrPassword : letIn(context, owner);
+    return owner === null ? wrongEmailOrPassword : completeSignIn(context, owner);
   }
   const credentials = await checkPassword(context, input.handle, input.password, ready);
-  if (credentials === null) return fail(await whyNotLoggedIn(context, input.handle, input.password));
-  return letIn(context, credentials);
+  if (credentials === null) return fail(await loginFailureCode(context, input.handle, input.password));
+  return completeSignIn(context, credentials);
 }
 
 export async function logout({ session, services }: Context): Promise<Result> {
@@ -67,7 +67,7 @@ export async function endSession(context: Context, id: string): Promise<Result> 
 }
 
 /** For users who have just registered. Every log-in waits alike, so that the time does not tell who exists. */
-async function catchUpForAMoment({ logTail, caughtUp }: NetworkServices): Promise<void> {
+async function catchUpBriefly({ logTail, caughtUp }: NetworkServices): Promise<void> {
   const tail = await logTail();
   if (tail) await caughtUp.waitFor(['network'], tail, logInCaughtUpTimeoutMs);
 }

@@ -10,14 +10,14 @@ import type { Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { commonErrors } from '../../../model/user-errors.ts';
 import { withIdentity } from '../../oidc/ownership.ts';
-import { admitModerator } from '../../roles/roles.ts';
+import { requireModerator } from '../../roles/roles.ts';
 import { markApproved, markRefused, removeApplication, countApplications, listApplications } from '../applications.ts';
 import type { Application } from '../applications.ts';
-import { joiningEvents } from '../events.ts';
+import { admissionEvents } from '../events.ts';
 import type { Admission } from '../events.ts';
 import { openAccount } from '../sign-up.ts';
-import type { Joined } from '../sign-up.ts';
-import { tellOfApproval } from '../mails.ts';
+import type { SignUpResult } from '../sign-up.ts';
+import { notifyOfApproval } from '../mails.ts';
 
 // How staff let people in or keep them out. Each function checks the viewer's role and adds an entry to the moderation record.
 
@@ -25,19 +25,19 @@ export async function listPendingApplications(
   context: Context,
   { first, after }: { readonly first: number | null; readonly after?: string | null },
 ): Promise<readonly Application[]> {
-  await admitModerator(context);
+  await requireModerator(context);
   return listApplications(context.services, pageRange({ first }, 'applications', context.services.logId).count, after);
 }
 
 export async function countPendingApplications(context: Context): Promise<number> {
-  await admitModerator(context);
+  await requireModerator(context);
   return countApplications(context.services);
 }
 
 /** An approval that fails halfway can be repeated: the application is removed last, and its id makes both commands idempotent. */
 export async function approveApplication(context: Context, id: string): Promise<Result> {
   const { services } = context;
-  const by = await admitModerator(context);
+  const by = await requireModerator(context);
   checkStorable(id, 'id');
   const application = await markApproved(services, id);
   if (application === undefined) return fail('application-not-found', 'id');
@@ -46,13 +46,13 @@ export async function approveApplication(context: Context, id: string): Promise<
     await record(context, { kind: 'APPLICATION_APPROVED', by, count: null, until: null }, joined.userId, `approval-${id}`);
   const isFirst = await removeApplication(services, id);
   if (!joined.ok) return joined;
-  if (isFirst) await tellOfApproval(services, joined.userId, application);
+  if (isFirst) await notifyOfApproval(services, joined.userId, application);
   return { ok: true };
 }
 
 /** Returns how many of the applications were still pending. */
 export async function refuseApplications(context: Context, ids: readonly string[]): Promise<number> {
-  const by = await admitModerator(context);
+  const by = await requireModerator(context);
   if (ids.length > limits.pageSizeMax) throw badUserInput(`"ids" can have at most ${limits.pageSizeMax} entries.`);
   for (const id of ids) checkStorable(id, 'id');
   const count = await markRefused(context.services, ids);
@@ -60,19 +60,19 @@ export async function refuseApplications(context: Context, ids: readonly string[
   return count;
 }
 
-async function openApprovedAccount(context: Context, { id, handle, command }: Application): Promise<Joined> {
+async function openApprovedAccount(context: Context, { id, handle, command }: Application): Promise<SignUpResult> {
   const { services } = context;
   const userId = userIdOf(handle, services.namespace);
   // The handle may have been added to `--operators` since the application was filed.
   if (services.operators.reserve(userId)) return { refusal: fail('handle-taken') };
-  const open = async (owner?: UserId): Promise<Joined> =>
+  const open = async (owner?: UserId): Promise<SignUpResult> =>
     owner && owner !== userId ? fail('identity-taken') : openAccount(context, userId, command, id);
   return command.identity === undefined ? open() : withIdentity(services, command.identity, open);
 }
 
 export async function record(context: Context, admission: Admission, userId: UserId = admission.by, commandId?: string): Promise<void> {
   // Older nodes cannot read the event, and people must still be able to join during a rolling upgrade.
-  if (!context.services.cluster.understands?.(joiningEvents.AdmissionRecorded.generation)) return;
+  if (!context.services.cluster.understands?.(admissionEvents.AdmissionRecorded.generation)) return;
   const result = await sendCommand(context, { type: 'RecordAdmission', ...admission }, commandId, userId);
   if (!result.accepted)
     throw apiError('FORBIDDEN', commonErrors[result.rejection === 'command-id-reused' ? result.rejection : 'account-suspended']);

@@ -3,7 +3,7 @@ import type { Handle } from '../../../../platform/handle.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { parseLine } from '../../../instance/about/typed-text.ts';
-import { admitIssuer } from '../../accounts/issuers.ts';
+import { authorizeIssuer } from '../../accounts/issuers.ts';
 import { findUsersById } from '../../accounts/queries.ts';
 import { authorizeModerator, catchUp, isCommandLine } from '../../roles/caller.ts';
 import type { Caller, CommandLine } from '../../roles/caller.ts';
@@ -15,7 +15,7 @@ import type { Invitation, WantedInvitation } from '../invitations.ts';
 
 /** @throws BAD_USER_INPUT */
 export async function invite(caller: Caller, { uses, days, note }: WantedInvitation): Promise<Invitation> {
-  const issuer = await admitIssuer(caller);
+  const issuer = await authorizeIssuer(caller);
   if (uses < 1 || uses > limits.invitationUsesMax) throw badUserInput(`"uses" is a number from 1 to ${limits.invitationUsesMax}.`);
   if (days < 1 || days > limits.invitationDaysMax) throw badUserInput(`"days" is a number from 1 to ${limits.invitationDaysMax}.`);
   const until = caller.services.clock.now() + days * 86_400_000;

@@ -13,8 +13,8 @@ import { signIn } from '../../accounts/open-session.ts';
 import type { SessionResult } from '../../accounts/open-session.ts';
 import { isPasswordOf } from '../applicants.ts';
 import { isInvited } from '../invitations.ts';
-import { join } from '../sign-up.ts';
-import { greet } from '../mails.ts';
+import { signUp } from '../sign-up.ts';
+import { requestEmailConfirmation } from '../mails.ts';
 import { getRegistrationMode } from './mode.ts';
 
 export interface RegisterInput {
@@ -40,7 +40,7 @@ export async function register(context: Context, input: RegisterInput, app?: App
   const name = typedName ?? handle;
   const mailbox = input.email && services.mail.on ? parseRecipient(input.email, input.language) : null;
 
-  const joined = await join(context, {
+  const joined = await signUp(context, {
     handle,
     name,
     invitation,
@@ -65,7 +65,7 @@ export async function register(context: Context, input: RegisterInput, app?: App
     if (credentials.suspended) return fail('account-suspended');
     place = credentials.sessionsFrom;
   }
-  await greet(services, userId, { handle, mailbox }, context.clientInfo.address);
+  await requestEmailConfirmation(services, userId, { handle, mailbox }, context.clientInfo.address);
   return { ...joined, ...signIn(context, userId, place, app) };
 }
 

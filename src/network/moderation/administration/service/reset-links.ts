@@ -1,7 +1,7 @@
 import type { UserId } from '../../../../events/ids.ts';
-import { admitIssuer } from '../../../identity/accounts/issuers.ts';
-import { demandProof } from '../../../identity/accounts/reauthentication.ts';
-import { makeResetLink } from '../../../identity/password-reset/link.ts';
+import { authorizeIssuer } from '../../../identity/accounts/issuers.ts';
+import { requireReauthentication } from '../../../identity/accounts/reauthentication.ts';
+import { issueResetLink } from '../../../identity/password-reset/link.ts';
 import { isCommandLine, sendAs } from '../../../identity/roles/caller.ts';
 import type { Caller } from '../../../identity/roles/caller.ts';
 import { roleOf } from '../../../identity/roles/roles.ts';
@@ -21,7 +21,7 @@ type ResetLinkResult = Result<{ readonly userId: UserId; readonly url: string; r
 
 /** Creates a password reset link that the caller passes on to the user. */
 export async function giveResetLink(caller: Caller, { handle, password, publicUrl }: GiveResetLinkInput): Promise<ResetLinkResult> {
-  const issuer = await admitIssuer(caller);
+  const issuer = await authorizeIssuer(caller);
   if (isCommandLine(caller)) await caller.waitForLogTail();
   const account = await findAccountByHandle(caller.services, handle);
   if (account === undefined) return fail('user-not-found', 'handle');
@@ -29,13 +29,13 @@ export async function giveResetLink(caller: Caller, { handle, password, publicUr
   // The link opens the account, so its holder would gain the account's role.
   if (context && (await roleOf(context.services, account.id)) !== null) return fail('no-link-for-staff', 'handle');
   if (account.suspended) return fail('account-suspended', 'handle');
-  const refusal = context && (await demandProof(context, password));
+  const refusal = context && (await requireReauthentication(context, password));
   if (refusal) return refusal;
 
   // The entry comes first, so that no link is missing from the record.
   const recorded = resultOf(await sendAs(caller, account.id, { type: 'RecordResetLink', by: issuer.id }), 'handle');
   if (!recorded.ok) return recorded;
   if (context) await notifyUser(context.services, account.id, { kind: 'RESET_LINK' });
-  const link = await makeResetLink(caller.services, account.id, publicUrl, issuer);
+  const link = await issueResetLink(caller.services, account.id, publicUrl, issuer);
   return link ? { ok: true, userId: account.id, ...link } : fail('user-not-found', 'handle');
 }

@@ -1,6 +1,6 @@
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { admitOperator } from '../../../model/operators.ts';
-import { dropLinks } from '../../../identity/email/links.ts';
+import { deleteLinks } from '../../../identity/email/links.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, resultOf } from '../../../model/result.ts';
@@ -21,7 +21,7 @@ export async function setModerator(context: Context, { handle, moderator, comman
   if (account === undefined) return fail('user-not-found', 'handle');
   if (account.id === by) return fail('not-your-own', 'handle');
   // Another moderator may still hold a reset link for this account.
-  if (moderator) await dropLinks(services.database, account.id, ['reset']);
+  if (moderator) await deleteLinks(services.database, account.id, ['reset']);
   const reply = await sendCommand(context, { type: 'SetRole', by, moderator }, commandId, account.id);
   if (reply.accepted && !reply.repeated) await notifyUser(services, account.id, { kind: moderator ? 'ROLE_GIVEN' : 'ROLE_TAKEN' });
   return resultOf(reply, 'handle');

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
-import { admitModerator } from '../../../identity/roles/roles.ts';
+import { requireModerator } from '../../../identity/roles/roles.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 
@@ -8,7 +8,7 @@ import { waitForLogTail } from '../../../model/read-your-writes.ts';
 export async function requireCurrentModerator(context: Context): Promise<UserId> {
   viewerOf(context);
   await waitForLogTail(context.services);
-  return admitModerator(context);
+  return requireModerator(context);
 }
 
 /** The same check for reads, made once per request. */
