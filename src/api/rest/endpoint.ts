@@ -59,7 +59,7 @@ type ValueOf<Field> =
   | (Field extends { required: true; unless?: never } ? never : undefined);
 
 /** Derives the types of `call.path` and `call.input` from the definition. */
-export function defineEndpoint<Path extends string, const Fields extends Inputs = Record<never, Input>>(
+export function defineEndpoint<Path extends string, const Fields extends Inputs>(
   endpoint: Omit<Endpoint, 'path' | 'input' | 'run'> & {
     readonly path: Path;
     readonly input?: Fields;

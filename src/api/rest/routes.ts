@@ -27,6 +27,16 @@ export async function addRestRoutes(
   services: NetworkServices,
   { admit, ready, clientInfoOf }: Parameters<Routes>[1],
 ): Promise<void> {
+  async function run(endpoint: Endpoint, request: FastifyRequest<RestRoute>): Promise<object> {
+    const call = parseCall(endpoint, request, services.random);
+    try {
+      const session = await authenticate(services, endpoint, request);
+      return await endpoint.run(createNetworkContext(services, session, clientInfoOf(request.raw)), call);
+    } catch (error) {
+      throw fromThrown(error, services.maskError, call.commandId);
+    }
+  }
+
   await app.register(
     (rest, _, done) => {
       acceptJsonAndForms(rest);
@@ -39,16 +49,7 @@ export async function addRestRoutes(
           method: endpoint.method,
           url: endpoint.path,
           onRequest: admit,
-          async handler(request, reply) {
-            const call = parseCall(endpoint, request, services.random);
-            try {
-              const session = await authenticate(services, endpoint, request);
-              const context = createNetworkContext(services, session, clientInfoOf(request.raw));
-              return sendResponse(reply, request, await endpoint.run(context, call));
-            } catch (error) {
-              throw fromThrown(error, services.maskError, call.commandId);
-            }
-          },
+          handler: async (request, reply) => sendResponse(reply, request, await run(endpoint, request)),
         });
       }
       rest.get('/status', async (_request, reply) => {

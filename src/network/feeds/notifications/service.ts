@@ -6,13 +6,13 @@ import { startOfLog } from '../../../gateway/connections.ts';
 import type { Since } from '../../../gateway/cursors.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
-import { LiveStream } from '../../../gateway/live/live-stream.ts';
+import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { Page, PageRange } from '../../../projections/pages.ts';
 import type { Context } from '../../model/context.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
 import type { Result } from '../../model/result.ts';
-import { NotificationItem } from '../timelines/subscriptions/items.ts';
+import type { NotificationItem } from '../timelines/subscriptions/items.ts';
 import { countNotifications, readNotifications } from './queries.ts';
 import type { NotificationList, NotificationRow } from './notification.ts';
 

@@ -60,6 +60,6 @@ async function grant(context: Context, { code, appId, redirectUri, verifier }: C
   const credentials = await findCredentials(services.database, allowed.userId, 'id');
   const sessions = await services.sessions.list(allowed.userId);
   if (credentials === null || !sessions.some(({ sessionId }) => sessionId === allowed.sessionId)) return undefined;
-  const { token } = await signIn(context, allowed.userId, credentials.sessionsFrom, allowed.app).session!;
+  const { token } = await signIn(context, allowed.userId, credentials.sessionsFrom, allowed.app).session;
   return { token: token!, scopes: allowed.app.scopes };
 }

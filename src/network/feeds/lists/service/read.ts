@@ -5,7 +5,7 @@ import type { PageArguments, Connection } from '../../../../gateway/connections.
 import type { Since } from '../../../../gateway/cursors.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
-import { LiveStream } from '../../../../gateway/live/live-stream.ts';
+import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
 import type { Page, PageRange } from '../../../../projections/pages.ts';
 import { withoutMutedWords } from '../../../graph/filters/muted-words.ts';
 import type { RelatedUserRow } from '../../../graph/relationships/user-lists.ts';
@@ -16,7 +16,7 @@ import { createPageLoader } from '../../../model/page-loader.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import { waitForAtLeast } from '../../../model/read-your-writes.ts';
 import type { AtLeast } from '../../../model/read-your-writes.ts';
-import { PostItem } from '../../timelines/subscriptions/post-item.ts';
+import type { PostItem } from '../../timelines/subscriptions/post-item.ts';
 import { listErrors } from '../errors.ts';
 import { parseListId } from '../events.ts';
 import type { ListId } from '../events.ts';
