@@ -5,6 +5,11 @@ import '../ui/controls.css';
 import { App } from './app/app.tsx';
 import { startPhone } from './feeds/web-push/device.ts';
 import { theme } from './app/theme.ts';
+// These modules work in the background on every page.
+import './content/posts/publish.ts';
+import './feeds/notifications/live.ts';
+import './messaging/direct-messages/unread.ts';
+import './moderation/account-status/live.ts';
 
 theme.subscribe((chosen) => void (document.documentElement.dataset['theme'] = chosen));
 

@@ -16,11 +16,11 @@ import { Face, Sky } from '../components/user-avatar.tsx';
 import { Head } from '../components/head.tsx';
 import { FollowButton, RelationButton } from '../graph/relationships/user-row.tsx';
 import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
-import { relationsTo } from '../content/posts/post-actions.tsx';
+import { relationsTo } from '../graph/relationships/menu-items.ts';
 import { PostRow } from '../content/posts/post.tsx';
 import { pathToWrite } from '../messaging/direct-messages/unread.ts';
-import { moderatorItems } from '../moderation/account-status/alerts.tsx';
-import { report } from '../moderation/reports/dialog.tsx';
+import { moderatorItems } from '../identity/roles/role.ts';
+import { report } from '../model/report-target.ts';
 import { LongText } from '../components/long-text.tsx';
 import { place } from '../navigation/router.ts';
 import { useHistoryState } from '../navigation/use-history-state.ts';
@@ -28,7 +28,7 @@ import { Empty } from '../components/empty.tsx';
 import './profile.css';
 
 const ListsDialog = lazy(async () => (await import('../feeds/lists/members.tsx')).ListsDialog, { isQuiet: true });
-const SuspendedProfile = lazy(async () => (await import('../graph/relationships/suspended.tsx')).SuspendedProfile);
+const SuspendedProfile = lazy(async () => (await import('../graph/blocks/suspended.tsx')).SuspendedProfile);
 const EditProfile = lazy(async () => (await import('../identity/accounts/edit-profile.tsx')).EditProfile, { isQuiet: true });
 
 export function Profile({ handle }: { readonly handle: string }) {

@@ -4,7 +4,7 @@ import { t } from '../../base/texts.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { viewer } from '../model/viewer.ts';
 import { Head } from '../components/head.tsx';
-import { pass } from '../moderation/account-status/alerts.tsx';
+import { pass } from '../model/suspension-pass.ts';
 import { claim } from '../navigation/router.ts';
 import { Empty } from '../components/empty.tsx';
 import { Profile } from './profile.tsx';

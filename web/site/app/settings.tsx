@@ -3,12 +3,11 @@ import { t } from '../../base/texts.ts';
 import { LanguagePicker } from '../../ui/language-picker.tsx';
 import { SiteSettings } from '../instance/about/settings.tsx';
 import { ExportData } from '../reporting/export/export.tsx';
-import { queries } from '../model/documents.ts';
 import { WaysIn } from '../identity/accounts/sign-in-settings.tsx';
 import { viewer } from '../model/viewer.ts';
 import { Head } from '../components/head.tsx';
 import { LockSettings } from '../graph/follow-requests/settings.tsx';
-import { ModerationLinks } from '../moderation/account-status/alerts.tsx';
+import { ModerationLinks } from '../moderation/account-status/settings.tsx';
 import { EmailSettings } from '../identity/email/settings.tsx';
 import { PushSettings } from '../feeds/web-push/settings.tsx';
 import { PeaceSection } from '../graph/filters/settings.tsx';
@@ -17,8 +16,8 @@ import { hasShortcuts, shortcuts } from './shortcuts.ts';
 import { theme } from './theme.ts';
 import { DeleteAccount } from '../identity/accounts/delete-account.tsx';
 import { EditProfile } from '../identity/accounts/edit-profile.tsx';
-import { PeopleList } from '../graph/follows/follows-page.tsx';
 import { Sessions } from '../identity/accounts/sessions.tsx';
+import { MutedAndBlocked } from '../graph/blocks/settings.tsx';
 import './settings.css';
 
 const themes = { auto: t('As the device'), light: t('Light'), dark: t('Dark') } as const;
@@ -69,17 +68,6 @@ function OwnProfile() {
   );
 }
 
-/** Those whom the viewer mutes or blocks, once somebody asks. */
-function Hidden({ title, query, relation }: { readonly title: string; readonly query: string; readonly relation: 'block' | 'mute' }) {
-  const [isOpen, setOpen] = useState(false);
-  return (
-    <details class="unfolding" onToggle={(event) => setOpen(event.currentTarget.open)}>
-      <summary>{title}</summary>
-      {isOpen && <PeopleList query={query} label={title} empty={t('Nobody')} relation={relation} />}
-    </details>
-  );
-}
-
 function Appearance() {
   return (
     <section>
@@ -91,16 +79,6 @@ function Appearance() {
           </button>
         ))}
       </div>
-    </section>
-  );
-}
-
-function MutedAndBlocked() {
-  return (
-    <section>
-      <h2>{t('Muted and blocked')}</h2>
-      <Hidden title={t('Muted')} query={queries.muted} relation="mute" />
-      <Hidden title={t('Blocked')} query={queries.blocked} relation="block" />
     </section>
   );
 }

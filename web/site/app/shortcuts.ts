@@ -1,8 +1,8 @@
 import { useEffect } from 'preact/hooks';
 import { stored } from '../../base/storage.ts';
 import { t } from '../../base/texts.ts';
-import { react } from '../model/posts.ts';
-import { write } from '../content/posts/composer/lazy.tsx';
+import { react } from '../content/reactions/react.ts';
+import { write } from '../content/posts/composer/open.ts';
 import { go } from '../navigation/router.ts';
 
 /** Keys for those who do not want to leave the keyboard. They are told under "Settings". */

@@ -3,10 +3,8 @@ import { useEffect } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { site } from '../model/site.ts';
-import { unread } from '../model/viewer.ts';
-import { unreadMessages } from '../messaging/direct-messages/unread.ts';
+import { unread, unreadMessages, unreadStanding } from '../model/unread.ts';
 import { goBack } from '../navigation/router.ts';
-import { unreadStanding } from '../moderation/account-status/alerts.tsx';
 
 interface HeadProps {
   readonly title: string;

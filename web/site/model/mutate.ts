@@ -1,5 +1,5 @@
 import { ApiError, ask } from '../../base/api.ts';
-import { enterByPass } from '../moderation/account-status/alerts.tsx';
+import { enterByPass } from './suspension-pass.ts';
 
 const pausesMs = [400, 1_500];
 

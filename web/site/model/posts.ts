@@ -1,11 +1,7 @@
 import { signal } from '@preact/signals';
 import type { Signal } from '@preact/signals';
 import { ask } from '../../base/api.ts';
-import type { ApiError } from '../../base/api.ts';
-import { t } from '../../base/texts.ts';
-import { say } from '../../ui/toast.tsx';
-import { mutations, queries } from './documents.ts';
-import { mutate } from './mutate.ts';
+import { queries } from './documents.ts';
 import { keepPerson } from './users.ts';
 import type { Post } from './types.ts';
 
@@ -19,6 +15,11 @@ export function keepPost(post: Post): void {
   postOf(post.id).value = post;
   idsOfPaths.set(pathOfPost(post), post.id);
   keepPerson(post.author);
+}
+
+/** Prevents a late response from bringing a deleted post back. */
+export function markDeleted(id: string): void {
+  deleted.add(id);
 }
 
 export function postOf(id: string): Signal<Post | null> {
@@ -52,7 +53,7 @@ export function forgetPosts(): void {
   idsOfPaths.clear();
 }
 
-function change(id: string, to: Partial<Post>): void {
+export function updatePost(id: string, to: Partial<Post>): void {
   const known = postOf(id);
   if (known.peek()) known.value = { ...known.peek()!, ...to };
 }
@@ -70,56 +71,6 @@ export function takeAnswer(answer: Post): void {
   counted.add(answer.id);
   const { id } = answer.inReplyTo!;
   const answered = postOf(id).peek();
-  if (answered) change(id, { replyCount: answered.replyCount + 1 });
+  if (answered) updatePost(id, { replyCount: answered.replyCount + 1 });
   latestAnswer.value = answer;
-}
-
-const reactions = {
-  like: { on: mutations.like, off: mutations.unlike, flag: 'viewerLikes', count: 'likeCount' },
-  repost: { on: mutations.repost, off: mutations.undoRepost, flag: 'viewerReposted', count: 'repostCount' },
-  bookmark: { on: mutations.bookmark, off: mutations.removeBookmark, flag: 'viewerBookmarked', count: undefined },
-} as const;
-
-export type Reaction = keyof typeof reactions;
-
-/** Of each post and reaction, the last one under way: they reach the server in the order of the clicks. */
-const underWay = new Map<string, Promise<void>>();
-
-/** Shows at once, and is taken back if the server refuses. */
-export function react(reaction: Reaction, id: string): void {
-  const { on, off, flag, count } = reactions[reaction];
-  const post = postOf(id).peek();
-  if (!post) return;
-  const isOn = !post[flag];
-  const flip = (state: boolean) => {
-    const current = postOf(id).peek();
-    if (!current || current[flag] === state) return;
-    change(id, { [flag]: state, ...(count && { [count]: Math.max(0, current[count] + (state ? 1 : -1)) }) });
-  };
-  flip(isOn);
-  const key = `${reaction} ${id}`;
-  const sending = (underWay.get(key) ?? Promise.resolve()).then(async () => {
-    try {
-      const { post: now } = await mutate<{ post: Partial<Post> | null }>(isOn ? on : off, { id });
-      if (now && underWay.get(key) === sending) change(id, now);
-    } catch (error) {
-      flip(!isOn);
-      say((error as ApiError).message);
-    }
-  });
-  underWay.set(key, sending);
-}
-
-export async function deletePost(id: string): Promise<void> {
-  const known = postOf(id);
-  const post = known.peek();
-  known.value = null;
-  try {
-    await mutate(mutations.deletePost, { id });
-    deleted.add(id);
-    say(t('Deleted.'));
-  } catch (error) {
-    known.value = post;
-    say((error as ApiError).message);
-  }
 }

@@ -130,3 +130,5 @@ export interface FilterMatch {
   readonly action: 'WARN' | 'HIDE';
   readonly contexts: readonly FilterContext[];
 }
+
+export type WhoMayAnswer = 'EVERYBODY' | 'FOLLOWED' | 'MENTIONED' | 'NOBODY';

@@ -1,12 +1,8 @@
 import { signal } from '@preact/signals';
 import type { Signal } from '@preact/signals';
-import type { ApiError } from '../../base/api.ts';
-import { say } from '../../ui/toast.tsx';
-import { mutations } from './documents.ts';
-import { mutate } from './mutate.ts';
 import type { Person, Profile } from './types.ts';
 
-type Known = Person & Partial<Profile>;
+export type Known = Person & Partial<Profile>;
 
 /** What is known of each person, by handle: a follow shows everywhere. */
 const people = new Map<string, Signal<Known | null>>();
@@ -35,30 +31,4 @@ export const needsRequest = ({ locked, viewerFollows }: Person): boolean => lock
 
 export function forgetPeople(): void {
   people.clear();
-}
-
-const relations = {
-  follow: { on: mutations.follow, off: mutations.unfollow, flag: 'viewerFollows' },
-  block: { on: mutations.block, off: mutations.unblock, flag: 'viewerBlocks' },
-  mute: { on: mutations.mute, off: mutations.unmute, flag: 'viewerMutes' },
-} as const;
-
-/** Shows at once, and is taken back if the server refuses. */
-export async function relate(relation: keyof typeof relations, handle: string): Promise<boolean> {
-  const { on, off } = relations[relation];
-  const known = personOf(handle);
-  const before = known.peek();
-  if (!before) return false;
-  const flag = relation === 'follow' && needsRequest(before) ? 'viewerRequested' : relations[relation].flag;
-  const isOn = !before[flag];
-  known.value = { ...before, [flag]: isOn, ...(relation === 'block' && isOn && { viewerFollows: false }) };
-  try {
-    const { user } = await mutate<{ user: Partial<Known> | null }>(isOn ? on : off, { handle });
-    if (user) known.value = { ...before, ...known.peek(), ...user };
-    return true;
-  } catch (error) {
-    known.value = before;
-    say((error as ApiError).message);
-    return false;
-  }
 }

@@ -1,19 +1,18 @@
 import { computed, effect, signal } from '@preact/signals';
 import { ask, token } from '../../base/api.ts';
 import { stored } from '../../base/storage.ts';
-import { mutations, queries } from './documents.ts';
+import { queries } from './documents.ts';
 import { forgetKept } from '../navigation/view-cache.ts';
-import { mutate, send } from './mutate.ts';
 import { forgetPeople, keepPerson } from './users.ts';
 import { forgetPosts } from './posts.ts';
 import type { Profile } from './types.ts';
+import { unread } from './unread.ts';
 
 /** Whose session a token is. Kept over a reload, so that the site shows at once, also while there is no connection. */
 const kept = stored<{ readonly token: string; readonly profile: Profile } | null>('viewer', null);
 
 /** Who is signed in; null for nobody. */
 export const viewer = computed(() => (token.value !== null && kept.value?.token === token.value ? kept.value.profile : null));
-export const unread = signal(0);
 
 /** A token is there, and nobody knows yet whose. */
 export const isSigningIn = computed(() => token.value !== null && viewer.value === null);
@@ -21,7 +20,7 @@ export const isSigningIn = computed(() => token.value !== null && viewer.value =
 /** The last try had no answer. */
 export const cannotSignIn = signal(false);
 
-const isLeaving = signal(false);
+export const isLeaving = signal(false);
 
 /** Who was signed in until the session ended, and did not log out. */
 export const formerViewer = computed(() => (token.value === null && !isLeaving.value ? kept.value?.profile : undefined));
@@ -75,36 +74,7 @@ export function changeViewer(change: Partial<Profile>): void {
   keepPerson(profile);
 }
 
-export async function logIn(handle: string, password: string): Promise<void> {
-  token.value = (await send<{ token: string }>(mutations.login, { input: { handle, password } })).token;
-}
-
 export function forgetViewer(): void {
   kept.value = null;
   token.value = null;
-}
-
-export function logOut(): void {
-  // The request has the token already.
-  void send(mutations.logout).catch(() => undefined);
-  forgetViewer();
-}
-
-export function logOutEverywhere(): Promise<void> {
-  return leave(() => send(mutations.logoutEverywhere));
-}
-
-export function deleteAccount(password?: string): Promise<void> {
-  return leave(() => mutate(mutations.deleteAccount, { password }));
-}
-
-/** The end of the session may be told before the answer comes: here it is no news. */
-async function leave(end: () => Promise<unknown>): Promise<void> {
-  isLeaving.value = true;
-  try {
-    await end();
-    forgetViewer();
-  } finally {
-    isLeaving.value = false;
-  }
 }

@@ -3,7 +3,7 @@ import { ask } from '../../../base/api.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { say } from '../../../ui/toast.tsx';
-import type { PostDialogProps } from '../posts/post-dialog.tsx';
+import type { PostDialogProps } from '../posts/open-dialog.ts';
 
 interface Answer<Fields> {
   readonly post: Fields | null;

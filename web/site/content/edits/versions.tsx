@@ -3,7 +3,7 @@ import { Dialog } from '../../../ui/dialog.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { fullTime } from '../../../ui/time.tsx';
 import type { Media, Post } from '../../model/types.ts';
-import type { PostDialogProps } from '../posts/post-dialog.tsx';
+import type { PostDialogProps } from '../posts/open-dialog.ts';
 import { versionsOfPost } from './documents.ts';
 import { usePost } from './use-post.ts';
 import './edits.css';

@@ -1,6 +1,6 @@
 import { locale, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import { draftOf, keepDraft } from '../../model/outbox.ts';
+import { draftOf, keepDraft } from '../../model/drafts.ts';
 import type { PollInput } from '../../model/types.ts';
 import './polls.css';
 

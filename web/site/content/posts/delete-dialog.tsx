@@ -1,10 +1,13 @@
+import type { ApiError } from '../../../base/api.ts';
+import { say } from '../../../ui/toast.tsx';
+import { mutations } from '../../model/documents.ts';
+import { mutate } from '../../model/mutate.ts';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
-import { deletePost, postOf } from '../../model/posts.ts';
-import { changePost } from '../edits/changes.ts';
-import type { PostDialogProps } from './post-dialog.tsx';
-import { gistOf } from './post-text.tsx';
+import { markDeleted, postOf } from '../../model/posts.ts';
+import type { PostDialogProps } from './open-dialog.ts';
+import { gistOf } from './summary.ts';
 
 export function DeleteDialog({ id, onClose }: PostDialogProps) {
   const post = postOf(id).value;
@@ -23,12 +26,16 @@ export function DeleteDialog({ id, onClose }: PostDialogProps) {
   );
 }
 
-export function RevokeQuoteDialog({ id, onClose }: PostDialogProps) {
-  return (
-    <Dialog title={t('Remove the quote')} onClose={onClose}>
-      <Form submit={t('Take my post out')} kind="danger" onSubmit={() => changePost('revoke', { id }).then(onClose)}>
-        <p>{t('Take your post out of this one? That cannot be undone.')}</p>
-      </Form>
-    </Dialog>
-  );
+async function deletePost(id: string): Promise<void> {
+  const known = postOf(id);
+  const post = known.peek();
+  known.value = null;
+  try {
+    await mutate(mutations.deletePost, { id });
+    markDeleted(id);
+    say(t('Deleted.'));
+  } catch (error) {
+    known.value = post;
+    say((error as ApiError).message);
+  }
 }

@@ -1,25 +1,15 @@
-import { textParts } from '../../../../src/text/text-parts.ts';
-import { to } from '../../../base/urls.ts';
 import { locale, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import type { IconName } from '../../../ui/icon.tsx';
 import { Menu } from '../../../ui/menu.tsx';
 import type { MenuItem } from '../../../ui/menu.tsx';
-import { say } from '../../../ui/toast.tsx';
-import { personOf, relate } from '../../model/users.ts';
-import { isPinned, setPinned } from '../pins/pins.ts';
-import { pathOfPost, react } from '../../model/posts.ts';
-import type { Reaction } from '../../model/posts.ts';
+import { react } from '../reactions/react.ts';
+import type { Reaction } from '../reactions/react.ts';
 import type { Post } from '../../model/types.ts';
-import { isViewer, viewer } from '../../model/viewer.ts';
-import { muting } from '../../graph/blocks/muting.tsx';
-import { go, place } from '../../navigation/router.ts';
-import { changeTalk } from '../threads/participation.ts';
-import { copy } from '../../components/clipboard.ts';
-import { moderatorItems } from '../../moderation/account-status/alerts.tsx';
-import { openPostDialog } from './post-dialog.tsx';
-import { report } from '../../moderation/reports/dialog.tsx';
-import { write, writeQuote } from './composer/lazy.tsx';
+import { viewer } from '../../model/viewer.ts';
+import { go } from '../../navigation/router.ts';
+import { write, writeQuote } from './composer/open.ts';
+import { leaving, menuOf } from './menu-items.ts';
 
 const count = new Intl.NumberFormat(locale, { notation: 'compact' });
 
@@ -88,82 +78,4 @@ function Action({ icon, label, count: number = 0, isOn, onClick }: ActionProps) 
       {number > 0 && <span aria-hidden="true">{count.format(number)}</span>}
     </button>
   );
-}
-
-/** Offered where the post itself shows that the viewer takes part. The thread's page knows all participants, and has a button. */
-function leaving({ id, isReply, replyCount, author, inReplyTo, text }: Post): readonly MenuItem[] {
-  const mentioned = textParts(text).flatMap((part) => (part.type === 'mention' ? part.handle : []));
-  const takesPart = place.peek().path === '/notifications' || [author.handle, inReplyTo?.author.handle ?? '', ...mentioned].some(isViewer);
-  const isTalk = takesPart && (isReply || replyCount > 0);
-  return isTalk ? [{ icon: 'leave', text: t('Leave thread'), run: () => void changeTalk('leave', id) }] : [];
-}
-
-function menuOf(post: Post): readonly MenuItem[] {
-  const { handle } = post.author;
-  const link: MenuItem = {
-    icon: 'link',
-    text: t('Copy link'),
-    run: () => void copy(new URL(to(pathOfPost(post)), location.origin).href),
-  };
-  if (!viewer.peek()) return [link];
-  if (viewer.peek()!.handle === handle) {
-    const isOn = isPinned(post);
-    return [
-      link,
-      { icon: 'feather', text: t('Edit'), run: () => openPostDialog('edit', post.id) },
-      ...quoting(post),
-      { icon: 'pin', text: isOn ? t('Unpin') : t('Pin to profile'), run: () => void setPinned(post.id, !isOn) },
-      { icon: 'trash', text: t('Delete'), isDanger: true, run: () => openPostDialog('delete', post.id) },
-    ];
-  }
-  return [
-    link,
-    ...quoting(post),
-    ...relationsTo(handle),
-    ...moderatorItems(handle, post.id),
-    {
-      icon: 'flag',
-      text: t('Report'),
-      run: () => report({ postId: post.id, author: handle }, t('Report the post of @{handle}', { handle })),
-    },
-  ];
-}
-
-function quoting({ id, author, visibility, quote }: Post): readonly MenuItem[] {
-  const { handle } = viewer.peek()!;
-  const items: MenuItem[] = [];
-  if (visibility !== 'FOLLOWERS' && author.handle === handle)
-    items.push({ icon: 'search', text: t('Who quoted'), run: () => openPostDialog('quotes', id) });
-  if (quote?.post?.author.handle === handle)
-    items.push({ icon: 'close', text: t('Take my post out'), run: () => openPostDialog('revoke', id) });
-  return items;
-}
-
-/** Mute and block, or their ends. */
-export function relationsTo(handle: string): readonly MenuItem[] {
-  const person = personOf(handle).peek();
-  const change = (relation: 'mute' | 'block', done: string) => () => void relate(relation, handle).then((isDone) => isDone && say(done));
-  return [
-    person?.viewerMutes
-      ? { icon: 'mute', text: t('Unmute @{handle}', { handle }), run: change('mute', t('You hear @{handle} again.', { handle })) }
-      : { icon: 'mute', text: t('Mute @{handle}', { handle }), run: change('mute', t('@{handle} is muted, and is not told.', { handle })) },
-    { icon: 'quiet', text: t('Mute for a time'), run: () => (muting.value = handle) },
-    ...(person?.followsViewer
-      ? [
-          {
-            icon: 'leave',
-            text: t('Remove follower'),
-            run: () => void import('../../graph/follow-requests/requests.tsx').then(({ remove }) => remove(handle)),
-          } as const,
-        ]
-      : []),
-    person?.viewerBlocks
-      ? { icon: 'block', text: t('Unblock @{handle}', { handle }), run: change('block', t('@{handle} is no longer blocked.', { handle })) }
-      : {
-          icon: 'block',
-          text: t('Block @{handle}', { handle }),
-          isDanger: true,
-          run: change('block', t('@{handle} is blocked.', { handle })),
-        },
-  ];
 }

@@ -2,13 +2,13 @@ import { useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { lazy } from '../../../ui/lazy.tsx';
 import { Time } from '../../../ui/time.tsx';
-import type { Post, QuotedPost } from '../../model/types.ts';
+import type { Post } from '../../model/types.ts';
 import { useChanges } from '../edits/use-changes.ts';
 import { filterWarningOf } from '../../graph/filters/filter-warning.ts';
 import { MutedText } from '../../graph/filters/filtered-post.tsx';
 import { Gallery } from '../../instance/media/gallery.tsx';
 import { LongText } from '../../components/long-text.tsx';
-import { openPostDialog } from './post-dialog.tsx';
+import { openPostDialog } from './open-dialog.ts';
 
 const PollCard = lazy(async () => (await import('../polls/poll.tsx')).PollCard, { isQuiet: true });
 const QuoteCard = lazy(async () => (await import('../quotes/quote.tsx')).QuoteCard, { isQuiet: true });
@@ -46,11 +46,4 @@ export function PostText({ post, isFocal = false }: { readonly post: Post; reado
       )}
     </>
   );
-}
-
-/** A post in words alone, without what it hides. */
-export function gistOf({ contentWarning, text, media, sensitive, viewerFilters }: QuotedPost): string {
-  const filtered = filterWarningOf(viewerFilters);
-  if (filtered) return filtered;
-  return contentWarning || text || (!sensitive && media[0]?.description) || t('A picture|{count} pictures', { count: media.length });
 }

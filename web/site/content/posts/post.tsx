@@ -7,13 +7,13 @@ import { pathOfPost, postOf } from '../../model/posts.ts';
 import type { PersonName } from '../../model/types.ts';
 import { Face } from '../../components/user-avatar.tsx';
 import { Names } from '../../components/names.tsx';
-import { ClosedMark } from './composer/visibility.tsx';
 import { leadsTo } from '../../navigation/router.ts';
 import { PostActions } from './post-actions.tsx';
 import type { MoreItems } from './post-actions.tsx';
-import { gistOf, PostText } from './post-text.tsx';
-import './post.css';
+import { gistOf } from './summary.ts';
+import { PostText } from './post-text.tsx';
 import { MissingParent } from './missing-parent.tsx';
+import './post.css';
 
 interface PostRowProps {
   readonly id: string;
@@ -108,5 +108,14 @@ export function PostRow({
         <PostActions post={post} more={more} />
       </div>
     </article>
+  );
+}
+
+function ClosedMark() {
+  return (
+    <p class="post-answers">
+      <Icon name="lock" />
+      {t('Followers only')}
+    </p>
   );
 }

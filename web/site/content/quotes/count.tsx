@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { ask } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { quoteCountOfPost } from '../edits/documents.ts';
-import { openPostDialog } from '../posts/post-dialog.tsx';
+import { openPostDialog } from '../posts/open-dialog.ts';
 
 /** Shows the number of quotes, and opens their list. */
 export function QuoteCount({ id }: { readonly id: string }) {

@@ -1,7 +1,7 @@
 import { useEffect } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import { draftOf, keepDraft } from '../../model/outbox.ts';
+import { draftOf, keepDraft } from '../../model/drafts.ts';
 import { isThere, postOf } from '../../model/posts.ts';
 import { Quoted } from './quote.tsx';
 

@@ -7,7 +7,7 @@ import { isHidden } from '../../model/users.ts';
 import { pathOfPost } from '../../model/posts.ts';
 import type { Quote, QuotedPost } from '../../model/types.ts';
 import { filterWarningOf } from '../../graph/filters/filter-warning.ts';
-import { gistOf } from '../posts/post-text.tsx';
+import { gistOf } from '../posts/summary.ts';
 import './quotes.css';
 
 export function QuoteCard({ quote: { state, post } }: { readonly quote: Quote }) {

@@ -6,7 +6,7 @@ import { keepPost } from '../../model/posts.ts';
 import type { Edge } from '../../model/types.ts';
 import { quotesOfPost } from '../edits/documents.ts';
 import { PagedList } from '../../components/paged-list.tsx';
-import type { PostDialogProps } from '../posts/post-dialog.tsx';
+import type { PostDialogProps } from '../posts/open-dialog.ts';
 import { PostRow } from '../posts/post.tsx';
 import { HiddenQuotes } from './hidden-quotes.tsx';
 import './quotes.css';

@@ -1,10 +1,10 @@
 import { useEffect } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import { draftOf, keepDraft } from '../../model/outbox.ts';
+import { draftOf, keepDraft } from '../../model/drafts.ts';
 import { isForFollowers } from '../posts/composer/visibility.tsx';
 import { readTalk, talkOf } from './participation.ts';
-import type { WhoMayAnswer } from './participation.ts';
+import type { WhoMayAnswer } from '../../model/types.ts';
 import './audience.css';
 
 const choices: Readonly<Record<WhoMayAnswer, string>> = {

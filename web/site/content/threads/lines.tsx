@@ -6,7 +6,7 @@ import { Icon } from '../../../ui/icon.tsx';
 import type { MenuItem } from '../../../ui/menu.tsx';
 import { say } from '../../../ui/toast.tsx';
 import { send } from '../../model/mutate.ts';
-import { relate } from '../../model/users.ts';
+import { relate } from '../../graph/relationships/relate.ts';
 import { postOf } from '../../model/posts.ts';
 import type { Line } from './thread.ts';
 import { PostRow } from '../posts/post.tsx';

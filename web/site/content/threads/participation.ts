@@ -6,8 +6,7 @@ import { say } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { viewer } from '../../model/viewer.ts';
 import { changes, talkQuery } from './documents.ts';
-
-export type WhoMayAnswer = 'EVERYBODY' | 'FOLLOWED' | 'MENTIONED' | 'NOBODY';
+import type { WhoMayAnswer } from '../../model/types.ts';
 
 /** How the viewer stands to the thread of a post. */
 export interface Talk {

@@ -1,13 +1,11 @@
 import { signal } from '@preact/signals';
-import { useEffect, useRef, useState } from 'preact/hooks';
-import { ask } from '../../../base/api.ts';
-import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
-import { say } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { addToList, createList, followTag, followsTag, removeFromList, unfollowTag } from './documents.ts';
+import { addToList, createList, removeFromList } from './documents.ts';
 import './lists.css';
+import { Switch } from '../../../ui/toggle-button.tsx';
+import type { Switched } from '../../../ui/toggle-button.tsx';
 
 export interface List {
   readonly id: string;
@@ -36,49 +34,4 @@ export function NewList({ onMade }: { readonly onMade: (id: string) => void | Pr
 
 export function MemberButton(props: Switched) {
   return <Switch {...props} on={t('Remove')} off={t('Add')} />;
-}
-
-export function TagButton({ tag, isOn }: { readonly tag: string; readonly isOn: boolean }) {
-  const change = (wanted: boolean) => mutate(wanted ? followTag : unfollowTag, { tag });
-  return <Switch name={`#${tag}`} isOn={isOn} on={t('Following')} off={t('Follow')} change={change} />;
-}
-
-/** In the head of a hashtag's page. */
-export function FollowTag({ tag }: { readonly tag: string }) {
-  const [answer, setAnswer] = useState<{ followsTag: boolean }>();
-  useEffect(() => void ask<typeof answer>(followsTag, { tag }).then(setAnswer, () => setAnswer({ followsTag: false })), [tag]);
-  return <div class="chosen-end">{answer && <TagButton tag={tag} isOn={answer.followsTag} />}</div>;
-}
-
-interface Switched {
-  readonly name: string;
-  /** At first. */
-  readonly isOn: boolean;
-  readonly change: (wanted: boolean) => Promise<unknown>;
-}
-
-/** It keeps its place, so that a second press takes back the first. */
-function Switch({ name, isOn: wasOn, on, off, change }: Switched & { readonly on: string; readonly off: string }) {
-  const [isOn, setOn] = useState(wasOn);
-  const isBusy = useRef(false);
-  const press = async () => {
-    if (isBusy.current) return;
-    isBusy.current = true;
-    await change(!isOn).then(
-      () => setOn(!isOn),
-      (error: ApiError) => say(error.message),
-    );
-    isBusy.current = false;
-  };
-  const action = isOn ? on : off;
-  return (
-    <button
-      type="button"
-      class={`button small${isOn ? '' : ' main'}`}
-      aria-label={t('{action} {name}', { action, name })}
-      onClick={() => void press()}
-    >
-      {action}
-    </button>
-  );
 }

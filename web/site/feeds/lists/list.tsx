@@ -64,7 +64,7 @@ function ListView({ list }: { readonly list: List }) {
   return (
     <>
       <Head title={title} hasBack>
-        <div class="chosen-end">
+        <div class="head-end">
           <Menu
             label={t('More about {name}', { name: title })}
             items={() => [

@@ -5,7 +5,8 @@ import { Asked } from '../../components/query.tsx';
 import { Head } from '../../components/head.tsx';
 import { go } from '../../navigation/router.ts';
 import { allChosen } from './documents.ts';
-import { NewList, TagButton } from './editing.tsx';
+import { NewList } from './editing.tsx';
+import { TagButton } from '../../graph/followed-tags/follow-tag.tsx';
 import type { List } from './editing.tsx';
 
 /** The viewer's lists and followed hashtags. */

@@ -6,7 +6,8 @@ import { send } from '../../model/mutate.ts';
 import { keepPerson } from '../../model/users.ts';
 import { keepPost, takeAnswer } from '../../model/posts.ts';
 import type { Notification } from '../../model/types.ts';
-import { unread, viewer } from '../../model/viewer.ts';
+import { unread, recount } from '../../model/unread.ts';
+import { viewer } from '../../model/viewer.ts';
 
 export interface NotificationEdge {
   readonly cursor: string;
@@ -41,15 +42,6 @@ effect(() => {
 // Nobody is told of a like that was taken back: as long as the badge counts something, it is counted again.
 const recountMs = 30_000;
 setInterval(() => unread.peek() > 0 && document.visibilityState === 'visible' && void recount(), recountMs);
-
-export async function recount(): Promise<void> {
-  const counted = unread.peek();
-  const { unreadNotifications } = await ask<{ unreadNotifications: number }>(queries.unread).catch(() => ({
-    unreadNotifications: counted,
-  }));
-  // Meanwhile there may be a new one, or all were read.
-  if (unread.peek() === counted) unread.value = unreadNotifications;
-}
 
 /** Returns what ends it. */
 function follow(): () => void {

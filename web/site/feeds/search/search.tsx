@@ -14,7 +14,7 @@ import { PostRow } from '../../content/posts/post.tsx';
 import { go, place } from '../../navigation/router.ts';
 import { AlsoFound } from './also-found.tsx';
 import { Empty } from '../../components/empty.tsx';
-import { PeopleList } from '../../graph/follows/follows-page.tsx';
+import { PeopleList } from '../../graph/follows/user-list.tsx';
 import './search.css';
 
 const kinds = { posts: t('Posts'), people: t('People'), hashtags: t('Hashtags') } as const;

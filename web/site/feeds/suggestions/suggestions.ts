@@ -8,6 +8,7 @@ import type { Person, PersonName } from '../../model/types.ts';
 import { viewer } from '../../model/viewer.ts';
 import { place } from '../../navigation/router.ts';
 import { suggestionsQuery } from '../../graph/filters/documents.ts';
+import { reported } from '../../moderation/reports/reported-users.ts';
 
 interface Suggestion {
   readonly user: Person;
@@ -18,13 +19,7 @@ const shownMax = 5;
 const freshMs = 5 * 60_000;
 
 const suggested = signal<readonly Suggestion[]>([]);
-const reported = signal<readonly (string | undefined)[]>([]);
 let asked: { readonly of: string | undefined; readonly at: number; readonly place: string } | undefined;
-
-/** The server knows it a moment later. */
-export function neverSuggest(about: { readonly postId: string } | { readonly handle: string }): void {
-  reported.value = [...reported.peek(), 'handle' in about ? about.handle : postOf(about.postId).peek()?.author.handle];
-}
 
 /** Who has just written to the viewer, or in the thread in view, may have insulted: they do not stand beside their words as somebody to follow. */
 const leftOut = computed(() => {

@@ -7,7 +7,8 @@ import { timelineOf } from './timeline.ts';
 import type { Timeline } from './timeline.ts';
 import { viewer } from '../../model/viewer.ts';
 import { Head } from '../../components/head.tsx';
-import { hasFollowedNearby, PeopleNearby } from '../suggestions/suggested-users.tsx';
+import { hasFollowedNearby } from '../suggestions/suggestions.ts';
+import { PeopleNearby } from '../suggestions/suggested-users.tsx';
 import { TimelineView } from './timeline-view.tsx';
 import { AddressPrompt } from '../../identity/email/prompt.tsx';
 import { Composer, Outbox } from '../../content/posts/composer/lazy.tsx';
@@ -57,7 +58,7 @@ export function Everyone() {
   );
 }
 
-const FollowTag = lazy(async () => (await import('../lists/editing.tsx')).FollowTag, { isQuiet: true });
+const FollowTag = lazy(async () => (await import('../../graph/followed-tags/follow-tag.tsx')).FollowTag, { isQuiet: true });
 
 export function Hashtag({ tag }: { readonly tag: string }) {
   const timeline = timelineOf(`#${tag}`, { query: queries.hashtag, live: subscriptions.hashtag, variables: { tag } });

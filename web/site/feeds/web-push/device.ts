@@ -1,16 +1,7 @@
 import { effect } from '@preact/signals';
 import { token } from '../../../base/api.ts';
-import { stored } from '../../../base/storage.ts';
-import { unread } from '../../model/viewer.ts';
-
-export interface PushKinds {
-  readonly mentions: boolean;
-  readonly answers: boolean;
-  readonly messages: boolean;
-}
-
-/** What this device is told of, and for which session. */
-export const pushChoice = stored<{ readonly token: string | null; readonly kinds: PushKinds } | null>('push', null);
+import { unread } from '../../model/unread.ts';
+import { pushChoice } from './preference.ts';
 
 /** Keeps the badge of the icon and the subscription to Web Push true. */
 export function startPhone(): void {

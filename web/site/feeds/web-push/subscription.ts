@@ -3,8 +3,8 @@ import { ask, token } from '../../../base/api.ts';
 import { language } from '../../../base/texts.ts';
 import { send } from '../../model/mutate.ts';
 import { pushKey, subscribePush, unsubscribePush } from './documents.ts';
-import { pushChoice } from './device.ts';
-import type { PushKinds } from './device.ts';
+import { pushChoice } from './preference.ts';
+import type { PushKinds } from './preference.ts';
 
 /** Needs the permission to notify. */
 export async function turnPushOn(kinds: PushKinds): Promise<void> {

@@ -2,7 +2,7 @@ import { batch, signal } from '@preact/signals';
 import { ask, token } from '../../../base/api.ts';
 import { forgetKept } from '../../navigation/view-cache.ts';
 import { mutate } from '../../model/mutate.ts';
-import { recount } from '../../feeds/notifications/live.ts';
+import { recount } from '../../model/unread.ts';
 import type { FilterMatch } from '../../model/types.ts';
 import { changes, choicesQuery } from './documents.ts';
 

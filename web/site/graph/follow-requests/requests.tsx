@@ -1,22 +1,19 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { to } from '../../../base/urls.ts';
 import { ask } from '../../../base/api.ts';
-import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
-import { say } from '../../../ui/toast.tsx';
-import { mutate } from '../../model/mutate.ts';
 import { createPaged } from '../../model/pagination.ts';
 import { keepPerson, personOf } from '../../model/users.ts';
-import type { ListedPerson, Profile } from '../../model/types.ts';
-import { changeViewer, viewer } from '../../model/viewer.ts';
+import type { ListedPerson } from '../../model/types.ts';
+import { viewer } from '../../model/viewer.ts';
 import { Head } from '../../components/head.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
 import { PersonRow } from '../relationships/user-row.tsx';
-import { Menu } from '../../../ui/menu.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { acceptFollower, anyRequest, removeFollower, requests } from './documents.ts';
-import { SuspendedAccounts } from '../relationships/suspended.tsx';
+import { SuspendedAccounts } from '../blocks/suspended.tsx';
 import './requests.css';
+import { changeFollower } from './followers.tsx';
 
 export function Requests() {
   const [list] = useState(() => createPaged(requests, {}, ({ node }: { cursor: string; node: ListedPerson }) => (keepPerson(node), node)));
@@ -87,34 +84,4 @@ export function RequestsLink() {
       </a>
     </p>
   );
-}
-
-/** In the list of one's own followers. */
-export function FollowerMenu({ handle }: { readonly handle: string }) {
-  const person = personOf(handle).value;
-  if (!person?.followsViewer) return <span class="request-decision">{t('Does not follow you')}</span>;
-  return (
-    <Menu
-      label={t('More about {name}', { name: person.name })}
-      items={() => [{ icon: 'leave', text: t('Remove follower'), run: () => void remove(handle) }]}
-    />
-  );
-}
-
-export async function remove(handle: string): Promise<void> {
-  if (!(await changeFollower(removeFollower, handle))) return;
-  const done = t('@{handle} no longer follows you, and is not told.', { handle });
-  say(viewer.peek()?.locked ? done : `${done} ${t('Anybody can follow you without asking.')}`);
-}
-
-async function changeFollower(document: string, handle: string): Promise<boolean> {
-  try {
-    const changed = await mutate<{ user: ListedPerson | null; viewer: Partial<Profile> }>(document, { handle });
-    if (changed.user) keepPerson(changed.user);
-    changeViewer(changed.viewer);
-    return true;
-  } catch (error) {
-    say((error as ApiError).message);
-    return false;
-  }
 }

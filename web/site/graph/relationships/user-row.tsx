@@ -1,7 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { to } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
-import { needsRequest, personOf, relate } from '../../model/users.ts';
+import { needsRequest, personOf } from '../../model/users.ts';
+import { relate } from './relate.ts';
 import { viewer } from '../../model/viewer.ts';
 import { mutedUntil } from '../blocks/expiry.ts';
 import { Face } from '../../components/user-avatar.tsx';

@@ -7,7 +7,7 @@ import { say } from '../../../ui/toast.tsx';
 import { person } from '../../model/documents.ts';
 import { keepPerson } from '../../model/users.ts';
 import type { Person } from '../../model/types.ts';
-import { logIn } from '../../model/viewer.ts';
+import { logIn } from './session.ts';
 import { Face } from '../../components/user-avatar.tsx';
 import { enter } from '../../navigation/router.ts';
 import './login.css';

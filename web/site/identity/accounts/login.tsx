@@ -5,7 +5,7 @@ import { t } from '../../../base/texts.ts';
 import { Avatar } from '../../../ui/avatar.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
-import { logIn } from '../../model/viewer.ts';
+import { logIn } from './session.ts';
 import { useTitle } from '../../components/head.tsx';
 import { offerMissingRecoveryCode } from './recovery-code.tsx';
 import { OtherWays } from './passwordless-login.tsx';

@@ -3,10 +3,10 @@ import { token } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { say } from '../../../ui/toast.tsx';
 import { enter } from '../../navigation/router.ts';
-import { call, loadProvider, provider } from './sign-in-methods.ts';
+import { call } from './sign-in-methods.ts';
 import { Action } from './sign-in-controls.tsx';
 import { canUsePasskeys, sign } from '../passkeys/webauthn.ts';
-import { goToProvider } from '../oidc/redirect.tsx';
+import { ProviderButton } from '../oidc/provider-button.tsx';
 
 /** Well before the server forgets the challenge. */
 const offerAgainMs = 10 * 60_000;
@@ -27,16 +27,6 @@ export function OtherWays({ hasNameField = false }: { readonly hasNameField?: bo
     <div class="ways">
       <ProviderButton />
       {canUsePasskeys && <Action text={t('Use a passkey')} run={byPasskey} />}
-    </div>
-  );
-}
-
-export function ProviderButton({ invitation }: { readonly invitation?: string | undefined }) {
-  useEffect(() => void loadProvider().catch(() => undefined), []);
-  if (provider.value === null) return null;
-  return (
-    <div class="ways">
-      <Action text={t('Continue with {provider}', { provider: provider.value })} run={() => goToProvider('Login', invitation)} />
     </div>
   );
 }

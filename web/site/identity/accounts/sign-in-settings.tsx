@@ -3,18 +3,17 @@ import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
 import { fullTime } from '../../../ui/time.tsx';
-import { say } from '../../../ui/toast.tsx';
 import { mutations } from '../../model/documents.ts';
 import { mutate } from '../../model/mutate.ts';
-import { call, loadWays, provider, ways } from './sign-in-methods.ts';
-import { deviceName } from './device-name.ts';
+import { call, provider, ways } from './sign-in-methods.ts';
 import type { Ways } from './sign-in-methods.ts';
 import { newCode } from './new-recovery-code.ts';
 import { Action, Secret, showDialog } from './sign-in-controls.tsx';
-import { canUsePasskeys, makePasskey } from '../passkeys/webauthn.ts';
 import { withProof } from './reauthentication.tsx';
-import { goToProvider } from '../oidc/redirect.tsx';
 import { CodeCard } from './recovery-code.tsx';
+import { refreshSignInMethods, changeSignIn } from './change-sign-in.ts';
+import { PasskeySettings } from '../passkeys/settings.tsx';
+import { ProviderSettings } from '../oidc/settings.tsx';
 
 interface Props {
   /** Other sessions have ended. */
@@ -23,15 +22,15 @@ interface Props {
 
 /** The sections of the settings about logging in. */
 export function WaysIn({ onChanged }: Props) {
-  useEffect(() => void refresh(), []);
+  useEffect(() => void refreshSignInMethods(), []);
   const known = ways.value;
   return (
     <>
       <Password onChanged={onChanged} />
       {known && (
         <>
-          <Passkeys {...known} />
-          {provider.value !== null && <Provider name={provider.value} isLinked={known.provider} />}
+          <PasskeySettings {...known} />
+          {provider.value !== null && <ProviderSettings name={provider.value} isLinked={known.provider} />}
           <RecoveryCode {...known} />
           <section>
             <h2>{t('Another device')}</h2>
@@ -43,22 +42,16 @@ export function WaysIn({ onChanged }: Props) {
   );
 }
 
-const refresh = () => loadWays().catch(() => undefined);
-
-/** `done`: what to say afterwards. */
-const change = (run: () => Promise<unknown>, done: string) =>
-  withProof(async () => {
-    await run();
-    await refresh();
-    say(done);
-  });
-
 function Password({ onChanged }: Props) {
   const { password = true, passkeys = [], provider: isLinked = false } = ways.value ?? {};
   const hasOther = passkeys.some(({ domain }) => domain === location.hostname) || (isLinked && provider.value !== null);
   const set = (entered: object) =>
-    change(() => mutate(mutations.changePassword, entered).then(onChanged), t('Your password is changed. All other sessions have ended.'));
-  const remove = () => change(() => call('removePassword').then(onChanged), t('Your password is removed. All other sessions have ended.'));
+    changeSignIn(
+      () => mutate(mutations.changePassword, entered).then(onChanged),
+      t('Your password is changed. All other sessions have ended.'),
+    );
+  const remove = () =>
+    changeSignIn(() => call('removePassword').then(onChanged), t('Your password is removed. All other sessions have ended.'));
   return (
     <section class="way">
       <h2>{t('Password')}</h2>
@@ -71,59 +64,12 @@ function Password({ onChanged }: Props) {
   );
 }
 
-function Passkeys({ passkeys }: Ways) {
-  const remove = (id: string) =>
-    change(() => call('removePasskey', { id }), t('The passkey is removed.')).catch((error: Error) => say(error.message));
-  return (
-    <section>
-      <h2>{t('Passkeys')}</h2>
-      <p>{t('Log in with your fingerprint, your face or the PIN of your device.')}</p>
-      <ul class="passkeys">
-        {passkeys.map(({ id, name, domain, createdAt }) => (
-          <li key={id}>
-            <span id={`passkey-${id}`}>
-              <b>
-                <bdi>{deviceName(name)}</bdi>
-              </b>
-              <small>{domain === location.hostname ? fullTime(createdAt) : t('Works at {domain} only.', { domain })}</small>
-            </span>
-            <button class="button small" type="button" aria-describedby={`passkey-${id}`} onClick={() => void remove(id)}>
-              {t('Remove')}
-            </button>
-          </li>
-        ))}
-      </ul>
-      {canUsePasskeys ? (
-        <Action text={t('Add a passkey')} run={() => change(makePasskey, t('The passkey is added.'))} />
-      ) : (
-        <p>{t('Passkeys need a recent browser, and a domain with HTTPS or localhost.')}</p>
-      )}
-    </section>
-  );
-}
-
-function Provider({ name, isLinked }: { readonly name: string; readonly isLinked: boolean }) {
-  const named = { provider: name };
-  const unlinked = t('Your account is not linked with {provider}.', named);
-  return (
-    <section>
-      <h2>{name}</h2>
-      <p>{isLinked ? t('You can log in with {provider}.', named) : unlinked}</p>
-      {isLinked ? (
-        <Action text={t('Unlink')} run={() => change(() => call('unlinkProvider'), unlinked)} />
-      ) : (
-        <Action text={t('Link with {provider}', named)} run={() => withProof(() => goToProvider('Link'))} />
-      )}
-    </section>
-  );
-}
-
 function RecoveryCode({ recoveryCodeMadeAt: madeAt }: Ways) {
   const [code, setCode] = useState<string>();
   const make = async () => {
     setCode((await call<{ code: string }>('makeRecoveryCode')).code);
     newCode.value = null;
-    await refresh();
+    await refreshSignInMethods();
   };
   return (
     <section class="way">

@@ -8,7 +8,7 @@ import { Form } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
 import { say } from '../../../ui/toast.tsx';
 import { send } from '../../model/mutate.ts';
-import { logOut } from '../../model/viewer.ts';
+import { logOut } from '../accounts/session.ts';
 import { go, place } from '../../navigation/router.ts';
 import { mutations, queries } from './documents.ts';
 import { Page } from './step-page.tsx';

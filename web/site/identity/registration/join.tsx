@@ -15,7 +15,7 @@ import { mutations } from '../../model/documents.ts';
 import { mutate } from '../../model/mutate.ts';
 import { useTitle } from '../../components/head.tsx';
 import { offerRecoveryCode } from '../accounts/recovery-code.tsx';
-import { ProviderButton } from '../accounts/passwordless-login.tsx';
+import { ProviderButton } from '../oidc/provider-button.tsx';
 import { enter, place } from '../../navigation/router.ts';
 import { DemoPeople } from '../accounts/demo-users.tsx';
 import { savedInvitation } from './invitation.ts';

@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { fileOf } from './files.ts';
-import type { Attachment } from '../../model/outbox.ts';
+import type { Attachment } from '../../model/drafts.ts';
 import { uploadAgain, uploadOf } from './uploads.ts';
 import { useAddressOf } from './file-picker.tsx';
 import './attachments.css';

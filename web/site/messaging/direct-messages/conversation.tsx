@@ -10,7 +10,7 @@ import { say } from '../../../ui/toast.tsx';
 import { send } from '../../model/mutate.ts';
 import { Head } from '../../components/head.tsx';
 import { Face } from '../../components/user-avatar.tsx';
-import { relationsTo } from '../../content/posts/post-actions.tsx';
+import { relationsTo } from '../../graph/relationships/menu-items.ts';
 import { go } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
 import { Bubbles } from './bubbles.tsx';

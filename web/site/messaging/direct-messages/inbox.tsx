@@ -13,7 +13,7 @@ import { useHistoryState } from '../../navigation/use-history-state.ts';
 import { Empty } from '../../components/empty.tsx';
 import { documents } from './documents.ts';
 import type { Listed } from './documents.ts';
-import { unreadIn } from './unread.ts';
+import { unreadIn } from '../../model/unread.ts';
 import { AboutRequests, UnavailableAvatar, WhoReads, isGroup, titleOf } from './members.tsx';
 import { Recipients } from './recipients.tsx';
 import { unsent } from './unsent.ts';

@@ -3,7 +3,8 @@ import { isLongerThan } from '../../../../src/text/text-length.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { say } from '../../../ui/toast.tsx';
-import { attach, draftOf, keepDraft } from '../../model/outbox.ts';
+import { attach } from '../../instance/media/draft-pictures.ts';
+import { draftOf, keepDraft } from '../../model/drafts.ts';
 import { Attachments, isPostable } from '../../instance/media/attachments.tsx';
 import { Choose, takePasted, useDrop } from '../../instance/media/file-picker.tsx';
 

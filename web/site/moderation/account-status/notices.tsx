@@ -8,7 +8,7 @@ import { Time } from '../../../ui/time.tsx';
 import { leadsTo } from '../../navigation/router.ts';
 import { documents } from '../record/documents.ts';
 import type { Entry } from '../record/documents.ts';
-import { unreadStanding } from './alerts.tsx';
+import { unreadStanding } from '../../model/unread.ts';
 
 type Notice = Pick<Entry, 'id' | 'at' | 'kind' | 'measures' | 'rule' | 'words'> & { readonly post: { readonly isMessage: boolean } | null };
 

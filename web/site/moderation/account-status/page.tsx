@@ -16,9 +16,11 @@ import { Asked } from '../../components/query.tsx';
 import type { Reload } from '../../components/query.tsx';
 import { documents } from '../record/documents.ts';
 import type { Entry, Standing } from '../record/documents.ts';
-import { pass, unreadStanding } from './alerts.tsx';
-import { Handle, RecordEntry, Words, WordsField } from '../record/entry.tsx';
-import type { Entered } from '../record/entry.tsx';
+import { pass } from '../../model/suspension-pass.ts';
+import { unreadStanding } from '../../model/unread.ts';
+import { Handle, Words, WordsField } from '../evidence/text.tsx';
+import { RecordEntry } from '../record/entry.tsx';
+import type { Entered } from '../evidence/text.tsx';
 
 /** What moderators have told the viewer. It is the only page of the suspended. */
 export function StandingPage() {

@@ -2,22 +2,22 @@ import { useEffect, useState } from 'preact/hooks';
 import { to } from '../../../base/urls.ts';
 import { ask } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
-import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { fullTime, Time } from '../../../ui/time.tsx';
-import { say } from '../../../ui/toast.tsx';
-import { mutate, send } from '../../model/mutate.ts';
+import { mutate } from '../../model/mutate.ts';
 import { isViewer } from '../../model/viewer.ts';
 import { Head } from '../../components/head.tsx';
-import { withProof } from '../../identity/accounts/reauthentication.tsx';
-import { copy } from '../../components/clipboard.ts';
 import { Empty } from '../../components/empty.tsx';
 import { Asked } from '../../components/query.tsx';
 import type { Reload } from '../../components/query.tsx';
 import { documents } from '../record/documents.ts';
-import type { Case, Person, ProfilePictures, Role } from '../record/documents.ts';
+import type { Case, ProfilePictures } from '../record/documents.ts';
+import type { Role } from '../../identity/roles/role.ts';
 import { Decide } from '../decisions/decide.tsx';
-import { Handle, Quoted, RecordEntry, Who, Words, WordsField } from '../record/entry.tsx';
+import { Handle, Words, WordsField } from '../evidence/text.tsx';
+import { Quoted, Who } from '../evidence/evidence.tsx';
+import { RecordEntry } from '../record/entry.tsx';
+import { Account } from '../administration/account-actions.tsx';
 
 interface Named {
   readonly handle: string;
@@ -164,47 +164,5 @@ function History({ person: { handle, history, deleted }, reload }: { readonly pe
         </Form>
       )}
     </>
-  );
-}
-
-function Account({ person, isOperator, reload }: { readonly person: Person; readonly isOperator: boolean; readonly reload: Reload }) {
-  const { handle, role, suspended } = person;
-  const [link, setLink] = useState<string>();
-  const makeLink = async () => {
-    const made = await withProof(() => send<{ url: string }>(documents.giveResetLink, { input: { handle } }));
-    setLink(made?.url);
-    await reload();
-  };
-  const setRole = () =>
-    mutate(documents.setModerator, { handle, moderator: role === null }).then(reload, (error: Error) => say(error.message));
-  return (
-    <div class="mod-row mod-foot">
-      {role === null && !suspended && (
-        <button class="button" type="button" onClick={() => setLink('')}>
-          {t('Link for a new password')}
-        </button>
-      )}
-      {isOperator && role !== 'OPERATOR' && (
-        <button class="button" type="button" onClick={() => void setRole()}>
-          {role ? t('Take the role away') : t('Make a moderator')}
-        </button>
-      )}
-      {link !== undefined && (
-        <Dialog title={t('Link for a new password')} onClose={() => setLink(undefined)}>
-          <Form submit={link ? t('Copy link') : t('Make the link')} onSubmit={() => (link ? copy(link) : makeLink())}>
-            <p>
-              {rich('It opens the account once, within a day. Hand it over only if you are sure that you are talking to {name}.', {
-                name: <Handle of={handle} />,
-              })}
-            </p>
-            {link && (
-              <output class="mod-quote mod-link" dir="ltr">
-                {link}
-              </output>
-            )}
-          </Form>
-        </Dialog>
-      )}
-    </div>
   );
 }

@@ -9,8 +9,9 @@ import { go } from '../../navigation/router.ts';
 import type { Reload } from '../../components/query.tsx';
 import { documents } from '../record/documents.ts';
 import type { Case, Measure } from '../record/documents.ts';
-import { RecordEntry, WordsField } from '../record/entry.tsx';
-import type { Entered } from '../record/entry.tsx';
+import { RecordEntry } from '../record/entry.tsx';
+import { WordsField } from '../evidence/text.tsx';
+import type { Entered } from '../evidence/text.tsx';
 
 const verbs = {
   MESSAGE: 'Send a message',

@@ -1,6 +1,6 @@
 import type { Happened, outcomeSentences } from '../../../../src/i18n/moderation.ts';
+import type { Role } from '../../identity/roles/role.ts';
 
-export type Role = 'OPERATOR' | 'MODERATOR' | null;
 export type Measure = NonNullable<Happened['measures']>[number];
 
 const evidence =

@@ -1,23 +1,11 @@
-import { signal } from '@preact/signals';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { say } from '../../../ui/toast.tsx';
 import { mutations } from '../../model/documents.ts';
 import { mutate } from '../../model/mutate.ts';
-import { neverSuggest } from '../../feeds/suggestions/suggestions.ts';
-
-type About =
-  | { readonly messageId: string; readonly author: string }
-  | { readonly postId: string; readonly author: string }
-  | { readonly handle: string };
-
-const reporting = signal<{ readonly about: About; readonly title: string } | null>(null);
-
-/** Asks what is wrong, and tells the operators. */
-export function report(about: About, title: string): void {
-  reporting.value = { about, title };
-}
+import { neverSuggest } from './reported-users.ts';
+import { reporting } from '../../model/report-target.ts';
 
 export function ReportDialog() {
   const { value } = reporting;

@@ -4,7 +4,7 @@ import { Dialog } from '../../../../ui/dialog.tsx';
 import { isThere, postOf } from '../../../model/posts.ts';
 import { Composer } from './composer.tsx';
 import { PostText } from '../post-text.tsx';
-import { writeApart, writing } from './lazy.tsx';
+import { writeApart, writing } from './open.ts';
 
 export function WritingDialog() {
   if (!writing.value) return null;

@@ -1,6 +1,6 @@
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../../../../base/texts.ts';
-import { draftOf, keepDraft } from '../../../model/outbox.ts';
+import { draftOf, keepDraft } from '../../../model/drafts.ts';
 import { Counter } from './counter.tsx';
 import { excessAt, splitIntoPosts } from './post-length.ts';
 import { TextField } from './text-field.tsx';

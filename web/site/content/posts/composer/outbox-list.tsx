@@ -1,10 +1,12 @@
 import { t } from '../../../../base/texts.ts';
-import { draftOf, holdBack, inputOf, isEmpty, outbox, throwAway } from '../../../model/outbox.ts';
+import { draftOf, isEmpty } from '../../../model/drafts.ts';
+import { holdBack, outbox, throwAway } from '../../../model/outbox.ts';
+import { inputOf } from '../publish.ts';
 import type { Letter } from '../../../model/outbox.ts';
 import { uploadOf } from '../../../instance/media/uploads.ts';
 import { Thumbnail } from '../../../instance/media/attachments.tsx';
 import { Face } from '../../../components/user-avatar.tsx';
-import { writeAgain } from './lazy.tsx';
+import { writeAgain } from './open.ts';
 
 /** What is written and not posted yet. `about`: answers to these posts alone. */
 export function Outbox({ about }: { readonly about?: readonly string[] }) {

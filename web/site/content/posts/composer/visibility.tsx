@@ -1,7 +1,6 @@
 import { useEffect } from 'preact/hooks';
 import { t } from '../../../../base/texts.ts';
-import { Icon } from '../../../../ui/icon.tsx';
-import { draftOf, isEmpty, keepDraft } from '../../../model/outbox.ts';
+import { draftOf, isEmpty, keepDraft } from '../../../model/drafts.ts';
 import { postOf } from '../../../model/posts.ts';
 import { viewer } from '../../../model/viewer.ts';
 import './visibility.css';
@@ -36,15 +35,6 @@ export function ReadersNote({ about }: { readonly about: string }) {
   return (
     <p class="readers-note">
       {t('People you answer or mention can read it too.')} {!viewer.value?.locked && t('Anybody can follow you without asking.')}
-    </p>
-  );
-}
-
-export function ClosedMark() {
-  return (
-    <p class="post-answers">
-      <Icon name="lock" />
-      {t('Followers only')}
     </p>
   );
 }

@@ -7,7 +7,7 @@ import { say } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import type { Profile } from '../../model/types.ts';
 import { changeViewer } from '../../model/viewer.ts';
-import { report } from '../../moderation/reports/dialog.tsx';
+import { report } from '../../model/report-target.ts';
 import { Asked } from '../../components/query.tsx';
 import { suspendedAccount, suspendedAccounts, suspendedActions } from '../follow-requests/documents.ts';
 import '../follow-requests/requests.css';

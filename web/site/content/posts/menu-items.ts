@@ -1,0 +1,64 @@
+import { textParts } from '../../../../src/text/text-parts.ts';
+import { to } from '../../../base/urls.ts';
+import { t } from '../../../base/texts.ts';
+import type { MenuItem } from '../../../ui/menu.tsx';
+import { isPinned, setPinned } from '../pins/pins.ts';
+import { pathOfPost } from '../../model/posts.ts';
+import type { Post } from '../../model/types.ts';
+import { isViewer, viewer } from '../../model/viewer.ts';
+import { place } from '../../navigation/router.ts';
+import { changeTalk } from '../threads/participation.ts';
+import { copy } from '../../components/clipboard.ts';
+import { moderatorItems } from '../../identity/roles/role.ts';
+import { openPostDialog } from './open-dialog.ts';
+import { report } from '../../model/report-target.ts';
+import { relationsTo } from '../../graph/relationships/menu-items.ts';
+
+/** Offered where the post itself shows that the viewer takes part. The thread's page knows all participants, and has a button. */
+export function leaving({ id, isReply, replyCount, author, inReplyTo, text }: Post): readonly MenuItem[] {
+  const mentioned = textParts(text).flatMap((part) => (part.type === 'mention' ? part.handle : []));
+  const takesPart = place.peek().path === '/notifications' || [author.handle, inReplyTo?.author.handle ?? '', ...mentioned].some(isViewer);
+  const isTalk = takesPart && (isReply || replyCount > 0);
+  return isTalk ? [{ icon: 'leave', text: t('Leave thread'), run: () => void changeTalk('leave', id) }] : [];
+}
+
+export function menuOf(post: Post): readonly MenuItem[] {
+  const { handle } = post.author;
+  const link: MenuItem = {
+    icon: 'link',
+    text: t('Copy link'),
+    run: () => void copy(new URL(to(pathOfPost(post)), location.origin).href),
+  };
+  if (!viewer.peek()) return [link];
+  if (viewer.peek()!.handle === handle) {
+    const isOn = isPinned(post);
+    return [
+      link,
+      { icon: 'feather', text: t('Edit'), run: () => openPostDialog('edit', post.id) },
+      ...quoting(post),
+      { icon: 'pin', text: isOn ? t('Unpin') : t('Pin to profile'), run: () => void setPinned(post.id, !isOn) },
+      { icon: 'trash', text: t('Delete'), isDanger: true, run: () => openPostDialog('delete', post.id) },
+    ];
+  }
+  return [
+    link,
+    ...quoting(post),
+    ...relationsTo(handle),
+    ...moderatorItems(handle, post.id),
+    {
+      icon: 'flag',
+      text: t('Report'),
+      run: () => report({ postId: post.id, author: handle }, t('Report the post of @{handle}', { handle })),
+    },
+  ];
+}
+
+function quoting({ id, author, visibility, quote }: Post): readonly MenuItem[] {
+  const { handle } = viewer.peek()!;
+  const items: MenuItem[] = [];
+  if (visibility !== 'FOLLOWERS' && author.handle === handle)
+    items.push({ icon: 'search', text: t('Who quoted'), run: () => openPostDialog('quotes', id) });
+  if (quote?.post?.author.handle === handle)
+    items.push({ icon: 'close', text: t('Take my post out'), run: () => openPostDialog('revoke', id) });
+  return items;
+}

@@ -1,0 +1,14 @@
+import { signal } from '@preact/signals';
+
+export interface PostDialogProps {
+  readonly id: string;
+  readonly onClose: () => void;
+}
+
+type PostDialogName = 'edit' | 'versions' | 'delete' | 'revoke' | 'quotes';
+
+export const opened = signal<{ readonly name: PostDialogName; readonly id: string } | null>(null);
+
+export function openPostDialog(name: PostDialogName, id: string): void {
+  opened.value = { name, id };
+}

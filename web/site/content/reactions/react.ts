@@ -1,0 +1,42 @@
+import type { ApiError } from '../../../base/api.ts';
+import { say } from '../../../ui/toast.tsx';
+import { mutations } from '../../model/documents.ts';
+import { mutate } from '../../model/mutate.ts';
+import type { Post } from '../../model/types.ts';
+import { postOf, updatePost } from '../../model/posts.ts';
+
+const reactions = {
+  like: { on: mutations.like, off: mutations.unlike, flag: 'viewerLikes', count: 'likeCount' },
+  repost: { on: mutations.repost, off: mutations.undoRepost, flag: 'viewerReposted', count: 'repostCount' },
+  bookmark: { on: mutations.bookmark, off: mutations.removeBookmark, flag: 'viewerBookmarked', count: undefined },
+} as const;
+
+export type Reaction = keyof typeof reactions;
+
+/** Of each post and reaction, the last one under way: they reach the server in the order of the clicks. */
+const underWay = new Map<string, Promise<void>>();
+
+/** Shows at once, and is taken back if the server refuses. */
+export function react(reaction: Reaction, id: string): void {
+  const { on, off, flag, count } = reactions[reaction];
+  const post = postOf(id).peek();
+  if (!post) return;
+  const isOn = !post[flag];
+  const flip = (state: boolean) => {
+    const current = postOf(id).peek();
+    if (!current || current[flag] === state) return;
+    updatePost(id, { [flag]: state, ...(count && { [count]: Math.max(0, current[count] + (state ? 1 : -1)) }) });
+  };
+  flip(isOn);
+  const key = `${reaction} ${id}`;
+  const sending = (underWay.get(key) ?? Promise.resolve()).then(async () => {
+    try {
+      const { post: now } = await mutate<{ post: Partial<Post> | null }>(isOn ? on : off, { id });
+      if (now && underWay.get(key) === sending) updatePost(id, now);
+    } catch (error) {
+      flip(!isOn);
+      say((error as ApiError).message);
+    }
+  });
+  underWay.set(key, sending);
+}

@@ -1,0 +1,71 @@
+import { to } from '../../../base/urls.ts';
+import { rich } from '../../../base/texts.ts';
+import { Icon } from '../../../ui/icon.tsx';
+import { Time } from '../../../ui/time.tsx';
+import type { News } from './fold.ts';
+import { fullLine } from './list.ts';
+import { isHidden } from '../../model/users.ts';
+import { pathOfPost, postOf } from '../../model/posts.ts';
+import { Face } from '../../components/user-avatar.tsx';
+import { Names } from '../../components/names.tsx';
+import { gistOf } from '../../content/posts/summary.ts';
+import { Excerpt } from '../../components/rich-text.tsx';
+import { leadsTo } from '../../navigation/router.ts';
+
+const did = {
+  FOLLOW: { icon: 'person', text: '{names} followed you::{count}' },
+  FOLLOW_REQUEST: { icon: 'person', text: '{names} asked to follow you::{count}' },
+  LIKE: { icon: 'heart', text: '{names} liked your post::{count}' },
+  REPOST: { icon: 'repost', text: '{names} reposted your post::{count}' },
+  EDIT: { icon: 'feather', text: '{names} edited a post that you shared' },
+  POLL: { icon: 'poll', text: 'A poll by {names} has ended' },
+} as const;
+
+const editedPoll = { icon: 'poll', text: '{names} edited a poll that you voted in' } as const;
+
+export function NewsRow({ news }: { readonly news: News }) {
+  const kind = news.kind as keyof typeof did;
+  const actors = news.actors.filter(({ handle }) => !isHidden(handle));
+  const post = news.post && postOf(news.post.id).value;
+  if (actors.length === 0) return null;
+  const all = post && news.actors.length >= fullLine ? post[kind === 'LIKE' ? 'likeCount' : 'repostCount'] : 0;
+  const count = Math.max(actors.length, all);
+  const { icon, text } = kind === 'EDIT' && post?.poll?.viewerChoices.length ? editedPoll : did[kind];
+  const path = post ? pathOfPost(post) : kind === 'FOLLOW_REQUEST' ? '/requests' : `/@${actors[0]!.handle}`;
+  return (
+    <article class={`news news-${icon}`} {...leadsTo(path)}>
+      <Icon name={icon} filled={icon === 'heart'} />
+      <div>
+        <p class="news-faces">
+          {actors.slice(0, 8).map(({ handle, name }) => (
+            <a key={handle} href={to(`/@${handle}`)} aria-label={name}>
+              <Face handle={handle} size="s" />
+            </a>
+          ))}
+          <Time at={news.createdAt} />
+        </p>
+        <p>
+          <a href={to(path)}>
+            {rich(text, {
+              names: (
+                <b>
+                  {count > 2 ? (
+                    rich('{name} and {count} others', { name: <bdi>{actors[0]!.name}</bdi>, count: count - 1 })
+                  ) : (
+                    <Names of={actors} />
+                  )}
+                </b>
+              ),
+              count,
+            })}
+          </a>
+        </p>
+        {post && (
+          <p class="news-post">
+            <Excerpt text={gistOf(post)} />
+          </p>
+        )}
+      </div>
+    </article>
+  );
+}

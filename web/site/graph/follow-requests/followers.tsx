@@ -1,0 +1,41 @@
+import type { ApiError } from '../../../base/api.ts';
+import { t } from '../../../base/texts.ts';
+import { say } from '../../../ui/toast.tsx';
+import { mutate } from '../../model/mutate.ts';
+import { keepPerson, personOf } from '../../model/users.ts';
+import type { ListedPerson, Profile } from '../../model/types.ts';
+import { changeViewer, viewer } from '../../model/viewer.ts';
+import { Menu } from '../../../ui/menu.tsx';
+import { removeFollower } from './documents.ts';
+
+import './requests.css';
+
+/** In the list of one's own followers. */
+export function FollowerMenu({ handle }: { readonly handle: string }) {
+  const person = personOf(handle).value;
+  if (!person?.followsViewer) return <span class="request-decision">{t('Does not follow you')}</span>;
+  return (
+    <Menu
+      label={t('More about {name}', { name: person.name })}
+      items={() => [{ icon: 'leave', text: t('Remove follower'), run: () => void remove(handle) }]}
+    />
+  );
+}
+
+export async function remove(handle: string): Promise<void> {
+  if (!(await changeFollower(removeFollower, handle))) return;
+  const done = t('@{handle} no longer follows you, and is not told.', { handle });
+  say(viewer.peek()?.locked ? done : `${done} ${t('Anybody can follow you without asking.')}`);
+}
+
+export async function changeFollower(document: string, handle: string): Promise<boolean> {
+  try {
+    const changed = await mutate<{ user: ListedPerson | null; viewer: Partial<Profile> }>(document, { handle });
+    if (changed.user) keepPerson(changed.user);
+    changeViewer(changed.viewer);
+    return true;
+  } catch (error) {
+    say((error as ApiError).message);
+    return false;
+  }
+}

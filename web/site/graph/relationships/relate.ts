@@ -1,0 +1,32 @@
+import type { ApiError } from '../../../base/api.ts';
+import { say } from '../../../ui/toast.tsx';
+import { mutations } from '../../model/documents.ts';
+import { mutate } from '../../model/mutate.ts';
+import { personOf, needsRequest } from '../../model/users.ts';
+import type { Known } from '../../model/users.ts';
+
+const relations = {
+  follow: { on: mutations.follow, off: mutations.unfollow, flag: 'viewerFollows' },
+  block: { on: mutations.block, off: mutations.unblock, flag: 'viewerBlocks' },
+  mute: { on: mutations.mute, off: mutations.unmute, flag: 'viewerMutes' },
+} as const;
+
+/** Shows at once, and is taken back if the server refuses. */
+export async function relate(relation: keyof typeof relations, handle: string): Promise<boolean> {
+  const { on, off } = relations[relation];
+  const known = personOf(handle);
+  const before = known.peek();
+  if (!before) return false;
+  const flag = relation === 'follow' && needsRequest(before) ? 'viewerRequested' : relations[relation].flag;
+  const isOn = !before[flag];
+  known.value = { ...before, [flag]: isOn, ...(relation === 'block' && isOn && { viewerFollows: false }) };
+  try {
+    const { user } = await mutate<{ user: Partial<Known> | null }>(isOn ? on : off, { handle });
+    if (user) known.value = { ...before, ...known.peek(), ...user };
+    return true;
+  } catch (error) {
+    known.value = before;
+    say((error as ApiError).message);
+    return false;
+  }
+}

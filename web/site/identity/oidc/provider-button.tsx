@@ -1,0 +1,15 @@
+import { useEffect } from 'preact/hooks';
+import { t } from '../../../base/texts.ts';
+import { loadProvider, provider } from '../accounts/sign-in-methods.ts';
+import { Action } from '../accounts/sign-in-controls.tsx';
+import { goToProvider } from './redirect.tsx';
+
+export function ProviderButton({ invitation }: { readonly invitation?: string | undefined }) {
+  useEffect(() => void loadProvider().catch(() => undefined), []);
+  if (provider.value === null) return null;
+  return (
+    <div class="ways">
+      <Action text={t('Continue with {provider}', { provider: provider.value })} run={() => goToProvider('Login', invitation)} />
+    </div>
+  );
+}

@@ -1,0 +1,22 @@
+import { t } from '../../../base/texts.ts';
+import { call } from '../accounts/sign-in-methods.ts';
+import { Action } from '../accounts/sign-in-controls.tsx';
+import { withProof } from '../accounts/reauthentication.tsx';
+import { goToProvider } from './redirect.tsx';
+import { changeSignIn } from '../accounts/change-sign-in.ts';
+
+export function ProviderSettings({ name, isLinked }: { readonly name: string; readonly isLinked: boolean }) {
+  const named = { provider: name };
+  const unlinked = t('Your account is not linked with {provider}.', named);
+  return (
+    <section>
+      <h2>{name}</h2>
+      <p>{isLinked ? t('You can log in with {provider}.', named) : unlinked}</p>
+      {isLinked ? (
+        <Action text={t('Unlink')} run={() => changeSignIn(() => call('unlinkProvider'), unlinked)} />
+      ) : (
+        <Action text={t('Link with {provider}', named)} run={() => withProof(() => goToProvider('Link'))} />
+      )}
+    </section>
+  );
+}

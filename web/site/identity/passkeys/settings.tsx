@@ -1,0 +1,40 @@
+import { t } from '../../../base/texts.ts';
+import { fullTime } from '../../../ui/time.tsx';
+import { say } from '../../../ui/toast.tsx';
+import { call } from '../accounts/sign-in-methods.ts';
+import { deviceName } from '../accounts/device-name.ts';
+import type { Ways } from '../accounts/sign-in-methods.ts';
+import { Action } from '../accounts/sign-in-controls.tsx';
+import { canUsePasskeys, makePasskey } from './webauthn.ts';
+import { changeSignIn } from '../accounts/change-sign-in.ts';
+
+export function PasskeySettings({ passkeys }: Ways) {
+  const remove = (id: string) =>
+    changeSignIn(() => call('removePasskey', { id }), t('The passkey is removed.')).catch((error: Error) => say(error.message));
+  return (
+    <section>
+      <h2>{t('Passkeys')}</h2>
+      <p>{t('Log in with your fingerprint, your face or the PIN of your device.')}</p>
+      <ul class="passkeys">
+        {passkeys.map(({ id, name, domain, createdAt }) => (
+          <li key={id}>
+            <span id={`passkey-${id}`}>
+              <b>
+                <bdi>{deviceName(name)}</bdi>
+              </b>
+              <small>{domain === location.hostname ? fullTime(createdAt) : t('Works at {domain} only.', { domain })}</small>
+            </span>
+            <button class="button small" type="button" aria-describedby={`passkey-${id}`} onClick={() => void remove(id)}>
+              {t('Remove')}
+            </button>
+          </li>
+        ))}
+      </ul>
+      {canUsePasskeys ? (
+        <Action text={t('Add a passkey')} run={() => changeSignIn(makePasskey, t('The passkey is added.'))} />
+      ) : (
+        <p>{t('Passkeys need a recent browser, and a domain with HTTPS or localhost.')}</p>
+      )}
+    </section>
+  );
+}

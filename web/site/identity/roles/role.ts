@@ -1,0 +1,17 @@
+import { signal } from '@preact/signals';
+import { t } from '../../../base/texts.ts';
+import type { MenuItem } from '../../../ui/menu.tsx';
+import { go } from '../../navigation/router.ts';
+
+export const role = signal<Role>(null);
+
+export function casePath(handle: string, postId?: string): string {
+  return `/moderation/case?${new URLSearchParams({ handle, ...(postId && { post: postId }) }).toString()}`;
+}
+
+/** For the menu of a post or profile. */
+export function moderatorItems(handle: string, postId?: string): MenuItem[] {
+  return role.value ? [{ icon: 'warning', text: t('Moderate'), run: () => go(casePath(handle, postId)) }] : [];
+}
+
+export type Role = 'OPERATOR' | 'MODERATOR' | null;

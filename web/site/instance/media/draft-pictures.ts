@@ -1,0 +1,36 @@
+import { computed } from '@preact/signals';
+import { t } from '../../../base/texts.ts';
+import { keepFile } from './files.ts';
+import { newCommandId } from '../../model/mutate.ts';
+import { isScalable, pictureBytesMax } from './scale-picture.ts';
+import { tooLarge } from './send-picture.ts';
+import { keepOnlyUploads, upload } from './uploads.ts';
+import { drafts, draftOf, keepDraft } from '../../model/drafts.ts';
+import type { Draft } from '../../model/drafts.ts';
+import type { Letter } from '../../model/outbox.ts';
+import { letters } from '../../model/outbox.ts';
+
+const picturesMax = 4;
+
+/** Adds pictures to a draft, and begins to send them. Says why if some were left out. */
+export function attach(about: string, files: readonly File[], picturesElsewhere = 0): string | undefined {
+  const { pictures = [] } = draftOf(about);
+  const fitting = files.filter((file) => file.size <= pictureBytesMax || isScalable(file));
+  const added = fitting.slice(0, picturesMax - picturesElsewhere - pictures.length).map((file) => {
+    const key = newCommandId();
+    keepFile(key, file);
+    void upload(key);
+    return { key, description: '' };
+  });
+  keepDraft(about, { pictures: [...pictures, ...added] });
+  if (added.length < fitting.length) return t('A post takes up to {max} pictures. The others were left out.', { max: picturesMax });
+  return fitting.length < files.length ? tooLarge : undefined;
+}
+
+export function keysOf({ pictures = [] }: Letter | Draft): string[] {
+  return pictures.map(({ key }) => key);
+}
+
+// A picture stays in this browser as long as a draft or a letter has it. One text of all keys does not change while somebody types.
+const attached = computed(() => [...Object.values(drafts.value), ...letters.value].flatMap(keysOf).join());
+attached.subscribe(() => keepOnlyUploads((key) => attached.peek().includes(key)));

@@ -1,0 +1,85 @@
+import { untracked } from '@preact/signals';
+import { stored } from '../../base/storage.ts';
+import { postOf } from './posts.ts';
+import type { PollInput, WhoMayAnswer } from './types.ts';
+import { viewer } from './viewer.ts';
+
+/** Who may answer a new post, or who is taken out of the talk of an answer. */
+export interface Audience {
+  readonly whoMayAnswer?: WhoMayAnswer | undefined;
+  readonly without?: readonly string[] | undefined;
+}
+
+/** They stay with the first post of a thread. */
+export interface Extras {
+  readonly quote?: string | undefined;
+  readonly poll?: PollInput | undefined;
+}
+
+/** An unsent post or direct message. It is saved to `localStorage` on every keystroke. */
+export interface Draft extends Audience, Extras {
+  readonly text: string;
+  /** The texts of the posts that follow in a thread. */
+  readonly further?: readonly string[];
+  readonly warning: string | null;
+  /** The warning that a reply started with. On its own, it does not count as something written. */
+  readonly inheritedWarning?: string | null;
+  readonly isUnlisted: boolean;
+  readonly isForFollowers?: boolean | undefined;
+  readonly pictures?: readonly Attachment[];
+}
+
+export interface Attachment {
+  /** Names its file and its upload. */
+  readonly key: string;
+  readonly description: string;
+}
+
+export const emptyDraft: Draft = {
+  quote: undefined,
+  poll: undefined,
+  text: '',
+  further: [],
+  warning: null,
+  isUnlisted: false,
+  isForFollowers: undefined,
+  pictures: [],
+  whoMayAnswer: 'EVERYBODY',
+  without: [],
+};
+
+export const drafts = stored<Readonly<Record<string, Draft>>>('drafts', {});
+
+/** `about`: the id of the post that is answered, the `commandId` of a letter that was refused, or "new". */
+export function draftOf(about: string): Draft {
+  return drafts.value[keyOf(about)] ?? newDraft(about);
+}
+
+/** A reply starts with its parent's content warning, and is unlisted if its parent is. See `isForFollowers` for followers-only parents. */
+function newDraft(about: string): Draft {
+  const parent = postOf(about).value;
+  if (!parent) return emptyDraft;
+  const warning = parent.contentWarning;
+  return { ...emptyDraft, warning, inheritedWarning: warning, isUnlisted: parent.visibility === 'UNLISTED' };
+}
+
+export function keepDraft(about: string, draft: Partial<Draft>): void {
+  const { [keyOf(about)]: before = untracked(() => newDraft(about)), ...others } = drafts.peek();
+  const next = { ...before, ...draft };
+  // Who begins the text anew has not asked anybody back in.
+  const hasAudience = next.isForFollowers || next.isUnlisted || next.without?.length || (next.whoMayAnswer ?? 'EVERYBODY') !== 'EVERYBODY';
+  drafts.value =
+    isEmpty(next) && !hasAudience && !next.quote && !next.poll && draft.text !== undefined ? others : { ...others, [keyOf(about)]: next };
+}
+
+export function isEmpty({ text, further = [], warning, inheritedWarning, pictures = [] }: Draft): boolean {
+  return [text, ...further].join('').trim() === '' && (!warning || warning === inheritedWarning) && pictures.length === 0;
+}
+
+export function draftsOf(handle: string): Draft[] {
+  return Object.entries(drafts.value).flatMap(([key, draft]) => (key.startsWith(`${handle} `) ? draft : []));
+}
+
+function keyOf(about: string): string {
+  return `${viewer.peek()?.handle} ${about}`;
+}

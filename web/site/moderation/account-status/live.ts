@@ -1,0 +1,46 @@
+import { effect, signal, untracked } from '@preact/signals';
+import { ask, token } from '../../../base/api.ts';
+import { subscribe } from '../../../base/live.ts';
+import type { Role } from '../../identity/roles/role.ts';
+import { unreadStanding } from '../../model/unread.ts';
+import { pass } from '../../model/suspension-pass.ts';
+import { role } from '../../identity/roles/role.ts';
+
+// Keeps the viewer's role and the moderation counters up to date on every page.
+
+/** The number of open cases, appeals and requests to join. */
+export const waiting = signal(0);
+
+async function loadNews(): Promise<void> {
+  const asking = token.peek();
+  if (asking === null || document.hidden) return;
+  try {
+    const news = await ask<{ viewerRole: Role; unreadStanding: number }>('{ viewerRole unreadStanding }');
+    const desk = news.viewerRole && (await ask<{ moderation: { waiting: number } }>('{ moderation { waiting } }'));
+    if (asking !== token.peek()) return;
+    [role.value, unreadStanding.value, waiting.value] = [news.viewerRole, news.unreadStanding, desk?.moderation.waiting ?? 0];
+  } catch {
+    // The next look brings them.
+  }
+}
+
+effect(() => {
+  [role.value, unreadStanding.value, waiting.value, pass.value] = [null, 0, 0, null];
+  if (token.value === null) return undefined;
+  void loadNews();
+  return untracked(() =>
+    subscribe<{ change: { unread: number } }>({
+      query: 'subscription { change: standingChanges { unread } }',
+      onNext({ change: { unread } }) {
+        // The new entry may have given or removed a role.
+        if (unread > unreadStanding.peek()) void loadNews();
+        unreadStanding.value = unread;
+      },
+    }),
+  );
+});
+effect(() => {
+  const looking = setInterval(() => void loadNews(), role.value ? 20_000 : 300_000);
+  return () => clearInterval(looking);
+});
+document.addEventListener('visibilitychange', () => void loadNews());

@@ -1,0 +1,22 @@
+import { to } from '../../../base/urls.ts';
+import { t } from '../../../base/texts.ts';
+import { role } from '../../identity/roles/role.ts';
+
+/** A part of the settings. */
+export function ModerationLinks() {
+  return (
+    <section>
+      <h2>{t('Moderation')}</h2>
+      <div class="row">
+        <a class="button" href={to('/standing')}>
+          {t('Your standing')}
+        </a>
+        {role.value && (
+          <a class="button" href={to('/moderation')}>
+            {t('Moderate')}
+          </a>
+        )}
+      </div>
+    </section>
+  );
+}

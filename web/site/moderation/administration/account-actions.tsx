@@ -1,0 +1,62 @@
+import { useState } from 'preact/hooks';
+import { rich, t } from '../../../base/texts.ts';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { Form } from '../../../ui/form.tsx';
+import { say } from '../../../ui/toast.tsx';
+import { mutate, send } from '../../model/mutate.ts';
+import { withProof } from '../../identity/accounts/reauthentication.tsx';
+import { copy } from '../../components/clipboard.ts';
+import type { Reload } from '../../components/query.tsx';
+import { documents } from '../record/documents.ts';
+import type { Person } from '../record/documents.ts';
+import { Handle } from '../evidence/text.tsx';
+
+export function Account({
+  person,
+  isOperator,
+  reload,
+}: {
+  readonly person: Person;
+  readonly isOperator: boolean;
+  readonly reload: Reload;
+}) {
+  const { handle, role, suspended } = person;
+  const [link, setLink] = useState<string>();
+  const makeLink = async () => {
+    const made = await withProof(() => send<{ url: string }>(documents.giveResetLink, { input: { handle } }));
+    setLink(made?.url);
+    await reload();
+  };
+  const setRole = () =>
+    mutate(documents.setModerator, { handle, moderator: role === null }).then(reload, (error: Error) => say(error.message));
+  return (
+    <div class="mod-row mod-foot">
+      {role === null && !suspended && (
+        <button class="button" type="button" onClick={() => setLink('')}>
+          {t('Link for a new password')}
+        </button>
+      )}
+      {isOperator && role !== 'OPERATOR' && (
+        <button class="button" type="button" onClick={() => void setRole()}>
+          {role ? t('Take the role away') : t('Make a moderator')}
+        </button>
+      )}
+      {link !== undefined && (
+        <Dialog title={t('Link for a new password')} onClose={() => setLink(undefined)}>
+          <Form submit={link ? t('Copy link') : t('Make the link')} onSubmit={() => (link ? copy(link) : makeLink())}>
+            <p>
+              {rich('It opens the account once, within a day. Hand it over only if you are sure that you are talking to {name}.', {
+                name: <Handle of={handle} />,
+              })}
+            </p>
+            {link && (
+              <output class="mod-quote mod-link" dir="ltr">
+                {link}
+              </output>
+            )}
+          </Form>
+        </Dialog>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,32 @@
+import { to } from '../../../base/urls.ts';
+import { t } from '../../../base/texts.ts';
+import { Form } from '../../../ui/form.tsx';
+import { HandleField } from '../../../ui/handle-field.tsx';
+import { isViewer } from '../../model/viewer.ts';
+import { go } from '../../navigation/router.ts';
+import { Asked } from '../../components/query.tsx';
+import { documents } from '../record/documents.ts';
+import type { Person } from '../record/documents.ts';
+import { casePath, role } from '../../identity/roles/role.ts';
+import { Who } from '../evidence/evidence.tsx';
+
+export function People() {
+  return (
+    <Asked<{ moderation: { staff: Person[] } }> query={documents.staff} forbidden={t('This page is for moderators')}>
+      {({ moderation: { staff } }) => (
+        <>
+          <Form submit={t('Look up')} onSubmit={async ({ handle = '' }) => go(casePath(handle.trim()))}>
+            <HandleField autocomplete="off" hint={t('For their history, measures, or a link for a new password.')} />
+          </Form>
+          <h2>{t('Who moderates')}</h2>
+          {role.value === 'OPERATOR' && <p class="mod-meta">{t('To make somebody a moderator, look them up.')}</p>}
+          {staff.map((person) => (
+            <a key={person.handle} class="card" href={to(isViewer(person.handle) ? '/standing' : casePath(person.handle))}>
+              <Who person={person} />
+            </a>
+          ))}
+        </>
+      )}
+    </Asked>
+  );
+}

@@ -1,0 +1,61 @@
+import { useState } from 'preact/hooks';
+import { to } from '../../../base/urls.ts';
+import type { ApiError } from '../../../base/api.ts';
+import { t } from '../../../base/texts.ts';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { Form } from '../../../ui/form.tsx';
+import { Time } from '../../../ui/time.tsx';
+import { say } from '../../../ui/toast.tsx';
+import { mutate } from '../../model/mutate.ts';
+import type { Reload } from '../../components/query.tsx';
+import { documents } from '../record/documents.ts';
+import type { Appeal } from '../record/documents.ts';
+import { casePath } from '../../identity/roles/role.ts';
+import { RecordEntry } from '../record/entry.tsx';
+import { Words, WordsField } from '../evidence/text.tsx';
+import type { Entered } from '../evidence/text.tsx';
+
+export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readonly reload: Reload }) {
+  const [granted, setGranted] = useState<boolean>();
+  const { handle, decisionId, measures } = appeal.decision;
+  const answer = async ({ words }: Entered) => {
+    try {
+      await mutate(documents.answerAppeal, { handle, decisionId, granted, words });
+      say(granted ? t('Decision taken back') : t('Decision kept'));
+    } catch (error) {
+      if ((error as ApiError).code !== 'already-decided') throw error;
+      say((error as ApiError).message, { text: t('History'), href: to(casePath(handle)) });
+    }
+    setGranted(undefined);
+    await reload();
+  };
+  const [takeBack, keep] = [t('Take the decision back'), t('Keep the decision')];
+  return (
+    <RecordEntry entry={{ ...appeal.decision, appeal: null }} where="record">
+      <div class="mod-hint">
+        <b>{t('Appeal')}</b> · <Time at={appeal.at} />
+        <Words text={appeal.words} />
+      </div>
+      {appeal.viewerMayDecide ? (
+        <div class="mod-row">
+          <button class="button" type="button" onClick={() => setGranted(true)}>
+            {takeBack}
+          </button>
+          <button class="button" type="button" onClick={() => setGranted(false)}>
+            {keep}
+          </button>
+        </div>
+      ) : (
+        <p class="mod-meta">{t('Another staff member has to decide this appeal.')}</p>
+      )}
+      {granted !== undefined && (
+        <Dialog title={t('Appeal')} onClose={() => setGranted(undefined)}>
+          <Form submit={granted ? takeBack : keep} onSubmit={answer}>
+            {granted && measures.includes('DELETE') && <p>{t('A deleted post does not come back.')}</p>}
+            <WordsField label={t('Words for the person')} hint={t('Your name is not shown.')} />
+          </Form>
+        </Dialog>
+      )}
+    </RecordEntry>
+  );
+}

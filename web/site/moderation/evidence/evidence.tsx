@@ -1,0 +1,56 @@
+import { to } from '../../../base/urls.ts';
+import { t } from '../../../base/texts.ts';
+import { Avatar } from '../../../ui/avatar.tsx';
+import { fullTime, Time } from '../../../ui/time.tsx';
+import type { Evidence, Person } from '../record/documents.ts';
+import { Handle, Words } from './text.tsx';
+
+export function Who({ person }: { readonly person: Person }) {
+  const { handle, name, role, limited, suspended, deleted } = person;
+  return (
+    <div class="mod-who">
+      {person.avatar ? <img class="avatar m" src={person.avatar.url} alt="" loading="lazy" /> : <Avatar handle={handle} />}
+      <p>
+        {name && <b dir="auto">{name}</b>} <Handle of={handle} />
+        {role && <span class="mod-tag">{role === 'OPERATOR' ? t('Operator') : t('Moderator')}</span>}
+        {limited && <span class="mod-tag grave">{t('Account limited')}</span>}
+        {suspended && <span class="mod-tag grave">{t('Account suspended')}</span>}
+        {deleted && <span class="mod-tag grave">{t('Account deleted')}</span>}
+      </p>
+    </div>
+  );
+}
+
+/** Plain text, since links in it may be what is wrong. Pictures wait until one wants to see them. */
+export function Quoted({ post }: { readonly post: Evidence }) {
+  return (
+    <blockquote class="mod-quote">
+      <p class="mod-meta">
+        <Handle of={post.handle} /> <Time at={post.createdAt} />
+        {post.isMessage && <span class="mod-tag">{t('Private message')}</span>}
+        {post.deleted && <span class="mod-tag grave">{post.isMessage ? t('Message deleted') : t('Post deleted')}</span>}
+        {post.url && <a href={to(post.url.slice(post.url.lastIndexOf('/@')))}>{t('View post')}</a>}
+      </p>
+      <Words text={[post.contentWarning, post.text].filter(Boolean).join('\n')} />
+      {post.edits.length > 0 && (
+        <details>
+          <summary>{t('Versions')}</summary>
+          {post.edits.map(({ text, contentWarning, createdAt }, at) => (
+            <Words key={at} text={[fullTime(createdAt), contentWarning, text].filter(Boolean).join('\n')} />
+          ))}
+        </details>
+      )}
+      {post.pictures.length > 0 && (
+        <details>
+          <summary>{t('Pictures: {count}', { count: post.pictures.length })}</summary>
+          {post.pictures.map(({ url, description }) => (
+            <figure key={url}>
+              <img src={url} alt="" loading="lazy" />
+              <figcaption dir="auto">{description}</figcaption>
+            </figure>
+          ))}
+        </details>
+      )}
+    </blockquote>
+  );
+}

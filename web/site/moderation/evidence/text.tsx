@@ -1,0 +1,37 @@
+import './moderation.css';
+
+export type Entered = Readonly<Record<string, string>>;
+
+export function Handle({ of }: { readonly of: string }) {
+  return (
+    <bdi dir="ltr" translate={false}>
+      @{of}
+    </bdi>
+  );
+}
+
+export function Words({ text }: { readonly text: string }) {
+  return text === '' ? null : (
+    <p class="mod-words" dir="auto">
+      {text}
+    </p>
+  );
+}
+
+export function WordsField({
+  label,
+  hint,
+  required = false,
+}: {
+  readonly label: string;
+  readonly hint?: string;
+  readonly required?: boolean;
+}) {
+  return (
+    <label class="field">
+      <span>{label}</span>
+      <textarea class="input" name="words" dir="auto" rows={2} maxLength={1_000} required={required} />
+      {hint && <small>{hint}</small>}
+    </label>
+  );
+}

@@ -1,0 +1,29 @@
+import { useState } from 'preact/hooks';
+import { t } from '../../../base/texts.ts';
+import { Empty } from '../../components/empty.tsx';
+import { Asked } from '../../components/query.tsx';
+import { documents, recordPageSize } from './documents.ts';
+import type { Entry } from './documents.ts';
+import { RecordEntry } from './entry.tsx';
+
+export function RecordPage({ after }: { readonly after?: string }) {
+  const [goesOn, setGoesOn] = useState(false);
+  return (
+    <Asked<{ moderation: { record: Entry[] } }> query={documents.record} forbidden={t('This page is for moderators')} variables={{ after }}>
+      {({ moderation: { record } }) => (
+        <>
+          {record.length === 0 && !after && <Empty title={t('Nothing so far')} />}
+          {record.map((entry) => (
+            <RecordEntry key={entry.id} entry={entry} where="record" />
+          ))}
+          {goesOn && <RecordPage after={record.at(-1)!.id} />}
+          {!goesOn && record.length === recordPageSize && (
+            <button class="button" type="button" onClick={() => setGoesOn(true)}>
+              {t('Older entries')}
+            </button>
+          )}
+        </>
+      )}
+    </Asked>
+  );
+}

@@ -1,0 +1,37 @@
+import { useRef, useState } from 'preact/hooks';
+import type { ApiError } from '../base/api.ts';
+import { t } from '../base/texts.ts';
+import { say } from './toast.tsx';
+
+export interface Switched {
+  readonly name: string;
+  /** At first. */
+  readonly isOn: boolean;
+  readonly change: (wanted: boolean) => Promise<unknown>;
+}
+
+/** It keeps its place, so that a second press takes back the first. */
+export function Switch({ name, isOn: wasOn, on, off, change }: Switched & { readonly on: string; readonly off: string }) {
+  const [isOn, setOn] = useState(wasOn);
+  const isBusy = useRef(false);
+  const press = async () => {
+    if (isBusy.current) return;
+    isBusy.current = true;
+    await change(!isOn).then(
+      () => setOn(!isOn),
+      (error: ApiError) => say(error.message),
+    );
+    isBusy.current = false;
+  };
+  const action = isOn ? on : off;
+  return (
+    <button
+      type="button"
+      class={`button small${isOn ? '' : ' main'}`}
+      aria-label={t('{action} {name}', { action, name })}
+      onClick={() => void press()}
+    >
+      {action}
+    </button>
+  );
+}
