@@ -1,4 +1,4 @@
-import { queries } from '../web/site/model/documents.ts';
+import { siteHomeQuery } from './site-home.generated.ts';
 
 // What the load sends: the documents of an ordinary client, the same for floor and subject.
 
@@ -14,7 +14,7 @@ const request = (query: string, variables: object = {}) => JSON.stringify({ quer
 export const createPost = (text: string) => request(createPostDocument, { text });
 export const createAndReadPost = (text: string) => request(createAndReadPostDocument, { text });
 export const homeTimeline = request(`query { homeTimeline(first: 20) { ${pageFields} } }`);
-export const siteHome = request(queries.home, { first: 20 });
+export const siteHome = request(siteHomeQuery, { first: 20 });
 export const publicTimeline = request(`query { publicTimeline(first: 20) { ${pageFields} } }`);
 export const searchPosts = (text: string) =>
   request(

@@ -1,10 +1,10 @@
-import { queries } from '../../web/site/model/documents.ts';
+import { siteHomeQuery } from '../site-home.generated.ts';
 import { interleave, ratioResult } from '../harness.ts';
 import type { Result } from '../harness.ts';
 import type { LoadPlan } from '../load.ts';
 import type { Stand } from '../stand.ts';
 
-const site = { bodies: [JSON.stringify({ query: queries.home, variables: { first: 20 } })], expect: '{"data":{"page":{"edges":[' };
+const site = { bodies: [JSON.stringify({ query: siteHomeQuery, variables: { first: 20 } })], expect: '{"data":{"page":{"edges":[' };
 const app = { bodies: [], path: '/api/v1/timelines/home?limit=20', expect: '[' };
 
 /** The homes of all users in turn as a Mastodon app asks for them, against the same homes as the site does. */

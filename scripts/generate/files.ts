@@ -1,9 +1,29 @@
+import { readFileSync, readdirSync } from 'node:fs';
 import { buildSchema } from 'graphql';
 import { readExecutableSchemaText } from '../../src/api/graphql/schema-text.ts';
+import { documentOf, operationModules, parseDefinitions } from './operations.ts';
 import { resolverTypes } from './resolver-types.ts';
+
+const root = new URL('../../', import.meta.url);
 
 /** The generated source files, by their path from the root of the repository. */
 export async function generatedFiles(): Promise<Record<string, string>> {
   const schema = buildSchema(readExecutableSchemaText());
-  return { 'src/network/model/graphql/schema.generated.ts': resolverTypes(schema) };
+  const definitions = parseDefinitions(schema, readSiteOperations());
+  return {
+    'src/network/model/graphql/schema.generated.ts': resolverTypes(schema),
+    ...operationModules(schema, definitions),
+    'bench/site-home.generated.ts': [
+      "// Generated from the site's Home query by `npm run generate`. Do not edit.\n",
+      `export const siteHomeQuery = ${JSON.stringify(documentOf(definitions.get('HomeQuery')!, definitions))};\n`,
+    ].join(''),
+  };
+}
+
+/** The contents of the GraphQL files in `web/`, by path. */
+export function readSiteOperations(): Record<string, string> {
+  const paths = readdirSync(new URL('web', root), { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('.graphql'))
+    .map((path) => `web/${path.replaceAll('\\', '/')}`);
+  return Object.fromEntries(paths.toSorted().map((path) => [path, readFileSync(new URL(path, root), 'utf8')]));
 }

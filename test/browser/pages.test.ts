@@ -18,7 +18,7 @@ import type { Window, Windows } from '../support/windows.ts';
 // Every page in Arabic, at 390 and 1280 px, by keyboard and by axe. STARLING_SCREENSHOTS names a folder for pictures of them.
 
 const web = join(import.meta.dirname, '../../web');
-const routes = readFileSync(join(web, 'site/views/routes.tsx'), 'utf8');
+const routes = readFileSync(join(web, 'site/app/routes.tsx'), 'utf8');
 const [open, own] = routes.split('const own').map((table) => [...table.match(/(?<=^ +')\/[^']*(?=':)/gm)!]) as [string[], string[]];
 const apart = readdirSync(web).flatMap((file) => file.match(/^(?!index).*(?=\.html$)/) ?? []);
 

@@ -1,6 +1,7 @@
 import { apiUrl } from './urls.ts';
 import { stored } from './storage.ts';
 import { loadAllTexts, t, translated } from './texts.ts';
+import type { Operation, NoVariables } from './operation.ts';
 
 /** The token of the session; null when signed out. */
 export const token = stored<string | null>('token', null);
@@ -38,8 +39,10 @@ interface Answer<T> {
   readonly errors?: readonly GraphqlError[];
 }
 
-/** Queries and mutations. @throws {ApiError} */
-export async function ask<T>(query: string, variables: object = {}, signal?: AbortSignal): Promise<T> {
+/** Sends a query or mutation, and returns its data. @throws {ApiError} */
+export function ask<T>(query: Operation<T, NoVariables>): Promise<T>;
+export function ask<T, Variables>(query: Operation<T, Variables>, variables: NoInfer<Variables>, signal?: AbortSignal): Promise<T>;
+export async function ask<T>(query: string, variables: unknown = {}, signal?: AbortSignal): Promise<T> {
   const asking = token.peek();
   const headers: Record<string, string> = { 'content-type': 'application/json', accept: 'application/graphql-response+json' };
   if (asking !== null) headers['authorization'] = `Bearer ${asking}`;

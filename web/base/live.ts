@@ -5,19 +5,19 @@ import { liveUrl } from './urls.ts';
 import { ApiError, apiErrorOf, sessionEnded, token } from './api.ts';
 import type { GraphqlError } from './api.ts';
 import { t } from './texts.ts';
+import type { WithVariables, Operation } from './operation.ts';
 
 // Subscriptions over one WebSocket. After a break each goes on where it was: `variables` is asked again, and gives the last cursor or position.
 
 /** `lost`: somebody waits for pushes, and there is no connection. */
 export const connection = signal<'live' | 'lost'>('live');
 
-export interface Subscription<T> {
-  readonly query: string;
-  readonly variables?: () => object;
+export type Subscription<T, Variables> = WithVariables<Variables, () => NoInfer<Variables>> & {
+  readonly query: Operation<T, Variables>;
   readonly onNext: (data: T) => void;
   /** The server refuses to go on, for instance because too much was missed. The subscription has ended. */
   readonly onRefused?: (error: ApiError) => void;
-}
+};
 
 const pauseMsMin = 500;
 const pauseMsMax = 10_000;
@@ -28,7 +28,7 @@ const sleepers = new Set<() => void>();
 addEventListener('online', () => sleepers.forEach((wake) => wake()));
 
 /** Subscribes until the function that it returns is called. */
-export function subscribe<T>(subscription: Subscription<T>): () => void {
+export function subscribe<T, Variables extends object>(subscription: Subscription<T, Variables>): () => void {
   let stopped = false;
   let pauseMs = pauseMsMin;
   let wake = () => {};

@@ -4,13 +4,16 @@ import type { ApiError } from '../base/api.ts';
 import { locale, t } from '../base/texts.ts';
 import './form.css';
 
+/** The values of a form's fields, by name. */
+export type FormValues = Readonly<Record<string, string>>;
+
 interface FormProps {
   /** What its button says. */
   readonly submit: string;
   /** Looks of the button. */
   readonly kind?: 'main' | 'danger' | '';
   /** Gets what was entered, by the names of the fields. Why it fails is told below them. */
-  readonly onSubmit: (entered: Readonly<Record<string, string>>) => Promise<void>;
+  readonly onSubmit: (entered: FormValues) => Promise<void>;
   readonly children: ComponentChildren;
 }
 

@@ -6,11 +6,10 @@ import { Flying } from '../../ui/spinner.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { lazy } from '../../ui/lazy.tsx';
 import { Menu } from '../../ui/menu.tsx';
-import { queries } from '../model/documents.ts';
 import { keepPerson, personOf } from '../model/users.ts';
 import { keepPost } from '../model/posts.ts';
 import { timelineOf } from '../feeds/timelines/timeline.ts';
-import type { Post, Profile as ProfileData } from '../model/types.ts';
+import type { Profile as ProfileData } from '../model/fragments.generated.ts';
 import { isViewer, viewer } from '../model/viewer.ts';
 import { Face, Sky } from '../components/user-avatar.tsx';
 import { Head } from '../components/head.tsx';
@@ -25,6 +24,8 @@ import { LongText } from '../components/long-text.tsx';
 import { place } from '../navigation/router.ts';
 import { useHistoryState } from '../navigation/use-history-state.ts';
 import { Empty } from '../components/empty.tsx';
+import { profileQuery } from './operations.generated.ts';
+import { userTimelineQuery } from '../feeds/timelines/operations.generated.ts';
 import './profile.css';
 
 const ListsDialog = lazy(async () => (await import('../feeds/lists/members.tsx')).ListsDialog, { isQuiet: true });
@@ -61,7 +62,7 @@ function useProfile(handle: string): ApiError | null {
   const { key } = place.value;
   useEffect(() => {
     const stop = new AbortController();
-    void ask<{ user: (ProfileData & { pins: readonly Post[] }) | null }>(queries.profile, { handle }, stop.signal)
+    void ask(profileQuery, { handle }, stop.signal)
       .then(({ user }) => {
         for (const post of user?.pins ?? []) keepPost(post);
         if (user) keepPerson(user);
@@ -163,7 +164,7 @@ function PostsOf({ handle }: { readonly handle: string }) {
   const { key } = place.value;
   const person = personOf(handle).value;
   const timeline = useMemo(
-    () => timelineOf(`@${handle} ${hasReplies} ${key}`, { query: queries.postsOf, variables: { handle, replies: hasReplies } }),
+    () => timelineOf(`@${handle} ${hasReplies} ${key}`, { query: userTimelineQuery, variables: { handle, replies: hasReplies } }),
     [handle, hasReplies, key],
   );
   if (person?.viewerBlocks)

@@ -4,15 +4,15 @@ import { ask } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';
 import { Murmuration } from '../../ui/murmuration.tsx';
 import { SiteLinks } from '../instance/about/links.tsx';
-import { queries } from '../model/documents.ts';
 import { PeopleNearby } from '../feeds/suggestions/suggested-users.tsx';
+import { dashboardAccessQuery } from './operations.generated.ts';
 
 /** At the side, where there is room. */
 export function Nearby() {
   const [mayWatch, setMayWatch] = useState(false);
   useEffect(() => {
     // Refused to all but operators.
-    void ask(queries.mayWatch)
+    void ask(dashboardAccessQuery)
       .then(() => setMayWatch(true))
       .catch(() => undefined);
   }, []);

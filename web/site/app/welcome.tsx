@@ -3,17 +3,16 @@ import { t } from '../../base/texts.ts';
 import { Murmuration } from '../../ui/murmuration.tsx';
 import { SiteLinks } from '../instance/about/links.tsx';
 import { identity } from '../model/site.ts';
-import { queries, subscriptions } from '../model/documents.ts';
-import { timelineOf } from '../feeds/timelines/timeline.ts';
 import { useTitle } from '../components/head.tsx';
 import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
 import { DemoPeople } from '../identity/accounts/demo-users.tsx';
 import { Empty } from '../components/empty.tsx';
+import { publicTimeline } from '../feeds/timelines/timeline.ts';
 import './welcome.css';
 
 /** The first thing that a stranger sees: the sky, and what is said under it. */
 export function Welcome() {
-  const timeline = timelineOf('everyone', { query: queries.everyone, live: subscriptions.everyone, isGrouped: true });
+  const timeline = publicTimeline();
   const { name, description } = identity.value;
   useTitle('');
   return (

@@ -5,22 +5,22 @@ import type { ApiError } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';
 import { Flying } from '../../ui/spinner.tsx';
 import { Empty } from './empty.tsx';
+import type { WithVariables, Operation } from '../../base/operation.ts';
 
 export type Reload = () => Promise<void>;
 
-interface AskedProps<Data> {
-  readonly query: string;
-  readonly variables?: object;
+type AskedProps<Data, Variables> = WithVariables<NoInfer<Variables>> & {
+  readonly query: Operation<Data, Variables>;
   /** For who may not ask, in place of the server's sentence. */
   readonly forbidden?: string;
   readonly children: (data: Data, reload: Reload) => ComponentChildren;
-}
+};
 
 /** Shows the answer to a query, or why there is none. It stays until the next one has come, and with it what was typed. */
-export function Asked<Data>({ query, variables, forbidden, children }: AskedProps<Data>) {
+export function Asked<Data, Variables>({ query, variables, forbidden, children }: AskedProps<Data, Variables>) {
   const [{ data, problem }, setAnswer] = useState<{ data?: Data; problem?: ApiError }>({});
   const reload = () =>
-    ask<Data>(query, variables).then(
+    ask(query, variables!).then(
       (next) => setAnswer({ data: next }),
       (error: ApiError) => setAnswer((before) => ({ ...before, problem: error })),
     );

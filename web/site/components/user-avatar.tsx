@@ -2,8 +2,8 @@ import { useState } from 'preact/hooks';
 import { Avatar } from '../../ui/avatar.tsx';
 import { plumageOf } from '../../ui/plumage.ts';
 import { personOf } from '../model/users.ts';
-import type { Profile } from '../model/types.ts';
 import { formerViewer, viewer } from '../model/viewer.ts';
+import type { Profile } from '../model/fragments.generated.ts';
 
 /** The picture that somebody chose. Their bird if there is none, or if it cannot be loaded. */
 export function Face({ handle, size = 'm' }: { readonly handle: string; readonly size?: 's' | 'm' | 'l' }) {

@@ -1,8 +1,8 @@
 import { untracked } from '@preact/signals';
 import { stored } from '../../base/storage.ts';
 import { postOf } from './posts.ts';
-import type { PollInput, WhoMayAnswer } from './types.ts';
 import { viewer } from './viewer.ts';
+import type { WhoMayAnswer, PollInput } from './operations.generated.ts';
 
 /** Who may answer a new post, or who is taken out of the talk of an answer. */
 export interface Audience {

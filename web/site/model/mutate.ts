@@ -1,5 +1,6 @@
 import { ApiError, ask } from '../../base/api.ts';
 import { enterByPass } from './suspension-pass.ts';
+import type { Operation, NoVariables } from '../../base/operation.ts';
 
 const pausesMs = [400, 1_500];
 
@@ -8,33 +9,47 @@ export function newCommandId(): string {
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
-interface Result {
-  readonly result: { readonly pass?: string | null; readonly userErrors: readonly { readonly code: string; readonly message: string }[] };
+export interface Payload {
+  readonly pass?: string | null;
+  readonly userErrors: readonly { readonly code: string; readonly message: string }[];
 }
+
+/** The input of an idempotent mutation. */
+export interface CommandInput {
+  readonly commandId?: string | null;
+}
+
+/** A mutation that takes `$input`, and returns its payload under the alias `result`. */
+export type Mutation<Result, Input> = Operation<{ readonly result: Result & Payload }, { readonly input: Input }>;
 
 /**
  * Carries out a mutation once, however often it has to be sent: the same `commandId` has no second effect.
  * @throws {ApiError} also with the code of a `userError`.
  */
-export async function mutate<T extends object>(document: string, input: object): Promise<T> {
+export async function mutate<T, Input extends CommandInput>(document: Mutation<T, Input>, input: NoInfer<Input>): Promise<T> {
   const variables = { input: { commandId: newCommandId(), ...input } };
   for (const pauseMs of pausesMs) {
     try {
-      return await send<T>(document, variables);
+      return await send(document, variables);
     } catch (error) {
       if (!(error instanceof ApiError && error.isPassing)) throw error;
       await new Promise((resolve) => setTimeout(resolve, error.retryAfterMs ?? pauseMs));
     }
   }
-  return send<T>(document, variables);
+  return send(document, variables);
 }
 
 /** Sends a mutation a single time. @throws {ApiError} as `mutate` does. */
-export async function send<T extends object>(document: string, variables: object = {}): Promise<T> {
-  const { result } = await ask<Result>(document, variables);
+export function send<T extends Payload>(document: Operation<{ readonly result: T }, NoVariables>): Promise<T>;
+export function send<T extends Payload, Variables>(
+  document: Operation<{ readonly result: T }, Variables>,
+  variables: NoInfer<Variables>,
+): Promise<T>;
+export async function send(document: Operation<{ readonly result: Payload }, NoVariables>, variables = {}): Promise<Payload> {
+  const { result } = await ask(document, variables);
   const [refusal] = result.userErrors;
   // Each way of logging in may find the account suspended.
   if (result.pass) enterByPass(result.pass);
   if (refusal) throw new ApiError(refusal.message, refusal.code);
-  return result as unknown as T;
+  return result;
 }

@@ -1,22 +1,15 @@
 import { computed } from '@preact/signals';
 import { stored } from '../../base/storage.ts';
-import type { Post } from './types.ts';
 import { viewer } from './viewer.ts';
 import { emptyDraft, drafts, draftOf, keepDraft, isEmpty, draftsOf } from './drafts.ts';
-import type { Audience, Extras, Attachment } from './drafts.ts';
+import type { Attachment } from './drafts.ts';
+import type { CreatePostInput } from './operations.generated.ts';
 
 /** A post that the server has not accepted yet. It keeps its `commandId`, so a retry after a lost response or a reload posts nothing twice. */
 export interface Letter {
   readonly commandId: string;
   readonly author: string;
-  readonly input: Audience &
-    Extras & {
-      readonly text: string;
-      readonly inReplyTo?: string;
-      readonly contentWarning?: string;
-      readonly visibility: Post['visibility'];
-      readonly language?: string;
-    };
+  readonly input: Omit<CreatePostInput, 'commandId' | 'media'>;
   readonly pictures?: readonly Attachment[];
   /** The rest of a thread. Each post has its id from the start, so that two tabs send the same. */
   readonly further?: readonly { readonly commandId: string; readonly text: string }[];
@@ -33,13 +26,13 @@ export function rewrite({ commandId, input, further = [], pictures = [] }: Lette
   const { text, contentWarning = null, visibility, whoMayAnswer, without } = input;
   if (isEmpty(draftOf(commandId)))
     keepDraft(commandId, {
-      quote: input.quote,
-      poll: input.poll,
+      quote: input.quote ?? undefined,
+      poll: input.poll ?? undefined,
       further: further.map((next) => next.text),
       text,
       pictures,
-      whoMayAnswer,
-      without,
+      whoMayAnswer: whoMayAnswer ?? undefined,
+      without: without ?? undefined,
       warning: contentWarning,
       isUnlisted: visibility === 'UNLISTED',
       isForFollowers: visibility === 'FOLLOWERS',

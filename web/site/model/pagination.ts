@@ -2,7 +2,8 @@ import { batch, signal } from '@preact/signals';
 import type { ReadonlySignal, Signal } from '@preact/signals';
 import { ApiError, ask } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';
-import type { Page } from './types.ts';
+import type { Operation } from '../../base/operation.ts';
+import type { PageInfo } from './fragments.generated.ts';
 
 const pageSize = 20;
 
@@ -20,16 +21,33 @@ export interface Paged<E> {
   startAgain(atLeast?: string): Promise<void>;
 }
 
-interface PageAnswer<E> {
-  readonly page?: Page<E>;
-  readonly user?: { readonly page: Page<E> } | null;
+interface Connection {
+  readonly edges: readonly unknown[];
+  readonly pageInfo: PageInfo;
 }
 
-/** `query` answers with `page`, alone or within `user`. */
-export function createPaged<E extends { readonly cursor: string }, T = E>(
-  query: string,
-  variables: object = {},
-  read: (edge: E, page: Page<E>) => T = (edge) => edge as unknown as T,
+export interface PageVariables {
+  readonly first?: number | null;
+  readonly after?: string | null;
+}
+
+/** A query that returns a connection under the alias `page`, either at the top level or inside a field with the alias `parent`. */
+export type PageQuery<Page, Variables> = Operation<{ readonly page?: Page; readonly parent?: { readonly page: Page } | null }, Variables>;
+
+/** `read` turns each edge into an item of the list. */
+export function createPaged<Page extends Connection, Variables extends PageVariables, T>(
+  query: PageQuery<Page, Variables>,
+  variables: NoInfer<Variables>,
+  read: (edge: Page['edges'][number]) => T,
+): Paged<T> {
+  return createPagedBy(query, variables, ({ edges }) => edges.map((edge) => read(edge)));
+}
+
+/** Like `createPaged`, for items that depend on the whole page. */
+export function createPagedBy<Page extends Connection, Variables extends PageVariables, T>(
+  query: PageQuery<Page, Variables>,
+  variables: NoInfer<Variables>,
+  itemsOf: (page: Page) => readonly T[],
 ): Paged<T> {
   const pages = signal<readonly (readonly T[])[]>([]);
   const state = signal<PagedState>('more');
@@ -42,15 +60,15 @@ export function createPaged<E extends { readonly cursor: string }, T = E>(
     const asked = beginning;
     state.value = 'loading';
     try {
-      const answer = await ask<PageAnswer<E>>(query, { ...variables, first: pageSize, after, ...(atLeast && { atLeast }) });
+      const answer = await ask(query, { ...variables, first: pageSize, after, ...(atLeast && { atLeast }) });
       if (asked !== beginning) return;
-      const page = answer.page ?? answer.user?.page;
+      const page = answer.page ?? answer.parent?.page;
       if (!page) throw new ApiError(t('There is nothing here.'), 'NOT_FOUND');
-      const { edges, pageInfo } = page;
+      const { pageInfo } = page;
       end = pageInfo.endCursor ?? end;
       if (after === null) begin = pageInfo.position;
       batch(() => {
-        pages.value = [...(after === null ? [] : pages.peek()), edges.map((edge) => read(edge, page))];
+        pages.value = [...(after === null ? [] : pages.peek()), itemsOf(page)];
         state.value = pageInfo.hasNextPage ? 'more' : 'end';
       });
     } catch (error) {

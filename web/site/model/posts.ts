@@ -1,9 +1,9 @@
 import { signal } from '@preact/signals';
 import type { Signal } from '@preact/signals';
 import { ask } from '../../base/api.ts';
-import { queries } from './documents.ts';
 import { keepPerson } from './users.ts';
-import type { Post } from './types.ts';
+import type { Post } from './fragments.generated.ts';
+import { postQuery } from './operations.generated.ts';
 
 /** A post stands here once, however many lists show it: a like shows everywhere. Null: it is not known, or was deleted. */
 const posts = new Map<string, Signal<Post | null>>();
@@ -31,7 +31,7 @@ export function postOf(id: string): Signal<Post | null> {
 /** Asks the server again. Without an answer, it counts as there. */
 export async function isThere(id: string): Promise<boolean> {
   try {
-    const { post } = await ask<{ post: Post | null }>(queries.post, { id });
+    const { post } = await ask(postQuery, { id });
     if (post) keepPost(post);
     return post !== null;
   } catch {

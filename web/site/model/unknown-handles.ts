@@ -1,6 +1,8 @@
 import { signal } from '@preact/signals';
 import { ask } from '../../base/api.ts';
 import { personOf } from './users.ts';
+import type { Operation } from '../../base/operation.ts';
+import type { Person } from './fragments.generated.ts';
 
 // Whether somebody has a handle that a text names. `Post.mentions` would make the query of a thread too complex, and bios have none.
 
@@ -25,16 +27,18 @@ async function lookUp(): Promise<void> {
   while (waiting.length > 0) {
     const handles = waiting.splice(0, handlesAtOnce);
     const variables = Object.fromEntries(handles.map((handle, index) => [`h${index}`, handle]));
-    const names = Object.keys(variables);
-    const fields = names.map((name) => `${name}: user(handle: $${name}) { id }`).join(' ');
     try {
-      const found = await ask<Record<string, object | null>>(
-        `query (${names.map((name) => `$${name}: String!`).join(' ')}) { ${fields} }`,
-        variables,
-      );
+      const found = await ask(usersQuery(Object.keys(variables)), variables);
       missing.value = new Set([...missing.peek(), ...handles.filter((_, index) => found[`h${index}`] === null)]);
     } catch {
       for (const handle of handles) asked.delete(handle);
     }
   }
+}
+
+/** The only operation that is not generated, because it has one aliased field for each variable. */
+function usersQuery(names: readonly string[]) {
+  const variables = names.map((name) => `$${name}: String!`).join(' ');
+  const fields = names.map((name) => `${name}: user(handle: $${name}) { id }`).join(' ');
+  return `query (${variables}) { ${fields} }` as Operation<Record<string, Pick<Person, 'id'> | null>, Record<string, string>>;
 }

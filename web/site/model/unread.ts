@@ -1,12 +1,13 @@
 import { ask } from '../../base/api.ts';
-import { queries } from './documents.ts';
 import { signal } from '@preact/signals';
+import type { UnreadConversationsQuery } from './operations.generated.ts';
+import { unreadNotificationsQuery } from './operations.generated.ts';
 
 export const unread = signal(0);
 
 export const unreadStanding = signal(0);
 
-export const noUnreadConversations = { conversations: 0, requests: 0, privacy: { strangersApart: false } };
+export const noUnreadConversations: UnreadConversationsQuery = { conversations: 0, requests: 0, privacy: { strangersApart: false } };
 
 /** A new object after each change of any conversation. */
 export const unreadIn = signal(noUnreadConversations);
@@ -19,7 +20,7 @@ export function unreadMessages(): number {
 
 export async function recount(): Promise<void> {
   const counted = unread.peek();
-  const { unreadNotifications } = await ask<{ unreadNotifications: number }>(queries.unread).catch(() => ({
+  const { unreadNotifications } = await ask(unreadNotificationsQuery).catch(() => ({
     unreadNotifications: counted,
   }));
   // Meanwhile there may be a new one, or all were read.

@@ -1,17 +1,19 @@
 import { signal } from '@preact/signals';
 import type { Signal } from '@preact/signals';
-import type { Person, Profile } from './types.ts';
+import type { Relationship, Profile, Person } from './fragments.generated.ts';
 
-export type Known = Person & Partial<Profile>;
+export type Known = Person & Partial<Profile & Relationship>;
 
 /** What is known of each person, by handle: a follow shows everywhere. */
 const people = new Map<string, Signal<Known | null>>();
 
-export function keepPerson(person: Known): void {
+/** Merges the given fields into the store, and returns its argument. */
+export function keepPerson<Fields extends Known>(person: Fields): Fields {
   const known = personOf(person.handle);
   const before = known.peek();
   const now = { ...before, ...person };
   if (JSON.stringify(now) !== JSON.stringify(before)) known.value = now;
+  return person;
 }
 
 /** Null as long as nothing is known. */
@@ -27,7 +29,7 @@ export function isHidden(handle: string): boolean {
   return person !== null && (person.viewerMutes || person.viewerBlocks);
 }
 
-export const needsRequest = ({ locked, viewerFollows }: Person): boolean => locked === true && !viewerFollows;
+export const needsRequest = ({ locked, viewerFollows }: Person): boolean => locked && !viewerFollows;
 
 export function forgetPeople(): void {
   people.clear();

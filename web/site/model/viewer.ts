@@ -1,12 +1,12 @@
 import { computed, effect, signal } from '@preact/signals';
 import { ask, token } from '../../base/api.ts';
 import { stored } from '../../base/storage.ts';
-import { queries } from './documents.ts';
 import { forgetKept } from '../navigation/view-cache.ts';
 import { forgetPeople, keepPerson } from './users.ts';
 import { forgetPosts } from './posts.ts';
-import type { Profile } from './types.ts';
 import { unread } from './unread.ts';
+import type { Profile } from './fragments.generated.ts';
+import { viewerQuery } from './operations.generated.ts';
 
 /** Whose session a token is. Kept over a reload, so that the site shows at once, also while there is no connection. */
 const kept = stored<{ readonly token: string; readonly profile: Profile } | null>('viewer', null);
@@ -46,7 +46,7 @@ export async function loadViewer(): Promise<void> {
   if (asking === null) return;
   const counted = unread.peek();
   try {
-    const data = await ask<{ viewer: Profile | null; unreadNotifications: number }>(queries.viewer);
+    const data = await ask(viewerQuery);
     cannotSignIn.value = false;
     if (data.viewer === null || asking !== token.peek()) return;
     kept.value = { token: asking, profile: data.viewer };
@@ -66,7 +66,7 @@ export function isViewer(handle: string): boolean {
   return viewer.value?.handle === handle;
 }
 
-export function changeViewer(change: Partial<Profile>): void {
+export function changeViewer(change: Partial<Profile> | null): void {
   const known = kept.peek();
   if (!known) return;
   const profile = { ...known.profile, ...change };

@@ -21,7 +21,7 @@ import { createCaughtUp } from '../../../../src/projections/runner/caught-up.ts'
 import { tellOfSwap } from '../../../../src/projections/runner/checkpoints.ts';
 import { watchDatabase } from '../../../../src/projections/runner/database-watch.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
-import { queries } from '../../../../web/site/model/documents.ts';
+import { homeQuery } from '../../../../web/site/feeds/timelines/operations.generated.ts';
 import { tokenOf } from '../../../support/lived-in/log-in.ts';
 import { sized } from '../../../support/soak.ts';
 import { makeTempDir } from '../../../support/temp-dir.ts';
@@ -34,7 +34,7 @@ import { seed } from '../../../support/seeds.ts';
 // The site's home page, posts and profiles from memory and pieces, against a gateway without memory where GraphQL itself executes.
 
 const random = seededRandom(seed);
-const page = queries.home.replace('viewerMutes', 'viewerMutes followsViewer requestedViewer postCount followerCount followingCount');
+const page = homeQuery.replace('viewerMutes', 'viewerMutes followsViewer requestedViewer postCount followerCount followingCount');
 /** A document with a directive is never compiled. */
 const plainPage = page.replace('startsGroup', 'startsGroup @skip(if: false)');
 

@@ -1,10 +1,9 @@
 import { subscribe } from '../../../base/live.ts';
 import { mutate } from '../../model/mutate.ts';
 import { postOf } from '../../model/posts.ts';
-import type { Post } from '../../model/types.ts';
-import { changes, postChanges } from './documents.ts';
-
-type Content = Partial<Post> & Pick<Post, 'id'>;
+import type { Mutation, CommandInput } from '../../model/mutate.ts';
+import type { PostContent } from '../../model/fragments.generated.ts';
+import { postChangesSubscription } from './operations.generated.ts';
 
 const idsPerSubscription = 100;
 const subscriptionsMax = 10;
@@ -19,19 +18,22 @@ export function watchOnly(ids: readonly string[]): void {
   ends = [];
   for (let at = 0; at < watched.length; at += idsPerSubscription) {
     const some = watched.slice(at, at + idsPerSubscription);
-    ends.push(subscribe<{ post: Content }>({ query: postChanges, variables: () => ({ ids: some }), onNext: ({ post }) => take(post) }));
+    ends.push(subscribe({ query: postChangesSubscription, variables: () => ({ ids: some }), onNext: ({ post }) => take(post) }));
   }
   for (const end of before) end();
 }
 
 /** @throws {ApiError} */
-export async function changePost(change: keyof typeof changes, input: object): Promise<void> {
-  const { post } = await mutate<{ post: Content | null }>(changes[change], input);
+export async function changePost<Input extends CommandInput>(
+  mutation: Mutation<{ readonly post: PostContent | null }, Input>,
+  input: NoInfer<Input>,
+): Promise<void> {
+  const { post } = await mutate(mutation, input);
   if (post) take(post);
 }
 
 /** Into the post itself, and into those that quote it. */
-function take(content: Content): void {
+function take(content: PostContent): void {
   for (const known of [content.id, ...watched].map(postOf)) {
     const post = known.peek();
     if (post?.id === content.id) known.value = { ...post, ...content };

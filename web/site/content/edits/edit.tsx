@@ -19,11 +19,11 @@ import { knownLanguages } from '../posts/composer/language.ts';
 import type { PostDialogProps } from '../posts/open-dialog.ts';
 import { Quoted } from '../quotes/quote.tsx';
 import { changePost } from './changes.ts';
-import { postToEdit } from './documents.ts';
 import { changedFields, fieldsOf } from './fields.ts';
 import type { Editable, Picture } from './fields.ts';
 import { PollEditor } from './poll-editor.tsx';
 import { usePost } from './use-post.ts';
+import { postToEditQuery, editPostMutation } from './operations.generated.ts';
 import '../posts/composer/composer.css';
 import './edits.css';
 
@@ -33,7 +33,7 @@ const languageNames = new Intl.DisplayNames(locale, { type: 'language' });
 const unsaved = new Map<string, Editable>();
 
 export function EditDialog(props: PostDialogProps) {
-  const { post } = usePost<Editable>(postToEdit, props);
+  const post = usePost(postToEditQuery, props);
   if (!post) return null;
   return (
     <Dialog title={t('Edit post')} onClose={props.onClose}>
@@ -64,13 +64,13 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
     const added = await Promise.all(pictures.map(uploaded));
     // The post may have been edited elsewhere, so only the fields that were changed here are sent.
     const changed = { ...changedFields(post, edited), ...(added.length > 0 && { media: [...fieldsOf(edited).media, ...added] }) };
-    const { post: current } = await ask<{ post: Editable | null }>(postToEdit, { id });
+    const { post: current } = await ask(postToEditQuery, { id });
     if (current && Object.keys(changedFields(lastSeen.current, current)).some((name) => name in changed)) {
       lastSeen.current = current;
       throw new Error(t('This post was edited elsewhere in the meantime. Save again to overwrite those changes.'));
     }
     const { options, seconds, ...content } = changed;
-    await changePost('edit', { id, ...content, ...((options || seconds) && { poll: { options, seconds } }) });
+    await changePost(editPostMutation, { id, ...content, ...((options || seconds) && { poll: { options, seconds } }) });
     unsaved.delete(version);
     onSaved();
     say(t('Saved.'));

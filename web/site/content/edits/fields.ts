@@ -1,15 +1,14 @@
-import type { Media, Poll, Post } from '../../model/types.ts';
+import type { PostToEditQuery } from './operations.generated.ts';
 
-export type Picture = Pick<Media, 'previewUrl' | 'description'> & { readonly id: string };
+type SavedPost = NonNullable<PostToEditQuery['post']>;
+export type Picture = SavedPost['media'][number];
 
-export interface EditablePoll extends Pick<Poll, 'ended' | 'endsAt'> {
-  readonly options: readonly { readonly text: string }[];
+export interface EditablePoll extends NonNullable<SavedPost['poll']> {
   /** A new duration, if the author chose one. */
   readonly seconds?: number | undefined;
 }
 
-export interface Editable extends Pick<Post, 'id' | 'text' | 'contentWarning' | 'language'> {
-  readonly media: readonly Picture[];
+export interface Editable extends SavedPost {
   readonly poll: EditablePoll | null;
 }
 

@@ -1,5 +1,5 @@
 import { useEffect } from 'preact/hooks';
-import type { Post } from '../../model/types.ts';
+import type { Post } from '../../model/fragments.generated.ts';
 
 /** Who scrolls subscribes anew no more often. */
 const gatherMs = 1_000;

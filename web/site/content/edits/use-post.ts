@@ -4,20 +4,20 @@ import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { say } from '../../../ui/toast.tsx';
 import type { PostDialogProps } from '../posts/open-dialog.ts';
-
-interface Answer<Fields> {
-  readonly post: Fields | null;
-}
+import type { Operation } from '../../../base/operation.ts';
 
 /** What a dialog needs of its post. If that cannot be had, it says why and closes. */
-export function usePost<Fields>(query: string, { id, onClose }: PostDialogProps): Answer<Fields> {
-  const [answer, setAnswer] = useState<Answer<Fields>>({ post: null });
+export function usePost<Fields>(
+  query: Operation<{ readonly post: Fields | null }, { id: string }>,
+  { id, onClose }: PostDialogProps,
+): Fields | null {
+  const [fields, setFields] = useState<Fields | null>(null);
   useEffect(() => {
     const fail = (why: string) => (say(why), onClose());
-    ask<Answer<Fields>>(query, { id }).then(
-      ({ post }) => (post ? setAnswer({ post }) : fail(t('There is no such post.'))),
+    ask(query, { id }).then(
+      ({ post }) => (post ? setFields(post) : fail(t('There is no such post.'))),
       ({ message }: ApiError) => fail(message),
     );
   }, [id]);
-  return answer;
+  return fields;
 }

@@ -2,20 +2,16 @@ import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { fullTime } from '../../../ui/time.tsx';
-import type { Media, Post } from '../../model/types.ts';
 import type { PostDialogProps } from '../posts/open-dialog.ts';
-import { versionsOfPost } from './documents.ts';
 import { usePost } from './use-post.ts';
+import type { PostVersionsQuery } from './operations.generated.ts';
+import { postVersionsQuery } from './operations.generated.ts';
 import './edits.css';
 
-interface Version extends Pick<Post, 'text' | 'contentWarning' | 'language' | 'createdAt'> {
-  readonly media: readonly Pick<Media, 'previewUrl' | 'description'>[];
-  readonly pollOptions: readonly string[];
-  readonly removedMediaCount: number;
-}
+type Version = NonNullable<PostVersionsQuery['post']>['edits'][number];
 
 export function VersionsDialog(props: PostDialogProps) {
-  const { post } = usePost<{ edits: readonly Version[] }>(versionsOfPost, props);
+  const post = usePost(postVersionsQuery, props);
   if (!post) return null;
   return (
     <Dialog title={t('Versions')} onClose={props.onClose}>

@@ -1,11 +1,11 @@
 import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { say } from '../../../ui/toast.tsx';
-import { mutations } from '../../model/documents.ts';
 import { mutate } from '../../model/mutate.ts';
 import { personOf } from '../../model/users.ts';
-import type { Post, Profile } from '../../model/types.ts';
 import { changeViewer } from '../../model/viewer.ts';
+import type { Post } from '../../model/fragments.generated.ts';
+import { unpinMutation, pinMutation } from './operations.generated.ts';
 
 export function isPinned({ id, author }: Post): boolean {
   return (
@@ -18,7 +18,7 @@ export function isPinned({ id, author }: Post): boolean {
 /** Of a post of the viewer. */
 export async function setPinned(id: string, isOn: boolean): Promise<void> {
   try {
-    const { post } = await mutate<{ post: { author: Pick<Profile, 'pinnedPosts'> } | null }>(isOn ? mutations.pin : mutations.unpin, {
+    const { post } = await mutate(isOn ? pinMutation : unpinMutation, {
       id,
     });
     if (post) changeViewer(post.author);

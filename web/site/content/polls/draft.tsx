@@ -1,7 +1,7 @@
 import { locale, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { draftOf, keepDraft } from '../../model/drafts.ts';
-import type { PollInput } from '../../model/types.ts';
+import type { PollInput } from '../../model/operations.generated.ts';
 import './polls.css';
 
 const optionsMax = 4;

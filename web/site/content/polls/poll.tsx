@@ -9,6 +9,7 @@ import type { Poll } from '../../model/types.ts';
 import { viewer } from '../../model/viewer.ts';
 import { changePost } from '../edits/changes.ts';
 import { go } from '../../navigation/router.ts';
+import { voteMutation } from './operations.generated.ts';
 import './polls.css';
 
 const percent = new Intl.NumberFormat(locale, { style: 'percent' });
@@ -33,7 +34,7 @@ export function PollCard({ id, poll }: { readonly id: string; readonly poll: Pol
     setBusy(true);
     // The button goes.
     form.current!.focus({ preventScroll: true });
-    await changePost('vote', { id, choices }).catch(({ message }: ApiError) => (say(message), isThere(id)));
+    await changePost(voteMutation, { id, choices }).catch(({ message }: ApiError) => (say(message), isThere(id)));
     setBusy(false);
   };
   return (

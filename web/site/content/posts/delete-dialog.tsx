@@ -1,6 +1,5 @@
 import type { ApiError } from '../../../base/api.ts';
 import { say } from '../../../ui/toast.tsx';
-import { mutations } from '../../model/documents.ts';
 import { mutate } from '../../model/mutate.ts';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
@@ -8,6 +7,7 @@ import { Form } from '../../../ui/form.tsx';
 import { markDeleted, postOf } from '../../model/posts.ts';
 import type { PostDialogProps } from './open-dialog.ts';
 import { gistOf } from './summary.ts';
+import { deletePostMutation } from './operations.generated.ts';
 
 export function DeleteDialog({ id, onClose }: PostDialogProps) {
   const post = postOf(id).value;
@@ -31,7 +31,7 @@ async function deletePost(id: string): Promise<void> {
   const post = known.peek();
   known.value = null;
   try {
-    await mutate(mutations.deletePost, { id });
+    await mutate(deletePostMutation, { id });
     markDeleted(id);
     say(t('Deleted.'));
   } catch (error) {

@@ -1,7 +1,6 @@
 import { to } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { fullTime } from '../../../ui/time.tsx';
-import type { Post } from '../../model/types.ts';
 import { Face } from '../../components/user-avatar.tsx';
 import { WhoReacted } from '../reactions/who-reacted.tsx';
 import { FollowButton } from '../../graph/relationships/user-row.tsx';
@@ -9,6 +8,7 @@ import { PostActions } from './post-actions.tsx';
 import type { MoreItems } from './post-actions.tsx';
 import { PostText } from './post-text.tsx';
 import { MissingParent } from './missing-parent.tsx';
+import type { Post } from '../../model/fragments.generated.ts';
 
 /** The post that a page is about. */
 export function FocalPost({ post, joins, more }: { readonly post: Post; readonly joins: boolean; readonly more: MoreItems }) {

@@ -4,22 +4,22 @@ import { t } from '../../../base/texts.ts';
 import type { MenuItem } from '../../../ui/menu.tsx';
 import { isPinned, setPinned } from '../pins/pins.ts';
 import { pathOfPost } from '../../model/posts.ts';
-import type { Post } from '../../model/types.ts';
 import { isViewer, viewer } from '../../model/viewer.ts';
 import { place } from '../../navigation/router.ts';
-import { changeTalk } from '../threads/participation.ts';
 import { copy } from '../../components/clipboard.ts';
 import { moderatorItems } from '../../identity/roles/role.ts';
 import { openPostDialog } from './open-dialog.ts';
 import { report } from '../../model/report-target.ts';
 import { relationsTo } from '../../graph/relationships/menu-items.ts';
+import type { Post } from '../../model/fragments.generated.ts';
+import { leaveThread } from '../threads/participation.ts';
 
 /** Offered where the post itself shows that the viewer takes part. The thread's page knows all participants, and has a button. */
 export function leaving({ id, isReply, replyCount, author, inReplyTo, text }: Post): readonly MenuItem[] {
   const mentioned = textParts(text).flatMap((part) => (part.type === 'mention' ? part.handle : []));
   const takesPart = place.peek().path === '/notifications' || [author.handle, inReplyTo?.author.handle ?? '', ...mentioned].some(isViewer);
   const isTalk = takesPart && (isReply || replyCount > 0);
-  return isTalk ? [{ icon: 'leave', text: t('Leave thread'), run: () => void changeTalk('leave', id) }] : [];
+  return isTalk ? [{ icon: 'leave', text: t('Leave thread'), run: () => void leaveThread(id) }] : [];
 }
 
 export function menuOf(post: Post): readonly MenuItem[] {

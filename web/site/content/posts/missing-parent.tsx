@@ -1,6 +1,6 @@
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import type { Post } from '../../model/types.ts';
+import type { Post } from '../../model/fragments.generated.ts';
 
 /** Marks a reply whose parent was deleted, is hidden from the viewer, or was never imported. */
 export function MissingParent({ post }: { readonly post: Post }) {

@@ -5,11 +5,11 @@ import { Menu } from '../../../ui/menu.tsx';
 import type { MenuItem } from '../../../ui/menu.tsx';
 import { react } from '../reactions/react.ts';
 import type { Reaction } from '../reactions/react.ts';
-import type { Post } from '../../model/types.ts';
 import { viewer } from '../../model/viewer.ts';
 import { go } from '../../navigation/router.ts';
 import { write, writeQuote } from './composer/open.ts';
 import { leaving, menuOf } from './menu-items.ts';
+import type { Post } from '../../model/fragments.generated.ts';
 
 const count = new Intl.NumberFormat(locale, { notation: 'compact' });
 

@@ -2,13 +2,13 @@ import { useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { lazy } from '../../../ui/lazy.tsx';
 import { Time } from '../../../ui/time.tsx';
-import type { Post } from '../../model/types.ts';
 import { useChanges } from '../edits/use-changes.ts';
 import { filterWarningOf } from '../../graph/filters/filter-warning.ts';
 import { MutedText } from '../../graph/filters/filtered-post.tsx';
 import { Gallery } from '../../instance/media/gallery.tsx';
 import { LongText } from '../../components/long-text.tsx';
 import { openPostDialog } from './open-dialog.ts';
+import type { Post } from '../../model/fragments.generated.ts';
 
 const PollCard = lazy(async () => (await import('../polls/poll.tsx')).PollCard, { isQuiet: true });
 const QuoteCard = lazy(async () => (await import('../quotes/quote.tsx')).QuoteCard, { isQuiet: true });

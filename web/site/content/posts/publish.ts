@@ -3,10 +3,8 @@ import { ApiError, token } from '../../../base/api.ts';
 import { say } from '../../../ui/toast.tsx';
 import { to } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
-import { mutations } from '../../model/documents.ts';
 import { newCommandId, send } from '../../model/mutate.ts';
 import { keepPost, pathOfPost, takeAnswer } from '../../model/posts.ts';
-import type { Post } from '../../model/types.ts';
 import { upload, uploadAgain, uploadOf } from '../../instance/media/uploads.ts';
 import { viewer } from '../../model/viewer.ts';
 import { draftsOf, draftOf } from '../../model/drafts.ts';
@@ -14,6 +12,9 @@ import { letters, outbox, throwAway, drop, holdBack } from '../../model/outbox.t
 import { keysOf } from '../../instance/media/draft-pictures.ts';
 import type { Letter } from '../../model/outbox.ts';
 import { connection } from '../../../base/live.ts';
+import type { CreatePostInput } from '../../model/operations.generated.ts';
+import type { Post } from '../../model/fragments.generated.ts';
+import { createPostMutation } from '../../model/operations.generated.ts';
 
 const retryMs = 3_000;
 
@@ -26,7 +27,7 @@ export function post(about: string, input: Letter['input']): void {
 }
 
 /** What `createPost` takes. Undefined as long as the server does not have all of the pictures. */
-export function inputOf({ input, commandId, pictures = [] }: Letter): object | undefined {
+export function inputOf({ input, commandId, pictures = [] }: Letter): CreatePostInput | undefined {
   const media = pictures.flatMap(({ key, description }) => {
     const sent = uploadOf(key);
     return sent.state === 'done' ? { id: sent.id, description: description.trim() || undefined } : [];
@@ -59,7 +60,7 @@ async function deliver(): Promise<void> {
   isDelivering = true;
   for (let letter; (letter = unsent().find(inputOf));) {
     try {
-      const { post: posted } = await send<{ post: Post | null }>(mutations.createPost, { input: inputOf(letter) });
+      const { post: posted } = await send(createPostMutation, { input: inputOf(letter)! });
       advance(letter, posted);
       if (!posted) continue;
       keepPost(posted);

@@ -1,14 +1,14 @@
 import { useEffect, useState } from 'preact/hooks';
 import { ask } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
-import { quoteCountOfPost } from '../edits/documents.ts';
 import { openPostDialog } from '../posts/open-dialog.ts';
+import { quoteCountQuery } from './operations.generated.ts';
 
 /** Shows the number of quotes, and opens their list. */
 export function QuoteCount({ id }: { readonly id: string }) {
   const [count, setCount] = useState(0);
   useEffect(() => {
-    ask<{ post: { quoteCount: number } | null }>(quoteCountOfPost, { id }).then(
+    ask(quoteCountQuery, { id }).then(
       ({ post }) => setCount(post?.quoteCount ?? 0),
       () => undefined,
     );

@@ -4,14 +4,14 @@ import { say } from '../../../ui/toast.tsx';
 import { send } from '../../model/mutate.ts';
 import { postOf } from '../../model/posts.ts';
 import { isViewer } from '../../model/viewer.ts';
-import { revokeHiddenQuotes } from '../../graph/follow-requests/documents.ts';
+import { revokeHiddenQuotesMutation } from './operations.generated.ts';
 
 /** A quote that the author cannot see has no menu from which to revoke it. */
 export function HiddenQuotes({ id, onDone }: { readonly id: string; readonly onDone: () => void }) {
   const post = postOf(id).value;
   if (!post || !isViewer(post.author.handle)) return null;
   const revoke = async () => {
-    await send(revokeHiddenQuotes, { id });
+    await send(revokeHiddenQuotesMutation, { id });
     onDone();
     say(t('Your post was removed from any hidden quotes.'));
   };

@@ -3,16 +3,15 @@ import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { createPaged } from '../../model/pagination.ts';
 import { keepPost } from '../../model/posts.ts';
-import type { Edge } from '../../model/types.ts';
-import { quotesOfPost } from '../edits/documents.ts';
 import { PagedList } from '../../components/paged-list.tsx';
 import type { PostDialogProps } from '../posts/open-dialog.ts';
 import { PostRow } from '../posts/post.tsx';
 import { HiddenQuotes } from './hidden-quotes.tsx';
+import { quotesQuery } from './operations.generated.ts';
 import './quotes.css';
 
 export function QuotesDialog({ id, onClose }: PostDialogProps) {
-  const list = useMemo(() => createPaged(quotesOfPost, { id }, ({ node }: Edge) => (keepPost(node), node.id)), [id]);
+  const list = useMemo(() => createPaged(quotesQuery, { id }, ({ node }) => (keepPost(node), node.id)), [id]);
   return (
     <Dialog title={t('Who quoted')} onClose={onClose}>
       <div class="quotes">

@@ -1,14 +1,23 @@
 import type { ApiError } from '../../../base/api.ts';
 import { say } from '../../../ui/toast.tsx';
-import { mutations } from '../../model/documents.ts';
 import { mutate } from '../../model/mutate.ts';
-import type { Post } from '../../model/types.ts';
 import { postOf, updatePost } from '../../model/posts.ts';
+import type { LikeInput } from './operations.generated.ts';
+import type { Mutation } from '../../model/mutate.ts';
+import type { Post } from '../../model/fragments.generated.ts';
+import {
+  unlikeMutation,
+  undoRepostMutation,
+  repostMutation,
+  removeBookmarkMutation,
+  likeMutation,
+  bookmarkMutation,
+} from './operations.generated.ts';
 
 const reactions = {
-  like: { on: mutations.like, off: mutations.unlike, flag: 'viewerLikes', count: 'likeCount' },
-  repost: { on: mutations.repost, off: mutations.undoRepost, flag: 'viewerReposted', count: 'repostCount' },
-  bookmark: { on: mutations.bookmark, off: mutations.removeBookmark, flag: 'viewerBookmarked', count: undefined },
+  like: { on: likeMutation, off: unlikeMutation, flag: 'viewerLikes', count: 'likeCount' },
+  repost: { on: repostMutation, off: undoRepostMutation, flag: 'viewerReposted', count: 'repostCount' },
+  bookmark: { on: bookmarkMutation, off: removeBookmarkMutation, flag: 'viewerBookmarked', count: undefined },
 } as const;
 
 export type Reaction = keyof typeof reactions;
@@ -31,7 +40,8 @@ export function react(reaction: Reaction, id: string): void {
   const key = `${reaction} ${id}`;
   const sending = (underWay.get(key) ?? Promise.resolve()).then(async () => {
     try {
-      const { post: now } = await mutate<{ post: Partial<Post> | null }>(isOn ? on : off, { id });
+      const mutation: Mutation<{ post: Partial<Post> | null }, LikeInput> = isOn ? on : off;
+      const { post: now } = await mutate(mutation, { id });
       if (now && underWay.get(key) === sending) updatePost(id, now);
     } catch (error) {
       flip(!isOn);

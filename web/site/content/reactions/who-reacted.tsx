@@ -3,13 +3,14 @@ import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { createPaged } from '../../model/pagination.ts';
 import { keepPerson } from '../../model/users.ts';
-import type { ListedPerson, Post } from '../../model/types.ts';
 import { PagedList } from '../../components/paged-list.tsx';
 import { PersonRow } from '../../graph/relationships/user-row.tsx';
 import { QuoteCount } from '../quotes/count.tsx';
-import { whoReacted } from './documents.ts';
+import type { Post } from '../../model/fragments.generated.ts';
+import { repostedByQuery, likedByQuery } from './operations.generated.ts';
 import './who-reacted.css';
 
+const whoReacted = { likeCount: likedByQuery, repostCount: repostedByQuery };
 type Count = keyof typeof whoReacted;
 
 const titles: Record<Count, string> = { repostCount: t('Who reposted'), likeCount: t('Who liked') };
@@ -35,7 +36,7 @@ export function WhoReacted({ post }: { readonly post: Post }) {
 }
 
 function People({ id, count }: { readonly id: string; readonly count: Count }) {
-  const list = useMemo(() => createPaged(whoReacted[count], { id }, read), [id, count]);
+  const list = useMemo(() => createPaged(whoReacted[count], { id }, ({ node }) => keepPerson(node)), [id, count]);
   return (
     <PagedList
       label={titles[count]}
@@ -45,9 +46,4 @@ function People({ id, count }: { readonly id: string; readonly count: Count }) {
       empty={<p>{t('Nobody yet')}</p>}
     />
   );
-}
-
-function read({ node }: { readonly cursor: string; readonly node: ListedPerson }): ListedPerson {
-  keepPerson(node);
-  return node;
 }

@@ -4,7 +4,7 @@ import { Icon } from '../../../ui/icon.tsx';
 import { draftOf, keepDraft } from '../../model/drafts.ts';
 import { isForFollowers } from '../posts/composer/visibility.tsx';
 import { readTalk, talkOf } from './participation.ts';
-import type { WhoMayAnswer } from '../../model/types.ts';
+import type { WhoMayAnswer } from './participation.generated.ts';
 import './audience.css';
 
 const choices: Readonly<Record<WhoMayAnswer, string>> = {

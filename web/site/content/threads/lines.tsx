@@ -10,8 +10,8 @@ import { relate } from '../../graph/relationships/relate.ts';
 import { postOf } from '../../model/posts.ts';
 import type { Line } from './thread.ts';
 import { PostRow } from '../posts/post.tsx';
-import { hideAnswersOf } from './documents.ts';
 import { changeTalk } from './participation.ts';
+import { unhideReplyMutation, hideReplyMutation, hideRepliesOfMutation } from './operations.generated.ts';
 
 interface LineRowProps {
   readonly line: Line;
@@ -51,7 +51,7 @@ export function Gap({ line, children }: { readonly line: Line; readonly children
       <Icon name={deleted ? 'trash' : 'mute'} />
       <span>{deleted ? t('Deleted post') : unseen}</span>
       {viewerMayUnhide && (
-        <button class="button small" type="button" onClick={() => void changeTalk('unhide', id)}>
+        <button class="button small" type="button" onClick={() => void changeTalk(unhideReplyMutation, { id })}>
           {t('Unhide')}
         </button>
       )}
@@ -64,7 +64,11 @@ export function menuOfLine({ id, hidden, viewerMayHide }: Line): MenuItem[] {
   const handle = postOf(id).peek()?.author.handle;
   if (!viewerMayHide || hidden || handle === undefined) return [];
   return [
-    { icon: 'quiet', text: t('Hide answer'), run: () => void changeTalk('hide', id) },
+    {
+      icon: 'quiet',
+      text: t('Hide answer'),
+      run: () => void changeTalk(hideReplyMutation, { id }, t('Hidden. Anybody can still open it.')),
+    },
     { icon: 'block', text: t('Block and hide all their answers'), isDanger: true, run: () => void shutOut(handle) },
   ];
 }
@@ -72,7 +76,7 @@ export function menuOfLine({ id, hidden, viewerMayHide }: Line): MenuItem[] {
 async function shutOut(handle: string): Promise<void> {
   if (!(await relate('block', handle))) return;
   try {
-    while ((await send<{ count: number }>(hideAnswersOf, { handle })).count > 0);
+    while ((await send(hideRepliesOfMutation, { handle })).count > 0);
     say(t('@{handle} is blocked.', { handle }));
   } catch (error) {
     say((error as ApiError).message);

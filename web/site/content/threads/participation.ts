@@ -5,18 +5,12 @@ import { t } from '../../../base/texts.ts';
 import { say } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { viewer } from '../../model/viewer.ts';
-import { changes, talkQuery } from './documents.ts';
-import type { WhoMayAnswer } from '../../model/types.ts';
+import type { Mutation } from '../../model/mutate.ts';
+import type { ThreadInput, ParticipationQuery } from './participation.generated.ts';
+import { participationQuery, leaveThreadMutation } from './participation.generated.ts';
 
 /** How the viewer stands to the thread of a post. */
-export interface Talk {
-  readonly whoMayAnswer: WhoMayAnswer;
-  readonly viewerMayAnswer: boolean;
-  readonly viewerBeganThread: boolean;
-  readonly viewerLeftThread: boolean;
-  readonly viewerInThread: boolean;
-  readonly othersInTalk: readonly { readonly id: string; readonly handle: string }[];
-}
+export type Talk = NonNullable<ParticipationQuery['post']>;
 
 const talks = signal<Readonly<Record<string, Talk>>>({});
 const keyOf = (id: string) => `${viewer.peek()?.handle} ${id}`;
@@ -26,26 +20,29 @@ export const talkOf = (id: string): Talk | undefined => talks.value[keyOf(id)];
 /** Without it one can still write: the server decides. */
 export async function readTalk(id: string): Promise<void> {
   const key = keyOf(id);
-  const answer = await ask<{ post: Talk | null }>(talkQuery, { id }).catch(() => undefined);
+  const answer = await ask(participationQuery, { id }).catch(() => undefined);
   if (answer?.post) talks.value = { ...talks.peek(), [key]: answer.post };
 }
-
-const done: Partial<Record<keyof typeof changes, string>> = {
-  leave: t('You hear no more of this thread.'),
-  hide: t('Hidden. Anybody can still open it.'),
-};
 
 let underWay = Promise.resolve();
 
 /** Changes reach the server in the order in which they were made. */
-export function changeTalk(change: keyof typeof changes, id: string, more: object = {}): Promise<void> {
+export function changeTalk<Input extends ThreadInput>(
+  mutation: Mutation<object, Input>,
+  input: NoInfer<Input>,
+  confirmation?: string,
+): Promise<void> {
   return (underWay = underWay.then(async () => {
     try {
-      await mutate(changes[change], { id, ...more });
-      if (done[change]) say(done[change]);
+      await mutate(mutation, input);
+      if (confirmation) say(confirmation);
     } catch (error) {
       say((error as ApiError).message);
     }
-    await readTalk(id);
+    await readTalk(input.id);
   }));
+}
+
+export function leaveThread(id: string): Promise<void> {
+  return changeTalk(leaveThreadMutation, { id }, t('You hear no more of this thread.'));
 }

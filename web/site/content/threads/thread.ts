@@ -3,28 +3,25 @@ import type { ReadonlySignal, Signal } from '@preact/signals';
 import { ApiError, ask } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
 import { t } from '../../../base/texts.ts';
-import { threadChanges, threadQuery } from './documents.ts';
 import { readTalk } from './participation.ts';
 import { withAnswer, withoutIdle } from './reply-tree.ts';
 import type { PagedState } from '../../model/pagination.ts';
 import { isHidden } from '../../model/users.ts';
 import { isThere, keepPost, postOf, takeAnswer } from '../../model/posts.ts';
-import type { Post } from '../../model/types.ts';
 import { viewer } from '../../model/viewer.ts';
+import type { Post } from '../../model/fragments.generated.ts';
+import type { ThreadLine } from './operations.generated.ts';
+import { threadQuery, threadChangesSubscription, moreRepliesQuery } from './operations.generated.ts';
 
 /** Answers that are asked for at a time. */
 const pageSize = 100;
 
 /** The place of a post, which is kept elsewhere. */
-export interface Line {
+export interface Line extends Partial<Omit<ThreadLine, 'post'>> {
   readonly id: string;
   readonly parentId: string | null;
   /** There is no post to show. */
   readonly absent?: boolean;
-  readonly deleted?: boolean;
-  readonly hidden?: boolean;
-  readonly viewerMayHide?: boolean;
-  readonly viewerMayUnhide?: boolean;
 }
 
 export interface ThreadLines {
@@ -49,9 +46,6 @@ export interface Thread {
   follow(id: string): () => void;
 }
 
-type Read = Line & { readonly post: Post | null };
-type Page = Post & { readonly line: Read; readonly linesAbove: readonly Read[]; readonly linesBelow: readonly Read[] };
-
 /** `readAt`: the id of the answer at the top of the window, if it is scrolled that far. */
 export function createThread(path: string, readAt: () => string | undefined): Thread {
   const above = signal<readonly Line[]>([]);
@@ -68,28 +62,39 @@ export function createThread(path: string, readAt: () => string | undefined): Th
   const inTurn = (work: () => void | Promise<void>) =>
     void (turn = turn.then(work).catch((error: unknown) => void (state.value = error as ApiError)));
 
-  async function readPage(after: string | undefined): Promise<Page> {
-    const { postByUrl } = await ask<{ postByUrl: Page | null }>(threadQuery, { url: path, first: pageSize, after, isStart: !after });
+  function requirePost<Found>({ postByUrl }: { readonly postByUrl: Found | null }): Found {
     if (postByUrl) return postByUrl;
     if (tree.peek()[0]) postOf(tree.peek()[0]!.id).value = null;
     throw new ApiError(t('This post is not available'), 'NOT_FOUND');
   }
 
-  /** One page, and further ones up to the line `upTo`. */
-  async function read(after: string | undefined, upTo?: string): Promise<void> {
-    const { line, linesAbove, linesBelow, ...post } = await readPage(after);
+  async function readFirstPage(): Promise<void> {
+    const { line, linesAbove, linesBelow, ...post } = requirePost(await ask(threadQuery, { url: path, first: pageSize }));
     batch(() => {
-      if (!after) above.value = linesAbove.map(keepLine);
-      // Whoever opens the post of somebody who is muted wants to see it.
-      const before = after ? tree.peek().slice(0, indexOf(after) + 1) : [keepLine({ ...line, post })];
-      tree.value = tree.peek().reduce(withAnswer<Line>, [...before, ...linesBelow.map(keepLine)]);
-      end = linesBelow.at(-1)?.id ?? after;
-      state.value = linesBelow.length < pageSize ? 'end' : 'more';
+      above.value = linesAbove.map(keepLine);
+      // A post that was opened directly is shown even if its author is muted.
+      showPage([keepLine({ ...line, post })], linesBelow);
     });
+  }
+
+  async function readNextPage(after: string): Promise<void> {
+    const { linesBelow } = requirePost(await ask(moreRepliesQuery, { url: path, first: pageSize, after }));
+    batch(() => showPage(tree.peek().slice(0, indexOf(after) + 1), linesBelow, after));
+  }
+
+  function showPage(before: readonly Line[], page: readonly ThreadLine[], after?: string): void {
+    tree.value = tree.peek().reduce(withAnswer<Line>, [...before, ...page.map(keepLine)]);
+    end = page.at(-1)?.id ?? after;
+    state.value = page.length < pageSize ? 'end' : 'more';
+  }
+
+  /** Reads one page, and further pages up to the line `upTo`. */
+  async function read(after: string | undefined, upTo?: string): Promise<void> {
+    await (after ? readNextPage(after) : readFirstPage());
     if (state.peek() === 'more' && indexOf(upTo) > indexOf(end)) await read(end, upTo);
   }
 
-  function take(pushed: Read): void {
+  function take(pushed: ThreadLine): void {
     const line = keepLine(pushed);
     const isNew = indexOf(line.id) < 0;
     const replace = (known: Line) => (known.id === line.id ? line : known);
@@ -126,8 +131,8 @@ export function createThread(path: string, readAt: () => string | undefined): Th
       if (isOwn(answer)) inTurn(() => void (tree.value = withAnswer(tree.peek(), { id: answer.id, parentId: answer.inReplyTo!.id })));
     },
     follow: (id) =>
-      subscribe<{ change: { line: Read | null } }>({
-        query: threadChanges,
+      subscribe({
+        query: threadChangesSubscription,
         variables: () => ({ id }),
         onNext({ change: { line } }) {
           if (!line) void readTalk(id);
@@ -139,7 +144,7 @@ export function createThread(path: string, readAt: () => string | undefined): Th
 
 const isOwn = ({ author }: Post) => author.handle === viewer.peek()?.handle;
 
-function keepLine({ post, ...line }: Read): Line {
+function keepLine({ post, ...line }: ThreadLine): Line {
   if (post) keepPost(post);
   else if (line.deleted) postOf(line.id).value = null;
   return { ...line, absent: post === null };

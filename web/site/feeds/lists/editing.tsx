@@ -2,28 +2,27 @@ import { signal } from '@preact/signals';
 import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { addToList, createList, removeFromList } from './documents.ts';
 import './lists.css';
 import { Switch } from '../../../ui/toggle-button.tsx';
 import type { Switched } from '../../../ui/toggle-button.tsx';
-
-export interface List {
-  readonly id: string;
-  readonly title: string;
-  readonly memberCount: number;
-}
+import type { FormValues } from '../../../ui/form.tsx';
+import { removeFromListMutation, createListMutation, addToListMutation } from './operations.generated.ts';
 
 /** Counts changes of lists, after which what was kept of them is out of date. */
 export const edition = signal(0);
 
 export async function setMember(id: string, handle: string, isMember: boolean): Promise<void> {
-  await mutate(isMember ? addToList : removeFromList, { id, handle });
+  await mutate(isMember ? addToListMutation : removeFromListMutation, { id, handle });
   edition.value += 1;
 }
 
 export function NewList({ onMade }: { readonly onMade: (id: string) => void | Promise<void> }) {
+  const create = async ({ title = '' }: FormValues) => {
+    const { list } = await mutate(createListMutation, { title });
+    if (list) await onMade(list.id);
+  };
   return (
-    <Form submit={t('Create list')} onSubmit={async (entered) => onMade((await mutate<{ list: List }>(createList, entered)).list.id)}>
+    <Form submit={t('Create list')} onSubmit={create}>
       <label class="field">
         <span>{t('Name of the new list')}</span>
         <input class="input" name="title" dir="auto" autocomplete="off" required />

@@ -11,12 +11,13 @@ import { TimelineView } from '../timelines/timeline-view.tsx';
 import { go, place } from '../../navigation/router.ts';
 import { useHistoryState } from '../../navigation/use-history-state.ts';
 import { Empty } from '../../components/empty.tsx';
-import { deleteList, newPosts, oneList, posts, renameList } from './documents.ts';
 import { Members } from './members.tsx';
 import { edition } from './editing.tsx';
-import type { List } from './editing.tsx';
 import { keep } from '../../navigation/view-cache.ts';
 import { ReplyPolicyDialog } from './reply-policy.tsx';
+import type { FormValues } from '../../../ui/form.tsx';
+import type { List } from './operations.generated.ts';
+import { renameListMutation, listTimelineQuery, listQuery, listPostsSubscription, deleteListMutation } from './operations.generated.ts';
 
 export function ListPage({ id }: { readonly id: string }) {
   // Going back finds the posts at once, and so the place among them.
@@ -24,7 +25,7 @@ export function ListPage({ id }: { readonly id: string }) {
   const [list] = useState(known.list);
   if (list) return <ListView list={list} />;
   return (
-    <Asked<{ list: List | null }> query={oneList} variables={{ id }}>
+    <Asked query={listQuery} variables={{ id }}>
       {(found) =>
         found.list ? (
           <ListView list={(known.list = found.list)} />
@@ -45,21 +46,21 @@ function ListView({ list }: { readonly list: List }) {
   const [showsPeople, setShowsPeople] = useHistoryState('members', list.memberCount === 0);
   const [dialog, setDialog] = useState<'rename' | 'replies' | 'delete'>();
   const close = () => setDialog(undefined);
-  const rename = async (entered: object) => {
-    setTitle((await mutate<{ list: List }>(renameList, { id, ...entered })).list.title);
+  const rename = async (entered: FormValues) => {
+    const renamed = await mutate(renameListMutation, { id, title: entered['title'] ?? '' });
+    if (renamed.list) setTitle(renamed.list.title);
     edition.value += 1;
     close();
   };
   const remove = async () => {
-    await mutate(deleteList, { id });
+    await mutate(deleteListMutation, { id });
     edition.value += 1;
     go('/lists', { replace: true });
   };
   const timeline = timelineOf(`list ${id} ${place.value.key} ${edition.value}`, {
-    query: posts,
-    live: newPosts,
+    query: listTimelineQuery,
+    live: listPostsSubscription,
     variables: { id },
-    isGrouped: true,
   });
   return (
     <>

@@ -3,17 +3,16 @@ import { useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Asked } from '../../components/query.tsx';
-import { queries } from '../../model/documents.ts';
 import { createPaged } from '../../model/pagination.ts';
 import { keepPerson } from '../../model/users.ts';
-import type { Person } from '../../model/types.ts';
 import { viewer } from '../../model/viewer.ts';
 import { PagedList } from '../../components/paged-list.tsx';
 import { PersonRow } from '../../graph/relationships/user-row.tsx';
 import { Empty } from '../../components/empty.tsx';
-import { listsWith, members } from './documents.ts';
 import { MemberButton, NewList, setMember } from './editing.tsx';
-import type { List } from './editing.tsx';
+import type { Person } from '../../model/fragments.generated.ts';
+import { followingQuery } from '../../graph/follows/operations.generated.ts';
+import { listsWithUserQuery, listMembersQuery } from './operations.generated.ts';
 
 export function Members({ id }: { readonly id: string }) {
   const [list] = useState(() => candidatesOf(id));
@@ -36,9 +35,9 @@ type Candidate = Person & { isMember: boolean };
 
 /** First all members, then the others whom the viewer follows. */
 function candidatesOf(id: string) {
-  const paged = (query: string, variables: object, isMember: boolean) =>
-    createPaged(query, variables, ({ node }: { cursor: string; node: Person }): Candidate => (keepPerson(node), { ...node, isMember }));
-  const [inside, followed] = [paged(members, { id }, true), paged(queries.following, { handle: viewer.peek()!.handle }, false)];
+  const candidate = (user: Person, isMember: boolean): Candidate => ({ ...keepPerson(user), isMember });
+  const inside = createPaged(listMembersQuery, { id }, ({ node }) => candidate(node, true));
+  const followed = createPaged(followingQuery, { handle: viewer.peek()!.handle }, ({ node }) => candidate(node, false));
   const current = computed(() => (inside.state.value === 'end' ? followed : inside));
   const pages = computed(() => {
     const shown = new Set(inside.pages.value.flat().map(({ handle }) => handle));
@@ -51,7 +50,7 @@ function candidatesOf(id: string) {
 export function ListsDialog({ handle, onClose }: { readonly handle: string; readonly onClose: () => void }) {
   return (
     <Dialog title={t('Lists with @{handle}', { handle })} onClose={onClose}>
-      <Asked<{ lists: readonly List[]; having: readonly Pick<List, 'id'>[] }> query={listsWith} variables={{ handle }}>
+      <Asked query={listsWithUserQuery} variables={{ handle }}>
         {({ lists, having }, askAgain) => (
           <>
             <ul class="chosen-rows">

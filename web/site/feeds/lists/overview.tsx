@@ -4,17 +4,16 @@ import { Icon } from '../../../ui/icon.tsx';
 import { Asked } from '../../components/query.tsx';
 import { Head } from '../../components/head.tsx';
 import { go } from '../../navigation/router.ts';
-import { allChosen } from './documents.ts';
 import { NewList } from './editing.tsx';
 import { TagButton } from '../../graph/followed-tags/follow-tag.tsx';
-import type { List } from './editing.tsx';
+import { listsAndTagsQuery } from './operations.generated.ts';
 
 /** The viewer's lists and followed hashtags. */
 export function Overview() {
   return (
     <>
       <Head title={t('Lists')} hasBack />
-      <Asked<{ lists: readonly List[]; followedTags: readonly string[] }> query={allChosen}>
+      <Asked query={listsAndTagsQuery}>
         {({ lists, followedTags }) => (
           <>
             <section class="chosen">

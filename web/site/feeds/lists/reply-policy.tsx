@@ -3,20 +3,22 @@ import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { Asked } from '../../components/query.tsx';
-import { replyPolicyOfList, setListReplyPolicy } from './documents.ts';
 import { edition } from './editing.tsx';
+import type { FormValues } from '../../../ui/form.tsx';
+import type { ListReplyPolicy } from './operations.generated.ts';
+import { setListReplyPolicyMutation, listReplyPolicyQuery } from './operations.generated.ts';
 
 /** Reads the policy when it opens, because an app may have changed it since the list was loaded. */
 export function ReplyPolicyDialog({ id, onClose }: { readonly id: string; readonly onClose: () => void }) {
-  const labels = { FOLLOWED: t('Anyone you follow'), LIST: t('Members of the list'), NONE: t('No one') };
-  const save = async (entered: object) => {
-    await mutate(setListReplyPolicy, { id, ...entered });
+  const labels: Record<ListReplyPolicy, string> = { FOLLOWED: t('Anyone you follow'), LIST: t('Members of the list'), NONE: t('No one') };
+  const save = async ({ replyPolicy }: FormValues) => {
+    await mutate(setListReplyPolicyMutation, { id, replyPolicy: replyPolicy as keyof typeof labels });
     edition.value += 1;
     onClose();
   };
   return (
     <Dialog title={t('Replies in this list')} onClose={onClose}>
-      <Asked<{ list: { replyPolicy: keyof typeof labels } | null }> query={replyPolicyOfList} variables={{ id }}>
+      <Asked query={listReplyPolicyQuery} variables={{ id }}>
         {({ list }) => (
           <Form submit={t('Save')} onSubmit={save}>
             <label class="field">

@@ -1,4 +1,5 @@
-import type { Notification, Person } from '../../model/types.ts';
+import type { Notification } from './live.ts';
+import type { Person } from '../../model/fragments.generated.ts';
 
 /** A line: the newest of several who did the same with the same post, or followed. */
 export interface News extends Notification {

@@ -1,9 +1,9 @@
 import { computed } from '@preact/signals';
-import { notificationsQuery } from '../../graph/filters/documents.ts';
 import { foldNotifications } from './fold.ts';
 import { arrived, isWritten, keepNotification } from './live.ts';
 import type { NotificationEdge } from './live.ts';
 import { createPaged } from '../../model/pagination.ts';
+import { notificationsQuery } from './operations.generated.ts';
 
 export type Tab = 'ALL' | 'MENTIONS' | 'STRANGERS';
 
@@ -20,7 +20,7 @@ export function createNews(tab: Tab, since: string | null) {
       return lines.flatMap(({ group, actors }) => (group && actors.length >= fullLine ? group : [])).slice(-100);
     },
   };
-  const paged = createPaged<NotificationEdge>(notificationsQuery, variables, keepNotification);
+  const paged = createPaged(notificationsQuery, variables, keepNotification);
   const known = arrived.peek().length;
   const belongs = ({ node }: NotificationEdge) => tab === 'ALL' || (tab === 'MENTIONS' && isWritten(node));
   const edges = computed(() => {

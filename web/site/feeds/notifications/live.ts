@@ -1,18 +1,16 @@
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import { ask } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
-import { mutations, queries, subscriptions } from '../../model/documents.ts';
 import { send } from '../../model/mutate.ts';
 import { keepPerson } from '../../model/users.ts';
 import { keepPost, takeAnswer } from '../../model/posts.ts';
-import type { Notification } from '../../model/types.ts';
 import { unread, recount } from '../../model/unread.ts';
 import { viewer } from '../../model/viewer.ts';
+import type { NotificationsQuery } from './operations.generated.ts';
+import { notificationsPositionQuery, newNotificationsSubscription, markNotificationsReadMutation } from './operations.generated.ts';
 
-export interface NotificationEdge {
-  readonly cursor: string;
-  readonly node: Notification;
-}
+export type NotificationEdge = NotificationsQuery['page']['edges'][number];
+export type Notification = NotificationEdge['node'];
 
 /** What the viewer was pushed on this page, the oldest first. */
 export const arrived = signal<readonly NotificationEdge[]>([]);
@@ -50,11 +48,11 @@ function follow(): () => void {
   async function run(): Promise<void> {
     unsubscribe();
     // A connection that comes late, or again, goes on from here.
-    const now = await ask<{ page: { pageInfo: { position: string } } }>(queries.notificationsBegin).catch(() => undefined);
+    const now = await ask(notificationsPositionQuery).catch(() => undefined);
     if (isOver) return;
-    let place: Record<string, unknown> = { since: now?.page.pageInfo.position };
-    unsubscribe = subscribe<{ edge: NotificationEdge }>({
-      query: subscriptions.notifications,
+    let place: { since?: string; after?: string } = { since: now?.page.pageInfo.position };
+    unsubscribe = subscribe({
+      query: newNotificationsSubscription,
       variables: () => place,
       onNext: ({ edge: { cursor, node } }) =>
         batch(() => {
@@ -82,5 +80,5 @@ function follow(): () => void {
 export function markRead(newest: NotificationEdge | undefined): void {
   if (newest === undefined) return;
   unread.value = 0;
-  if (newest.node.isNew) void send(mutations.markNotificationsRead, { upTo: newest.cursor }).then(recount, () => undefined);
+  if (newest.node.isNew) void send(markNotificationsReadMutation, { upTo: newest.cursor }).then(recount, () => undefined);
 }

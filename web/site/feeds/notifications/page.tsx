@@ -17,13 +17,14 @@ import { useKept } from '../../navigation/use-view-cache.ts';
 import { RequestsLink } from '../../graph/follow-requests/requests.tsx';
 import { ModerationNotices } from '../../moderation/account-status/notices.tsx';
 import { change, changedAt, choices, loadChoices } from '../../graph/filters/preferences.ts';
-import { openingQuery } from '../../graph/filters/documents.ts';
 import { Peace } from '../../graph/filters/settings.tsx';
 import { PostRow } from '../../content/posts/post.tsx';
 import { useHistoryState } from '../../navigation/use-history-state.ts';
 import { Empty } from '../../components/empty.tsx';
 import './page.css';
 import { NewsRow } from './row.tsx';
+import { changePrivacyMutation } from '../../identity/privacy/operations.generated.ts';
+import { readMarkerQuery } from './operations.generated.ts';
 
 const tabs = { ALL: t('All::notifications'), MENTIONS: t('Mentions'), STRANGERS: t('Strangers') };
 
@@ -39,7 +40,7 @@ const crowd = 3;
 /** Going back finds it as it was left. New is what was unread when it began. */
 function beginVisit() {
   const since = signal<string | null | undefined>(undefined);
-  void Promise.all([ask<{ since: string }>(openingQuery), loadChoices()]).then(
+  void Promise.all([ask(readMarkerQuery), loadChoices()]).then(
     ([opening]) => (since.value = opening.since),
     // The list says what is wrong, and tries again.
     () => (since.value = null),
@@ -116,7 +117,7 @@ function Offer({ lines }: { readonly lines: readonly News[] }) {
   const strangers = new Set(lines.flatMap((news) => (news.isNew && isWritten(news) && !news.actor.viewerFollows ? news.actor.id : [])));
   if (strangers.size < crowd) return null;
   const keepApart = async () => {
-    await change('privacy', { strangersApart: true });
+    await change(changePrivacyMutation, { strangersApart: true });
     document.querySelector<HTMLElement>('.news-peace')?.focus();
     say(whatComes.STRANGERS);
   };

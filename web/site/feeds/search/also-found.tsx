@@ -4,23 +4,25 @@ import { to } from '../../../base/urls.ts';
 import { ask } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import { queries } from '../../model/documents.ts';
 import { keepPerson } from '../../model/users.ts';
-import type { ListedPerson } from '../../model/types.ts';
 import { PersonRow } from '../../graph/relationships/user-row.tsx';
 import { useKept } from '../../navigation/use-view-cache.ts';
+import { alsoFoundQuery } from './operations.generated.ts';
+import { expectType } from '../../../base/operation.ts';
 
 interface Found {
-  readonly people: { readonly edges: readonly { readonly node: ListedPerson }[] };
-  readonly hashtags: { readonly edges: readonly { readonly node: { readonly tag: string } }[] };
+  readonly handles: readonly string[];
+  readonly tags: readonly string[];
 }
 
 function look(text: string): Signal<Found | null> {
   const found = signal<Found | null>(null);
-  void ask<Found>(queries.searchBeside, { text })
-    .then((answer) => {
-      for (const { node } of answer.people.edges) keepPerson(node);
-      found.value = answer;
+  void ask(alsoFoundQuery, { text })
+    .then(({ people, hashtags }) => {
+      found.value = {
+        handles: people.edges.map(({ node }) => keepPerson(expectType(node, 'User')).handle),
+        tags: hashtags.edges.map(({ node }) => expectType(node, 'Hashtag').tag),
+      };
     })
     .catch(() => undefined);
   return found;
@@ -29,19 +31,19 @@ function look(text: string): Signal<Found | null> {
 /** People and hashtags that a search among posts alone would miss. */
 export function AlsoFound({ text, onPeople }: { readonly text: string; readonly onPeople: () => void }) {
   const found = useKept('also found', () => look(text)).value;
-  if (!found || found.people.edges.length + found.hashtags.edges.length === 0) return null;
+  if (!found || found.handles.length + found.tags.length === 0) return null;
   return (
     <section class="also-found" aria-label={t('People and hashtags')}>
-      {found.people.edges.map(({ node: { handle } }) => (
+      {found.handles.map((handle) => (
         <PersonRow key={handle} handle={handle} />
       ))}
       <p>
-        {found.people.edges.length > 0 && (
+        {found.handles.length > 0 && (
           <button class="button small" type="button" onClick={onPeople}>
             {t('All people')}
           </button>
         )}
-        {found.hashtags.edges.map(({ node: { tag } }) => (
+        {found.tags.map((tag) => (
           <a key={tag} class="button small" href={to(`/tags/${encodeURIComponent(tag)}`)}>
             <Icon name="hash" />
             <bdi>{tag}</bdi>

@@ -2,10 +2,8 @@ import { useEffect } from 'preact/hooks';
 import { to } from '../../../base/urls.ts';
 import { locale, rich, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import { queries } from '../../model/documents.ts';
 import { createPaged } from '../../model/pagination.ts';
 import { keepPost } from '../../model/posts.ts';
-import type { Post } from '../../model/types.ts';
 import { useTitle } from '../../components/head.tsx';
 import { PeopleNearby } from '../suggestions/suggested-users.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
@@ -15,6 +13,10 @@ import { go, place } from '../../navigation/router.ts';
 import { AlsoFound } from './also-found.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { PeopleList } from '../../graph/follows/user-list.tsx';
+import type { SearchHashtagsQuery } from './operations.generated.ts';
+import { expectType } from '../../../base/operation.ts';
+import { keepPerson } from '../../model/users.ts';
+import { searchUsersQuery, searchPostsQuery, searchHashtagsQuery } from './operations.generated.ts';
 import './search.css';
 
 const kinds = { posts: t('Posts'), people: t('People'), hashtags: t('Hashtags') } as const;
@@ -88,7 +90,7 @@ function SearchField({ text, onSearch }: { readonly text: string; readonly onSea
 function Found({ text, kind }: { readonly text: string; readonly kind: Kind }) {
   switch (kind) {
     case 'people':
-      return <PeopleList query={queries.searchPeople} variables={{ text }} label={t('People')} empty={t('Nobody found')} />;
+      return <Users text={text} />;
     case 'hashtags':
       return <Hashtags text={text} />;
     case 'posts':
@@ -96,26 +98,27 @@ function Found({ text, kind }: { readonly text: string; readonly kind: Kind }) {
   }
 }
 
+function Users({ text }: { readonly text: string }) {
+  const create = () => createPaged(searchUsersQuery, { text }, ({ node }) => keepPerson(expectType(node, 'User')));
+  return <PeopleList name="users" create={create} label={t('People')} empty={t('Nobody found')} />;
+}
+
 function Posts({ text }: { readonly text: string }) {
   const list = useKept('posts', () =>
-    createPaged<{ cursor: string; node: Post }, Post>(queries.searchPosts, { text }, ({ node }) => {
-      keepPost(node);
-      return node;
+    createPaged(searchPostsQuery, { text }, ({ node }) => {
+      const post = expectType(node, 'Post');
+      keepPost(post);
+      return post;
     }),
   );
   const empty = <Empty title={t('Nothing found')} text={t('Posts are found by whole words. Fewer of them find more.')} />;
   return <PagedList label={t('Posts')} list={list} keyOf={({ id }) => id} show={({ id }) => <PostRow key={id} id={id} />} empty={empty} />;
 }
 
-interface Hashtag {
-  readonly tag: string;
-  readonly postCount: number;
-}
+type Hashtag = Extract<SearchHashtagsQuery['page']['edges'][number]['node'], { __typename: 'Hashtag' }>;
 
 function Hashtags({ text }: { readonly text: string }) {
-  const list = useKept('hashtags', () =>
-    createPaged<{ cursor: string; node: Hashtag }, Hashtag>(queries.searchHashtags, { text }, ({ node }) => node),
-  );
+  const list = useKept('hashtags', () => createPaged(searchHashtagsQuery, { text }, ({ node }) => expectType(node, 'Hashtag')));
   const show = ({ tag, postCount }: Hashtag) => (
     <article class="tag" key={tag}>
       <a href={to(`/tags/${encodeURIComponent(tag)}`)}>

@@ -4,16 +4,13 @@ import { ask } from '../../../base/api.ts';
 import { arrived, isWritten } from '../notifications/live.ts';
 import { isHidden, keepPerson, personOf } from '../../model/users.ts';
 import { postOf, postsInView } from '../../model/posts.ts';
-import type { Person, PersonName } from '../../model/types.ts';
 import { viewer } from '../../model/viewer.ts';
 import { place } from '../../navigation/router.ts';
-import { suggestionsQuery } from '../../graph/filters/documents.ts';
 import { reported } from '../../moderation/reports/reported-users.ts';
+import type { SuggestionsQuery } from './operations.generated.ts';
+import { suggestionsQuery } from './operations.generated.ts';
 
-interface Suggestion {
-  readonly user: Person;
-  readonly followedBy: readonly PersonName[];
-}
+type Suggestion = SuggestionsQuery['suggestions'][number];
 
 const shownMax = 5;
 const freshMs = 5 * 60_000;
@@ -38,7 +35,7 @@ export function useSuggestions(): readonly Suggestion[] {
     if (!asked || asked.of !== me) suggested.value = [];
     else if (asked.place === key || (Date.now() - asked.at < freshMs && !hasFollowedNearby.peek())) return;
     const asking = (asked = { of: me, at: Date.now(), place: key });
-    void ask<{ suggestions: Suggestion[] }>(suggestionsQuery).then(
+    void ask(suggestionsQuery).then(
       ({ suggestions }) => {
         if (asked !== asking) return;
         for (const { user } of suggestions) keepPerson(user);

@@ -1,9 +1,8 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { lazy } from '../../../ui/lazy.tsx';
-import { queries, subscriptions } from '../../model/documents.ts';
 import { outbox } from '../../model/outbox.ts';
-import { timelineOf } from './timeline.ts';
+import { publicTimeline, timelineOf } from './timeline.ts';
 import type { Timeline } from './timeline.ts';
 import { viewer } from '../../model/viewer.ts';
 import { Head } from '../../components/head.tsx';
@@ -14,9 +13,17 @@ import { AddressPrompt } from '../../identity/email/prompt.tsx';
 import { Composer, Outbox } from '../../content/posts/composer/lazy.tsx';
 import { place } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
+import {
+  likedPostsQuery,
+  homeQuery,
+  homeChangesSubscription,
+  hashtagTimelineQuery,
+  hashtagPostsSubscription,
+  bookmarkedPostsQuery,
+} from './operations.generated.ts';
 
 export function Home() {
-  const timeline = timelineOf('home', { query: queries.home, live: subscriptions.home, isGrouped: true });
+  const timeline = timelineOf('home', { query: homeQuery, live: homeChangesSubscription });
   return (
     <>
       <Head title={t('Home')} />
@@ -49,7 +56,7 @@ function NobodyYet({ timeline }: { readonly timeline: Timeline }) {
 }
 
 export function Everyone() {
-  const timeline = timelineOf('everyone', { query: queries.everyone, live: subscriptions.everyone, isGrouped: true });
+  const timeline = publicTimeline();
   return (
     <>
       <Head title={t('Everyone')} />
@@ -61,7 +68,7 @@ export function Everyone() {
 const FollowTag = lazy(async () => (await import('../../graph/followed-tags/follow-tag.tsx')).FollowTag, { isQuiet: true });
 
 export function Hashtag({ tag }: { readonly tag: string }) {
-  const timeline = timelineOf(`#${tag}`, { query: queries.hashtag, live: subscriptions.hashtag, variables: { tag } });
+  const timeline = timelineOf(`#${tag}`, { query: hashtagTimelineQuery, live: hashtagPostsSubscription, variables: { tag } });
   return (
     <>
       <Head title={`#${tag}`} hasBack>
@@ -79,7 +86,8 @@ export function Hashtag({ tag }: { readonly tag: string }) {
 /** The viewer's likes or bookmarks. */
 export function Saved({ name, title }: { readonly name: 'liked' | 'bookmarked'; readonly title: string }) {
   const { key } = place.value;
-  const timeline = useMemo(() => timelineOf(`${name} ${key}`, { query: queries[name] }), [name, key]);
+  const query = name === 'liked' ? likedPostsQuery : bookmarkedPostsQuery;
+  const timeline = useMemo(() => timelineOf(`${name} ${key}`, { query }), [name, key]);
   const text = name === 'liked' ? t('What you like is kept here.') : t('Keep a post for later: nobody else sees it.');
   return (
     <>

@@ -4,19 +4,23 @@ import { subscribe } from '../../../base/live.ts';
 import { foldReposts } from './fold.ts';
 import type { Entry, Member, Row } from './fold.ts';
 import { keep } from '../../navigation/view-cache.ts';
-import { createPaged } from '../../model/pagination.ts';
-import type { PagedState } from '../../model/pagination.ts';
+import type { PageVariables, PageQuery, PagedState } from '../../model/pagination.ts';
 import { isThere, keepPost, postOf } from '../../model/posts.ts';
-import type { Edge, Post } from '../../model/types.ts';
+import type { PublicPostsSubscription, PostPage, HomeQuery, HomeChangesSubscription, Edge } from './operations.generated.ts';
+import type { WithVariables, Operation } from '../../../base/operation.ts';
+import { createPagedBy } from '../../model/pagination.ts';
+import { publicTimelineQuery, publicPostsSubscription } from './operations.generated.ts';
 
-/** What a timeline asks. `live` pushes its new entries. */
-export interface TimelineSource {
-  readonly query: string;
-  readonly live?: string;
-  readonly variables?: object;
-  /** The query has its posts in `grouped`, and only their ids in the edges. */
-  readonly isGrouped?: boolean;
-}
+type GroupedPage = HomeQuery['page'];
+
+/** A new entry, or a change to the home timeline. */
+type Pushed = PublicPostsSubscription | HomeChangesSubscription;
+
+export type TimelineSource<Variables> = WithVariables<NoInfer<Variables>> & {
+  readonly query: PageQuery<PostPage | GroupedPage, Variables>;
+  /** The subscription for new entries. It receives the same variables, and the point at which to resume. */
+  readonly live?: Operation<Pushed, NoInfer<Variables> & { readonly since?: string }>;
+};
 
 export interface Timeline {
   /** Newest first, in the pages in which they came. */
@@ -34,18 +38,20 @@ export interface Timeline {
 /** Pixels from the top: whoever is further down reads, and nothing may move. */
 export const readingFrom = 200;
 
-export function timelineOf(name: string, source: TimelineSource): Timeline {
+export function timelineOf<Variables extends PageVariables>(name: string, source: TimelineSource<Variables>): Timeline {
   return keep(`timeline ${name}`, () => createTimeline(source));
 }
 
-/** What is pushed: a new entry, or a change of a home timeline. With neither entry nor cursor, that is to be read again. */
-interface Pushed {
-  readonly edge?: Edge;
-  readonly change?: { readonly position: string; readonly edge?: Edge; readonly cursor?: string; readonly id?: string };
+export function publicTimeline(): Timeline {
+  return timelineOf('everyone', { query: publicTimelineQuery, live: publicPostsSubscription });
 }
 
-function createTimeline({ query, live, variables, isGrouped }: TimelineSource): Timeline {
-  const { pages, state, begin, more, startAgain } = createPaged<Edge, Entry>(query, variables, isGrouped ? groupedEntryOf : entryOf);
+function createTimeline<Variables extends PageVariables>({ query, live, variables }: TimelineSource<Variables>): Timeline {
+  let isGrouped = false;
+  const { pages, state, begin, more, startAgain } = createPagedBy(query, variables!, (page) => {
+    isGrouped = 'grouped' in page;
+    return 'grouped' in page ? page.edges.map((edge) => groupedEntryOf(edge, page)) : page.edges.map(entryOf);
+  });
   const arrived = signal<readonly Entry[]>([]);
   /** After the last push; before any, the state of the first page. */
   let place: { readonly after: string } | { readonly since: string } | undefined;
@@ -72,19 +78,27 @@ function createTimeline({ query, live, variables, isGrouped }: TimelineSource): 
     arrived.value = arrived.peek().filter(({ cursor }) => !pages.peek().some((page) => page.some((entry) => entry.cursor === cursor)));
   }
 
-  function take({ edge, change }: Pushed): void {
-    place = edge ? { after: edge.cursor } : { since: change!.position };
-    const added = edge ?? change?.edge;
-    if (added) arrived.value = [entryOf(added), ...arrived.peek()];
-    else if (change?.cursor !== undefined) {
+  function take(event: Pushed): void {
+    place = 'edge' in event ? { after: event.edge.cursor } : { since: event.change.position };
+    if ('edge' in event) add(event.edge);
+    else apply(event.change);
+  }
+
+  function add(edge: Edge): void {
+    arrived.value = [entryOf(edge), ...arrived.peek()];
+  }
+
+  function apply(change: HomeChangesSubscription['change']): void {
+    if ('edge' in change) add(change.edge);
+    else if ('cursor' in change) {
       const stays = ({ cursor }: Entry) => cursor !== change.cursor;
       arrived.value = arrived.peek().filter(stays);
       pages.value = pages.peek().map((page) => (page.every(stays) ? page : page.filter(stays)));
       // It may still stand in the group of another entry.
-      const id = change.id!;
+      const { id } = change;
       if (shown.peek().has(id)) void isThere(id).then((isFound) => isFound || (postOf(id).value = null));
     } else {
-      staleSince = change!.position;
+      staleSince = change.position;
       if (scrollY < readingFrom) void refresh();
     }
   }
@@ -95,9 +109,9 @@ function createTimeline({ query, live, variables, isGrouped }: TimelineSource): 
     let stop = () => {};
     const run = () => {
       if (isOver) return;
-      stop = subscribe<Pushed>({
+      stop = subscribe({
         query: live,
-        variables: () => ({ ...variables, ...(place ?? { since: begin() }) }),
+        variables: () => ({ ...variables!, ...(place ?? { since: begin() }) }),
         onNext: take,
         onRefused: ({ code }) => {
           if (!code.startsWith('CURSOR')) return;
@@ -124,12 +138,7 @@ function createTimeline({ query, live, variables, isGrouped }: TimelineSource): 
   return { pages: rows, waiting, state, more, show, follow };
 }
 
-interface GroupedPage {
-  readonly grouped: readonly { readonly node: Post; readonly startsGroup: boolean; readonly foldedIds: readonly string[] }[];
-}
-
-function groupedEntryOf({ cursor, repostedBy, node: { id } }: Edge, page: object): Entry {
-  const { grouped } = page as GroupedPage;
+function groupedEntryOf({ cursor, repostedBy, node: { id } }: GroupedPage['edges'][number], { grouped }: GroupedPage): Entry {
   const own = grouped.findIndex(({ node }) => node.id === id);
   const start = grouped.findLastIndex(({ startsGroup }, at) => startsGroup && at <= own);
   const end = grouped.findIndex(({ startsGroup }, at) => startsGroup && at > own);

@@ -2,14 +2,14 @@ import { to } from '../../../base/urls.ts';
 import { ask, token } from '../../../base/api.ts';
 import { language } from '../../../base/texts.ts';
 import { send } from '../../model/mutate.ts';
-import { pushKey, subscribePush, unsubscribePush } from './documents.ts';
 import { pushChoice } from './preference.ts';
 import type { PushKinds } from './preference.ts';
+import { webPushKeyQuery, unsubscribeWebPushMutation, subscribeWebPushMutation } from './operations.generated.ts';
 
 /** Needs the permission to notify. */
 export async function turnPushOn(kinds: PushKinds): Promise<void> {
   const asking = token.peek();
-  const { webPushKey } = await ask<{ webPushKey: string }>(pushKey);
+  const { webPushKey } = await ask(webPushKeyQuery);
   await navigator.serviceWorker.register(to('/service-worker.js'));
   const { pushManager } = await navigator.serviceWorker.ready;
   // With the same key, this gives the subscription that there is.
@@ -21,8 +21,8 @@ export async function turnPushOn(kinds: PushKinds): Promise<void> {
     return subscribe();
   });
   if (asking !== token.peek()) return;
-  const { endpoint, keys } = subscription.toJSON();
-  await send(subscribePush, { input: { endpoint, p256dh: keys?.['p256dh'], auth: keys?.['auth'], ...kinds, language } });
+  const { endpoint = '', keys: { p256dh = '', auth = '' } = {} } = subscription.toJSON();
+  await send(subscribeWebPushMutation, { input: { endpoint, p256dh, auth, ...kinds, language } });
   pushChoice.value = { token: asking, kinds };
 }
 
@@ -33,7 +33,7 @@ export async function turnPushOff(): Promise<void> {
   for (const shown of (await worker?.getNotifications()) ?? []) shown.close();
   await (await worker?.pushManager.getSubscription())?.unsubscribe();
   // If the server cannot be told, it learns it from the push service.
-  if (isOurs) await send(unsubscribePush).catch(() => undefined);
+  if (isOurs) await send(unsubscribeWebPushMutation).catch(() => undefined);
   pushChoice.value = null;
 }
 

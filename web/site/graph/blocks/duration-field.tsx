@@ -1,4 +1,5 @@
 import { locale, t } from '../../../base/texts.ts';
+import type { FormValues } from '../../../ui/form.tsx';
 
 const seconds = { hour: 3_600, day: 86_400, week: 7 * 86_400, month: 30 * 86_400 };
 
@@ -20,4 +21,4 @@ export function HowLong({ atFirst, current }: { readonly atFirst?: keyof typeof 
   );
 }
 
-export const secondsOf = (entered: Readonly<Record<string, string>>): number | null => Number(entered['seconds']) || null;
+export const secondsOf = (entered: FormValues): number | null => Number(entered['seconds']) || null;

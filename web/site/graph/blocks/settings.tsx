@@ -1,15 +1,18 @@
 import { useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
-import { queries } from '../../model/documents.ts';
 import { PeopleList } from '../follows/user-list.tsx';
+import { mutedUsersQuery, blockedUsersQuery } from './operations.generated.ts';
+import { createPaged } from '../../model/pagination.ts';
+import { keepPerson } from '../../model/users.ts';
 
 /** Those whom the viewer mutes or blocks, once somebody asks. */
-function Hidden({ title, query, relation }: { readonly title: string; readonly query: string; readonly relation: 'block' | 'mute' }) {
+function Hidden({ title, relation }: { readonly title: string; readonly relation: 'block' | 'mute' }) {
   const [isOpen, setOpen] = useState(false);
+  const create = () => createPaged(relation === 'block' ? blockedUsersQuery : mutedUsersQuery, {}, ({ node }) => keepPerson(node));
   return (
     <details class="unfolding" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>{title}</summary>
-      {isOpen && <PeopleList query={query} label={title} empty={t('Nobody')} relation={relation} />}
+      {isOpen && <PeopleList name={relation} create={create} label={title} empty={t('Nobody')} relation={relation} />}
     </details>
   );
 }
@@ -18,8 +21,8 @@ export function MutedAndBlocked() {
   return (
     <section>
       <h2>{t('Muted and blocked')}</h2>
-      <Hidden title={t('Muted')} query={queries.muted} relation="mute" />
-      <Hidden title={t('Blocked')} query={queries.blocked} relation="block" />
+      <Hidden title={t('Muted')} relation="mute" />
+      <Hidden title={t('Blocked')} relation="block" />
     </section>
   );
 }

@@ -5,25 +5,39 @@ import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { say } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
-import type { Profile } from '../../model/types.ts';
 import { changeViewer } from '../../model/viewer.ts';
 import { report } from '../../model/report-target.ts';
 import { Asked } from '../../components/query.tsx';
-import { suspendedAccount, suspendedAccounts, suspendedActions } from '../follow-requests/documents.ts';
+import type { SuspendedRelation, SuspendedAccount } from './operations.generated.ts';
+import {
+  unmuteSuspendedMutation,
+  unfollowSuspendedMutation,
+  unblockSuspendedMutation,
+  suspendedAccountsQuery,
+  suspendedAccountQuery,
+  removeSuspendedFollowerMutation,
+  muteSuspendedMutation,
+  blockSuspendedMutation,
+} from './operations.generated.ts';
 import '../follow-requests/requests.css';
 
-type Flag = 'followsViewer' | 'requestedViewer' | 'viewerFollows' | 'viewerRequested' | 'viewerBlocks' | 'viewerMutes';
-type Account = { readonly handle: string } & Readonly<Record<Flag, boolean>>;
-type Among = 'FOLLOWERS' | 'FOLLOWING' | 'REQUESTS';
+const suspendedActions = {
+  remove: removeSuspendedFollowerMutation,
+  unfollow: unfollowSuspendedMutation,
+  mute: muteSuspendedMutation,
+  unmute: unmuteSuspendedMutation,
+  block: blockSuspendedMutation,
+  unblock: unblockSuspendedMutation,
+};
 
 const pageSize = 50;
 
 /** The suspended accounts that one of the viewer's own lists omits. */
-export function SuspendedAccounts({ among }: { readonly among: Among }) {
-  const [accounts, setAccounts] = useState<readonly Account[]>([]);
+export function SuspendedAccounts({ among }: { readonly among: SuspendedRelation }) {
+  const [accounts, setAccounts] = useState<readonly SuspendedAccount[]>([]);
   const [hasMore, setHasMore] = useState(false);
   const load = () =>
-    ask<{ accounts: Account[] }>(suspendedAccounts, { among, first: pageSize, after: accounts.at(-1)?.handle }).then(
+    ask(suspendedAccountsQuery, { among, first: pageSize, after: accounts.at(-1)?.handle }).then(
       (page) => {
         setAccounts([...accounts, ...page.accounts]);
         setHasMore(page.accounts.length === pageSize);
@@ -51,7 +65,7 @@ export function SuspendedAccounts({ among }: { readonly among: Among }) {
 /** For a profile that was not found. It shows `children` unless the account is suspended. */
 export function SuspendedProfile({ handle, children }: { readonly handle: string; readonly children: ComponentChildren }) {
   return (
-    <Asked<{ account: Account | null }> key={handle} query={suspendedAccount} variables={{ handle }}>
+    <Asked key={handle} query={suspendedAccountQuery} variables={{ handle }}>
       {({ account }) =>
         account ? (
           <div class="suspended-accounts">
@@ -66,13 +80,13 @@ export function SuspendedProfile({ handle, children }: { readonly handle: string
   );
 }
 
-function SuspendedRow({ initial }: { readonly initial: Account }) {
+function SuspendedRow({ initial }: { readonly initial: SuspendedAccount }) {
   const [account, setAccount] = useState(initial);
   const row = useRef<HTMLDivElement>(null);
   const { handle } = account;
   const run = async (action: keyof typeof suspendedActions) => {
-    changeViewer((await mutate<{ viewer: Partial<Profile> }>(suspendedActions[action], { handle })).viewer);
-    const updated = await ask<{ account: Account | null }>(suspendedAccount, { handle });
+    changeViewer((await mutate(suspendedActions[action], { handle })).viewer);
+    const updated = await ask(suspendedAccountQuery, { handle });
     // The button that had the focus may disappear.
     row.current?.focus();
     if (updated.account) setAccount(updated.account);

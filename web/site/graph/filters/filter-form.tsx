@@ -4,11 +4,13 @@ import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { say } from '../../../ui/toast.tsx';
-import type { FilterContext } from '../../model/types.ts';
 import { change } from './preferences.ts';
-import type { Filter, Keyword } from './preferences.ts';
+import type { Filter } from './preferences.ts';
 import { HowLong, secondsOf } from '../blocks/duration-field.tsx';
 import { describeExpiry } from '../blocks/expiry.ts';
+import type { FilterKeywordInput, FilterContext, FilterAction } from './operations.generated.ts';
+import type { FormValues } from '../../../ui/form.tsx';
+import { updateFilterMutation, deleteFilterMutation, createFilterMutation } from './operations.generated.ts';
 
 export const actionLabels = (): Record<Filter['action'], string> => ({ WARN: t('Hide with a warning'), HIDE: t('Hide completely') });
 
@@ -20,13 +22,16 @@ export const contextLabels = (): Record<FilterContext, string> => ({
   ACCOUNT: t('Profiles'),
 });
 
+/** A keyword has no id until it is saved. */
+type Keyword = FilterKeywordInput & { readonly wholeWord: boolean };
+
 const blankKeyword: Keyword = { keyword: '', wholeWord: true };
 
 export function FilterForm({ filter, onClose }: { readonly filter: Filter | undefined; readonly onClose: () => void }) {
-  const [keywords, setKeywords] = useState(filter?.keywords.length ? filter.keywords : [blankKeyword]);
+  const [keywords, setKeywords] = useState<readonly Keyword[]>(filter?.keywords.length ? filter.keywords : [blankKeyword]);
   const title = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => title.current?.focus(), []);
-  const remove = (id: string) => change('deleteFilter', { id }).then(onClose, ({ message }: ApiError) => say(message));
+  const remove = (id: string) => change(deleteFilterMutation, { id }).then(onClose, ({ message }: ApiError) => say(message));
   return (
     <>
       <Form submit={t('Save')} onSubmit={(entered) => save(filter, entered, keywords).then(onClose)}>
@@ -107,18 +112,19 @@ function Keywords({ keywords, onChange }: { readonly keywords: readonly Keyword[
 }
 
 /** Sends only what was changed in this form, so that changes made in an app in the meantime are kept. */
-function save(before: Filter | undefined, entered: Readonly<Record<string, string>>, rows: readonly Keyword[]): Promise<void> {
-  const { title, filterAction: action, seconds } = entered;
-  const contexts = Object.keys(contextLabels()).filter((context) => entered[context]);
+function save(before: Filter | undefined, entered: FormValues, rows: readonly Keyword[]): Promise<void> {
+  const { title = '', filterAction, seconds } = entered;
+  const action: FilterAction = filterAction === 'HIDE' ? 'HIDE' : 'WARN';
+  const contexts = (Object.keys(contextLabels()) as FilterContext[]).filter((context) => entered[context]);
   const keywords = rows.filter(({ keyword }) => keyword.trim() !== '');
   const input = {
     ...(title !== before?.title && { title }),
     ...(action !== before?.action && { action }),
     ...(contexts.join() !== before?.contexts.join() && { contexts }),
     ...(seconds !== (before?.expiresAt ? 'keep' : '') && { seconds: secondsOf(entered) }),
-    keywords: keywords.filter((keyword) => !before?.keywords.includes(keyword)),
+    keywords: keywords.filter((keyword) => !before?.keywords.some((saved) => saved === keyword)),
   };
-  if (before === undefined) return change('createFilter', input);
+  if (before === undefined) return change(createFilterMutation, { ...input, title });
   const removeKeywordIds = before.keywords.map(({ id }) => id).filter((id) => !keywords.some((kept) => kept.id === id));
-  return change('updateFilter', { ...input, id: before.id, removeKeywordIds });
+  return change(updateFilterMutation, { ...input, id: before.id, removeKeywordIds });
 }

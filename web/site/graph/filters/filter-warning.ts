@@ -1,6 +1,7 @@
 import { t } from '../../../base/texts.ts';
-import type { FilterContext, Post } from '../../model/types.ts';
 import { place } from '../../navigation/router.ts';
+import type { FilterContext } from './operations.generated.ts';
+import type { Post } from '../../model/fragments.generated.ts';
 
 /** The text that replaces a post on the current page, if one of the viewer's filters applies here. */
 export function filterWarningOf(matches: Post['viewerFilters']): string | undefined {

@@ -10,6 +10,8 @@ import type { Choices } from './preferences.ts';
 import { Filters } from './filters.tsx';
 import { HowLong, secondsOf } from '../blocks/duration-field.tsx';
 import { mutedUntil } from '../blocks/expiry.ts';
+import { changePrivacyMutation } from '../../identity/privacy/operations.generated.ts';
+import { muteWordMutation, deleteFilterMutation } from './operations.generated.ts';
 import './settings.css';
 
 export function PeaceSection() {
@@ -47,7 +49,7 @@ function Choice({ name, label, hint }: { readonly name: keyof Choices['privacy']
   const [wished, setWished] = useState<boolean>();
   const choose = async (isOn: boolean) => {
     setWished(isOn);
-    await change('privacy', { [name]: isOn }).catch(complain);
+    await change(changePrivacyMutation, { [name]: isOn }).catch(complain);
     setWished(undefined);
   };
   return (
@@ -67,14 +69,18 @@ function Choice({ name, label, hint }: { readonly name: keyof Choices['privacy']
 
 function MutedWords({ words }: { readonly words: Choices['filters'] }) {
   const heading = useRef<HTMLHeadingElement>(null);
-  const unmute = (id: string) => change('deleteFilter', { id }).then(() => heading.current?.focus({ preventScroll: true }), complain);
+  const unmute = (id: string) => change(deleteFilterMutation, { id }).then(() => heading.current?.focus({ preventScroll: true }), complain);
   return (
     <>
       <h3 ref={heading} tabIndex={-1}>
         {t('Muted words')}
       </h3>
       <small>{t('Posts with them leave your timelines, notifications and searches. Whole words count; capitals do not matter.')}</small>
-      <Form submit={t('Mute')} kind="" onSubmit={(entered) => change('muteWord', { word: entered['word'], seconds: secondsOf(entered) })}>
+      <Form
+        submit={t('Mute')}
+        kind=""
+        onSubmit={(entered) => change(muteWordMutation, { word: entered['word'] ?? '', seconds: secondsOf(entered) })}
+      >
         <div class="peace-word">
           <label class="field">
             <span>{t('Word or phrase')}</span>

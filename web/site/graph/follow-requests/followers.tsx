@@ -3,10 +3,9 @@ import { t } from '../../../base/texts.ts';
 import { say } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { keepPerson, personOf } from '../../model/users.ts';
-import type { ListedPerson, Profile } from '../../model/types.ts';
 import { changeViewer, viewer } from '../../model/viewer.ts';
 import { Menu } from '../../../ui/menu.tsx';
-import { removeFollower } from './documents.ts';
+import { removeFollowerMutation } from './operations.generated.ts';
 
 import './requests.css';
 
@@ -23,14 +22,16 @@ export function FollowerMenu({ handle }: { readonly handle: string }) {
 }
 
 export async function remove(handle: string): Promise<void> {
-  if (!(await changeFollower(removeFollower, handle))) return;
+  if (!(await changeFollower(removeFollowerMutation, handle))) return;
   const done = t('@{handle} no longer follows you, and is not told.', { handle });
   say(viewer.peek()?.locked ? done : `${done} ${t('Anybody can follow you without asking.')}`);
 }
 
-export async function changeFollower(document: string, handle: string): Promise<boolean> {
+export type FollowerMutation = typeof removeFollowerMutation;
+
+export async function changeFollower(document: FollowerMutation, handle: string): Promise<boolean> {
   try {
-    const changed = await mutate<{ user: ListedPerson | null; viewer: Partial<Profile> }>(document, { handle });
+    const changed = await mutate(document, { handle });
     if (changed.user) keepPerson(changed.user);
     changeViewer(changed.viewer);
     return true;

@@ -4,19 +4,20 @@ import { ask } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { createPaged } from '../../model/pagination.ts';
 import { keepPerson, personOf } from '../../model/users.ts';
-import type { ListedPerson } from '../../model/types.ts';
 import { viewer } from '../../model/viewer.ts';
 import { Head } from '../../components/head.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
 import { PersonRow } from '../relationships/user-row.tsx';
 import { Empty } from '../../components/empty.tsx';
-import { acceptFollower, anyRequest, removeFollower, requests } from './documents.ts';
 import { SuspendedAccounts } from '../blocks/suspended.tsx';
 import './requests.css';
 import { changeFollower } from './followers.tsx';
+import type { FollowerMutation } from './followers.tsx';
+import type { Person } from '../../model/fragments.generated.ts';
+import { removeFollowerMutation, hasFollowRequestsQuery, followRequestsQuery, acceptFollowerMutation } from './operations.generated.ts';
 
 export function Requests() {
-  const [list] = useState(() => createPaged(requests, {}, ({ node }: { cursor: string; node: ListedPerson }) => (keepPerson(node), node)));
+  const [list] = useState(() => createPaged(followRequestsQuery, {}, ({ node }) => keepPerson(node)));
   return (
     <>
       <Head title={t('Follow requests')} hasBack />
@@ -33,15 +34,15 @@ export function Requests() {
 }
 
 /** The row stays, so that a second click does not decide about the next person. */
-function Decision({ person: { handle, name } }: { readonly person: ListedPerson }) {
+function Decision({ person: { handle, name } }: { readonly person: Person }) {
   const [isDecided, setDecided] = useState(false);
   const place = useRef<HTMLDivElement>(null);
-  const decide = async (document: string) => {
+  const decide = async (document: FollowerMutation) => {
     if (!(await changeFollower(document, handle))) return;
     place.current?.focus();
     setDecided(true);
   };
-  const button = (action: string, document: string, kind = '') => (
+  const button = (action: string, document: FollowerMutation, kind = '') => (
     <button
       type="button"
       class={`button small ${kind}`}
@@ -58,8 +59,8 @@ function Decision({ person: { handle, name } }: { readonly person: ListedPerson 
         outcome
       ) : (
         <>
-          {button(t('Accept'), acceptFollower, 'main')}
-          {button(t('Decline'), removeFollower)}
+          {button(t('Accept'), acceptFollowerMutation, 'main')}
+          {button(t('Decline'), removeFollowerMutation)}
         </>
       )}
     </div>
@@ -71,7 +72,7 @@ export function RequestsLink() {
   const [isWaiting, setWaiting] = useState(false);
   useEffect(() => {
     if (!viewer.peek()?.locked) return;
-    void ask<{ followRequests: { edges: unknown[] } }>(anyRequest).then(
+    void ask(hasFollowRequestsQuery).then(
       ({ followRequests }) => setWaiting(followRequests.edges.length > 0),
       () => undefined,
     );

@@ -5,9 +5,8 @@ import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { say } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
-import type { Profile } from '../../model/types.ts';
 import { changeViewer, viewer } from '../../model/viewer.ts';
-import { lockAccount, unlockAccount } from './documents.ts';
+import { unlockAccountMutation, lockAccountMutation } from './operations.generated.ts';
 import './requests.css';
 
 const locking = {
@@ -16,13 +15,13 @@ const locking = {
   means: t(
     'People must ask to follow you, and new posts are for followers. Your followers stay. Your profile, follows, likes and earlier public posts stay public.',
   ),
-  document: lockAccount,
+  document: lockAccountMutation,
 };
 const unlocking = {
   now: t('You decide who follows you.'),
   action: t('Make account public'),
   means: t('All who are waiting become followers. Anybody can then follow you, and read your earlier posts for followers too.'),
-  document: unlockAccount,
+  document: unlockAccountMutation,
 };
 
 export function LockSettings() {
@@ -32,7 +31,7 @@ export function LockSettings() {
   const { now, action, means, document } = locked ? unlocking : locking;
   const change = async () => {
     setAsking(false);
-    changeViewer((await mutate<{ viewer: Partial<Profile> }>(document, {})).viewer);
+    changeViewer((await mutate(document, {})).viewer);
   };
   return (
     <section>

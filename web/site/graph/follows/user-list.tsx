@@ -1,34 +1,24 @@
 import { t } from '../../../base/texts.ts';
-import { createPaged } from '../../model/pagination.ts';
-import { keepPerson } from '../../model/users.ts';
-import type { ListedPerson } from '../../model/types.ts';
 import { useKept } from '../../navigation/use-view-cache.ts';
 import { PagedList } from '../../components/paged-list.tsx';
 import { FollowButton, PersonRow } from '../relationships/user-row.tsx';
 import { FollowerMenu } from '../follow-requests/followers.tsx';
 import { Empty } from '../../components/empty.tsx';
-
-interface PersonEdge {
-  readonly cursor: string;
-  readonly node: ListedPerson;
-}
-
-function read({ node }: PersonEdge): ListedPerson {
-  keepPerson(node);
-  return node;
-}
+import type { ListedPerson } from '../../model/fragments.generated.ts';
+import type { Paged } from '../../model/pagination.ts';
 
 interface PeopleListProps {
-  readonly query: string;
-  readonly variables?: object;
+  /** Identifies the list on its page, so that Back restores it. */
+  readonly name: string;
+  readonly create: () => Paged<ListedPerson>;
   readonly label: string;
   readonly mayRemove?: boolean;
   readonly empty?: string;
   readonly relation?: 'block' | 'mute';
 }
 
-export function PeopleList({ query, variables, label, empty = t('Nobody yet'), relation, mayRemove }: PeopleListProps) {
-  const list = useKept(query, () => createPaged<PersonEdge, ListedPerson>(query, variables, read));
+export function PeopleList({ name, create, label, empty = t('Nobody yet'), relation, mayRemove }: PeopleListProps) {
+  const list = useKept(name, create);
   return (
     <PagedList
       label={label}

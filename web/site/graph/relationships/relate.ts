@@ -1,14 +1,13 @@
 import type { ApiError } from '../../../base/api.ts';
 import { say } from '../../../ui/toast.tsx';
-import { mutations } from '../../model/documents.ts';
 import { mutate } from '../../model/mutate.ts';
 import { personOf, needsRequest } from '../../model/users.ts';
-import type { Known } from '../../model/users.ts';
+import { unmuteMutation, unfollowMutation, unblockMutation, muteMutation, followMutation, blockMutation } from './operations.generated.ts';
 
 const relations = {
-  follow: { on: mutations.follow, off: mutations.unfollow, flag: 'viewerFollows' },
-  block: { on: mutations.block, off: mutations.unblock, flag: 'viewerBlocks' },
-  mute: { on: mutations.mute, off: mutations.unmute, flag: 'viewerMutes' },
+  follow: { on: followMutation, off: unfollowMutation, flag: 'viewerFollows' },
+  block: { on: blockMutation, off: unblockMutation, flag: 'viewerBlocks' },
+  mute: { on: muteMutation, off: unmuteMutation, flag: 'viewerMutes' },
 } as const;
 
 /** Shows at once, and is taken back if the server refuses. */
@@ -21,7 +20,7 @@ export async function relate(relation: keyof typeof relations, handle: string): 
   const isOn = !before[flag];
   known.value = { ...before, [flag]: isOn, ...(relation === 'block' && isOn && { viewerFollows: false }) };
   try {
-    const { user } = await mutate<{ user: Partial<Known> | null }>(isOn ? on : off, { handle });
+    const { user } = await mutate(isOn ? on : off, { handle });
     if (user) known.value = { ...before, ...known.peek(), ...user };
     return true;
   } catch (error) {

@@ -10,10 +10,11 @@ import { viewer } from '../../model/viewer.ts';
 import { ways } from './sign-in-methods.ts';
 import { withProof } from './reauthentication.tsx';
 import { go } from '../../navigation/router.ts';
+import type { FormValues } from '../../../ui/form.tsx';
 
 export function DeleteAccount() {
   const [isAsking, setAsking] = useState(false);
-  const leave = async ({ password }: Readonly<Record<string, string>>) => {
+  const leave = async ({ password }: FormValues) => {
     const { handle } = viewer.peek()!;
     if (!(await withProof(() => deleteAccount(password).then(() => true)))) return;
     throwAllAway(handle);

@@ -4,29 +4,27 @@ import { ask } from '../../../base/api.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { say } from '../../../ui/toast.tsx';
-import { person } from '../../model/documents.ts';
 import { keepPerson } from '../../model/users.ts';
-import type { Person } from '../../model/types.ts';
 import { logIn } from './session.ts';
 import { Face } from '../../components/user-avatar.tsx';
 import { enter } from '../../navigation/router.ts';
+import type { Person } from '../../model/fragments.generated.ts';
+import { demoUsersQuery } from './demo-users.generated.ts';
 import './login.css';
 
 /** Some of those who live in a system that was started with `--demo`, and the password that they all have. */
-const invited = ['june_moves', 'yuki_noodles', 'raul_fixes', 'noor_writes', 'dr_amelie', 'oskar_paints'];
 const names = ['June Okafor', 'ゆき', 'Raúl Costa', 'نور حداد', 'Amélie Dubois', 'Oskar Brandt'];
 const password = 'murmuration';
 
-const document = `{ ${invited.map((handle) => `${handle}: user(handle: "${handle}") { ...Person }`).join(' ')} } ${person}`;
 const people = signal<readonly Person[] | null>(null);
 
 /** Lends somebody to whoever wants to look around. Only where all of them live, as in a demo. */
 export function DemoPeople() {
   useEffect(() => {
     if (people.peek()) return;
-    void ask<Record<string, Person | null>>(document)
-      .then((found) => {
-        const living = invited.flatMap((handle) => found[handle] ?? []);
+    void ask(demoUsersQuery)
+      .then(({ june, yuki, raul, noor, amelie, oskar }) => {
+        const living = [june, yuki, raul, noor, amelie, oskar].filter((user) => user !== null);
         living.forEach(keepPerson);
         people.value = living.every(({ name }, index) => name === names[index]) && living.length === names.length ? living : [];
       })

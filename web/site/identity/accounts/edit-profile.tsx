@@ -4,13 +4,14 @@ import { Avatar } from '../../../ui/avatar.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { Icon } from '../../../ui/icon.tsx';
-import { mutations } from '../../model/documents.ts';
 import { mutate } from '../../model/mutate.ts';
 import { sendPicture } from '../../instance/media/send-picture.ts';
-import type { Profile } from '../../model/types.ts';
 import { changeViewer } from '../../model/viewer.ts';
 import { Choose, useAddressOf } from '../../instance/media/file-picker.tsx';
 import { Face, Sky } from '../../components/user-avatar.tsx';
+import type { FormValues } from '../../../ui/form.tsx';
+import type { Profile } from '../../model/fragments.generated.ts';
+import { updateProfileMutation } from './operations.generated.ts';
 import './edit-profile.css';
 
 /** In pixels, as the server keeps them. */
@@ -63,9 +64,9 @@ export function EditProfile({ profile, onClose }: { readonly profile: Profile; r
       setSent(undefined);
     }
   };
-  const save = async (entered: object) => {
-    const input = { ...entered, avatar: await idOf('avatar'), header: await idOf('header') };
-    const { user } = await mutate<{ user: Partial<Profile> }>(mutations.updateProfile, input);
+  const save = async ({ name, bio }: FormValues) => {
+    const input = { name, bio, avatar: await idOf('avatar'), header: await idOf('header') };
+    const { user } = await mutate(updateProfileMutation, input);
     changeViewer(user);
     onClose();
   };

@@ -2,20 +2,21 @@ import { token } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { go } from '../../navigation/router.ts';
-import { call } from './sign-in-methods.ts';
 import { Door } from './sign-in-controls.tsx';
+import { loginByLinkMutation } from './operations.generated.ts';
+import { send } from '../../model/mutate.ts';
 
 /** Only its button uses the link up: messengers open links by themselves. */
 export function LoginLink() {
-  const [, handle, secret] = /^#(\w{1,30})\.([\w-]+)$/.exec(location.hash) ?? [];
+  const [, handle = '', secret = ''] = /^#(\w{1,30})\.([\w-]+)$/.exec(location.hash) ?? [];
   const logIn = async () => {
-    const session = await call<{ token: string }>('loginByLink', { handle, secret });
+    const session = await send(loginByLinkMutation, { input: { handle, secret } });
     go('/', { replace: true });
     token.value = session.token;
   };
   return (
     <Door title={t('Welcome back')}>
-      {handle === undefined ? (
+      {handle === '' ? (
         <p>{t('This log-in is too old, or was used already. Begin again.')}</p>
       ) : (
         <Form submit={t('Log in')} onSubmit={logIn}>

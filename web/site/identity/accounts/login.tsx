@@ -11,6 +11,7 @@ import { offerMissingRecoveryCode } from './recovery-code.tsx';
 import { OtherWays } from './passwordless-login.tsx';
 import { enter } from '../../navigation/router.ts';
 import { DemoPeople } from './demo-users.tsx';
+import type { FormValues } from '../../../ui/form.tsx';
 import './login.css';
 
 /** Logging in. */
@@ -18,7 +19,7 @@ export function Enter() {
   const [handle, setHandle] = useState('');
   useTitle(t('Log in'));
 
-  const submit = async ({ password = '' }: Readonly<Record<string, string>>) => {
+  const submit = async ({ password = '' }: FormValues) => {
     await logIn(handle, password);
     enter();
     await offerMissingRecoveryCode();

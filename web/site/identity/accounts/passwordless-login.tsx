@@ -3,10 +3,11 @@ import { token } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { say } from '../../../ui/toast.tsx';
 import { enter } from '../../navigation/router.ts';
-import { call } from './sign-in-methods.ts';
 import { Action } from './sign-in-controls.tsx';
 import { canUsePasskeys, sign } from '../passkeys/webauthn.ts';
 import { ProviderButton } from '../oidc/provider-button.tsx';
+import { loginByPasskeyMutation, beginPasskeyLoginMutation } from '../passkeys/operations.generated.ts';
+import { send } from '../../model/mutate.ts';
 
 /** Well before the server forgets the challenge. */
 const offerAgainMs = 10 * 60_000;
@@ -22,7 +23,7 @@ export function OtherWays({ hasNameField = false }: { readonly hasNameField?: bo
       request?.abort();
     };
   }, []);
-  const byPasskey = async () => logIn(await sign('beginPasskeyLogin', { signal: nextRequest() }));
+  const byPasskey = async () => logIn(await sign(beginPasskeyLoginMutation, { signal: nextRequest() }));
   return (
     <div class="ways">
       <ProviderButton />
@@ -43,12 +44,12 @@ async function offerInNameField(): Promise<void> {
   const signal = nextRequest();
   if (!(await PublicKeyCredential.isConditionalMediationAvailable?.())) return;
   // Nobody has asked for it, so it fails in silence until a passkey is chosen.
-  const credential = await sign('beginPasskeyLogin', { mediation: 'conditional', signal }).catch(() => undefined);
+  const credential = await sign(beginPasskeyLoginMutation, { mediation: 'conditional', signal }).catch(() => undefined);
   if (credential) await logIn(credential).catch((error: Error) => say(error.message));
 }
 
 async function logIn(credential: string): Promise<void> {
-  const session = await call<{ token: string }>('loginByPasskey', { credential });
+  const session = await send(loginByPasskeyMutation, { input: { credential } });
   enter();
   token.value = session.token;
 }

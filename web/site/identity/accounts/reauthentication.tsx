@@ -2,10 +2,13 @@ import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
-import { call, loadWays, provider } from './sign-in-methods.ts';
+import { loadWays, provider } from './sign-in-methods.ts';
 import { Action, showDialog } from './sign-in-controls.tsx';
 import { canUsePasskeys, sign } from '../passkeys/webauthn.ts';
 import { goToProvider } from '../oidc/redirect.tsx';
+import { proveByPasskeyMutation, beginPasskeyProofMutation } from '../passkeys/operations.generated.ts';
+import { proveByPasswordMutation } from './operations.generated.ts';
+import { send } from '../../model/mutate.ts';
 
 /** Where the server wants a fresh proof, asks for one and tries again. Undefined if the person gives up. */
 export async function withProof<T>(change: () => Promise<T>): Promise<T | undefined> {
@@ -24,14 +27,14 @@ async function askForProof(): Promise<boolean> {
   return showDialog(t('Confirm that it is you'), (done) => (
     <>
       {ways.password && (
-        <Form submit={t('Confirm')} onSubmit={(entered) => call('proveByPassword', entered).then(done)}>
+        <Form submit={t('Confirm')} onSubmit={({ password = '' }) => send(proveByPasswordMutation, { input: { password } }).then(done)}>
           <PasswordField />
         </Form>
       )}
       {byPasskey && (
         <Action
           text={t('Use a passkey')}
-          run={async () => call('proveByPasskey', { credential: await sign('beginPasskeyProof') }).then(done)}
+          run={async () => send(proveByPasskeyMutation, { input: { credential: await sign(beginPasskeyProofMutation) } }).then(done)}
         />
       )}
       {linked && <Action text={t('Continue with {provider}', { provider: linked })} run={() => goToProvider('Proof')} />}

@@ -5,9 +5,11 @@ import { HandleField } from '../../../ui/handle-field.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
 import { say } from '../../../ui/toast.tsx';
 import { enter } from '../../navigation/router.ts';
-import { call } from './sign-in-methods.ts';
 import { Door } from './sign-in-controls.tsx';
 import { offerRecoveryCode } from './recovery-code.tsx';
+import type { FormValues } from '../../../ui/form.tsx';
+import { recoverAccountMutation } from './operations.generated.ts';
+import { send } from '../../model/mutate.ts';
 
 export function Recover() {
   return (
@@ -24,8 +26,8 @@ export function Recover() {
   );
 }
 
-async function recover(entered: object): Promise<void> {
-  const session = await call<{ token: string }>('recoverAccount', entered);
+async function recover({ handle = '', code = '', newPassword = '' }: FormValues): Promise<void> {
+  const session = await send(recoverAccountMutation, { input: { handle, code, newPassword } });
   enter();
   token.value = session.token;
   say(t('Your password is changed. All other sessions have ended.'));

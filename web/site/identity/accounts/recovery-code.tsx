@@ -1,13 +1,14 @@
 import { ask } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
-import { call } from './sign-in-methods.ts';
 import { newCode } from './new-recovery-code.ts';
 import { Secret } from './sign-in-controls.tsx';
+import { needsRecoveryCodeQuery, makeRecoveryCodeMutation } from './operations.generated.ts';
+import { send } from '../../model/mutate.ts';
 
 /** After signing up, or in place of one that is used up. */
 export async function offerRecoveryCode(): Promise<void> {
   try {
-    newCode.value = (await call<{ code: string }>('makeRecoveryCode')).code;
+    newCode.value = (await send(makeRecoveryCodeMutation)).code;
   } catch {
     // The account is there all the same, and the settings can make a code.
   }
@@ -15,7 +16,7 @@ export async function offerRecoveryCode(): Promise<void> {
 
 /** After a login, for members who joined by approval and so got no code at sign-up. */
 export async function offerMissingRecoveryCode(): Promise<void> {
-  const data = await ask<{ waysIn: { needsRecoveryCode: boolean } }>('{ waysIn { needsRecoveryCode } }').catch(() => undefined);
+  const data = await ask(needsRecoveryCodeQuery).catch(() => undefined);
   if (data?.waysIn.needsRecoveryCode) await offerRecoveryCode();
 }
 

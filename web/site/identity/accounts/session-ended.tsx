@@ -8,6 +8,7 @@ import { forgetViewer, formerViewer } from '../../model/viewer.ts';
 import { logIn } from './session.ts';
 import { OtherWays } from './lazy.tsx';
 import { Face } from '../../components/user-avatar.tsx';
+import type { FormValues } from '../../../ui/form.tsx';
 import './session-ended.css';
 
 /** Whoever was signed in may be in the middle of something: they come back to the same place, with all that they wrote. */
@@ -18,7 +19,7 @@ export function SessionEnded() {
     throwAllAway(former.handle);
     forgetViewer();
   };
-  const comeBack = ({ password = '' }: Readonly<Record<string, string>>) => logIn(former.handle, password);
+  const comeBack = ({ password = '' }: FormValues) => logIn(former.handle, password);
   return (
     <Dialog title={t('Your session has ended')} onClose={forgetViewer}>
       <Form submit={t('Log in')} onSubmit={comeBack}>

@@ -1,24 +1,24 @@
 import { token } from '../../../base/api.ts';
-import { mutations } from '../../model/documents.ts';
 import { mutate, send } from '../../model/mutate.ts';
 import { isLeaving, forgetViewer } from '../../model/viewer.ts';
+import { logoutMutation, logoutEverywhereMutation, loginMutation, deleteAccountMutation } from './session.generated.ts';
 
 export async function logIn(handle: string, password: string): Promise<void> {
-  token.value = (await send<{ token: string }>(mutations.login, { input: { handle, password } })).token;
+  token.value = (await send(loginMutation, { input: { handle, password } })).token;
 }
 
 export function logOut(): void {
   // The request has the token already.
-  void send(mutations.logout).catch(() => undefined);
+  void send(logoutMutation).catch(() => undefined);
   forgetViewer();
 }
 
 export function logOutEverywhere(): Promise<void> {
-  return leave(() => send(mutations.logoutEverywhere));
+  return leave(() => send(logoutEverywhereMutation));
 }
 
 export function deleteAccount(password?: string): Promise<void> {
-  return leave(() => mutate(mutations.deleteAccount, { password }));
+  return leave(() => mutate(deleteAccountMutation, { password }));
 }
 
 /** The end of the session may be told before the answer comes: here it is no news. */

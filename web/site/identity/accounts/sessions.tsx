@@ -6,7 +6,6 @@ import { Dialog } from '../../../ui/dialog.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
 import { say } from '../../../ui/toast.tsx';
-import { mutations, queries } from '../../model/documents.ts';
 import { send } from '../../model/mutate.ts';
 import { hasWritten, throwAllAway } from '../../model/outbox.ts';
 import { logOut, logOutEverywhere } from './session.ts';
@@ -14,29 +13,23 @@ import { viewer } from '../../model/viewer.ts';
 import { deviceName } from './device-name.ts';
 import { offerProviderLogout } from '../oidc/redirect.tsx';
 import { powersOf } from '../oauth/scopes.ts';
-import type { App } from '../oauth/scopes.ts';
 import { go } from '../../navigation/router.ts';
+import type { SessionsQuery } from './operations.generated.ts';
+import { sessionsQuery, endSessionMutation } from './operations.generated.ts';
 
-interface Session {
-  readonly id: string;
-  readonly device: string | null;
-  readonly app: App | null;
-  readonly createdAt: string;
-  readonly lastUsedAt: string;
-  readonly current: boolean;
-}
+type Session = SessionsQuery['sessions'][number];
 
 /** Where the viewer is logged in. */
 export function Sessions() {
   const [sessions, setSessions] = useState<readonly Session[]>([]);
   useEffect(() => {
-    void ask<{ sessions: readonly Session[] }>(queries.sessions)
+    void ask(sessionsQuery)
       .then((data) => setSessions(data.sessions))
       .catch(() => undefined);
   }, []);
   const end = async ({ id }: Session) => {
     try {
-      await send(mutations.endSession, { id });
+      await send(endSessionMutation, { id });
       setSessions((all) => all.filter((session) => session.id !== id));
     } catch (error) {
       say((error as ApiError).message);

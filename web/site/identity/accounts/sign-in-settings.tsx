@@ -3,9 +3,8 @@ import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
 import { fullTime } from '../../../ui/time.tsx';
-import { mutations } from '../../model/documents.ts';
-import { mutate } from '../../model/mutate.ts';
-import { call, provider, ways } from './sign-in-methods.ts';
+import { send, mutate } from '../../model/mutate.ts';
+import { provider, ways } from './sign-in-methods.ts';
 import type { Ways } from './sign-in-methods.ts';
 import { newCode } from './new-recovery-code.ts';
 import { Action, Secret, showDialog } from './sign-in-controls.tsx';
@@ -14,6 +13,8 @@ import { CodeCard } from './recovery-code.tsx';
 import { refreshSignInMethods, changeSignIn } from './change-sign-in.ts';
 import { PasskeySettings } from '../passkeys/settings.tsx';
 import { ProviderSettings } from '../oidc/settings.tsx';
+import type { FormValues } from '../../../ui/form.tsx';
+import { removePasswordMutation, makeRecoveryCodeMutation, makeLoginLinkMutation, changePasswordMutation } from './operations.generated.ts';
 
 interface Props {
   /** Other sessions have ended. */
@@ -45,13 +46,13 @@ export function WaysIn({ onChanged }: Props) {
 function Password({ onChanged }: Props) {
   const { password = true, passkeys = [], provider: isLinked = false } = ways.value ?? {};
   const hasOther = passkeys.some(({ domain }) => domain === location.hostname) || (isLinked && provider.value !== null);
-  const set = (entered: object) =>
+  const set = ({ oldPassword, newPassword = '' }: FormValues) =>
     changeSignIn(
-      () => mutate(mutations.changePassword, entered).then(onChanged),
+      () => mutate(changePasswordMutation, { oldPassword, newPassword }).then(onChanged),
       t('Your password is changed. All other sessions have ended.'),
     );
   const remove = () =>
-    changeSignIn(() => call('removePassword').then(onChanged), t('Your password is removed. All other sessions have ended.'));
+    changeSignIn(() => send(removePasswordMutation).then(onChanged), t('Your password is removed. All other sessions have ended.'));
   return (
     <section class="way">
       <h2>{t('Password')}</h2>
@@ -65,9 +66,9 @@ function Password({ onChanged }: Props) {
 }
 
 function RecoveryCode({ recoveryCodeMadeAt: madeAt }: Ways) {
-  const [code, setCode] = useState<string>();
+  const [code, setCode] = useState<string | null>(null);
   const make = async () => {
-    setCode((await call<{ code: string }>('makeRecoveryCode')).code);
+    setCode((await send(makeRecoveryCodeMutation)).code);
     newCode.value = null;
     await refreshSignInMethods();
   };
@@ -80,18 +81,18 @@ function RecoveryCode({ recoveryCodeMadeAt: madeAt }: Ways) {
           : t('Yours was made on {date}. A new one replaces it.', { date: fullTime(madeAt) })}
       </p>
       <Action text={t('Make a new code')} run={() => withProof(make)} />
-      <div aria-live="polite">{code && <CodeCard code={code} onSaved={() => setCode(undefined)} />}</div>
+      <div aria-live="polite">{code && <CodeCard code={code} onSaved={() => setCode(null)} />}</div>
     </section>
   );
 }
 
 async function showLoginLink(): Promise<void> {
-  const link = await withProof(() => call<{ url: string }>('makeLoginLink'));
-  if (link === undefined) return;
+  const url = (await withProof(() => send(makeLoginLinkMutation)))?.url;
+  if (!url) return;
   await showDialog(t('Another device'), () => (
     <>
       <p>{t('Whoever opens this link is logged in as you. It works once, for 5 minutes.')}</p>
-      <Secret text={link.url} />
+      <Secret text={url} />
     </>
   ));
 }

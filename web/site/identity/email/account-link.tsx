@@ -10,20 +10,19 @@ import { say } from '../../../ui/toast.tsx';
 import { send } from '../../model/mutate.ts';
 import { logOut } from '../accounts/session.ts';
 import { go, place } from '../../navigation/router.ts';
-import { mutations, queries } from './documents.ts';
 import { Page } from './step-page.tsx';
+import type { AccountLinkQuery } from './operations.generated.ts';
+import type { FormValues } from '../../../ui/form.tsx';
+import { undoEmailChangeMutation, confirmEmailMutation, accountLinkQuery } from './operations.generated.ts';
+import { resetPasswordMutation } from '../password-reset/operations.generated.ts';
 
 const steps = { RESET: Reset, CONFIRM: Confirm, UNDO: Undo };
 
-interface Link {
-  readonly purpose: keyof typeof steps;
-  readonly handle: string;
-  readonly address: string | null;
-}
+type Link = NonNullable<AccountLinkQuery['accountLink']>;
 
 interface StepProps extends Omit<Link, 'purpose'> {
-  /** Sends a mutation with the token of the link. */
-  readonly redeem: <Result extends object>(document: string, input?: object) => Promise<Result>;
+  /** Calls `use` with the link's token, and shows the error page if the link has expired. */
+  readonly redeem: <Result>(use: (token: string) => Promise<Result>) => Promise<Result>;
 }
 
 /** Where the links of mails lead. Opening one changes nothing, since scanners do that too: only its button does. */
@@ -33,10 +32,10 @@ export function AccountLink() {
 
 function Opened({ token }: { readonly token: string }) {
   const [link, setLink] = useState<Link | Error | null>();
-  const load = () => ask<{ accountLink: Link | null }>(queries.link, { token }).then(({ accountLink }) => setLink(accountLink), setLink);
+  const load = () => ask(accountLinkQuery, { token }).then(({ accountLink }) => setLink(accountLink), setLink);
   useEffect(() => void load(), []);
-  const redeem = <Result extends object>(document: string, input = {}) =>
-    send<Result>(document, { input: { ...input, token } }).catch((error: ApiError) => {
+  const redeem: StepProps['redeem'] = (use) =>
+    use(token).catch((error: ApiError) => {
       if (error.code === 'link-invalid') setLink(null);
       throw error;
     });
@@ -56,10 +55,10 @@ function Opened({ token }: { readonly token: string }) {
 }
 
 function Reset({ handle, redeem }: StepProps) {
-  const choose = async ({ password }: Readonly<Record<string, string>>) => {
-    const { token } = await redeem<{ token: string }>(mutations.reset, { password });
+  const choose = async ({ password = '' }: FormValues) => {
+    const result = await redeem((token) => send(resetPasswordMutation, { input: { token, password } }));
     if (session.peek() !== null) logOut();
-    session.value = token;
+    session.value = result.token;
     // Whoever changed the address may have added a passkey too.
     const isUndone = place.peek().query.has('undone');
     go(isUndone ? '/settings' : '/', { replace: true });
@@ -89,7 +88,10 @@ function Confirm({ handle, address, redeem }: StepProps) {
           {t('Continue')}
         </a>
       ) : (
-        <Form submit={t('Confirm')} onSubmit={() => redeem(mutations.confirm).then(() => setDone(true))}>
+        <Form
+          submit={t('Confirm')}
+          onSubmit={() => redeem((token) => send(confirmEmailMutation, { input: { token } })).then(() => setDone(true))}
+        >
           {null}
         </Form>
       )}
@@ -99,7 +101,7 @@ function Confirm({ handle, address, redeem }: StepProps) {
 
 function Undo({ handle, address, redeem }: StepProps) {
   const undo = async () => {
-    const { resetToken } = await redeem<{ resetToken: string }>(mutations.undo);
+    const { resetToken } = await redeem((token) => send(undoEmailChangeMutation, { input: { token } }));
     go(`/reset?undone#${resetToken}`, { replace: true });
   };
   return (

@@ -5,15 +5,16 @@ import { say } from '../../../ui/toast.tsx';
 import { send } from '../../model/mutate.ts';
 import { viewer } from '../../model/viewer.ts';
 import { withProof } from '../accounts/reauthentication.tsx';
-import { mutations } from './documents.ts';
 import { awaitingConfirmation } from './unconfirmed.ts';
+import type { FormValues } from '../../../ui/form.tsx';
+import { changeEmailMutation } from './operations.generated.ts';
 import './email.css';
 
 /** Shows when somebody has asked for it, so it takes the focus. */
 export function AddressForm({ onSent }: { readonly onSent: () => void }) {
   const field = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => field.current!.focus(), []);
-  const submit = async ({ address = '' }: Readonly<Record<string, string>>) => {
+  const submit = async ({ address = '' }: FormValues) => {
     if (await propose(address)) onSent();
   };
   return (
@@ -39,7 +40,7 @@ export function AddressForm({ onSent }: { readonly onSent: () => void }) {
 
 /** False if the viewer gave no proof. */
 export async function propose(address: string): Promise<boolean> {
-  const sent = await withProof(() => send(mutations.change, { input: { address, language } }));
+  const sent = await withProof(() => send(changeEmailMutation, { input: { address, language } }));
   if (sent === undefined) return false;
   awaitingConfirmation.value = viewer.peek()?.handle ?? '';
   say(t('Open the link that is on its way to {address}.', { address }));

@@ -4,6 +4,8 @@ import { stored } from '../../../base/storage.ts';
 import { lazy } from '../../../ui/lazy.tsx';
 import { viewer } from '../../model/viewer.ts';
 import { awaitingConfirmation } from './unconfirmed.ts';
+import type { EmailStatusQuery } from './prompt.generated.ts';
+import { emailStatusQuery } from './prompt.generated.ts';
 
 const Card = lazy(async () => (await import('./prompt-card.tsx')).PromptCard, { isQuiet: true });
 
@@ -12,15 +14,9 @@ const newForMs = 14 * 24 * 3_600_000;
 /** Who needs no prompt on this device. Their Home asks the server nothing. */
 const settled = stored('address-prompted', '');
 
-interface Addresses {
-  readonly sendsMail: boolean;
-  readonly email: object | null;
-  readonly unconfirmedEmail: { readonly address: string } | null;
-}
-
 /** Asks new users for an email address, and reminds them until it is confirmed. */
 export function AddressPrompt() {
-  const [known, setKnown] = useState<Addresses>();
+  const [known, setKnown] = useState<EmailStatusQuery>();
   const { handle = '', createdAt = '' } = viewer.value ?? {};
   const isNew = Date.now() - Date.parse(createdAt) < newForMs;
   const isOpen = handle !== '' && (awaitingConfirmation.value === handle || (isNew && settled.value !== handle));
@@ -28,12 +24,12 @@ export function AddressPrompt() {
     settled.value = handle;
     if (awaitingConfirmation.peek() === handle) awaitingConfirmation.value = '';
   };
-  const show = (addresses: Addresses) => {
+  const show = (addresses: EmailStatusQuery) => {
     if (!addresses.sendsMail || addresses.email) return settle();
     if (addresses.unconfirmedEmail) awaitingConfirmation.value = handle;
     setKnown(addresses);
   };
-  const load = () => void ask<Addresses>('{ sendsMail email { refused } unconfirmedEmail { address } }').then(show, () => undefined);
+  const load = () => void ask(emailStatusQuery).then(show, () => undefined);
   useEffect(() => {
     if (!isOpen) return undefined;
     load();

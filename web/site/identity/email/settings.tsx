@@ -6,20 +6,11 @@ import { say } from '../../../ui/toast.tsx';
 import { send } from '../../model/mutate.ts';
 import { withProof } from '../accounts/reauthentication.tsx';
 import { AddressForm, propose } from './address-form.tsx';
-import { mutations, queries } from './documents.ts';
 import { UndoLinks } from './undo-links.tsx';
+import type { EmailAddressesQuery, Email } from './operations.generated.ts';
+import { setEmailLanguageMutation, removeEmailMutation, emailAddressesQuery, cancelEmailChangeMutation } from './operations.generated.ts';
 
-interface Email {
-  readonly address: string;
-  readonly language: string;
-  readonly refused: boolean;
-}
-
-interface Addresses {
-  readonly sendsMail: boolean;
-  readonly email: Email | null;
-  readonly unconfirmedEmail: Email | null;
-}
+type Addresses = EmailAddressesQuery;
 
 export function EmailSettings() {
   const [known, load] = useAddresses();
@@ -55,13 +46,13 @@ function CurrentAddress({ known, load }: { readonly known: Addresses; readonly l
       <p>{t('With an e-mail address you get back in if you forget your password. It is shown to nobody.')}</p>
       {email && (
         <Address {...email} state={t('Confirmed')}>
-          {button(t('Remove'), () => withProof(() => send(mutations.remove, { input: {} })))}
+          {button(t('Remove'), () => withProof(() => send(removeEmailMutation, { input: {} })))}
         </Address>
       )}
       {unconfirmedEmail && (
         <Address {...unconfirmedEmail} state={t('Not confirmed yet')}>
           {button(t('Send again'), () => propose(unconfirmedEmail.address))}
-          {button(t('Cancel'), () => send(mutations.cancel))}
+          {button(t('Cancel'), () => send(cancelEmailChangeMutation))}
         </Address>
       )}
       {isEditing && <AddressForm onSent={changed} />}
@@ -88,7 +79,7 @@ function Address({ address, refused, state, children }: Email & { readonly state
 
 function useAddresses(): [Addresses | undefined, () => void] {
   const [known, setKnown] = useState<Addresses>();
-  const load = () => void ask<Addresses>(queries.email).then(setKnown, () => undefined);
+  const load = () => void ask(emailAddressesQuery).then(setKnown, () => undefined);
   useEffect(() => {
     load();
     // The link is opened in another tab.
@@ -98,7 +89,7 @@ function useAddresses(): [Addresses | undefined, () => void] {
   // The language is chosen on this page, and mails follow it.
   const ofMails = known?.email?.language ?? language;
   useEffect(() => {
-    if (ofMails !== language) void send(mutations.setLanguage, { input: { language } }).catch(() => undefined);
+    if (ofMails !== language) void send(setEmailLanguageMutation, { input: { language } }).catch(() => undefined);
   }, [ofMails]);
   return [known, load];
 }

@@ -2,18 +2,16 @@ import { useEffect, useState } from 'preact/hooks';
 import { ask } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { fullTime } from '../../../ui/time.tsx';
-import { queries } from './documents.ts';
+import type { UndoLinksQuery } from './operations.generated.ts';
+import { undoLinksQuery } from './operations.generated.ts';
 
-interface UndoLink {
-  readonly address: string;
-  readonly expiresAt: string;
-}
+type UndoLink = UndoLinksQuery['waysIn']['emailUndoLinks'][number];
 
 /** Lists the previous addresses that can still take the account back. It reloads when the `current` address changes. */
 export function UndoLinks({ current }: { readonly current: string | undefined }) {
   const [links, setLinks] = useState<readonly UndoLink[]>([]);
   useEffect(() => {
-    void ask<{ waysIn: { emailUndoLinks: UndoLink[] } }>(queries.undoLinks).then(
+    void ask(undoLinksQuery).then(
       ({ waysIn }) => setLinks(waysIn.emailUndoLinks),
       () => undefined,
     );

@@ -11,21 +11,16 @@ import { withProof } from '../accounts/reauthentication.tsx';
 import { Face } from '../../components/user-avatar.tsx';
 import { go, place } from '../../navigation/router.ts';
 import { Enter } from '../accounts/login.tsx';
-import { mutations, queries } from './documents.ts';
 import { powersOf } from './scopes.ts';
 import type { App } from './scopes.ts';
+import type { AppRequestQuery, AllowAppMutation } from './operations.generated.ts';
+import { appRequestQuery, allowAppMutation } from './operations.generated.ts';
 import './authorize.css';
 
-interface Request {
-  readonly app: App;
-  readonly refusalUrl: string | null;
-}
+type Request = AppRequestQuery['appRequest'];
 
 /** Without a code it is a no. */
-interface Answer {
-  readonly code?: string;
-  readonly url: string | null;
-}
+type Answer = Pick<AllowAppMutation['result'], 'code' | 'url'>;
 
 /** The token of a session that is not to be used for this app. Nobody is logged out for that: any link could ask for it. */
 const passedOver = signal<string | null>(null);
@@ -35,10 +30,7 @@ export function Authorize() {
   const [request, setRequest] = useState<Request | Error>();
   useEffect(() => {
     heedForceLogin();
-    void ask<{ appRequest: Request }>(queries.appRequest, { query: location.search }).then(
-      ({ appRequest }) => setRequest(appRequest),
-      setRequest,
-    );
+    void ask(appRequestQuery, { query: location.search }).then(({ appRequest }) => setRequest(appRequest), setRequest);
   }, []);
   if (request === undefined) return <Flying />;
   if (request instanceof Error)
@@ -73,7 +65,7 @@ function Permission({ app, refusalUrl, handle }: Request & { readonly handle: st
     setAnswer(given);
     if (given?.url) location.replace(given.url);
   };
-  const allow = async () => give(await withProof(() => send<Answer>(mutations.allowApp, { input: { query: location.search } })));
+  const allow = async () => give(await withProof(() => send(allowAppMutation, { input: { query: location.search } })));
   if (answer) return <Answered {...answer} app={app} />;
   return (
     <div class="permission">
@@ -95,7 +87,7 @@ function Permission({ app, refusalUrl, handle }: Request & { readonly handle: st
           <Form submit={t('Allow')} onSubmit={allow}>
             {null}
           </Form>
-          <button class="button" type="button" onClick={() => give({ url: refusalUrl })}>
+          <button class="button" type="button" onClick={() => give({ code: null, url: refusalUrl })}>
             {t('Do not allow')}
           </button>
         </div>

@@ -1,9 +1,7 @@
 import { locale, t } from '../../../base/texts.ts';
+import type { AppRequestQuery } from './operations.generated.ts';
 
-export interface App {
-  readonly name: string;
-  readonly scopes: readonly string[];
-}
+export type App = AppRequestQuery['appRequest']['app'];
 
 const coarse: Readonly<Record<string, string>> = {
   read: t('Read all that you can see, also your messages'),

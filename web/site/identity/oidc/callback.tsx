@@ -11,23 +11,24 @@ import { Rules } from '../../instance/about/about.tsx';
 import { site } from '../../model/site.ts';
 import { savedInvitation } from '../registration/invitation.ts';
 import { go } from '../../navigation/router.ts';
-import { call, loadProvider, provider } from '../accounts/sign-in-methods.ts';
+import { loadProvider, provider } from '../accounts/sign-in-methods.ts';
 import { Door } from '../accounts/sign-in-controls.tsx';
 import { providerLogout, takeTrip } from './redirect.tsx';
 import type { Trip } from './redirect.tsx';
+import type { FormValues } from '../../../ui/form.tsx';
+import type { RegistrationRulesQuery, LoginByProviderMutation, Joining } from './operations.generated.ts';
+import {
+  registrationRulesQuery,
+  proveByProviderMutation,
+  loginByProviderMutation,
+  linkProviderMutation,
+  joinByProviderMutation,
+} from './operations.generated.ts';
+import { send } from '../../model/mutate.ts';
 
-interface Newcomer {
-  readonly ticket: string;
-  readonly handle: string | null;
-  readonly name: string | null;
-  readonly admitted: boolean;
-  readonly application: string | null;
-}
-
-interface Arrival {
+interface Arrival extends RegistrationRulesQuery {
   readonly trip: Trip;
-  readonly newcomer: Newcomer;
-  readonly about: { readonly joining: string; readonly rules: readonly string[] };
+  readonly newcomer: NonNullable<LoginByProviderMutation['result']['newcomer']>;
 }
 
 /** Where the identity provider sends the browser back. */
@@ -54,24 +55,21 @@ async function finish(trip: Trip | null): Promise<Arrival | undefined> {
   await loadProvider();
   const name = provider.peek() ?? '';
   if (trip.purpose !== 'Login') {
-    await call(trip.purpose === 'Link' ? 'linkProvider' : 'proveByProvider', input);
+    await send(trip.purpose === 'Link' ? linkProviderMutation : proveByProviderMutation, { input });
     go(trip.from, { replace: true });
     say(
       trip.purpose === 'Link' ? t('You can log in with {provider}.', { provider: name }) : t('It is you. Now make your change once more.'),
     );
     return undefined;
   }
-  const { newcomer, logoutUrl, ...session } = await call<{ token: string; logoutUrl: string | null; newcomer: Newcomer | null }>(
-    'loginByProvider',
-    input,
-  );
+  const { newcomer, logoutUrl, ...session } = await send(loginByProviderMutation, { input });
   providerLogout.value = logoutUrl === null ? null : { name, url: logoutUrl };
-  if (newcomer) return { trip, newcomer, ...(await ask<Pick<Arrival, 'about'>>('{ about { joining rules } }')) };
+  if (newcomer) return { trip, newcomer, ...(await ask(registrationRulesQuery)) };
   comeIn(trip, session);
   return undefined;
 }
 
-function comeIn({ from }: Trip, session: { readonly token: string }): void {
+function comeIn({ from }: Trip, session: { readonly token: string | null }): void {
   go(from, { replace: true });
   token.value = session.token;
 }
@@ -80,9 +78,12 @@ function Join({ trip, newcomer, about }: Arrival) {
   const [application, setApplication] = useState(newcomer.application);
   const way = newcomer.admitted || (trip.invitation && about.joining !== 'CLOSED') ? 'OPEN' : about.joining;
   const hindrance = hindranceOf(way, application);
-  const join = async (entered: object) => {
+  const join = async ({ handle = '', name, reason }: FormValues) => {
     try {
-      comeIn(trip, await call('joinByProvider', { ...entered, ticket: newcomer.ticket, invitation: trip.invitation }));
+      comeIn(
+        trip,
+        await send(joinByProviderMutation, { input: { handle, name, reason, ticket: newcomer.ticket, invitation: trip.invitation } }),
+      );
       savedInvitation.value = '';
     } catch (error) {
       if ((error as ApiError).code !== 'application-pending') throw error;
@@ -119,7 +120,7 @@ function Join({ trip, newcomer, about }: Arrival) {
   );
 }
 
-function hindranceOf(way: string, application: string | null): string | undefined {
+function hindranceOf(way: Joining, application: string | null): string | undefined {
   if (way === 'CLOSED') return t('New accounts cannot be opened at the moment.');
   if (way === 'INVITED') return t('You need an invitation to join.');
   if (way === 'OPEN' || application === null) return undefined;

@@ -3,8 +3,9 @@ import { stored } from '../../../base/storage.ts';
 import { t } from '../../../base/texts.ts';
 import { forgetViewer } from '../../model/viewer.ts';
 import { wantedPath } from '../../navigation/router.ts';
-import { call } from '../accounts/sign-in-methods.ts';
 import { showDialog } from '../accounts/sign-in-controls.tsx';
+import { beginProviderProofMutation, beginProviderLoginMutation, beginProviderLinkMutation } from './operations.generated.ts';
+import { send } from '../../model/mutate.ts';
 
 /** What this tab remembers while it is at the provider. */
 export interface Trip {
@@ -15,16 +16,17 @@ export interface Trip {
 }
 
 const tripKey = 'starling:provider';
+const beginMutations = { Login: beginProviderLoginMutation, Link: beginProviderLinkMutation, Proof: beginProviderProofMutation };
 
 /** Where the provider logs out, if the last session came from there. */
 export const providerLogout = stored<{ readonly name: string; readonly url: string } | null>('provider-logout', null);
 
 export async function goToProvider(purpose: Trip['purpose'], invitation?: string): Promise<void> {
-  const { url, ticket } = await call<{ url: string; ticket: string }>(`beginProvider${purpose}`);
-  sessionStorage.setItem(tripKey, JSON.stringify({ purpose, ticket, from: wantedPath(), invitation } satisfies Trip));
+  const { url, ticket } = await send(beginMutations[purpose]);
+  sessionStorage.setItem(tripKey, JSON.stringify({ purpose, ticket: ticket!, from: wantedPath(), invitation } satisfies Trip));
   // Otherwise the page would say again that the session has ended. What was written stays.
   if (token.peek() === null) forgetViewer();
-  location.assign(url);
+  location.assign(url!);
 }
 
 export function takeTrip(): Trip | null {

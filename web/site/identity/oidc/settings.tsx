@@ -1,9 +1,10 @@
 import { t } from '../../../base/texts.ts';
-import { call } from '../accounts/sign-in-methods.ts';
 import { Action } from '../accounts/sign-in-controls.tsx';
 import { withProof } from '../accounts/reauthentication.tsx';
 import { goToProvider } from './redirect.tsx';
 import { changeSignIn } from '../accounts/change-sign-in.ts';
+import { send } from '../../model/mutate.ts';
+import { unlinkProviderMutation } from './operations.generated.ts';
 
 export function ProviderSettings({ name, isLinked }: { readonly name: string; readonly isLinked: boolean }) {
   const named = { provider: name };
@@ -13,7 +14,7 @@ export function ProviderSettings({ name, isLinked }: { readonly name: string; re
       <h2>{name}</h2>
       <p>{isLinked ? t('You can log in with {provider}.', named) : unlinked}</p>
       {isLinked ? (
-        <Action text={t('Unlink')} run={() => changeSignIn(() => call('unlinkProvider'), unlinked)} />
+        <Action text={t('Unlink')} run={() => changeSignIn(() => send(unlinkProviderMutation), unlinked)} />
       ) : (
         <Action text={t('Link with {provider}', named)} run={() => withProof(() => goToProvider('Link'))} />
       )}

@@ -1,16 +1,19 @@
 import { t } from '../../../base/texts.ts';
 import { fullTime } from '../../../ui/time.tsx';
 import { say } from '../../../ui/toast.tsx';
-import { call } from '../accounts/sign-in-methods.ts';
 import { deviceName } from '../accounts/device-name.ts';
 import type { Ways } from '../accounts/sign-in-methods.ts';
 import { Action } from '../accounts/sign-in-controls.tsx';
 import { canUsePasskeys, makePasskey } from './webauthn.ts';
 import { changeSignIn } from '../accounts/change-sign-in.ts';
+import { removePasskeyMutation } from './operations.generated.ts';
+import { send } from '../../model/mutate.ts';
 
 export function PasskeySettings({ passkeys }: Ways) {
   const remove = (id: string) =>
-    changeSignIn(() => call('removePasskey', { id }), t('The passkey is removed.')).catch((error: Error) => say(error.message));
+    changeSignIn(() => send(removePasskeyMutation, { input: { id } }), t('The passkey is removed.')).catch((error: Error) =>
+      say(error.message),
+    );
   return (
     <section>
       <h2>{t('Passkeys')}</h2>

@@ -1,27 +1,35 @@
 import { t } from '../../../base/texts.ts';
-import { call } from '../accounts/sign-in-methods.ts';
+import type { BeginPasskeyMutation } from './operations.generated.ts';
+import type { Operation, NoVariables } from '../../../base/operation.ts';
+import { beginPasskeyMutation, addPasskeyMutation } from './operations.generated.ts';
+import { send } from '../../model/mutate.ts';
 
 // Bytes travel as base64url. Older browsers, and password managers that stand in for the browser, lack the functions for that.
+
+/** A mutation that returns the options for the browser's WebAuthn call. */
+type BeginCeremony = Operation<BeginPasskeyMutation, NoVariables>;
 
 /** They need HTTPS or localhost, and never work under an IP address. */
 export const canUsePasskeys = 'PublicKeyCredential' in window && !/^[\d.]+$|:/.test(location.hostname);
 
 /** @throws {Error} with a sentence for people. */
 export async function makePasskey(): Promise<void> {
-  const publicKey = await optionsOf<PublicKeyCredentialCreationOptions>('beginPasskey');
-  await call('addPasskey', { credential: await navigator.credentials.create({ publicKey }).then(textOf, explain) });
+  const publicKey = await optionsOf<PublicKeyCredentialCreationOptions>(beginPasskeyMutation);
+  const credential = await navigator.credentials.create({ publicKey }).then(textOf, explain);
+  await send(addPasskeyMutation, { input: { credential } });
 }
 
 /** Lets the person choose a passkey, and returns what it has signed. @throws {Error} with a sentence for people. */
-export async function sign(begin: 'beginPasskeyLogin' | 'beginPasskeyProof', how: CredentialRequestOptions = {}): Promise<string> {
+export async function sign(begin: BeginCeremony, how: CredentialRequestOptions = {}): Promise<string> {
   const publicKey = await optionsOf<PublicKeyCredentialRequestOptions>(begin);
   return navigator.credentials.get({ ...how, publicKey }).then(textOf, explain);
 }
 
-async function optionsOf<Options>(begin: Parameters<typeof call>[0]): Promise<Options> {
-  const { options } = await call<{ options: string }>(begin);
-  const { challenge, user, allowCredentials, excludeCredentials, ...plain } = JSON.parse(options) as PublicKeyCredentialRequestOptionsJSON &
-    Partial<PublicKeyCredentialCreationOptionsJSON>;
+async function optionsOf<Options>(begin: BeginCeremony): Promise<Options> {
+  const { options } = await send(begin);
+  const { challenge, user, allowCredentials, excludeCredentials, ...plain } = JSON.parse(
+    options!,
+  ) as PublicKeyCredentialRequestOptionsJSON & Partial<PublicKeyCredentialCreationOptionsJSON>;
   return {
     ...plain,
     challenge: bytesOf(challenge),

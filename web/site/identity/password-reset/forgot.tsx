@@ -5,21 +5,22 @@ import { rich, t } from '../../../base/texts.ts';
 import { Flying } from '../../../ui/spinner.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { send } from '../../model/mutate.ts';
-import { mutations, queries } from '../email/documents.ts';
 import { Page } from '../email/step-page.tsx';
+import type { FormValues } from '../../../ui/form.tsx';
+import { sendsMailQuery, requestPasswordResetMutation } from './operations.generated.ts';
 
 export function Forgot() {
   const [sendsMail, setSendsMail] = useState<boolean>();
   const [asked, setAsked] = useState('');
   useEffect(() => {
     // Without an answer the form shows, and says what is wrong when it is sent.
-    void ask<{ sendsMail: boolean }>(queries.sendsMail).then(
+    void ask(sendsMailQuery).then(
       (data) => setSendsMail(data.sendsMail),
       () => setSendsMail(true),
     );
   }, []);
-  const request = async ({ account = '' }: Readonly<Record<string, string>>) => {
-    await send(mutations.requestReset, { input: { account } });
+  const request = async ({ account = '' }: FormValues) => {
+    await send(requestPasswordResetMutation, { input: { account } });
     setAsked(account);
   };
 

@@ -2,30 +2,24 @@ import { useEffect, useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { fullTime, Time } from '../../../ui/time.tsx';
 import { Asked } from '../../components/query.tsx';
-import { approve, refuse, refuseMany, tell } from './actions.ts';
+import { tell } from './actions.ts';
+import type { ApplicationsQuery } from './operations.generated.ts';
+import {
+  refuseApplicationsMutation,
+  refuseApplicationMutation,
+  approveApplicationMutation,
+  applicationsQuery,
+} from './operations.generated.ts';
+import { send } from '../../model/mutate.ts';
 
 const pageSize = 50;
 
 /** The extra entry shows whether there is another page. */
-const query = `query ($after: String) { applicationCount
-  applications(first: ${pageSize + 1}, after: $after) { id cursor handle name reason createdAt refusedAt } }`;
+const first = pageSize + 1;
 
-interface Application {
-  readonly id: string;
-  readonly cursor: string;
-  readonly handle: string;
-  readonly name: string;
-  readonly reason: string;
-  readonly createdAt: string;
-  readonly refusedAt: string | null;
-}
+type Application = ApplicationsQuery['applications'][number];
 
-interface Pending {
-  readonly applicationCount: number;
-  readonly applications: readonly Application[];
-}
-
-interface PageProps extends Pending {
+interface PageProps extends ApplicationsQuery {
   readonly onChange: () => void;
   readonly onNext: (cursor: string) => void;
   /** Undefined on the first page. */
@@ -45,7 +39,7 @@ export function Applications() {
   return (
     <section>
       <h2>{t('Requests to join')}</h2>
-      <Asked<Pending> key={after ?? ''} query={query} variables={{ after }}>
+      <Asked key={after ?? ''} query={applicationsQuery} variables={{ first, after }}>
         {(pending, reload) => (
           <Page
             {...pending}
@@ -84,7 +78,9 @@ function Page({ applications, applicationCount, onChange, onNext, onPrevious }: 
               class="button danger small"
               type="button"
               aria-disabled={selected.length === 0}
-              onClick={() => selected.length > 0 && tell(refuseMany(selected), t('Requests to join declined'), onChange)}
+              onClick={() =>
+                selected.length > 0 && tell(send(refuseApplicationsMutation, { ids: selected }), t('Requests to join declined'), onChange)
+              }
             >
               {t('Decline selected')}
             </button>
@@ -136,11 +132,15 @@ function ApplicationCard({ id, handle, name, reason, createdAt, refusedAt, isSel
         <button
           class="button main small"
           type="button"
-          onClick={() => tell(approve(id), t('@{handle} can log in now.', { handle }), onChange)}
+          onClick={() => tell(send(approveApplicationMutation, { id }), t('@{handle} can log in now.', { handle }), onChange)}
         >
           {t('Let in')}
         </button>
-        <button class="button danger small" type="button" onClick={() => tell(refuse(id), t('The request is declined.'), onChange)}>
+        <button
+          class="button danger small"
+          type="button"
+          onClick={() => tell(send(refuseApplicationMutation, { id }), t('The request is declined.'), onChange)}
+        >
           {t('Decline')}
         </button>
       </div>

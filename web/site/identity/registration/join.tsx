@@ -7,11 +7,9 @@ import { Avatar } from '../../../ui/avatar.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
 import { Contact, Rules } from '../../instance/about/about.tsx';
-import type { About } from '../../instance/about/about.tsx';
 import { Asked } from '../../components/query.tsx';
 import { SiteLinks } from '../../instance/about/links.tsx';
 import { site } from '../../model/site.ts';
-import { mutations } from '../../model/documents.ts';
 import { mutate } from '../../model/mutate.ts';
 import { useTitle } from '../../components/head.tsx';
 import { offerRecoveryCode } from '../accounts/recovery-code.tsx';
@@ -20,18 +18,13 @@ import { enter, place } from '../../navigation/router.ts';
 import { DemoPeople } from '../accounts/demo-users.tsx';
 import { savedInvitation } from './invitation.ts';
 import { whoMayJoin } from '../../instance/about/registration-modes.ts';
+import type { FormValues } from '../../../ui/form.tsx';
+import type { SignUpQuery } from './operations.generated.ts';
+import { signUpQuery, registerMutation } from './operations.generated.ts';
 import '../accounts/login.css';
 import './registration.css';
 
-const query = 'query ($code: String!) { about { rules contact joining } invitationValid(code: $code) sendsMail }';
-
-interface Door {
-  readonly about: Pick<About, 'rules' | 'contact' | 'joining'>;
-  readonly invitationValid: boolean;
-  readonly sendsMail: boolean;
-}
-
-interface DoorProps extends Door {
+interface DoorProps extends SignUpQuery {
   /** The invitation code, or an empty string. */
   readonly code: string;
   readonly handle: string;
@@ -49,7 +42,7 @@ export function Join() {
       <div>
         <Avatar handle={handleMeantBy(handle) ?? ''} size="l" />
         <h1>{rich('Join {site}', { site: <bdi>{site.name}</bdi> })}</h1>
-        <Asked<Door> key={key} query={query} variables={{ code }}>
+        <Asked key={key} query={signUpQuery} variables={{ code }}>
           {(door) => <WayIn {...door} code={code} handle={handle} onHandle={setHandle} />}
         </Asked>
         <p>
@@ -107,10 +100,10 @@ function SignUp({
 }: DoorProps & { readonly mustApply: boolean; readonly onApplied: () => void }) {
   const id = useId();
   const first = useFocus<HTMLInputElement>();
-  const submit = async ({ password, name, email, reason }: Readonly<Record<string, string>>) => {
+  const submit = async ({ password = '', name, email, reason }: FormValues) => {
     const input = { handle, password, name, reason, ...(email && { email, language }), ...(invitationValid && { invitation: code }) };
     try {
-      token.value = (await mutate<{ token: string }>(mutations.register, input)).token;
+      token.value = (await mutate(registerMutation, input)).token;
     } catch (error) {
       if (error instanceof ApiError && error.code === 'application-pending') return onApplied();
       throw error;

@@ -3,41 +3,26 @@ import { rich, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { fullTime } from '../../../ui/time.tsx';
 import { say } from '../../../ui/toast.tsx';
-import type { AboutAndRole } from '../../instance/about/about.tsx';
 import { Asked } from '../../components/query.tsx';
 import { Head } from '../../components/head.tsx';
 import { copy } from '../../components/clipboard.ts';
-import { createInvitation, endInvitation, setJoining, tell } from './actions.ts';
+import { tell } from './actions.ts';
 import { Applications } from './applications.tsx';
 import { whoMayJoin } from '../../instance/about/registration-modes.ts';
-import type { Way } from '../../instance/about/registration-modes.ts';
+import type { FormValues } from '../../../ui/form.tsx';
+import type { RegistrationSettingsQuery, Joining } from './operations.generated.ts';
+import { setJoiningMutation, registrationSettingsQuery, endInvitationMutation, createInvitationMutation } from './operations.generated.ts';
+import { send } from '../../model/mutate.ts';
 import '../../instance/about/about.css';
 import './registration.css';
 
-const query = `{ viewerRole about { joining }
-  invitations { code url note uses used expiresAt createdBy } applicationCount }`;
-
-interface Invitation {
-  readonly code: string;
-  readonly url: string;
-  readonly note: string;
-  readonly uses: number;
-  readonly used: number;
-  readonly expiresAt: string;
-  readonly createdBy: string | null;
-}
-
-interface Door extends Pick<AboutAndRole, 'viewerRole'> {
-  readonly about: { readonly joining: Way };
-  readonly invitations: readonly Invitation[];
-  readonly applicationCount: number;
-}
+type Invitation = RegistrationSettingsQuery['invitations'][number];
 
 interface Changing {
   readonly onChange: () => void;
 }
 
-const wayNames: Readonly<Record<Way, string>> = {
+const wayNames: Readonly<Record<Joining, string>> = {
   OPEN: t('Open to all'),
   INVITED: t('By invitation'),
   APPROVAL: t('By approval'),
@@ -49,22 +34,22 @@ export function ManageJoining() {
   return (
     <>
       <Head title={t('Invitations and requests')} hasBack />
-      <Asked<Door> query={query}>{(door, reload) => <Sections {...door} onChange={() => void reload()} />}</Asked>
+      <Asked query={registrationSettingsQuery}>{(door, reload) => <Sections {...door} onChange={() => void reload()} />}</Asked>
     </>
   );
 }
 
-function Sections({ viewerRole, about: { joining }, invitations, applicationCount, onChange }: Door & Changing) {
+function Sections({ viewerRole, about: { joining }, invitations, applicationCount, onChange }: RegistrationSettingsQuery & Changing) {
   const [chosen, choose] = useState(joining);
   useLayoutEffect(() => choose(joining), [joining]);
-  const invite = async ({ note, uses, days }: Readonly<Record<string, string>>) => {
+  const invite = async ({ note, uses, days }: FormValues) => {
     try {
       // An operator who selects "By invitation" and then creates a link expects both to take effect.
       if (chosen !== joining && (chosen === 'INVITED' || chosen === 'APPROVAL')) {
-        await setJoining(chosen);
+        await send(setJoiningMutation, { way: chosen });
         say(t('Setting saved: {setting}', { setting: wayNames[chosen] }));
       }
-      await createInvitation({ note, uses: Number(uses), days: Number(days) });
+      await send(createInvitationMutation, { input: { note, uses: Number(uses), days: Number(days) } });
     } finally {
       onChange();
     }
@@ -99,11 +84,11 @@ function Ways({
   chosen,
   choose,
   onChange,
-}: Changing & { readonly way: Way; readonly chosen: Way; readonly choose: (way: Way) => void }) {
+}: Changing & { readonly way: Joining; readonly chosen: Joining; readonly choose: (way: Joining) => void }) {
   return (
     <>
       <div class="joining-ways" role="radiogroup" aria-label={t('Who may join')}>
-        {(Object.keys(wayNames) as Way[]).map((each) => (
+        {(Object.keys(wayNames) as Joining[]).map((each) => (
           <label key={each}>
             <input type="radio" name="way" checked={each === chosen} onChange={() => choose(each)} />
             <b>{wayNames[each]}</b>
@@ -116,7 +101,7 @@ function Ways({
           class="button main"
           type="button"
           aria-disabled={chosen === way}
-          onClick={() => chosen !== way && tell(setJoining(chosen), whoMayJoin[chosen], onChange)}
+          onClick={() => chosen !== way && tell(send(setJoiningMutation, { way: chosen }), whoMayJoin[chosen], onChange)}
         >
           {t('Save')}
         </button>
@@ -126,7 +111,7 @@ function Ways({
   );
 }
 
-function NewInvitation({ onSubmit }: { readonly onSubmit: (entered: Readonly<Record<string, string>>) => Promise<void> }) {
+function NewInvitation({ onSubmit }: { readonly onSubmit: (entered: FormValues) => Promise<void> }) {
   return (
     <Form submit={t('Make a link')} kind="" onSubmit={onSubmit}>
       <label class="field">
@@ -165,7 +150,7 @@ function InvitationCard({ code, url, note, uses, used, expiresAt, createdBy, onC
         <button
           class="button danger small"
           type="button"
-          onClick={() => tell(endInvitation(code), t('The link no longer works.'), onChange)}
+          onClick={() => tell(send(endInvitationMutation, { code }), t('The link no longer works.'), onChange)}
         >
           {t('Withdraw')}
         </button>

@@ -1,9 +1,10 @@
+import type { Role } from '../../instance/about/operations.generated.ts';
 import { signal } from '@preact/signals';
 import { t } from '../../../base/texts.ts';
 import type { MenuItem } from '../../../ui/menu.tsx';
 import { go } from '../../navigation/router.ts';
 
-export const role = signal<Role>(null);
+export const role = signal<Role | null>(null);
 
 export function casePath(handle: string, postId?: string): string {
   return `/moderation/case?${new URLSearchParams({ handle, ...(postId && { post: postId }) }).toString()}`;
@@ -13,5 +14,3 @@ export function casePath(handle: string, postId?: string): string {
 export function moderatorItems(handle: string, postId?: string): MenuItem[] {
   return role.value ? [{ icon: 'warning', text: t('Moderate'), run: () => go(casePath(handle, postId)) }] : [];
 }
-
-export type Role = 'OPERATOR' | 'MODERATOR' | null;

@@ -4,36 +4,18 @@ import { to } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Head } from '../../components/head.tsx';
 import { whoMayJoin } from './registration-modes.ts';
-import type { Way } from './registration-modes.ts';
 import { RichText } from '../../components/rich-text.tsx';
 import { Asked } from '../../components/query.tsx';
 import { site } from '../../model/site.ts';
+import type { About } from './operations.generated.ts';
+import { aboutQuery } from './operations.generated.ts';
 import './about.css';
-
-export interface About {
-  readonly name: string;
-  readonly description: string;
-  readonly rules: readonly string[];
-  readonly contact: string;
-  readonly privacy: string;
-  readonly language: string;
-  readonly version: number;
-  readonly joining: Way;
-}
-
-export interface AboutAndRole {
-  readonly about: About;
-  readonly viewerRole: 'OPERATOR' | 'MODERATOR' | null;
-}
-
-export const aboutFields = 'about { name description rules contact privacy language version joining }';
-export const aboutQuery = `{ ${aboutFields} viewerRole }`;
 
 export function AboutPage() {
   return (
     <>
       <Head title={t('About {site}', { site: site.name })} hasBack />
-      <Asked<AboutAndRole> query={aboutQuery}>
+      <Asked query={aboutQuery}>
         {({ about, viewerRole }) => (
           <div class="about">
             <div class="about-lead">
@@ -66,7 +48,7 @@ export function PrivacyPage() {
   return (
     <>
       <Head title={t('Privacy')} hasBack />
-      <Asked<AboutAndRole> query={aboutQuery}>
+      <Asked query={aboutQuery}>
         {({ about }) => (
           <div class="about">
             <Paragraph text={about.privacy} />

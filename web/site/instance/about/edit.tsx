@@ -6,22 +6,18 @@ import { Form } from '../../../ui/form.tsx';
 import { Head } from '../../components/head.tsx';
 import { go } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
-import { aboutFields, aboutQuery, Contact, Paragraph, Rules } from './about.tsx';
-import type { About, AboutAndRole } from './about.tsx';
+import { Contact, Paragraph, Rules } from './about.tsx';
 import { Asked } from '../../components/query.tsx';
 import { identity } from '../../model/site.ts';
-
-const describeSite = `mutation ($input: DescribeSiteInput!) { result: describeSite(input: $input) { ${aboutFields} userErrors { code message } } }`;
-
-interface Described {
-  readonly result: { readonly about: About; readonly userErrors: readonly { readonly code: string; readonly message: string }[] };
-}
+import type { About } from './operations.generated.ts';
+import type { FormValues } from '../../../ui/form.tsx';
+import { describeSiteMutation, aboutQuery } from './operations.generated.ts';
 
 export function EditSite() {
   return (
     <>
       <Head title={t('Edit the site')} hasBack />
-      <Asked<AboutAndRole> query={aboutQuery}>
+      <Asked query={aboutQuery}>
         {({ about, viewerRole }) =>
           viewerRole === 'OPERATOR' ? (
             <Editor about={about} />
@@ -38,10 +34,11 @@ function Editor({ about }: { readonly about: About }) {
   /** What another operator has saved meanwhile. It is shown below, and nothing that was typed is lost. */
   const [newer, setNewer] = useState<About>();
   const [chosen, choose] = useState(about.version === 0 ? language : about.language);
-  const save = async ({ rules = '', ...texts }: Readonly<Record<string, string>>) => {
+  const save = async ({ name = '', description = '', rules = '', contact = '', privacy = '' }: FormValues) => {
     // Pasted rules bring numbers of their own.
     const lines = rules.split('\n').map((line) => line.replace(/^\s*(?:\d+[.)]|[-*•])\s+/, ''));
-    const { result } = await ask<Described>(describeSite, { input: { ...texts, rules: lines, version: (newer ?? about).version } });
+    const input = { name, description, contact, privacy, language: chosen, rules: lines, version: (newer ?? about).version };
+    const { result } = await ask(describeSiteMutation, { input });
     const [refusal] = result.userErrors;
     identity.value = result.about;
     if (!refusal) return go('/about');

@@ -2,14 +2,15 @@ import { useEffect, useState } from 'preact/hooks';
 import { to } from '../../../base/urls.ts';
 import { ask } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
-import type { AboutAndRole } from './about.tsx';
 import { site } from '../../model/site.ts';
+import type { Role } from './operations.generated.ts';
+import { viewerRoleQuery } from './operations.generated.ts';
 
 /** Among the settings, where phones reach it too. */
 export function SiteSettings() {
-  const [role, setRole] = useState<AboutAndRole['viewerRole']>(null);
+  const [role, setRole] = useState<Role | null>(null);
   useEffect(() => {
-    void ask<Pick<AboutAndRole, 'viewerRole'>>('{ viewerRole }').then(
+    void ask(viewerRoleQuery).then(
       ({ viewerRole }) => setRole(viewerRole),
       () => undefined,
     );

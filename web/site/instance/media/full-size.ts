@@ -1,7 +1,7 @@
 import PhotoSwipe from 'photoswipe';
 import { cover } from '../../../base/overlays.ts';
 import { t } from '../../../base/texts.ts';
-import type { Media } from '../../model/types.ts';
+import type { Media } from '../../model/fragments.generated.ts';
 import 'photoswipe/style.css';
 import './full-size.css';
 

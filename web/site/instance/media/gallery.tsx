@@ -4,8 +4,8 @@ import { connection } from '../../../base/live.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { say } from '../../../ui/toast.tsx';
-import type { Media } from '../../model/types.ts';
 import { isForNewTab } from '../../navigation/router.ts';
+import type { Media } from '../../model/fragments.generated.ts';
 import './gallery.css';
 
 /** Width by height. A single picture keeps its shape between these; panoramas and long screenshots are cut. */

@@ -15,11 +15,11 @@ import { Gallery } from '../../instance/media/gallery.tsx';
 import { report } from '../../model/report-target.ts';
 import { RichText } from '../../components/rich-text.tsx';
 import type { Chat } from './chat.ts';
-import { documents } from './documents.ts';
-import type { Conversation, Message } from './documents.ts';
 import { isGroup, namesOf } from './members.tsx';
 import { forget, sendAgain, unsent } from './unsent.ts';
 import type { Unsent } from './unsent.ts';
+import type { Message, Conversation } from './operations.generated.ts';
+import { unlikeMessageMutation, likeMessageMutation, deleteMessageMutation } from './operations.generated.ts';
 
 /** After so long a silence, the time is shown again. */
 const pauseMs = 20 * 60_000;
@@ -36,7 +36,7 @@ export function Bubbles({ chat, about }: { readonly chat: Chat; readonly about: 
   const hasArrived = ({ commandId, after, refusal }: Unsent) =>
     !refusal && lastOwn && lastOwn.number > after && lastOwn.text === draftOf(commandId).text.trim();
   const remove = async ({ id }: Message) => {
-    await mutate(documents.delete, { id });
+    await mutate(deleteMessageMutation, { id });
     chat.remove(id);
     setDoomed(undefined);
   };
@@ -98,7 +98,7 @@ function Bubble({ message, isRequest, onChange, onDelete }: BubbleProps) {
   const label = isOwn ? t('Delete the message') : t('Report');
   const onReport = () => report({ messageId: id, author: sender.handle }, t('Show this one message to the moderators'));
   const toggleLike = () =>
-    void mutate<{ message: Message | null }>(viewerLikes ? documents.unlike : documents.like, { id }).then(
+    void mutate(viewerLikes ? unlikeMessageMutation : likeMessageMutation, { id }).then(
       (result) => result.message && onChange(result.message),
       (error: ApiError) => say(error.message),
     );

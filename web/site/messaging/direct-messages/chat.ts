@@ -3,10 +3,9 @@ import { ask } from '../../../base/api.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
 import { keepPerson } from '../../model/users.ts';
-import type { Page } from '../../model/types.ts';
-import { documents } from './documents.ts';
-import type { Conversation, Message } from './documents.ts';
 import { taken } from './unsent.ts';
+import type { MessageChangesSubscription, Message, Conversation } from './operations.generated.ts';
+import { messageChangesSubscription, conversationQuery } from './operations.generated.ts';
 
 /** One of the two. */
 export interface Named {
@@ -14,14 +13,7 @@ export interface Named {
   readonly with?: readonly string[];
 }
 
-interface Change {
-  readonly conversation: Conversation | null;
-  readonly message: Message | null;
-  readonly updated: Message | null;
-  readonly deletedId: string | null;
-}
-
-type Loaded = Conversation & { readonly messages: Page<{ readonly node: Message }> };
+type Change = MessageChangesSubscription['change'];
 
 export type Chat = ReturnType<typeof createChat>;
 
@@ -51,7 +43,7 @@ export function createChat(named: Named) {
   }
 
   async function load(after: string | null): Promise<void> {
-    const { conversation } = await ask<{ conversation: Loaded | null }>(documents.conversation, { ...named, after });
+    const { conversation } = await ask(conversationQuery, { ...named, after });
     batch(() => {
       [about.value, problem.value] = [conversation, ''];
       if (conversation === null) return;
@@ -89,8 +81,8 @@ export function createChat(named: Named) {
     follow(): () => void {
       reload();
       const ends = [
-        subscribe<{ change: Change }>({
-          query: documents.changes,
+        subscribe({
+          query: messageChangesSubscription,
           onNext: ({ change }) => inTurn(() => apply(change)),
           onRefused: complain,
         }),

@@ -16,11 +16,11 @@ import { Empty } from '../../components/empty.tsx';
 import { Bubbles } from './bubbles.tsx';
 import { createChat } from './chat.ts';
 import type { Chat, Named } from './chat.ts';
-import { documents } from './documents.ts';
-import type { Conversation } from './documents.ts';
 import { AboutRequests, UnavailableAvatar, WhoReads, isGroup, titleOf } from './members.tsx';
 import { sendDraft } from './unsent.ts';
 import { WritingBar } from './writing-bar.tsx';
+import type { Conversation } from './operations.generated.ts';
+import { muteConversationMutation, markConversationReadMutation, archiveConversationMutation } from './operations.generated.ts';
 
 /** So near to the end, one sees the newest message. */
 const nearEndPixels = 80;
@@ -116,7 +116,7 @@ const complain = ({ message }: ApiError) => say(message);
 function itemsOf(about: Conversation, newest: string | undefined): MenuItem[] {
   const { id, muted, others } = about;
   const archive = async () => {
-    await send(documents.archive, { input: { id, upTo: newest } });
+    await send(archiveConversationMutation, { input: { id, upTo: newest } });
     go('/messages', { replace: true });
     say(t('Archived. To find it again, write to the same people.'));
   };
@@ -124,7 +124,7 @@ function itemsOf(about: Conversation, newest: string | undefined): MenuItem[] {
     {
       icon: 'bell',
       text: muted ? t('Unmute conversation') : t('Mute conversation'),
-      run: () => void send(documents.mute, { id, muted: !muted }).catch(complain),
+      run: () => void send(muteConversationMutation, { id, muted: !muted }).catch(complain),
     },
     { icon: 'leave', text: t('Archive'), run: () => void archive().catch(complain) },
   ];
@@ -139,7 +139,7 @@ function itemsOf(about: Conversation, newest: string | undefined): MenuItem[] {
 function useReadMark(id: string, upTo: string | undefined): void {
   useEffect(() => {
     const mark = () => {
-      if (upTo && !document.hidden) void send(documents.markRead, { input: { id, upTo } }).catch(() => undefined);
+      if (upTo && !document.hidden) void send(markConversationReadMutation, { input: { id, upTo } }).catch(() => undefined);
     };
     mark();
     document.addEventListener('visibilitychange', mark);

@@ -11,18 +11,18 @@ import { PagedList } from '../../components/paged-list.tsx';
 import { Face } from '../../components/user-avatar.tsx';
 import { useHistoryState } from '../../navigation/use-history-state.ts';
 import { Empty } from '../../components/empty.tsx';
-import { documents } from './documents.ts';
-import type { Listed } from './documents.ts';
 import { unreadIn } from '../../model/unread.ts';
 import { AboutRequests, UnavailableAvatar, WhoReads, isGroup, titleOf } from './members.tsx';
 import { Recipients } from './recipients.tsx';
 import { unsent } from './unsent.ts';
+import type { ListedConversation } from './operations.generated.ts';
+import { conversationsQuery } from './operations.generated.ts';
 
 export function Inbox() {
   const [requests, setRequests] = useHistoryState('requests', false);
   const [isChoosing, setChoosing] = useState(false);
   const counts = unreadIn.value;
-  const list = useMemo(() => createPaged(documents.list, { requests }, read), [requests]);
+  const list = useMemo(() => createPaged(conversationsQuery, { requests }, read), [requests]);
   useEffect(() => void list.startAgain(), [list, counts]);
   return (
     <>
@@ -53,12 +53,12 @@ export function Inbox() {
   );
 }
 
-function read({ node }: { readonly cursor: string; readonly node: Listed }): Listed {
+function read({ node }: { readonly node: ListedConversation }): ListedConversation {
   node.others.forEach(keepPerson);
   return node;
 }
 
-function Row(conversation: Listed) {
+function Row(conversation: ListedConversation) {
   const { id, others, unavailableCount, unread, muted, lastMessage: last } = conversation;
   const size = isGroup(conversation) ? 's' : 'm';
   const who = last && (isViewer(last.sender.handle) ? t('You') : isGroup(conversation) && last.sender.name);

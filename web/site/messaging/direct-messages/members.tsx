@@ -2,7 +2,7 @@ import { directionOf } from '../../../../src/i18n/text.ts';
 import { language, locale, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import type { PersonName } from '../../model/types.ts';
-import type { Conversation } from './documents.ts';
+import type { Conversation } from './operations.generated.ts';
 
 type Members = Pick<Conversation, 'others' | 'unavailableCount'>;
 

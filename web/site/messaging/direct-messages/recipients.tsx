@@ -4,14 +4,14 @@ import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Icon } from '../../../ui/icon.tsx';
-import { queries } from '../../model/documents.ts';
 import { keepPerson } from '../../model/users.ts';
-import type { Page, Person } from '../../model/types.ts';
 import { isViewer } from '../../model/viewer.ts';
 import { Face } from '../../components/user-avatar.tsx';
 import { go } from '../../navigation/router.ts';
-import { documents } from './documents.ts';
 import { pathToWrite } from './unread.ts';
+import type { Person } from '../../model/fragments.generated.ts';
+import { expectType } from '../../../base/operation.ts';
+import { searchRecipientsQuery, followedRecipientsQuery } from './operations.generated.ts';
 
 const othersMax = 7;
 const typingMs = 150;
@@ -79,7 +79,11 @@ export function Recipients({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-type Found = { readonly page: Page<{ readonly node: Person }> };
+async function findRecipients(text: string, signal: AbortSignal): Promise<Person[]> {
+  if (text) return (await ask(searchRecipientsQuery, { text }, signal)).search.edges.map(({ node }) => expectType(node, 'User'));
+  const { viewer } = await ask(followedRecipientsQuery, {}, signal);
+  return viewer?.following.edges.map(({ node }) => node) ?? [];
+}
 
 /** Without a text, whom one follows. Never those of an earlier text: Enter would choose the wrong person. */
 function usePeople(text: string): { readonly people?: readonly Person[]; readonly problem?: string } {
@@ -87,10 +91,7 @@ function usePeople(text: string): { readonly people?: readonly Person[]; readonl
   useEffect(() => {
     const stop = new AbortController();
     const find = async () => {
-      const { page } = text
-        ? await ask<Found>(queries.searchPeople, { text, first: 6 }, stop.signal)
-        : (await ask<{ viewer: Found }>(documents.followed, {}, stop.signal)).viewer;
-      const people = page.edges.map(({ node }) => node);
+      const people = await findRecipients(text, stop.signal);
       people.forEach(keepPerson);
       setFound({ text, people });
     };

@@ -2,8 +2,8 @@ import { effect } from '@preact/signals';
 import { ask, token } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
 import { noUnreadConversations, unreadIn } from '../../model/unread.ts';
-
-const counting = '{ conversations: unreadConversations requests: unreadConversations(requests: true) privacy { strangersApart } }';
+import { anyMessageChangeSubscription } from './unread.generated.ts';
+import { unreadConversationsQuery } from '../../model/operations.generated.ts';
 
 export const pathToWrite = (handles: readonly string[]) => `/messages/with?people=${handles.join()}`;
 
@@ -16,12 +16,12 @@ effect(() => {
   let [last, isQueued] = [Promise.resolve(), false];
   const count = async () => {
     isQueued = false;
-    const found = await ask<typeof noUnreadConversations>(counting).catch(() => undefined);
+    const found = await ask(unreadConversationsQuery).catch(() => undefined);
     if (found && asking === token.peek()) unreadIn.value = found;
   };
   const onNext = () => {
     if (!isQueued) last = last.then(count);
     isQueued = true;
   };
-  return subscribe({ query: 'subscription { messageChanges { deletedId } }', onNext });
+  return subscribe({ query: anyMessageChangeSubscription, onNext });
 });

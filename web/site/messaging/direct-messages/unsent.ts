@@ -7,8 +7,8 @@ import { draftOf, isEmpty, keepDraft } from '../../model/drafts.ts';
 import { hasWritten, throwAway } from '../../model/outbox.ts';
 import { upload, uploadAgain, uploadOf } from '../../instance/media/uploads.ts';
 import { viewer } from '../../model/viewer.ts';
-import { documents } from './documents.ts';
-import type { Message } from './documents.ts';
+import type { Message } from './operations.generated.ts';
+import { sendMessageMutation } from './operations.generated.ts';
 
 // A message that is on its way stays a draft, under its `commandId`. So it survives a reload with its pictures, arrives once, and goes with a log-out.
 
@@ -89,7 +89,7 @@ async function deliver(one: Unsent): Promise<void> {
   });
   if (media.length < pictures.length) return;
   const input = { ...(to ? { to } : { conversationId }), text: text.trim(), media, commandId };
-  const { message } = await send<{ message: Message | null }>(documents.send, { input });
+  const { message } = await send(sendMessageMutation, { input });
   batch(() => {
     if (message) taken.value = { conversationId, message };
     forget(one);

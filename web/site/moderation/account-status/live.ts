@@ -1,10 +1,10 @@
 import { effect, signal, untracked } from '@preact/signals';
 import { ask, token } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
-import type { Role } from '../../identity/roles/role.ts';
 import { unreadStanding } from '../../model/unread.ts';
 import { pass } from '../../model/suspension-pass.ts';
 import { role } from '../../identity/roles/role.ts';
+import { roleAndNoticesQuery, queueLengthQuery, accountStatusChangesSubscription } from './live.generated.ts';
 
 // Keeps the viewer's role and the moderation counters up to date on every page.
 
@@ -15,8 +15,8 @@ async function loadNews(): Promise<void> {
   const asking = token.peek();
   if (asking === null || document.hidden) return;
   try {
-    const news = await ask<{ viewerRole: Role; unreadStanding: number }>('{ viewerRole unreadStanding }');
-    const desk = news.viewerRole && (await ask<{ moderation: { waiting: number } }>('{ moderation { waiting } }'));
+    const news = await ask(roleAndNoticesQuery);
+    const desk = news.viewerRole && (await ask(queueLengthQuery));
     if (asking !== token.peek()) return;
     [role.value, unreadStanding.value, waiting.value] = [news.viewerRole, news.unreadStanding, desk?.moderation.waiting ?? 0];
   } catch {
@@ -29,8 +29,8 @@ effect(() => {
   if (token.value === null) return undefined;
   void loadNews();
   return untracked(() =>
-    subscribe<{ change: { unread: number } }>({
-      query: 'subscription { change: standingChanges { unread } }',
+    subscribe({
+      query: accountStatusChangesSubscription,
       onNext({ change: { unread } }) {
         // The new entry may have given or removed a role.
         if (unread > unreadStanding.peek()) void loadNews();

@@ -6,11 +6,11 @@ import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
 import { leadsTo } from '../../navigation/router.ts';
-import { documents } from '../record/documents.ts';
-import type { Entry } from '../record/documents.ts';
 import { unreadStanding } from '../../model/unread.ts';
+import type { UnreadNoticesQuery } from './operations.generated.ts';
+import { unreadNoticesQuery } from './operations.generated.ts';
 
-type Notice = Pick<Entry, 'id' | 'at' | 'kind' | 'measures' | 'rule' | 'words'> & { readonly post: { readonly isMessage: boolean } | null };
+type Notice = UnreadNoticesQuery['standing']['unread'][number];
 
 /** Unread warnings and other decisions stay at the top of the notifications until the user opens their account status. */
 export function ModerationNotices() {
@@ -19,7 +19,7 @@ export function ModerationNotices() {
   useEffect(() => {
     if (unread === 0) return setNotices([]);
     const stop = new AbortController();
-    ask<{ standing: { unread: Notice[] } }>(documents.notices, {}, stop.signal).then(
+    ask(unreadNoticesQuery, {}, stop.signal).then(
       ({ standing }) => setNotices(standing.unread),
       // The floating link still leads to them.
       () => undefined,

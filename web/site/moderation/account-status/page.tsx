@@ -14,13 +14,13 @@ import { Head } from '../../components/head.tsx';
 import { go } from '../../navigation/router.ts';
 import { Asked } from '../../components/query.tsx';
 import type { Reload } from '../../components/query.tsx';
-import { documents } from '../record/documents.ts';
-import type { Entry, Standing } from '../record/documents.ts';
 import { pass } from '../../model/suspension-pass.ts';
 import { unreadStanding } from '../../model/unread.ts';
 import { Handle, Words, WordsField } from '../evidence/text.tsx';
 import { RecordEntry } from '../record/entry.tsx';
-import type { Entered } from '../evidence/text.tsx';
+import type { AccountStatusQuery } from './operations.generated.ts';
+import type { FormValues } from '../../../ui/form.tsx';
+import { markNoticesReadMutation, deleteSuspendedAccountMutation, appealMutation, accountStatusQuery } from './operations.generated.ts';
 
 /** What moderators have told the viewer. It is the only page of the suspended. */
 export function StandingPage() {
@@ -32,18 +32,18 @@ export function StandingPage() {
   return (
     <>
       <Head title={t('Your standing')} hasBack />
-      <Asked<{ standing: Standing }> query={documents.standing} variables={{ pass: pass.value }}>
+      <Asked query={accountStatusQuery} variables={{ pass: pass.value }}>
         {({ standing }, reload) => <Told standing={standing} reload={reload} />}
       </Asked>
     </>
   );
 }
 
-function Told({ standing, reload }: { readonly standing: Standing; readonly reload: Reload }) {
+function Told({ standing, reload }: { readonly standing: AccountStatusQuery['standing']; readonly reload: Reload }) {
   const { handle, limited, suspended, history, reports } = standing;
   useEffect(() => {
     if (!suspended)
-      ask(documents.markRead).then(
+      ask(markNoticesReadMutation).then(
         () => (unreadStanding.value = 0),
         () => undefined,
       );
@@ -54,7 +54,7 @@ function Told({ standing, reload }: { readonly standing: Standing; readonly relo
       <p class="mod-hint">{suspended ? t('Your account is suspended. You can read why, appeal, or delete it.') : reach}</p>
       {history.map((entry) => (
         <RecordEntry key={entry.id} entry={entry} where="standing">
-          {entry.appealable && <AppealButton entry={entry} reload={reload} />}
+          {entry.appealable && entry.decisionId && <AppealButton decisionId={entry.decisionId} reload={reload} />}
         </RecordEntry>
       ))}
       {reports.length > 0 && <h2>{t('Your reports')}</h2>}
@@ -72,10 +72,10 @@ function Told({ standing, reload }: { readonly standing: Standing; readonly relo
   );
 }
 
-function AppealButton({ entry: { decisionId }, reload }: { readonly entry: Entry; readonly reload: Reload }) {
+function AppealButton({ decisionId, reload }: { readonly decisionId: string; readonly reload: Reload }) {
   const [isOpen, setOpen] = useState(false);
-  const appeal = async ({ words }: Entered) => {
-    await mutate(documents.appeal, { decisionId, words, pass: pass.peek() });
+  const appeal = async ({ words = '' }: FormValues) => {
+    await mutate(appealMutation, { decisionId, words, pass: pass.peek() });
     setOpen(false);
     await reload();
   };
@@ -98,7 +98,7 @@ function AppealButton({ entry: { decisionId }, reload }: { readonly entry: Entry
 function Leave({ handle }: { readonly handle: string }) {
   const [isAsking, setAsking] = useState(false);
   const leave = async () => {
-    await mutate(documents.deleteSuspendedAccount, { pass: pass.peek() });
+    await mutate(deleteSuspendedAccountMutation, { pass: pass.peek() ?? '' });
     throwAllAway(handle);
     go('/', { replace: true });
     say(t('Your account is deleted. Fly well.'));

@@ -7,28 +7,28 @@ import { mutate, send } from '../../model/mutate.ts';
 import { withProof } from '../../identity/accounts/reauthentication.tsx';
 import { copy } from '../../components/clipboard.ts';
 import type { Reload } from '../../components/query.tsx';
-import { documents } from '../record/documents.ts';
-import type { Person } from '../record/documents.ts';
 import { Handle } from '../evidence/text.tsx';
+import type { ModeratedUser } from '../evidence/fragments.generated.ts';
+import { setModeratorMutation, giveResetLinkMutation } from './operations.generated.ts';
 
 export function Account({
   person,
   isOperator,
   reload,
 }: {
-  readonly person: Person;
+  readonly person: ModeratedUser;
   readonly isOperator: boolean;
   readonly reload: Reload;
 }) {
   const { handle, role, suspended } = person;
   const [link, setLink] = useState<string>();
   const makeLink = async () => {
-    const made = await withProof(() => send<{ url: string }>(documents.giveResetLink, { input: { handle } }));
-    setLink(made?.url);
+    const made = await withProof(() => send(giveResetLinkMutation, { input: { handle } }));
+    setLink(made?.url ?? undefined);
     await reload();
   };
   const setRole = () =>
-    mutate(documents.setModerator, { handle, moderator: role === null }).then(reload, (error: Error) => say(error.message));
+    mutate(setModeratorMutation, { handle, moderator: role === null }).then(reload, (error: Error) => say(error.message));
   return (
     <div class="mod-row mod-foot">
       {role === null && !suspended && (

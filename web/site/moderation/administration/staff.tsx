@@ -5,14 +5,13 @@ import { HandleField } from '../../../ui/handle-field.tsx';
 import { isViewer } from '../../model/viewer.ts';
 import { go } from '../../navigation/router.ts';
 import { Asked } from '../../components/query.tsx';
-import { documents } from '../record/documents.ts';
-import type { Person } from '../record/documents.ts';
 import { casePath, role } from '../../identity/roles/role.ts';
 import { Who } from '../evidence/evidence.tsx';
+import { staffQuery } from './operations.generated.ts';
 
 export function People() {
   return (
-    <Asked<{ moderation: { staff: Person[] } }> query={documents.staff} forbidden={t('This page is for moderators')}>
+    <Asked query={staffQuery} forbidden={t('This page is for moderators')}>
       {({ moderation: { staff } }) => (
         <>
           <Form submit={t('Look up')} onSubmit={async ({ handle = '' }) => go(casePath(handle.trim()))}>

@@ -10,24 +10,17 @@ import { Head } from '../../components/head.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { Asked } from '../../components/query.tsx';
 import type { Reload } from '../../components/query.tsx';
-import { documents } from '../record/documents.ts';
-import type { Case, ProfilePictures } from '../record/documents.ts';
-import type { Role } from '../../identity/roles/role.ts';
 import { Decide } from '../decisions/decide.tsx';
 import { Handle, Words, WordsField } from '../evidence/text.tsx';
 import { Quoted, Who } from '../evidence/evidence.tsx';
 import { RecordEntry } from '../record/entry.tsx';
 import { Account } from '../administration/account-actions.tsx';
+import type { Case } from './operations.generated.ts';
+import { makeNoteMutation, lookAtCaseMutation, caseQuery } from './operations.generated.ts';
 
 interface Named {
   readonly handle: string;
   readonly postId: string | null;
-}
-
-interface Answer {
-  readonly viewerRole: Role;
-  readonly about: { readonly rules: readonly string[] };
-  readonly moderation: { readonly case: Case | null };
 }
 
 /** One post or person: the evidence, the decision, and what was before. */
@@ -36,7 +29,7 @@ export function CasePage({ handle, postId }: Named) {
   return (
     <>
       <Head title={t('Moderation')} hasBack />
-      <Asked<Answer> query={documents.case} forbidden={t('This page is for moderators')} variables={{ handle, postId }}>
+      <Asked query={caseQuery} forbidden={t('This page is for moderators')} variables={{ handle, postId }}>
         {({ viewerRole, about, moderation: { case: found } }, reload) =>
           found === null ? (
             <Empty title={missing} />
@@ -99,7 +92,7 @@ function Reported({ person, post, above, quoted, profiles, reports }: Case) {
   );
 }
 
-function Pictures({ avatar, header }: ProfilePictures) {
+function Pictures({ avatar, header }: Pick<Case['person'], 'avatar' | 'header'>) {
   return (
     <div class="mod-row mod-profile-pictures">
       {avatar && <img src={avatar.url} alt={t('Avatar')} width={160} height={160} loading="lazy" />}
@@ -130,7 +123,7 @@ function AlsoLooking(named: Named) {
   useEffect(() => {
     const look = () => {
       if (!document.hidden)
-        ask<{ lookAtCase: string[] }>(documents.look, named).then(
+        ask(lookAtCaseMutation, named).then(
           ({ lookAtCase }) => setOthers(lookAtCase),
           () => undefined,
         );
@@ -159,7 +152,7 @@ function History({ person: { handle, history, deleted }, reload }: { readonly pe
         <RecordEntry key={entry.id} entry={entry} where="case" />
       ))}
       {!deleted && (
-        <Form submit={t('Add the note')} kind="" onSubmit={({ words }) => mutate(documents.makeNote, { handle, words }).then(reload)}>
+        <Form submit={t('Add the note')} kind="" onSubmit={({ words = '' }) => mutate(makeNoteMutation, { handle, words }).then(reload)}>
           <WordsField label={t('Note')} hint={t('Only moderators read it.')} required />
         </Form>
       )}

@@ -5,36 +5,25 @@ import { Time } from '../../../ui/time.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { Asked } from '../../components/query.tsx';
 import type { Reload } from '../../components/query.tsx';
-import { documents } from '../record/documents.ts';
-import type { Appeal, QueuedCase } from '../record/documents.ts';
 import { casePath } from '../../identity/roles/role.ts';
 import { waiting } from '../account-status/live.ts';
 import { Handle, Words } from '../evidence/text.tsx';
 import { Who } from '../evidence/evidence.tsx';
 import { AppealCard } from '../decisions/appeal-card.tsx';
+import type { QueuedCase, QueueQuery } from './operations.generated.ts';
+import { queueQuery } from './operations.generated.ts';
 
-interface Queued {
-  readonly waiting: number;
-  readonly cases: readonly QueuedCase[];
-  readonly appeals: readonly Appeal[];
-}
-
-type Application = Readonly<Record<'id' | 'handle' | 'reason' | 'createdAt', string>>;
-
-interface QueueData {
-  readonly moderation: Queued;
-  readonly applications: readonly Application[];
-}
+type Application = QueueQuery['applications'][number];
 
 export function Queue() {
   return (
-    <Asked<QueueData> query={documents.queue} forbidden={t('This page is for moderators')}>
+    <Asked query={queueQuery} forbidden={t('This page is for moderators')}>
       {(data, reload) => <Lists {...data} reload={reload} />}
     </Asked>
   );
 }
 
-function Lists({ moderation: queued, applications, reload }: QueueData & { readonly reload: Reload }) {
+function Lists({ moderation: queued, applications, reload }: QueueQuery & { readonly reload: Reload }) {
   const { cases, appeals } = queued;
   // The list and the number in the rail keep each other fresh.
   useEffect(() => {

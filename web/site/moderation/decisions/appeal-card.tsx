@@ -8,19 +8,20 @@ import { Time } from '../../../ui/time.tsx';
 import { say } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import type { Reload } from '../../components/query.tsx';
-import { documents } from '../record/documents.ts';
-import type { Appeal } from '../record/documents.ts';
 import { casePath } from '../../identity/roles/role.ts';
 import { RecordEntry } from '../record/entry.tsx';
 import { Words, WordsField } from '../evidence/text.tsx';
-import type { Entered } from '../evidence/text.tsx';
+import type { Appeal } from './operations.generated.ts';
+import type { FormValues } from '../../../ui/form.tsx';
+import { answerAppealMutation } from './operations.generated.ts';
 
 export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readonly reload: Reload }) {
   const [granted, setGranted] = useState<boolean>();
   const { handle, decisionId, measures } = appeal.decision;
-  const answer = async ({ words }: Entered) => {
+  const answer = async ({ words }: FormValues) => {
+    if (decisionId === null || granted === undefined) return;
     try {
-      await mutate(documents.answerAppeal, { handle, decisionId, granted, words });
+      await mutate(answerAppealMutation, { handle, decisionId, granted, words });
       say(granted ? t('Decision taken back') : t('Decision kept'));
     } catch (error) {
       if ((error as ApiError).code !== 'already-decided') throw error;

@@ -7,11 +7,12 @@ import { say } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { go } from '../../navigation/router.ts';
 import type { Reload } from '../../components/query.tsx';
-import { documents } from '../record/documents.ts';
-import type { Case, Measure } from '../record/documents.ts';
 import { RecordEntry } from '../record/entry.tsx';
 import { WordsField } from '../evidence/text.tsx';
-import type { Entered } from '../evidence/text.tsx';
+import type { Case } from '../cases/operations.generated.ts';
+import type { FormValues } from '../../../ui/form.tsx';
+import type { Measure } from './operations.generated.ts';
+import { decideMutation } from './operations.generated.ts';
 
 const verbs = {
   MESSAGE: 'Send a message',
@@ -42,10 +43,10 @@ export function Decide({ found, rules, reload }: { readonly found: Case; readonl
   const measures = offered.filter((measure) => ticked.includes(measure));
   const meanwhile = person.history.find(({ kind, decisionId }) => kind === 'DECISION' && decisionId === person.lastDecision);
 
-  const decide = async ({ rule, words, hours }: Entered) => {
+  const decide = async ({ rule, words, hours }: FormValues) => {
     const about = { handle: person.handle, postId: post?.postId, seen: person.lastDecision };
     try {
-      await mutate(documents.decide, { ...about, measures, rule, words, hours: Number(hours) || null });
+      await mutate(decideMutation, { ...about, measures, rule, words, hours: Number(hours) || null });
     } catch (error) {
       if ((error as ApiError).code === 'already-decided') await reload();
       throw error;

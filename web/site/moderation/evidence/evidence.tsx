@@ -2,10 +2,10 @@ import { to } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Avatar } from '../../../ui/avatar.tsx';
 import { fullTime, Time } from '../../../ui/time.tsx';
-import type { Evidence, Person } from '../record/documents.ts';
 import { Handle, Words } from './text.tsx';
+import type { ModeratedUser, Evidence } from './fragments.generated.ts';
 
-export function Who({ person }: { readonly person: Person }) {
+export function Who({ person }: { readonly person: ModeratedUser }) {
   const { handle, name, role, limited, suspended, deleted } = person;
   return (
     <div class="mod-who">

@@ -1,7 +1,5 @@
 import './moderation.css';
 
-export type Entered = Readonly<Record<string, string>>;
-
 export function Handle({ of }: { readonly of: string }) {
   return (
     <bdi dir="ltr" translate={false}>

@@ -4,10 +4,10 @@ import { to } from '../../../base/urls.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { fullTime, Time } from '../../../ui/time.tsx';
 import { isViewer } from '../../model/viewer.ts';
-import type { Entry } from './documents.ts';
 import { casePath } from '../../identity/roles/role.ts';
 import { Handle, Words } from '../evidence/text.tsx';
 import { Quoted } from '../evidence/evidence.tsx';
+import type { Entry } from './operations.generated.ts';
 
 interface EntryProps {
   readonly entry: Entry;

@@ -2,14 +2,15 @@ import { useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Empty } from '../../components/empty.tsx';
 import { Asked } from '../../components/query.tsx';
-import { documents, recordPageSize } from './documents.ts';
-import type { Entry } from './documents.ts';
 import { RecordEntry } from './entry.tsx';
+import { recordQuery } from './operations.generated.ts';
+
+const recordPageSize = 30;
 
 export function RecordPage({ after }: { readonly after?: string }) {
   const [goesOn, setGoesOn] = useState(false);
   return (
-    <Asked<{ moderation: { record: Entry[] } }> query={documents.record} forbidden={t('This page is for moderators')} variables={{ after }}>
+    <Asked query={recordQuery} forbidden={t('This page is for moderators')} variables={{ first: recordPageSize, after }}>
       {({ moderation: { record } }) => (
         <>
           {record.length === 0 && !after && <Empty title={t('Nothing so far')} />}

@@ -2,17 +2,18 @@ import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { say } from '../../../ui/toast.tsx';
-import { mutations } from '../../model/documents.ts';
 import { mutate } from '../../model/mutate.ts';
 import { neverSuggest } from './reported-users.ts';
 import { reporting } from '../../model/report-target.ts';
+import type { FormValues } from '../../../ui/form.tsx';
+import { reportMutation } from './operations.generated.ts';
 
 export function ReportDialog() {
   const { value } = reporting;
   if (!value) return null;
   const close = () => (reporting.value = null);
-  const send = async ({ reason }: Readonly<Record<string, string>>) => {
-    await mutate(mutations.report, { ...value.about, reason });
+  const send = async ({ reason = '' }: FormValues) => {
+    await mutate(reportMutation, { ...value.about, reason });
     neverSuggest('messageId' in value.about ? { handle: value.about.author } : value.about);
     close();
     say(t('Thank you. Those who run this place will look at it.'));

@@ -2,20 +2,17 @@ import { fold } from '../../../../../src/text/fold.ts';
 import { ask } from '../../../../base/api.ts';
 import { locale, t } from '../../../../base/texts.ts';
 import { keepPerson } from '../../../model/users.ts';
-import type { Person } from '../../../model/types.ts';
 import { isViewer } from '../../../model/viewer.ts';
 import type { Begun } from './completion-token.ts';
-import { hashtagsQuery, peopleQuery } from './documents.ts';
+import type { Person } from '../../../model/fragments.generated.ts';
+import { completeMentionQuery, completeHashtagQuery } from '../operations.generated.ts';
+import { expectType } from '../../../../base/operation.ts';
 
 export interface Offer {
   /** What is inserted. */
   readonly text: string;
   readonly note: string;
   readonly handle?: string;
-}
-
-interface Found<Node> {
-  readonly search: { readonly edges: readonly { readonly node: Node }[] };
 }
 
 /** So many fit above the keyboard of a phone. */
@@ -30,10 +27,12 @@ export async function findOffers({ sign, typed }: Begun, answered: string | unde
 
 /** Those of this talk, then as the search ranks them: whom one follows before others. */
 async function people(text: string, answered: string | undefined, signal: AbortSignal): Promise<Offer[]> {
-  type Answer = Found<Person> & { post: { author: Person; othersInTalk: Person[] } | null };
-  const { post, search } = await ask<Answer>(peopleQuery, { text, answered: answered ?? '', first: offersMax + 1 }, signal);
+  const { post, search } = await ask(completeMentionQuery, { text, parentId: answered ?? '', first: offersMax + 1 }, signal);
   const fits = ({ handle, name }: Person) => fold(` ${handle} ${handle.replaceAll('_', ' ')} ${name}`).includes(` ${fold(text)}`);
-  const all = [...(post ? [post.author, ...post.othersInTalk].filter(fits) : []), ...search.edges.map(({ node }) => node)];
+  const all = [
+    ...(post ? [post.author, ...post.othersInTalk].filter(fits) : []),
+    ...search.edges.map(({ node }) => expectType(node, 'User')),
+  ];
   all.forEach(keepPerson);
   return [...new Map(all.map((person) => [person.handle, person])).values()]
     .filter(({ handle, viewerMutes }) => !isViewer(handle) && !viewerMutes)
@@ -42,10 +41,11 @@ async function people(text: string, answered: string | undefined, signal: AbortS
 
 async function hashtags(text: string, signal: AbortSignal): Promise<Offer[]> {
   if (text === '') return [];
-  const { search } = await ask<Found<{ tag: string; postCount: number }>>(hashtagsQuery, { text, first: offersMax }, signal);
-  return search.edges.map(({ node }) => ({
-    text: `#${node.tag}`,
-    note: t('{number} post|{number} posts::{count}', { count: node.postCount, number: node.postCount.toLocaleString(locale) }),
+  const { search } = await ask(completeHashtagQuery, { text, first: offersMax }, signal);
+  const found = search.edges.map(({ node }) => expectType(node, 'Hashtag'));
+  return found.map(({ tag, postCount }) => ({
+    text: `#${tag}`,
+    note: t('{number} post|{number} posts::{count}', { count: postCount, number: postCount.toLocaleString(locale) }),
   }));
 }
 

@@ -32,7 +32,7 @@ export function writeQuote(quote: string): void {
 /** Opens it with what was refused. */
 export function writeAgain(letter: Letter): void {
   rewrite(letter);
-  writing.value = { to: letter.input.inReplyTo, about: letter.commandId };
+  writing.value = { to: letter.input.inReplyTo ?? undefined, about: letter.commandId };
 }
 
 /** Opens it with the draft of an answer, for a post that answers nothing. */

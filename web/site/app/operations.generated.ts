@@ -1,0 +1,19 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { Operation } from '../../base/operation.ts';
+import type { Post } from '../model/fragments.generated.ts';
+import type { Profile } from '../model/fragments.generated.ts';
+import { mediaFragment } from '../model/fragments.generated.ts';
+import { personFragment } from '../model/fragments.generated.ts';
+import { postContentFragment } from '../model/fragments.generated.ts';
+import { postFragment } from '../model/fragments.generated.ts';
+import { profileFragment } from '../model/fragments.generated.ts';
+
+export type ProfileQuery = { readonly user: Profile & { readonly pins: ReadonlyArray<Post> } | null };
+export const profileQuery = (
+  "query($handle:String!){user(handle:$handle){...Profile pins:pinnedPosts{...Post}}}" + profileFragment + postFragment + personFragment + postContentFragment + mediaFragment
+) as Operation<ProfileQuery, { readonly handle: string }>;
+
+export type DashboardAccessQuery = { readonly machineRoom: { readonly __typename: 'MachineRoom' } };
+export const dashboardAccessQuery = (
+  "{machineRoom{__typename}}"
+) as Operation<DashboardAccessQuery, Record<string, never>>;

@@ -1,0 +1,76 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { Operation } from '../../../base/operation.ts';
+import type { PostContent } from '../../model/fragments.generated.ts';
+import { mediaFragment } from '../../model/fragments.generated.ts';
+import { postContentFragment } from '../../model/fragments.generated.ts';
+
+export type EditPostInput = {
+  readonly commandId?: string | null;
+  readonly contentWarning?: string | null;
+  readonly id: string;
+  readonly language?: string | null;
+  readonly media?: ReadonlyArray<MediaInput> | null;
+  readonly poll?: PollEditInput | null;
+  readonly sensitive?: boolean | null;
+  readonly text?: string | null;
+};
+
+export type FocusInput = { readonly x: number; readonly y: number };
+
+export type MediaInput = {
+  readonly description?: string | null;
+  readonly focus?: FocusInput | null;
+  readonly id: string;
+};
+
+export type PollEditInput = { readonly options?: ReadonlyArray<string> | null; readonly seconds?: number | null };
+
+export type PostToEditQuery = {
+  readonly post: {
+    readonly id: string;
+    readonly text: string;
+    readonly contentWarning: string | null;
+    readonly language: string | null;
+    readonly media: ReadonlyArray<{ readonly id: string; readonly previewUrl: string; readonly description: string | null }>;
+    readonly poll: {
+      readonly options: ReadonlyArray<{ readonly text: string }>;
+      readonly ended: boolean;
+      readonly endsAt: string;
+    } | null;
+  } | null;
+};
+export const postToEditQuery = (
+  "query($id:ID!){post(id:$id){id text contentWarning language media{id previewUrl description}poll{options{text}ended endsAt}}}"
+) as Operation<PostToEditQuery, { readonly id: string }>;
+
+export type PostVersionsQuery = {
+  readonly post: {
+    readonly edits: ReadonlyArray<{
+      readonly text: string;
+      readonly contentWarning: string | null;
+      readonly language: string | null;
+      readonly createdAt: string;
+      readonly removedMediaCount: number;
+      readonly pollOptions: ReadonlyArray<string>;
+      readonly media: ReadonlyArray<{ readonly previewUrl: string; readonly description: string | null }>;
+    }>;
+  } | null;
+};
+export const postVersionsQuery = (
+  "query($id:ID!){post(id:$id){edits{text contentWarning language createdAt removedMediaCount pollOptions media{previewUrl description}}}}"
+) as Operation<PostVersionsQuery, { readonly id: string }>;
+
+export type PostChangesSubscription = { readonly post: PostContent };
+export const postChangesSubscription = (
+  "subscription($ids:[ID!]){post:postChanges(ids:$ids){...PostContent}}" + postContentFragment + mediaFragment
+) as Operation<PostChangesSubscription, { readonly ids?: ReadonlyArray<string> | null }>;
+
+export type EditPostMutation = {
+  readonly result: {
+    readonly post: PostContent | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const editPostMutation = (
+  "mutation($input:EditPostInput!){result:editPost(input:$input){post{...PostContent}userErrors{code message}}}" + postContentFragment + mediaFragment
+) as Operation<EditPostMutation, { readonly input: EditPostInput }>;

@@ -1,0 +1,39 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { Operation } from '../../../base/operation.ts';
+import type { Person } from '../../model/fragments.generated.ts';
+import { personFragment } from '../../model/fragments.generated.ts';
+
+export type DeletePostInput = { readonly commandId?: string | null; readonly id: string };
+
+export type CompleteMentionQuery = {
+  readonly post: { readonly author: Person; readonly othersInTalk: ReadonlyArray<Person> } | null;
+  readonly search: {
+    readonly edges: ReadonlyArray<{
+      readonly node: Person & { readonly __typename: 'User' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
+    }>;
+  };
+};
+export const completeMentionQuery = (
+  "query($text:String!$first:Int$parentId:ID!){post(id:$parentId){author{...Person}othersInTalk{...Person}}search(text:$text type:USERS first:$first){edges{node{__typename ...Person}}}}" + personFragment
+) as Operation<CompleteMentionQuery, { readonly text: string; readonly first?: number | null; readonly parentId: string }>;
+
+export type CompleteHashtagQuery = {
+  readonly search: {
+    readonly edges: ReadonlyArray<{
+      readonly node: { readonly __typename: 'Post' } | { readonly __typename: 'User' } | { readonly tag: string; readonly postCount: number } & { readonly __typename: 'Hashtag' };
+    }>;
+  };
+};
+export const completeHashtagQuery = (
+  "query($text:String!$first:Int){search(text:$text type:HASHTAGS first:$first){edges{node{__typename ...on Hashtag{tag postCount}}}}}"
+) as Operation<CompleteHashtagQuery, { readonly text: string; readonly first?: number | null }>;
+
+export type DeletePostMutation = {
+  readonly result: {
+    readonly deletedId: string | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const deletePostMutation = (
+  "mutation($input:DeletePostInput!){result:deletePost(input:$input){deletedId userErrors{code message}}}"
+) as Operation<DeletePostMutation, { readonly input: DeletePostInput }>;

@@ -1,0 +1,48 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { Operation } from '../../../base/operation.ts';
+import type { PageInfo } from '../../model/fragments.generated.ts';
+import type { Post } from '../../model/fragments.generated.ts';
+import type { PostContent } from '../../model/fragments.generated.ts';
+import { mediaFragment } from '../../model/fragments.generated.ts';
+import { pageInfoFragment } from '../../model/fragments.generated.ts';
+import { personFragment } from '../../model/fragments.generated.ts';
+import { postContentFragment } from '../../model/fragments.generated.ts';
+import { postFragment } from '../../model/fragments.generated.ts';
+
+export type RevokeQuoteInput = { readonly commandId?: string | null; readonly id: string };
+
+export type QuoteCountQuery = { readonly post: { readonly quoteCount: number } | null };
+export const quoteCountQuery = (
+  "query($id:ID!){post(id:$id){quoteCount}}"
+) as Operation<QuoteCountQuery, { readonly id: string }>;
+
+export type QuotesQuery = {
+  readonly parent: {
+    readonly page: {
+      readonly edges: ReadonlyArray<{ readonly cursor: string; readonly node: Post }>;
+      readonly pageInfo: PageInfo;
+    };
+  } | null;
+};
+export const quotesQuery = (
+  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:quotes(first:$first after:$after){edges{cursor node{...Post}}pageInfo{...PageInfo}}}}" + postFragment + pageInfoFragment + postContentFragment + personFragment + mediaFragment
+) as Operation<QuotesQuery, { readonly id: string; readonly first?: number | null; readonly after?: string | null }>;
+
+export type RevokeQuoteMutation = {
+  readonly result: {
+    readonly post: PostContent | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const revokeQuoteMutation = (
+  "mutation($input:RevokeQuoteInput!){result:revokeQuote(input:$input){post{...PostContent}userErrors{code message}}}" + postContentFragment + mediaFragment
+) as Operation<RevokeQuoteMutation, { readonly input: RevokeQuoteInput }>;
+
+export type RevokeHiddenQuotesMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const revokeHiddenQuotesMutation = (
+  "mutation($id:ID!){result:revokeHiddenQuotes(id:$id){userErrors{code message}}}"
+) as Operation<RevokeHiddenQuotesMutation, { readonly id: string }>;

@@ -1,0 +1,89 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { Operation } from '../../../base/operation.ts';
+import type { Post } from '../../model/fragments.generated.ts';
+import { mediaFragment } from '../../model/fragments.generated.ts';
+import { personFragment } from '../../model/fragments.generated.ts';
+import { postContentFragment } from '../../model/fragments.generated.ts';
+import { postFragment } from '../../model/fragments.generated.ts';
+
+export type ThreadInput = { readonly commandId?: string | null; readonly id: string };
+
+export type WhoMayAnswer = 'EVERYBODY' | 'FOLLOWED' | 'MENTIONED' | 'NOBODY';
+
+export type WhoMayAnswerInput = {
+  readonly commandId?: string | null;
+  readonly id: string;
+  readonly whoMayAnswer: WhoMayAnswer;
+};
+
+export type ThreadLine = {
+  readonly id: string;
+  readonly parentId: string | null;
+  readonly deleted: boolean;
+  readonly hidden: boolean;
+  readonly viewerMayHide: boolean;
+  readonly viewerMayUnhide: boolean;
+  readonly post: Post | null;
+};
+export const threadLineFragment = "fragment ThreadLine on ThreadLine{id parentId deleted hidden viewerMayHide viewerMayUnhide post{...Post}}";
+
+export type ThreadQuery = {
+  readonly postByUrl: Post & {
+    readonly line: ThreadLine;
+    readonly linesAbove: ReadonlyArray<ThreadLine>;
+    readonly linesBelow: ReadonlyArray<ThreadLine>;
+  } | null;
+};
+export const threadQuery = (
+  "query($url:String!$first:Int!){postByUrl(url:$url){...Post line{...ThreadLine}linesAbove{...ThreadLine}linesBelow(first:$first){...ThreadLine}}}" + postFragment + threadLineFragment + postContentFragment + personFragment + mediaFragment
+) as Operation<ThreadQuery, { readonly url: string; readonly first: number }>;
+
+export type MoreRepliesQuery = { readonly postByUrl: { readonly linesBelow: ReadonlyArray<ThreadLine> } | null };
+export const moreRepliesQuery = (
+  "query($url:String!$first:Int!$after:ID!){postByUrl(url:$url){linesBelow(first:$first after:$after){...ThreadLine}}}" + threadLineFragment + postFragment + postContentFragment + personFragment + mediaFragment
+) as Operation<MoreRepliesQuery, { readonly url: string; readonly first: number; readonly after: string }>;
+
+export type ThreadChangesSubscription = { readonly change: { readonly line: ThreadLine | null } };
+export const threadChangesSubscription = (
+  "subscription($id:ID!){change:threadChanges(id:$id){line{...ThreadLine}}}" + threadLineFragment + postFragment + postContentFragment + personFragment + mediaFragment
+) as Operation<ThreadChangesSubscription, { readonly id: string }>;
+
+export type SetReplyControlMutation = {
+  readonly result: {
+    readonly post: { readonly id: string } | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const setReplyControlMutation = (
+  "mutation($input:WhoMayAnswerInput!){result:setWhoMayAnswer(input:$input){post{id}userErrors{code message}}}"
+) as Operation<SetReplyControlMutation, { readonly input: WhoMayAnswerInput }>;
+
+export type HideReplyMutation = {
+  readonly result: {
+    readonly post: { readonly id: string } | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const hideReplyMutation = (
+  "mutation($input:ThreadInput!){result:hideAnswer(input:$input){post{id}userErrors{code message}}}"
+) as Operation<HideReplyMutation, { readonly input: ThreadInput }>;
+
+export type UnhideReplyMutation = {
+  readonly result: {
+    readonly post: { readonly id: string } | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const unhideReplyMutation = (
+  "mutation($input:ThreadInput!){result:unhideAnswer(input:$input){post{id}userErrors{code message}}}"
+) as Operation<UnhideReplyMutation, { readonly input: ThreadInput }>;
+
+export type HideRepliesOfMutation = {
+  readonly result: {
+    readonly count: number;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const hideRepliesOfMutation = (
+  "mutation($handle:String!){result:hideAnswersOf(handle:$handle){count userErrors{code message}}}"
+) as Operation<HideRepliesOfMutation, { readonly handle: string }>;

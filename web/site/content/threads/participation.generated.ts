@@ -1,0 +1,40 @@
+// Generated from participation.graphql by `npm run generate`. Do not edit.
+import type { Operation } from '../../../base/operation.ts';
+
+export type ThreadInput = { readonly commandId?: string | null; readonly id: string };
+
+export type WhoMayAnswer = 'EVERYBODY' | 'FOLLOWED' | 'MENTIONED' | 'NOBODY';
+
+export type ParticipationQuery = {
+  readonly post: {
+    readonly whoMayAnswer: WhoMayAnswer;
+    readonly viewerMayAnswer: boolean;
+    readonly viewerBeganThread: boolean;
+    readonly viewerLeftThread: boolean;
+    readonly viewerInThread: boolean;
+    readonly othersInTalk: ReadonlyArray<{ readonly id: string; readonly handle: string }>;
+  } | null;
+};
+export const participationQuery = (
+  "query($id:ID!){post(id:$id){whoMayAnswer viewerMayAnswer viewerBeganThread viewerLeftThread viewerInThread othersInTalk{id handle}}}"
+) as Operation<ParticipationQuery, { readonly id: string }>;
+
+export type LeaveThreadMutation = {
+  readonly result: {
+    readonly post: { readonly id: string } | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const leaveThreadMutation = (
+  "mutation($input:ThreadInput!){result:leaveThread(input:$input){post{id}userErrors{code message}}}"
+) as Operation<LeaveThreadMutation, { readonly input: ThreadInput }>;
+
+export type RejoinThreadMutation = {
+  readonly result: {
+    readonly post: { readonly id: string } | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const rejoinThreadMutation = (
+  "mutation($input:ThreadInput!){result:rejoinThread(input:$input){post{id}userErrors{code message}}}"
+) as Operation<RejoinThreadMutation, { readonly input: ThreadInput }>;

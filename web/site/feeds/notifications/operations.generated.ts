@@ -1,0 +1,67 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { Operation } from '../../../base/operation.ts';
+import type { PageInfo } from '../../model/fragments.generated.ts';
+import type { Person } from '../../model/fragments.generated.ts';
+import type { Post } from '../../model/fragments.generated.ts';
+import { mediaFragment } from '../../model/fragments.generated.ts';
+import { pageInfoFragment } from '../../model/fragments.generated.ts';
+import { personFragment } from '../../model/fragments.generated.ts';
+import { postContentFragment } from '../../model/fragments.generated.ts';
+import { postFragment } from '../../model/fragments.generated.ts';
+
+export type NotificationFilter = 'MENTIONS' | 'STRANGERS';
+
+export type NotificationKind = 'CONVERSATION' | 'EDIT' | 'FOLLOW' | 'FOLLOW_REQUEST' | 'LIKE' | 'MENTION' | 'POLL' | 'QUOTE' | 'REPLY' | 'REPOST';
+
+export type NotificationFields = {
+  readonly id: string;
+  readonly kind: NotificationKind;
+  readonly group: string | null;
+  readonly createdAt: string;
+  readonly actor: Person;
+  readonly post: Post | null;
+};
+export const notificationFieldsFragment = "fragment NotificationFields on Notification{id kind group createdAt actor{...Person}post{...Post}}";
+
+export type NotificationsQuery = {
+  readonly page: {
+    readonly edges: ReadonlyArray<{
+      readonly cursor: string;
+      readonly node: NotificationFields & { readonly isNew: boolean };
+    }>;
+    readonly pageInfo: PageInfo;
+  };
+};
+export const notificationsQuery = (
+  "query($only:NotificationFilter$exceptGroups:[String!]$since:Position$first:Int$after:String){page:notifications(only:$only exceptGroups:$exceptGroups first:$first after:$after){edges{cursor node{...NotificationFields isNew(since:$since)}}pageInfo{...PageInfo}}}" + notificationFieldsFragment + pageInfoFragment + personFragment + postFragment + postContentFragment + mediaFragment
+) as Operation<NotificationsQuery, {
+  readonly only?: NotificationFilter | null;
+  readonly exceptGroups?: ReadonlyArray<string> | null;
+  readonly since?: string | null;
+  readonly first?: number | null;
+  readonly after?: string | null;
+}>;
+
+export type NotificationsPositionQuery = { readonly page: { readonly pageInfo: { readonly position: string } } };
+export const notificationsPositionQuery = (
+  "{page:notifications(first:0){pageInfo{position}}}"
+) as Operation<NotificationsPositionQuery, Record<string, never>>;
+
+export type ReadMarkerQuery = { readonly since: string };
+export const readMarkerQuery = (
+  "{since:notificationsReadUpTo}"
+) as Operation<ReadMarkerQuery, Record<string, never>>;
+
+export type NewNotificationsSubscription = { readonly edge: { readonly cursor: string; readonly node: NotificationFields } };
+export const newNotificationsSubscription = (
+  "subscription($after:String$since:Position){edge:notifications(after:$after since:$since){cursor node{...NotificationFields}}}" + notificationFieldsFragment + personFragment + postFragment + postContentFragment + mediaFragment
+) as Operation<NewNotificationsSubscription, { readonly after?: string | null; readonly since?: string | null }>;
+
+export type MarkNotificationsReadMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const markNotificationsReadMutation = (
+  "mutation($upTo:String!){result:markNotificationsRead(upTo:$upTo){userErrors{code message}}}"
+) as Operation<MarkNotificationsReadMutation, { readonly upTo: string }>;

@@ -1,0 +1,66 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { ListedPerson } from '../../model/fragments.generated.ts';
+import type { Operation } from '../../../base/operation.ts';
+import type { PageInfo } from '../../model/fragments.generated.ts';
+import type { Post } from '../../model/fragments.generated.ts';
+import { listedPersonFragment } from '../../model/fragments.generated.ts';
+import { mediaFragment } from '../../model/fragments.generated.ts';
+import { pageInfoFragment } from '../../model/fragments.generated.ts';
+import { personFragment } from '../../model/fragments.generated.ts';
+import { postContentFragment } from '../../model/fragments.generated.ts';
+import { postFragment } from '../../model/fragments.generated.ts';
+
+export type SearchPostsQuery = {
+  readonly page: {
+    readonly edges: ReadonlyArray<{
+      readonly cursor: string;
+      readonly node: Post & { readonly __typename: 'Post' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'User' };
+    }>;
+    readonly pageInfo: PageInfo;
+  };
+};
+export const searchPostsQuery = (
+  "query($text:String!$first:Int$after:String){page:search(text:$text type:POSTS first:$first after:$after){edges{cursor node{__typename ...Post}}pageInfo{...PageInfo}}}" + postFragment + pageInfoFragment + postContentFragment + personFragment + mediaFragment
+) as Operation<SearchPostsQuery, { readonly text: string; readonly first?: number | null; readonly after?: string | null }>;
+
+export type SearchUsersQuery = {
+  readonly page: {
+    readonly edges: ReadonlyArray<{
+      readonly cursor: string;
+      readonly node: ListedPerson & { readonly __typename: 'User' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
+    }>;
+    readonly pageInfo: PageInfo;
+  };
+};
+export const searchUsersQuery = (
+  "query($text:String!$first:Int$after:String){page:search(text:$text type:USERS first:$first after:$after){edges{cursor node{__typename ...ListedPerson}}pageInfo{...PageInfo}}}" + listedPersonFragment + pageInfoFragment + personFragment
+) as Operation<SearchUsersQuery, { readonly text: string; readonly first?: number | null; readonly after?: string | null }>;
+
+export type SearchHashtagsQuery = {
+  readonly page: {
+    readonly edges: ReadonlyArray<{
+      readonly cursor: string;
+      readonly node: { readonly __typename: 'Post' } | { readonly __typename: 'User' } | { readonly tag: string; readonly postCount: number } & { readonly __typename: 'Hashtag' };
+    }>;
+    readonly pageInfo: PageInfo;
+  };
+};
+export const searchHashtagsQuery = (
+  "query($text:String!$first:Int$after:String){page:search(text:$text type:HASHTAGS first:$first after:$after){edges{cursor node{__typename ...on Hashtag{tag postCount}}}pageInfo{...PageInfo}}}" + pageInfoFragment
+) as Operation<SearchHashtagsQuery, { readonly text: string; readonly first?: number | null; readonly after?: string | null }>;
+
+export type AlsoFoundQuery = {
+  readonly people: {
+    readonly edges: ReadonlyArray<{
+      readonly node: ListedPerson & { readonly __typename: 'User' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
+    }>;
+  };
+  readonly hashtags: {
+    readonly edges: ReadonlyArray<{
+      readonly node: { readonly __typename: 'Post' } | { readonly __typename: 'User' } | { readonly tag: string } & { readonly __typename: 'Hashtag' };
+    }>;
+  };
+};
+export const alsoFoundQuery = (
+  "query($text:String!){people:search(text:$text type:USERS first:3){edges{node{__typename ...ListedPerson}}}hashtags:search(text:$text type:HASHTAGS first:3){edges{node{__typename ...on Hashtag{tag}}}}}" + listedPersonFragment + personFragment
+) as Operation<AlsoFoundQuery, { readonly text: string }>;

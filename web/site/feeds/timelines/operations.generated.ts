@@ -1,0 +1,106 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { Operation } from '../../../base/operation.ts';
+import type { PageInfo } from '../../model/fragments.generated.ts';
+import type { Post } from '../../model/fragments.generated.ts';
+import { mediaFragment } from '../../model/fragments.generated.ts';
+import { pageInfoFragment } from '../../model/fragments.generated.ts';
+import { personFragment } from '../../model/fragments.generated.ts';
+import { postContentFragment } from '../../model/fragments.generated.ts';
+import { postFragment } from '../../model/fragments.generated.ts';
+
+export type Edge = {
+  readonly cursor: string;
+  readonly repostedBy: { readonly handle: string; readonly name: string } | null;
+  readonly node: Post;
+};
+export const edgeFragment = "fragment Edge on PostEdge{cursor repostedBy{handle name}node{...Post}}";
+
+export type PostPage = { readonly edges: ReadonlyArray<Edge>; readonly pageInfo: PageInfo };
+export const postPageFragment = "fragment PostPage on PostConnection{edges{...Edge}pageInfo{...PageInfo}}";
+
+export type GroupedEdges = {
+  readonly edges: ReadonlyArray<{
+    readonly cursor: string;
+    readonly repostedBy: { readonly handle: string; readonly name: string } | null;
+    readonly node: { readonly id: string };
+  }>;
+};
+export const groupedEdgesFragment = "fragment GroupedEdges on PostConnection{edges{cursor repostedBy{handle name}node{id}}}";
+
+export type HomeQuery = {
+  readonly page: GroupedEdges & {
+    readonly grouped: ReadonlyArray<{
+      readonly startsGroup: boolean;
+      readonly foldedIds: ReadonlyArray<string>;
+      readonly node: Post;
+    }>;
+    readonly pageInfo: PageInfo;
+  };
+};
+export const homeQuery = (
+  "query($first:Int$after:String$atLeast:Position){page:homeTimeline(first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped{startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + personFragment + mediaFragment
+) as Operation<HomeQuery, {
+  readonly first?: number | null;
+  readonly after?: string | null;
+  readonly atLeast?: string | null;
+}>;
+
+export type PublicTimelineQuery = {
+  readonly page: GroupedEdges & {
+    readonly grouped: ReadonlyArray<{
+      readonly startsGroup: boolean;
+      readonly foldedIds: ReadonlyArray<string>;
+      readonly node: Post;
+    }>;
+    readonly pageInfo: PageInfo;
+  };
+};
+export const publicTimelineQuery = (
+  "query($first:Int$after:String$atLeast:Position){page:publicTimeline(first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped(publicOnly:true){startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + personFragment + mediaFragment
+) as Operation<PublicTimelineQuery, {
+  readonly first?: number | null;
+  readonly after?: string | null;
+  readonly atLeast?: string | null;
+}>;
+
+export type HashtagTimelineQuery = { readonly page: PostPage };
+export const hashtagTimelineQuery = (
+  "query($tag:String!$first:Int$after:String){page:hashtagTimeline(tag:$tag first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + personFragment + mediaFragment
+) as Operation<HashtagTimelineQuery, { readonly tag: string; readonly first?: number | null; readonly after?: string | null }>;
+
+export type UserTimelineQuery = { readonly parent: { readonly page: PostPage } | null };
+export const userTimelineQuery = (
+  "query($handle:String!$replies:Boolean!$first:Int$after:String){parent:user(handle:$handle){page:posts(replies:$replies first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + personFragment + mediaFragment
+) as Operation<UserTimelineQuery, {
+  readonly handle: string;
+  readonly replies: boolean;
+  readonly first?: number | null;
+  readonly after?: string | null;
+}>;
+
+export type LikedPostsQuery = { readonly page: PostPage };
+export const likedPostsQuery = (
+  "query($first:Int$after:String){page:likedPosts(first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + personFragment + mediaFragment
+) as Operation<LikedPostsQuery, { readonly first?: number | null; readonly after?: string | null }>;
+
+export type BookmarkedPostsQuery = { readonly page: PostPage };
+export const bookmarkedPostsQuery = (
+  "query($first:Int$after:String){page:bookmarkedPosts(first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + personFragment + mediaFragment
+) as Operation<BookmarkedPostsQuery, { readonly first?: number | null; readonly after?: string | null }>;
+
+export type HomeChangesSubscription = {
+  readonly change: { readonly position: string } | { readonly position: string; readonly cursor: string; readonly id: string } | { readonly position: string; readonly edge: Edge };
+};
+export const homeChangesSubscription = (
+  "subscription($since:Position){change:homeTimelineChanges(since:$since){...on PostAdded{position edge{...Edge}}...on PostRemoved{position cursor id}...on TimelineReset{position}}}" + edgeFragment + postFragment + postContentFragment + personFragment + mediaFragment
+) as Operation<HomeChangesSubscription, { readonly since?: string | null }>;
+
+export type PublicPostsSubscription = { readonly edge: Edge };
+export const publicPostsSubscription = (
+  "subscription($after:String$since:Position){edge:publicTimeline(after:$after since:$since){...Edge}}" + edgeFragment + postFragment + postContentFragment + personFragment + mediaFragment
+) as Operation<PublicPostsSubscription, { readonly after?: string | null; readonly since?: string | null }>;
+
+export type HashtagPostsSubscription = { readonly edge: Edge };
+export const hashtagPostsSubscription = (
+  "subscription($tag:String!$after:String$since:Position){edge:hashtagTimeline(tag:$tag after:$after since:$since){...Edge}}" + edgeFragment + postFragment + postContentFragment + personFragment + mediaFragment
+) as Operation<HashtagPostsSubscription, { readonly tag: string; readonly after?: string | null; readonly since?: string | null }>;

@@ -1,0 +1,35 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { Operation } from '../../../base/operation.ts';
+
+export type WebPushInput = {
+  readonly answers: boolean;
+  readonly auth: string;
+  readonly endpoint: string;
+  readonly language?: string | null;
+  readonly mentions: boolean;
+  readonly messages?: boolean;
+  readonly p256dh: string;
+};
+
+export type WebPushKeyQuery = { readonly webPushKey: string };
+export const webPushKeyQuery = (
+  "{webPushKey}"
+) as Operation<WebPushKeyQuery, Record<string, never>>;
+
+export type SubscribeWebPushMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const subscribeWebPushMutation = (
+  "mutation($input:WebPushInput!){result:subscribeWebPush(input:$input){userErrors{code message}}}"
+) as Operation<SubscribeWebPushMutation, { readonly input: WebPushInput }>;
+
+export type UnsubscribeWebPushMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const unsubscribeWebPushMutation = (
+  "mutation{result:unsubscribeWebPush{userErrors{code message}}}"
+) as Operation<UnsubscribeWebPushMutation, Record<string, never>>;

@@ -1,0 +1,69 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { Operation } from '../../../base/operation.ts';
+import type { PageInfo } from '../../model/fragments.generated.ts';
+import type { Person } from '../../model/fragments.generated.ts';
+import { pageInfoFragment } from '../../model/fragments.generated.ts';
+import { personFragment } from '../../model/fragments.generated.ts';
+
+export type FollowInput = { readonly commandId?: string | null; readonly handle: string };
+
+export type LockInput = { readonly commandId?: string | null };
+
+export type FollowRequestsQuery = {
+  readonly page: {
+    readonly edges: ReadonlyArray<{ readonly cursor: string; readonly node: Person & { readonly bio: string } }>;
+    readonly pageInfo: PageInfo;
+  };
+};
+export const followRequestsQuery = (
+  "query($first:Int$after:String){page:followRequests(first:$first after:$after){edges{cursor node{...Person bio}}pageInfo{...PageInfo}}}" + personFragment + pageInfoFragment
+) as Operation<FollowRequestsQuery, { readonly first?: number | null; readonly after?: string | null }>;
+
+export type HasFollowRequestsQuery = {
+  readonly followRequests: { readonly edges: ReadonlyArray<{ readonly cursor: string }> };
+};
+export const hasFollowRequestsQuery = (
+  "{followRequests(first:1){edges{cursor}}}"
+) as Operation<HasFollowRequestsQuery, Record<string, never>>;
+
+export type AcceptFollowerMutation = {
+  readonly result: {
+    readonly user: Person & { readonly followsViewer: boolean } | null;
+    readonly viewer: { readonly followerCount: number } | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const acceptFollowerMutation = (
+  "mutation($input:FollowInput!){result:acceptFollower(input:$input){user{...Person followsViewer}viewer{followerCount}userErrors{code message}}}" + personFragment
+) as Operation<AcceptFollowerMutation, { readonly input: FollowInput }>;
+
+export type RemoveFollowerMutation = {
+  readonly result: {
+    readonly user: Person & { readonly followsViewer: boolean } | null;
+    readonly viewer: { readonly followerCount: number } | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const removeFollowerMutation = (
+  "mutation($input:FollowInput!){result:removeFollower(input:$input){user{...Person followsViewer}viewer{followerCount}userErrors{code message}}}" + personFragment
+) as Operation<RemoveFollowerMutation, { readonly input: FollowInput }>;
+
+export type LockAccountMutation = {
+  readonly result: {
+    readonly viewer: { readonly locked: boolean; readonly followerCount: number } | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const lockAccountMutation = (
+  "mutation($input:LockInput!){result:lockAccount(input:$input){viewer{locked followerCount}userErrors{code message}}}"
+) as Operation<LockAccountMutation, { readonly input: LockInput }>;
+
+export type UnlockAccountMutation = {
+  readonly result: {
+    readonly viewer: { readonly locked: boolean; readonly followerCount: number } | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const unlockAccountMutation = (
+  "mutation($input:LockInput!){result:unlockAccount(input:$input){viewer{locked followerCount}userErrors{code message}}}"
+) as Operation<UnlockAccountMutation, { readonly input: LockInput }>;

@@ -1,0 +1,157 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { Operation } from '../../../base/operation.ts';
+
+export type ChangePasswordInput = {
+  readonly commandId?: string | null;
+  readonly newPassword: string;
+  readonly oldPassword?: string | null;
+};
+
+export type LoginByLinkInput = { readonly handle: string; readonly secret: string };
+
+export type ProveByPasswordInput = { readonly password: string };
+
+export type RecoverAccountInput = { readonly code: string; readonly handle: string; readonly newPassword: string };
+
+export type UpdateProfileInput = {
+  readonly avatar?: string | null;
+  readonly bio?: string | null;
+  readonly commandId?: string | null;
+  readonly header?: string | null;
+  readonly name?: string | null;
+};
+
+export type SessionsQuery = {
+  readonly sessions: ReadonlyArray<{
+    readonly id: string;
+    readonly device: string | null;
+    readonly app: { readonly name: string; readonly scopes: ReadonlyArray<string> } | null;
+    readonly createdAt: string;
+    readonly lastUsedAt: string;
+    readonly current: boolean;
+  }>;
+};
+export const sessionsQuery = (
+  "{sessions{id device app{name scopes}createdAt lastUsedAt current}}"
+) as Operation<SessionsQuery, Record<string, never>>;
+
+export type SignInMethodsQuery = {
+  readonly identityProvider: string | null;
+  readonly waysIn: {
+    readonly password: boolean;
+    readonly provider: boolean;
+    readonly recoveryCodeMadeAt: string | null;
+    readonly passkeys: ReadonlyArray<{
+      readonly id: string;
+      readonly name: string;
+      readonly domain: string;
+      readonly createdAt: string;
+    }>;
+  };
+};
+export const signInMethodsQuery = (
+  "{identityProvider waysIn{password provider recoveryCodeMadeAt passkeys{id name domain createdAt}}}"
+) as Operation<SignInMethodsQuery, Record<string, never>>;
+
+export type IdentityProviderQuery = { readonly identityProvider: string | null };
+export const identityProviderQuery = (
+  "{identityProvider}"
+) as Operation<IdentityProviderQuery, Record<string, never>>;
+
+export type NeedsRecoveryCodeQuery = { readonly waysIn: { readonly needsRecoveryCode: boolean } };
+export const needsRecoveryCodeQuery = (
+  "{waysIn{needsRecoveryCode}}"
+) as Operation<NeedsRecoveryCodeQuery, Record<string, never>>;
+
+export type UpdateProfileMutation = {
+  readonly result: {
+    readonly user: {
+      readonly name: string;
+      readonly bio: string;
+      readonly avatar: { readonly previewUrl: string } | null;
+      readonly header: { readonly url: string; readonly description: string | null } | null;
+    } | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const updateProfileMutation = (
+  "mutation($input:UpdateProfileInput!){result:updateProfile(input:$input){user{name bio avatar{previewUrl}header{url description}}userErrors{code message}}}"
+) as Operation<UpdateProfileMutation, { readonly input: UpdateProfileInput }>;
+
+export type EndSessionMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const endSessionMutation = (
+  "mutation($id:ID!){result:endSession(id:$id){userErrors{code message}}}"
+) as Operation<EndSessionMutation, { readonly id: string }>;
+
+export type ChangePasswordMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const changePasswordMutation = (
+  "mutation($input:ChangePasswordInput!){result:changePassword(input:$input){userErrors{code message}}}"
+) as Operation<ChangePasswordMutation, { readonly input: ChangePasswordInput }>;
+
+export type RemovePasswordMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const removePasswordMutation = (
+  "mutation{result:removePassword{userErrors{code message}}}"
+) as Operation<RemovePasswordMutation, Record<string, never>>;
+
+export type ProveByPasswordMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const proveByPasswordMutation = (
+  "mutation($input:ProveByPasswordInput!){result:proveByPassword(input:$input){userErrors{code message}}}"
+) as Operation<ProveByPasswordMutation, { readonly input: ProveByPasswordInput }>;
+
+export type MakeRecoveryCodeMutation = {
+  readonly result: {
+    readonly code: string | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const makeRecoveryCodeMutation = (
+  "mutation{result:makeRecoveryCode{code userErrors{code message}}}"
+) as Operation<MakeRecoveryCodeMutation, Record<string, never>>;
+
+export type MakeLoginLinkMutation = {
+  readonly result: {
+    readonly url: string | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const makeLoginLinkMutation = (
+  "mutation{result:makeLoginLink{url userErrors{code message}}}"
+) as Operation<MakeLoginLinkMutation, Record<string, never>>;
+
+export type RecoverAccountMutation = {
+  readonly result: {
+    readonly token: string | null;
+    readonly pass: string | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const recoverAccountMutation = (
+  "mutation($input:RecoverAccountInput!){result:recoverAccount(input:$input){token pass userErrors{code message}}}"
+) as Operation<RecoverAccountMutation, { readonly input: RecoverAccountInput }>;
+
+export type LoginByLinkMutation = {
+  readonly result: {
+    readonly token: string | null;
+    readonly pass: string | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const loginByLinkMutation = (
+  "mutation($input:LoginByLinkInput!){result:loginByLink(input:$input){token pass userErrors{code message}}}"
+) as Operation<LoginByLinkMutation, { readonly input: LoginByLinkInput }>;

@@ -1,0 +1,25 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { Operation } from '../../../base/operation.ts';
+
+export type AllowAppInput = { readonly query: string };
+
+export type AppRequestQuery = {
+  readonly appRequest: {
+    readonly app: { readonly name: string; readonly scopes: ReadonlyArray<string> };
+    readonly refusalUrl: string | null;
+  };
+};
+export const appRequestQuery = (
+  "query($query:String!){appRequest(query:$query){app{name scopes}refusalUrl}}"
+) as Operation<AppRequestQuery, { readonly query: string }>;
+
+export type AllowAppMutation = {
+  readonly result: {
+    readonly code: string | null;
+    readonly url: string | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const allowAppMutation = (
+  "mutation($input:AllowAppInput!){result:allowApp(input:$input){code url userErrors{code message}}}"
+) as Operation<AllowAppMutation, { readonly input: AllowAppInput }>;

@@ -1,0 +1,130 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { Operation } from '../../../base/operation.ts';
+
+export type CreateInvitationInput = { readonly days?: number; readonly note?: string; readonly uses?: number };
+
+export type Joining = 'APPROVAL' | 'CLOSED' | 'INVITED' | 'OPEN';
+
+export type RegisterInput = {
+  readonly commandId?: string | null;
+  readonly email?: string | null;
+  readonly handle: string;
+  readonly invitation?: string | null;
+  readonly language?: string | null;
+  readonly name?: string | null;
+  readonly password: string;
+  readonly reason?: string | null;
+};
+
+export type Role = 'MODERATOR' | 'OPERATOR';
+
+export type SignUpQuery = {
+  readonly about: {
+    readonly rules: ReadonlyArray<string>;
+    readonly contact: string;
+    readonly joining: Joining;
+  };
+  readonly invitationValid: boolean;
+  readonly sendsMail: boolean;
+};
+export const signUpQuery = (
+  "query($code:String!){about{rules contact joining}invitationValid(code:$code)sendsMail}"
+) as Operation<SignUpQuery, { readonly code: string }>;
+
+export type RegistrationSettingsQuery = {
+  readonly viewerRole: Role | null;
+  readonly about: { readonly joining: Joining };
+  readonly invitations: ReadonlyArray<{
+    readonly code: string;
+    readonly url: string;
+    readonly note: string;
+    readonly uses: number;
+    readonly used: number;
+    readonly expiresAt: string;
+    readonly createdBy: string | null;
+  }>;
+  readonly applicationCount: number;
+};
+export const registrationSettingsQuery = (
+  "{viewerRole about{joining}invitations{code url note uses used expiresAt createdBy}applicationCount}"
+) as Operation<RegistrationSettingsQuery, Record<string, never>>;
+
+export type ApplicationsQuery = {
+  readonly applicationCount: number;
+  readonly applications: ReadonlyArray<{
+    readonly id: string;
+    readonly cursor: string;
+    readonly handle: string;
+    readonly name: string;
+    readonly reason: string;
+    readonly createdAt: string;
+    readonly refusedAt: string | null;
+  }>;
+};
+export const applicationsQuery = (
+  "query($first:Int!$after:String){applicationCount applications(first:$first after:$after){id cursor handle name reason createdAt refusedAt}}"
+) as Operation<ApplicationsQuery, { readonly first: number; readonly after?: string | null }>;
+
+export type RegisterMutation = {
+  readonly result: {
+    readonly token: string | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const registerMutation = (
+  "mutation($input:RegisterInput!){result:register(input:$input){token userErrors{code message}}}"
+) as Operation<RegisterMutation, { readonly input: RegisterInput }>;
+
+export type SetJoiningMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const setJoiningMutation = (
+  "mutation($way:Joining!){result:setJoining(way:$way){userErrors{code message}}}"
+) as Operation<SetJoiningMutation, { readonly way: Joining }>;
+
+export type CreateInvitationMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const createInvitationMutation = (
+  "mutation($input:CreateInvitationInput!){result:createInvitation(input:$input){userErrors{code message}}}"
+) as Operation<CreateInvitationMutation, { readonly input: CreateInvitationInput }>;
+
+export type EndInvitationMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const endInvitationMutation = (
+  "mutation($code:String!){result:endInvitation(code:$code){userErrors{code message}}}"
+) as Operation<EndInvitationMutation, { readonly code: string }>;
+
+export type ApproveApplicationMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const approveApplicationMutation = (
+  "mutation($id:ID!){result:approveApplication(id:$id){userErrors{code message}}}"
+) as Operation<ApproveApplicationMutation, { readonly id: string }>;
+
+export type RefuseApplicationMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const refuseApplicationMutation = (
+  "mutation($id:ID!){result:refuseApplication(id:$id){userErrors{code message}}}"
+) as Operation<RefuseApplicationMutation, { readonly id: string }>;
+
+export type RefuseApplicationsMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const refuseApplicationsMutation = (
+  "mutation($ids:[ID!]!){result:refuseApplications(ids:$ids){userErrors{code message}}}"
+) as Operation<RefuseApplicationsMutation, { readonly ids: ReadonlyArray<string> }>;

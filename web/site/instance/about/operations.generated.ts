@@ -1,0 +1,48 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { Operation } from '../../../base/operation.ts';
+
+export type DescribeSiteInput = {
+  readonly contact: string;
+  readonly description: string;
+  readonly language: string;
+  readonly name: string;
+  readonly privacy: string;
+  readonly rules: ReadonlyArray<string>;
+  readonly version: number;
+};
+
+export type Joining = 'APPROVAL' | 'CLOSED' | 'INVITED' | 'OPEN';
+
+export type Role = 'MODERATOR' | 'OPERATOR';
+
+export type About = {
+  readonly name: string;
+  readonly description: string;
+  readonly rules: ReadonlyArray<string>;
+  readonly contact: string;
+  readonly privacy: string;
+  readonly language: string;
+  readonly version: number;
+  readonly joining: Joining;
+};
+export const aboutFragment = "fragment About on About{name description rules contact privacy language version joining}";
+
+export type AboutQuery = { readonly about: About; readonly viewerRole: Role | null };
+export const aboutQuery = (
+  "{about{...About}viewerRole}" + aboutFragment
+) as Operation<AboutQuery, Record<string, never>>;
+
+export type ViewerRoleQuery = { readonly viewerRole: Role | null };
+export const viewerRoleQuery = (
+  "{viewerRole}"
+) as Operation<ViewerRoleQuery, Record<string, never>>;
+
+export type DescribeSiteMutation = {
+  readonly result: {
+    readonly about: About;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const describeSiteMutation = (
+  "mutation($input:DescribeSiteInput!){result:describeSite(input:$input){about{...About}userErrors{code message}}}" + aboutFragment
+) as Operation<DescribeSiteMutation, { readonly input: DescribeSiteInput }>;

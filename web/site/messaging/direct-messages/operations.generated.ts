@@ -1,0 +1,205 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { ListedPerson } from '../../model/fragments.generated.ts';
+import type { Media } from '../../model/fragments.generated.ts';
+import type { Operation } from '../../../base/operation.ts';
+import type { PageInfo } from '../../model/fragments.generated.ts';
+import type { Person } from '../../model/fragments.generated.ts';
+import { listedPersonFragment } from '../../model/fragments.generated.ts';
+import { mediaFragment } from '../../model/fragments.generated.ts';
+import { pageInfoFragment } from '../../model/fragments.generated.ts';
+import { personFragment } from '../../model/fragments.generated.ts';
+
+export type ConversationInput = { readonly id: string; readonly upTo?: string | null };
+
+export type DeleteMessageInput = { readonly commandId?: string | null; readonly id: string };
+
+export type FocusInput = { readonly x: number; readonly y: number };
+
+export type LikeMessageInput = { readonly commandId?: string | null; readonly id: string };
+
+export type MediaInput = {
+  readonly description?: string | null;
+  readonly focus?: FocusInput | null;
+  readonly id: string;
+};
+
+export type SendMessageInput = {
+  readonly commandId?: string | null;
+  readonly contentWarning?: string | null;
+  readonly conversationId?: string | null;
+  readonly media?: ReadonlyArray<MediaInput> | null;
+  readonly sensitive?: boolean | null;
+  readonly text: string;
+  readonly to?: ReadonlyArray<string> | null;
+};
+
+export type Message = {
+  readonly id: string;
+  readonly number: string;
+  readonly createdAt: string;
+  readonly text: string;
+  readonly contentWarning: string | null;
+  readonly sensitive: boolean;
+  readonly likeCount: number;
+  readonly viewerLikes: boolean;
+  readonly sender: { readonly handle: string; readonly name: string };
+  readonly media: ReadonlyArray<Media>;
+};
+export const messageFragment = "fragment Message on Message{id number createdAt text contentWarning sensitive likeCount viewerLikes sender{handle name}media{...Media}}";
+
+export type Conversation = {
+  readonly id: string;
+  readonly unread: number;
+  readonly muted: boolean;
+  readonly isRequest: boolean;
+  readonly viewerMayWrite: boolean;
+  readonly unavailableCount: number;
+  readonly others: ReadonlyArray<Person>;
+  readonly readMarks: ReadonlyArray<{
+    readonly upTo: string;
+    readonly user: { readonly handle: string; readonly name: string };
+  }>;
+};
+export const conversationFragment = "fragment Conversation on Conversation{id unread muted isRequest viewerMayWrite unavailableCount others(first:7){...Person}readMarks{upTo user{handle name}}}";
+
+export type ListedConversation = {
+  readonly id: string;
+  readonly unread: number;
+  readonly muted: boolean;
+  readonly unavailableCount: number;
+  readonly others: ReadonlyArray<Person>;
+  readonly lastMessage: {
+    readonly createdAt: string;
+    readonly text: string;
+    readonly contentWarning: string | null;
+    readonly sender: { readonly handle: string; readonly name: string };
+    readonly media: ReadonlyArray<{ readonly width: number }>;
+  } | null;
+};
+export const listedConversationFragment = "fragment ListedConversation on Conversation{id unread muted unavailableCount others(first:7){...Person}lastMessage{createdAt text contentWarning sender{handle name}media{width}}}";
+
+export type ConversationsQuery = {
+  readonly page: {
+    readonly edges: ReadonlyArray<{ readonly cursor: string; readonly node: ListedConversation }>;
+    readonly pageInfo: PageInfo;
+  };
+};
+export const conversationsQuery = (
+  "query($requests:Boolean$first:Int$after:String){page:conversations(requests:$requests first:$first after:$after){edges{cursor node{...ListedConversation}}pageInfo{...PageInfo}}}" + listedConversationFragment + pageInfoFragment + personFragment
+) as Operation<ConversationsQuery, {
+  readonly requests?: boolean | null;
+  readonly first?: number | null;
+  readonly after?: string | null;
+}>;
+
+export type ConversationQuery = {
+  readonly conversation: Conversation & {
+    readonly messages: {
+      readonly edges: ReadonlyArray<{ readonly cursor: string; readonly node: Message }>;
+      readonly pageInfo: PageInfo;
+    };
+  } | null;
+};
+export const conversationQuery = (
+  "query($id:ID$with:[String!]$after:String){conversation(id:$id with:$with){...Conversation messages(first:40 after:$after){edges{cursor node{...Message}}pageInfo{...PageInfo}}}}" + conversationFragment + messageFragment + pageInfoFragment + personFragment + mediaFragment
+) as Operation<ConversationQuery, {
+  readonly id?: string | null;
+  readonly with?: ReadonlyArray<string> | null;
+  readonly after?: string | null;
+}>;
+
+export type FollowedRecipientsQuery = {
+  readonly viewer: { readonly following: { readonly edges: ReadonlyArray<{ readonly node: Person }> } } | null;
+};
+export const followedRecipientsQuery = (
+  "{viewer{following(first:6){edges{node{...Person}}}}}" + personFragment
+) as Operation<FollowedRecipientsQuery, Record<string, never>>;
+
+export type SearchRecipientsQuery = {
+  readonly search: {
+    readonly edges: ReadonlyArray<{
+      readonly node: ListedPerson & { readonly __typename: 'User' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
+    }>;
+  };
+};
+export const searchRecipientsQuery = (
+  "query($text:String!){search(text:$text type:USERS first:6){edges{node{__typename ...ListedPerson}}}}" + listedPersonFragment + personFragment
+) as Operation<SearchRecipientsQuery, { readonly text: string }>;
+
+export type MessageChangesSubscription = {
+  readonly change: {
+    readonly conversation: Conversation | null;
+    readonly message: Message | null;
+    readonly updated: Message | null;
+    readonly deletedId: string | null;
+  };
+};
+export const messageChangesSubscription = (
+  "subscription{change:messageChanges{conversation{...Conversation}message{...Message}updated{...Message}deletedId}}" + conversationFragment + messageFragment + personFragment + mediaFragment
+) as Operation<MessageChangesSubscription, Record<string, never>>;
+
+export type SendMessageMutation = {
+  readonly result: {
+    readonly message: Message | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const sendMessageMutation = (
+  "mutation($input:SendMessageInput!){result:sendMessage(input:$input){message{...Message}userErrors{code message}}}" + messageFragment + mediaFragment
+) as Operation<SendMessageMutation, { readonly input: SendMessageInput }>;
+
+export type LikeMessageMutation = {
+  readonly result: {
+    readonly message: Message | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const likeMessageMutation = (
+  "mutation($input:LikeMessageInput!){result:likeMessage(input:$input){message{...Message}userErrors{code message}}}" + messageFragment + mediaFragment
+) as Operation<LikeMessageMutation, { readonly input: LikeMessageInput }>;
+
+export type UnlikeMessageMutation = {
+  readonly result: {
+    readonly message: Message | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const unlikeMessageMutation = (
+  "mutation($input:LikeMessageInput!){result:unlikeMessage(input:$input){message{...Message}userErrors{code message}}}" + messageFragment + mediaFragment
+) as Operation<UnlikeMessageMutation, { readonly input: LikeMessageInput }>;
+
+export type DeleteMessageMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const deleteMessageMutation = (
+  "mutation($input:DeleteMessageInput!){result:deleteMessage(input:$input){userErrors{code message}}}"
+) as Operation<DeleteMessageMutation, { readonly input: DeleteMessageInput }>;
+
+export type MarkConversationReadMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const markConversationReadMutation = (
+  "mutation($input:ConversationInput!){result:markConversationRead(input:$input){userErrors{code message}}}"
+) as Operation<MarkConversationReadMutation, { readonly input: ConversationInput }>;
+
+export type ArchiveConversationMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const archiveConversationMutation = (
+  "mutation($input:ConversationInput!){result:archiveConversation(input:$input){userErrors{code message}}}"
+) as Operation<ArchiveConversationMutation, { readonly input: ConversationInput }>;
+
+export type MuteConversationMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const muteConversationMutation = (
+  "mutation($id:ID!$muted:Boolean!){result:muteConversation(id:$id muted:$muted){userErrors{code message}}}"
+) as Operation<MuteConversationMutation, { readonly id: string; readonly muted: boolean }>;

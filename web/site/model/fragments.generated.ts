@@ -1,0 +1,140 @@
+// Generated from fragments.graphql by `npm run generate`. Do not edit.
+
+export type FilterAction = 'HIDE' | 'WARN';
+
+export type FilterContext = 'ACCOUNT' | 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'THREAD';
+
+export type PostVisibility = 'FOLLOWERS' | 'PUBLIC' | 'UNLISTED';
+
+export type QuoteState = 'REVOKED' | 'SHOWN' | 'UNAVAILABLE';
+
+export type Person = {
+  readonly id: string;
+  readonly handle: string;
+  readonly name: string;
+  readonly avatar: { readonly previewUrl: string } | null;
+  readonly locked: boolean;
+  readonly viewerRequested: boolean;
+  readonly viewerFollows: boolean;
+  readonly viewerBlocks: boolean;
+  readonly viewerMutes: boolean;
+};
+export const personFragment = "fragment Person on User{id handle name avatar{previewUrl}locked viewerRequested viewerFollows viewerBlocks viewerMutes}";
+
+export type ListedPerson = Person & { readonly bio: string; readonly followsViewer: boolean };
+export const listedPersonFragment = "fragment ListedPerson on User{...Person bio followsViewer}";
+
+export type Profile = Person & {
+  readonly bio: string;
+  readonly header: { readonly url: string; readonly description: string | null } | null;
+  readonly createdAt: string;
+  readonly postCount: number;
+  readonly followerCount: number;
+  readonly followingCount: number;
+  readonly followsViewer: boolean;
+  readonly pinnedPosts: ReadonlyArray<{ readonly id: string }>;
+};
+export const profileFragment = "fragment Profile on User{...Person bio header{url description}createdAt postCount followerCount followingCount followsViewer pinnedPosts{id}}";
+
+export type Relationship = {
+  readonly handle: string;
+  readonly locked: boolean;
+  readonly viewerRequested: boolean;
+  readonly viewerFollows: boolean;
+  readonly viewerBlocks: boolean;
+  readonly viewerMutes: boolean;
+  readonly viewerMutesUntil: string | null;
+  readonly followerCount: number;
+};
+export const relationshipFragment = "fragment Relationship on User{handle locked viewerRequested viewerFollows viewerBlocks viewerMutes viewerMutesUntil followerCount}";
+
+export type Media = {
+  readonly url: string;
+  readonly previewUrl: string;
+  readonly width: number;
+  readonly height: number;
+  readonly animated: boolean;
+  readonly description: string | null;
+  readonly focus: { readonly x: number; readonly y: number } | null;
+  readonly blurhash: string;
+};
+export const mediaFragment = "fragment Media on Media{url previewUrl width height animated description focus{x y}blurhash}";
+
+export type PostContent = {
+  readonly id: string;
+  readonly text: string;
+  readonly contentWarning: string | null;
+  readonly sensitive: boolean;
+  readonly editedAt: string | null;
+  readonly viewerFilters: ReadonlyArray<{
+    readonly title: string;
+    readonly action: FilterAction;
+    readonly contexts: ReadonlyArray<FilterContext>;
+  }>;
+  readonly language: string | null;
+  readonly media: ReadonlyArray<Media>;
+  readonly poll: {
+    readonly options: ReadonlyArray<{ readonly text: string; readonly voteCount: number | null }>;
+    readonly multiple: boolean;
+    readonly endsAt: string;
+    readonly ended: boolean;
+    readonly voterCount: number;
+    readonly viewerChoices: ReadonlyArray<number>;
+    readonly changedAfterVoting: boolean;
+  } | null;
+  readonly quote: {
+    readonly state: QuoteState;
+    readonly post: {
+      readonly id: string;
+      readonly url: string;
+      readonly createdAt: string;
+      readonly text: string;
+      readonly contentWarning: string | null;
+      readonly sensitive: boolean;
+      readonly editedAt: string | null;
+      readonly viewerFilters: ReadonlyArray<{
+        readonly title: string;
+        readonly action: FilterAction;
+        readonly contexts: ReadonlyArray<FilterContext>;
+      }>;
+      readonly poll: { readonly ended: boolean } | null;
+      readonly media: ReadonlyArray<{ readonly previewUrl: string; readonly description: string | null }>;
+      readonly author: { readonly handle: string; readonly name: string };
+    } | null;
+  } | null;
+};
+export const postContentFragment = "fragment PostContent on Post{id text contentWarning sensitive editedAt viewerFilters{title action contexts}language media{...Media}poll{options{text voteCount}multiple endsAt ended voterCount viewerChoices changedAfterVoting}quote{state post{id url createdAt text contentWarning sensitive editedAt viewerFilters{title action contexts}poll{ended}media{previewUrl description}author{handle name}}}}";
+
+export type Post = PostContent & {
+  readonly id: string;
+  readonly url: string;
+  readonly createdAt: string;
+  readonly visibility: PostVisibility;
+  readonly isReply: boolean;
+  readonly replyCount: number;
+  readonly repostCount: number;
+  readonly likeCount: number;
+  readonly viewerLikes: boolean;
+  readonly viewerReposted: boolean;
+  readonly viewerBookmarked: boolean;
+  readonly inReplyTo: {
+    readonly id: string;
+    readonly url: string;
+    readonly author: { readonly handle: string; readonly name: string };
+  } | null;
+  readonly author: Person;
+};
+export const postFragment = "fragment Post on Post{id url createdAt visibility isReply ...PostContent replyCount repostCount likeCount viewerLikes viewerReposted viewerBookmarked inReplyTo{id url author{handle name}}author{...Person}}";
+
+export type PageInfo = {
+  readonly hasNextPage: boolean;
+  readonly endCursor: string | null;
+  readonly position: string;
+};
+export const pageInfoFragment = "fragment PageInfo on PageInfo{hasNextPage endCursor position}";
+
+export type UserPage = {
+  readonly edges: ReadonlyArray<{ readonly cursor: string; readonly node: ListedPerson }>;
+  readonly pageInfo: PageInfo;
+};
+export const userPageFragment = "fragment UserPage on UserConnection{edges{cursor node{...ListedPerson}}pageInfo{...PageInfo}}";

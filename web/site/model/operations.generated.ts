@@ -1,0 +1,77 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { Operation } from '../../base/operation.ts';
+import type { Post } from './fragments.generated.ts';
+import type { Profile } from './fragments.generated.ts';
+import { mediaFragment } from './fragments.generated.ts';
+import { personFragment } from './fragments.generated.ts';
+import { postContentFragment } from './fragments.generated.ts';
+import { postFragment } from './fragments.generated.ts';
+import { profileFragment } from './fragments.generated.ts';
+
+export type CreatePostInput = {
+  readonly commandId?: string | null;
+  readonly contentWarning?: string | null;
+  readonly inReplyTo?: string | null;
+  readonly language?: string | null;
+  readonly media?: ReadonlyArray<MediaInput> | null;
+  readonly poll?: PollInput | null;
+  readonly quote?: string | null;
+  readonly sensitive?: boolean | null;
+  readonly text: string;
+  readonly visibility?: PostVisibility | null;
+  readonly whoMayAnswer?: WhoMayAnswer | null;
+  readonly without?: ReadonlyArray<string> | null;
+};
+
+export type FocusInput = { readonly x: number; readonly y: number };
+
+export type MediaInput = {
+  readonly description?: string | null;
+  readonly focus?: FocusInput | null;
+  readonly id: string;
+};
+
+export type PollInput = {
+  readonly hidesTotals?: boolean | null;
+  readonly multiple?: boolean | null;
+  readonly options: ReadonlyArray<string>;
+  readonly seconds: number;
+};
+
+export type PostVisibility = 'FOLLOWERS' | 'PUBLIC' | 'UNLISTED';
+
+export type WhoMayAnswer = 'EVERYBODY' | 'FOLLOWED' | 'MENTIONED' | 'NOBODY';
+
+export type ViewerQuery = { readonly viewer: Profile | null; readonly unreadNotifications: number };
+export const viewerQuery = (
+  "{viewer{...Profile}unreadNotifications}" + profileFragment + personFragment
+) as Operation<ViewerQuery, Record<string, never>>;
+
+export type UnreadNotificationsQuery = { readonly unreadNotifications: number };
+export const unreadNotificationsQuery = (
+  "{unreadNotifications}"
+) as Operation<UnreadNotificationsQuery, Record<string, never>>;
+
+export type UnreadConversationsQuery = {
+  readonly conversations: number;
+  readonly requests: number;
+  readonly privacy: { readonly strangersApart: boolean };
+};
+export const unreadConversationsQuery = (
+  "{conversations:unreadConversations requests:unreadConversations(requests:true)privacy{strangersApart}}"
+) as Operation<UnreadConversationsQuery, Record<string, never>>;
+
+export type PostQuery = { readonly post: Post | null };
+export const postQuery = (
+  "query($id:ID!){post(id:$id){...Post}}" + postFragment + postContentFragment + personFragment + mediaFragment
+) as Operation<PostQuery, { readonly id: string }>;
+
+export type CreatePostMutation = {
+  readonly result: {
+    readonly post: Post | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const createPostMutation = (
+  "mutation($input:CreatePostInput!){result:createPost(input:$input){post{...Post}userErrors{code message}}}" + postFragment + postContentFragment + personFragment + mediaFragment
+) as Operation<CreatePostMutation, { readonly input: CreatePostInput }>;

@@ -1,0 +1,19 @@
+// Generated from live.graphql by `npm run generate`. Do not edit.
+import type { Operation } from '../../../base/operation.ts';
+
+export type Role = 'MODERATOR' | 'OPERATOR';
+
+export type RoleAndNoticesQuery = { readonly viewerRole: Role | null; readonly unreadStanding: number };
+export const roleAndNoticesQuery = (
+  "{viewerRole unreadStanding}"
+) as Operation<RoleAndNoticesQuery, Record<string, never>>;
+
+export type QueueLengthQuery = { readonly moderation: { readonly waiting: number } };
+export const queueLengthQuery = (
+  "{moderation{waiting}}"
+) as Operation<QueueLengthQuery, Record<string, never>>;
+
+export type AccountStatusChangesSubscription = { readonly change: { readonly unread: number } };
+export const accountStatusChangesSubscription = (
+  "subscription{change:standingChanges{unread}}"
+) as Operation<AccountStatusChangesSubscription, Record<string, never>>;

@@ -1,0 +1,83 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { Entry } from '../record/operations.generated.ts';
+import type { Operation } from '../../../base/operation.ts';
+import { entryFragment } from '../record/operations.generated.ts';
+import { evidenceFragment } from '../evidence/fragments.generated.ts';
+
+export type AppealInput = {
+  readonly commandId?: string | null;
+  readonly decisionId: string;
+  readonly pass?: string | null;
+  readonly words: string;
+};
+
+export type DeleteSuspendedAccountInput = { readonly commandId?: string | null; readonly pass: string };
+
+export type Measure = 'DELETE' | 'LIMIT' | 'MESSAGE' | 'REMOVE_AVATAR' | 'REMOVE_HEADER' | 'RESTORE' | 'SUSPEND' | 'UNLIMIT' | 'WARN';
+
+export type RecordKind = 'ACCOUNT_DELETED' | 'APPEAL' | 'APPEAL_DECLINED' | 'APPEAL_GRANTED' | 'APPLICATIONS_REFUSED' | 'APPLICATION_APPROVED' | 'DECISION' | 'ENDED' | 'INVITATION_CREATED' | 'INVITATION_REVOKED' | 'NOTE' | 'PASSWORD_SET' | 'REPORT_CLOSED' | 'RESET_LINK' | 'ROLE_GIVEN' | 'ROLE_TAKEN';
+
+export type ReportOutcome = 'ACTED' | 'CLOSED' | 'DISMISSED' | 'OPEN';
+
+export type AccountStatusQuery = {
+  readonly standing: {
+    readonly handle: string;
+    readonly limited: boolean;
+    readonly suspended: boolean;
+    readonly history: ReadonlyArray<Entry>;
+    readonly reports: ReadonlyArray<{
+      readonly id: string;
+      readonly at: string;
+      readonly handle: string;
+      readonly reason: string;
+      readonly outcome: ReportOutcome;
+    }>;
+  };
+};
+export const accountStatusQuery = (
+  "query($pass:String){standing(pass:$pass){handle limited suspended history{...Entry}reports{id at handle reason outcome}}}" + entryFragment + evidenceFragment
+) as Operation<AccountStatusQuery, { readonly pass?: string | null }>;
+
+export type UnreadNoticesQuery = {
+  readonly standing: {
+    readonly unread: ReadonlyArray<{
+      readonly id: string;
+      readonly at: string;
+      readonly kind: RecordKind;
+      readonly measures: ReadonlyArray<Measure>;
+      readonly rule: string;
+      readonly words: string;
+      readonly post: { readonly isMessage: boolean } | null;
+    }>;
+  };
+};
+export const unreadNoticesQuery = (
+  "{standing{unread{id at kind measures rule words post{isMessage}}}}"
+) as Operation<UnreadNoticesQuery, Record<string, never>>;
+
+export type MarkNoticesReadMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const markNoticesReadMutation = (
+  "mutation{result:markStandingRead{userErrors{code message}}}"
+) as Operation<MarkNoticesReadMutation, Record<string, never>>;
+
+export type AppealMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const appealMutation = (
+  "mutation($input:AppealInput!){result:appeal(input:$input){userErrors{code message}}}"
+) as Operation<AppealMutation, { readonly input: AppealInput }>;
+
+export type DeleteSuspendedAccountMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const deleteSuspendedAccountMutation = (
+  "mutation($input:DeleteSuspendedAccountInput!){result:deleteSuspendedAccount(input:$input){userErrors{code message}}}"
+) as Operation<DeleteSuspendedAccountMutation, { readonly input: DeleteSuspendedAccountInput }>;

@@ -1,0 +1,97 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { Appeal } from '../decisions/operations.generated.ts';
+import type { Entry } from '../record/operations.generated.ts';
+import type { Evidence } from '../evidence/fragments.generated.ts';
+import type { ModeratedUser } from '../evidence/fragments.generated.ts';
+import type { Operation } from '../../../base/operation.ts';
+import { appealFragment } from '../decisions/operations.generated.ts';
+import { entryFragment } from '../record/operations.generated.ts';
+import { evidenceFragment } from '../evidence/fragments.generated.ts';
+import { moderatedUserFragment } from '../evidence/fragments.generated.ts';
+
+export type MakeNoteInput = { readonly commandId?: string | null; readonly handle: string; readonly words: string };
+
+export type Role = 'MODERATOR' | 'OPERATOR';
+
+export type QueuedCase = {
+  readonly person: ModeratedUser;
+  readonly post: Evidence | null;
+  readonly reports: ReadonlyArray<{
+    readonly id: string;
+    readonly at: string;
+    readonly by: string | null;
+    readonly reason: string;
+  }>;
+};
+export const queuedCaseFragment = "fragment QueuedCase on Case{person{...ModeratedUser}post{...Evidence}reports{id at by reason}}";
+
+export type Case = {
+  readonly person: ModeratedUser & {
+    readonly header: { readonly url: string } | null;
+    readonly viewerMayChangeSuspension: boolean;
+    readonly lastDecision: string | null;
+    readonly history: ReadonlyArray<Entry>;
+  };
+  readonly post: Evidence | null;
+  readonly reports: ReadonlyArray<{
+    readonly id: string;
+    readonly at: string;
+    readonly by: string | null;
+    readonly reason: string;
+  }>;
+  readonly otherReports: ReadonlyArray<{
+    readonly id: string;
+    readonly at: string;
+    readonly by: string | null;
+    readonly reason: string;
+  }>;
+  readonly above: ReadonlyArray<Evidence>;
+  readonly quoted: Evidence | null;
+  readonly profiles: ReadonlyArray<{
+    readonly name: string;
+    readonly bio: string;
+    readonly avatar: { readonly url: string } | null;
+    readonly header: { readonly url: string } | null;
+  }>;
+};
+export const caseFragment = "fragment Case on Case{person{...ModeratedUser header{url}viewerMayChangeSuspension lastDecision history{...Entry}}post{...Evidence}reports{id at by reason}otherReports{id at by reason}above{...Evidence}quoted{...Evidence}profiles{name bio avatar{url}header{url}}}";
+
+export type QueueQuery = {
+  readonly moderation: {
+    readonly waiting: number;
+    readonly cases: ReadonlyArray<QueuedCase>;
+    readonly appeals: ReadonlyArray<Appeal>;
+  };
+  readonly applications: ReadonlyArray<{
+    readonly id: string;
+    readonly handle: string;
+    readonly reason: string;
+    readonly createdAt: string;
+  }>;
+};
+export const queueQuery = (
+  "{moderation{waiting cases(first:50){...QueuedCase}appeals{...Appeal}}applications{id handle reason createdAt}}" + queuedCaseFragment + appealFragment + moderatedUserFragment + evidenceFragment + entryFragment
+) as Operation<QueueQuery, Record<string, never>>;
+
+export type CaseQuery = {
+  readonly viewerRole: Role | null;
+  readonly about: { readonly rules: ReadonlyArray<string> };
+  readonly moderation: { readonly case: Case | null };
+};
+export const caseQuery = (
+  "query($handle:String!$postId:ID){viewerRole about{rules}moderation{case(handle:$handle postId:$postId){...Case}}}" + caseFragment + moderatedUserFragment + entryFragment + evidenceFragment
+) as Operation<CaseQuery, { readonly handle: string; readonly postId?: string | null }>;
+
+export type LookAtCaseMutation = { readonly lookAtCase: ReadonlyArray<string> };
+export const lookAtCaseMutation = (
+  "mutation($handle:String!$postId:ID){lookAtCase(handle:$handle postId:$postId)}"
+) as Operation<LookAtCaseMutation, { readonly handle: string; readonly postId?: string | null }>;
+
+export type MakeNoteMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const makeNoteMutation = (
+  "mutation($input:MakeNoteInput!){result:makeNote(input:$input){userErrors{code message}}}"
+) as Operation<MakeNoteMutation, { readonly input: MakeNoteInput }>;

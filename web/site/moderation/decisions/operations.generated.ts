@@ -1,0 +1,50 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { Entry } from '../record/operations.generated.ts';
+import type { Operation } from '../../../base/operation.ts';
+
+export type AnswerAppealInput = {
+  readonly commandId?: string | null;
+  readonly decisionId: string;
+  readonly granted: boolean;
+  readonly handle: string;
+  readonly words?: string | null;
+};
+
+export type DecideInput = {
+  readonly commandId?: string | null;
+  readonly handle: string;
+  readonly hours?: number | null;
+  readonly measures: ReadonlyArray<Measure>;
+  readonly postId?: string | null;
+  readonly rule?: string | null;
+  readonly seen?: string | null;
+  readonly words?: string | null;
+};
+
+export type Measure = 'DELETE' | 'LIMIT' | 'MESSAGE' | 'REMOVE_AVATAR' | 'REMOVE_HEADER' | 'RESTORE' | 'SUSPEND' | 'UNLIMIT' | 'WARN';
+
+export type Appeal = {
+  readonly at: string;
+  readonly words: string;
+  readonly viewerMayDecide: boolean;
+  readonly decision: Entry;
+};
+export const appealFragment = "fragment Appeal on Appeal{at words viewerMayDecide decision{...Entry}}";
+
+export type DecideMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const decideMutation = (
+  "mutation($input:DecideInput!){result:decide(input:$input){userErrors{code message}}}"
+) as Operation<DecideMutation, { readonly input: DecideInput }>;
+
+export type AnswerAppealMutation = {
+  readonly result: {
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const answerAppealMutation = (
+  "mutation($input:AnswerAppealInput!){result:answerAppeal(input:$input){userErrors{code message}}}"
+) as Operation<AnswerAppealMutation, { readonly input: AnswerAppealInput }>;

@@ -1,0 +1,34 @@
+// Generated from fragments.graphql by `npm run generate`. Do not edit.
+
+export type Role = 'MODERATOR' | 'OPERATOR';
+
+export type Evidence = {
+  readonly postId: string;
+  readonly isMessage: boolean;
+  readonly isQuote: boolean;
+  readonly url: string | null;
+  readonly handle: string;
+  readonly createdAt: string;
+  readonly text: string;
+  readonly contentWarning: string | null;
+  readonly deleted: boolean;
+  readonly pictures: ReadonlyArray<{ readonly url: string; readonly description: string | null }>;
+  readonly edits: ReadonlyArray<{
+    readonly text: string;
+    readonly contentWarning: string | null;
+    readonly createdAt: string;
+  }>;
+};
+export const evidenceFragment = "fragment Evidence on Evidence{postId isMessage isQuote url handle createdAt text contentWarning deleted pictures{url description}edits{text contentWarning createdAt}}";
+
+export type ModeratedUser = {
+  readonly handle: string;
+  readonly name: string;
+  readonly createdAt: string;
+  readonly role: Role | null;
+  readonly limited: boolean;
+  readonly suspended: boolean;
+  readonly deleted: boolean;
+  readonly avatar: { readonly url: string } | null;
+};
+export const moderatedUserFragment = "fragment ModeratedUser on ModeratedPerson{handle name createdAt role limited suspended deleted avatar{url}}";

@@ -1,0 +1,33 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { Evidence } from '../evidence/fragments.generated.ts';
+import type { Operation } from '../../../base/operation.ts';
+import { evidenceFragment } from '../evidence/fragments.generated.ts';
+
+export type AppealState = 'DECLINED' | 'GRANTED' | 'OPEN';
+
+export type Measure = 'DELETE' | 'LIMIT' | 'MESSAGE' | 'REMOVE_AVATAR' | 'REMOVE_HEADER' | 'RESTORE' | 'SUSPEND' | 'UNLIMIT' | 'WARN';
+
+export type RecordKind = 'ACCOUNT_DELETED' | 'APPEAL' | 'APPEAL_DECLINED' | 'APPEAL_GRANTED' | 'APPLICATIONS_REFUSED' | 'APPLICATION_APPROVED' | 'DECISION' | 'ENDED' | 'INVITATION_CREATED' | 'INVITATION_REVOKED' | 'NOTE' | 'PASSWORD_SET' | 'REPORT_CLOSED' | 'RESET_LINK' | 'ROLE_GIVEN' | 'ROLE_TAKEN';
+
+export type Entry = {
+  readonly id: string;
+  readonly at: string;
+  readonly kind: RecordKind;
+  readonly handle: string;
+  readonly by: string | null;
+  readonly decisionId: string | null;
+  readonly measures: ReadonlyArray<Measure>;
+  readonly rule: string;
+  readonly words: string;
+  readonly until: string | null;
+  readonly people: number | null;
+  readonly appealable: boolean;
+  readonly appeal: AppealState | null;
+  readonly post: Evidence | null;
+};
+export const entryFragment = "fragment Entry on RecordEntry{id at kind handle by decisionId measures rule words until people appealable appeal post{...Evidence}}";
+
+export type RecordQuery = { readonly moderation: { readonly record: ReadonlyArray<Entry> } };
+export const recordQuery = (
+  "query($first:Int!$after:ID){moderation{record(first:$first after:$after){...Entry}}}" + entryFragment + evidenceFragment
+) as Operation<RecordQuery, { readonly first: number; readonly after?: string | null }>;

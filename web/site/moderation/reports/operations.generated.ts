@@ -1,0 +1,21 @@
+// Generated from operations.graphql by `npm run generate`. Do not edit.
+import type { Operation } from '../../../base/operation.ts';
+
+export type ReportInput = {
+  readonly author?: string | null;
+  readonly commandId?: string | null;
+  readonly handle?: string | null;
+  readonly messageId?: string | null;
+  readonly postId?: string | null;
+  readonly reason: string;
+};
+
+export type ReportMutation = {
+  readonly result: {
+    readonly commandId: string | null;
+    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+  };
+};
+export const reportMutation = (
+  "mutation($input:ReportInput!){result:report(input:$input){commandId userErrors{code message}}}"
+) as Operation<ReportMutation, { readonly input: ReportInput }>;
