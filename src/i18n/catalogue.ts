@@ -1,56 +1,56 @@
 import { aboutTexts } from './catalogue/about.ts';
-import { accountTexts } from './catalogue/accounts.ts';
+import { accountsTexts } from './catalogue/accounts.ts';
 import { exportTexts } from './catalogue/export.ts';
 import { filtersTexts } from './catalogue/filters.ts';
-import { joiningTexts } from './catalogue/registration.ts';
-import { edits } from './catalogue/edits.ts';
+import { registrationTexts } from './catalogue/registration.ts';
+import { editsTexts } from './catalogue/edits.ts';
 import { listsTexts } from './catalogue/lists.ts';
-import { locksTexts } from './catalogue/follow-requests.ts';
-import { keysTexts } from './catalogue/sign-in.ts';
-import { mailTexts } from './catalogue/email.ts';
-import { messagesTexts } from './catalogue/direct-messages.ts';
-import { caseTexts } from './catalogue/cases.ts';
+import { followRequestsTexts } from './catalogue/follow-requests.ts';
+import { signInTexts } from './catalogue/sign-in.ts';
+import { emailTexts } from './catalogue/email.ts';
+import { directMessagesTexts } from './catalogue/direct-messages.ts';
+import { casesTexts } from './catalogue/cases.ts';
 import { moderationTexts } from './catalogue/moderation.ts';
 import { oauthTexts } from './catalogue/oauth.ts';
-import { peaceTexts } from './catalogue/notifications.ts';
-import { peopleTexts } from './catalogue/relationships.ts';
-import { phoneTexts } from './catalogue/web-push.ts';
-import { picturesTexts } from './catalogue/media.ts';
+import { notificationsTexts } from './catalogue/notifications.ts';
+import { relationshipsTexts } from './catalogue/relationships.ts';
+import { webPushTexts } from './catalogue/web-push.ts';
+import { mediaTexts } from './catalogue/media.ts';
 import { postsTexts } from './catalogue/posts.ts';
-import { refusalsTexts } from './catalogue/errors.ts';
-import { roomTexts } from './catalogue/dashboard.ts';
-import { shellTexts } from './catalogue/app.ts';
+import { errorsTexts } from './catalogue/errors.ts';
+import { dashboardTexts } from './catalogue/dashboard.ts';
+import { appTexts } from './catalogue/app.ts';
 import { threadsTexts } from './catalogue/threads.ts';
-import { writingTexts } from './catalogue/composer.ts';
+import { composerTexts } from './catalogue/composer.ts';
 import { fill } from './text.ts';
 import type { Language, Texts, Translation, ValuesOf } from './text.ts';
 
 /** All that pages, mails and pushes say, by subject. The translations were made by a model. */
 export const catalogue = {
   ...aboutTexts,
-  ...accountTexts,
+  ...accountsTexts,
   ...exportTexts,
   ...filtersTexts,
-  ...joiningTexts,
-  ...edits,
+  ...registrationTexts,
+  ...editsTexts,
   ...listsTexts,
-  ...locksTexts,
-  ...keysTexts,
-  ...mailTexts,
-  ...messagesTexts,
+  ...followRequestsTexts,
+  ...signInTexts,
+  ...emailTexts,
+  ...directMessagesTexts,
   ...moderationTexts,
-  ...caseTexts,
+  ...casesTexts,
   ...oauthTexts,
-  ...peaceTexts,
-  ...peopleTexts,
-  ...phoneTexts,
-  ...picturesTexts,
+  ...notificationsTexts,
+  ...relationshipsTexts,
+  ...webPushTexts,
+  ...mediaTexts,
   ...postsTexts,
-  ...refusalsTexts,
-  ...roomTexts,
-  ...shellTexts,
+  ...errorsTexts,
+  ...dashboardTexts,
+  ...appTexts,
   ...threadsTexts,
-  ...writingTexts,
+  ...composerTexts,
 };
 
 export type Text = keyof typeof catalogue;

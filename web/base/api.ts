@@ -24,7 +24,7 @@ export class ApiError extends Error {
   }
 
   /** The same may work in a moment. A mutation is repeated with the same `commandId`. */
-  get isPassing(): boolean {
+  get isTransient(): boolean {
     return ['OFFLINE', 'TIMEOUT', 'OVERLOADED', 'NOT_CAUGHT_UP', 'UPGRADING'].includes(this.code);
   }
 }
@@ -34,24 +34,24 @@ export interface GraphqlError {
   readonly extensions?: { readonly code?: string; readonly retryAfterMs?: number };
 }
 
-interface Answer<T> {
+interface GraphqlResponse<T> {
   readonly data?: T | null;
   readonly errors?: readonly GraphqlError[];
 }
 
 /** Sends a query or mutation, and returns its data. @throws {ApiError} */
-export function ask<T>(query: Operation<T, NoVariables>): Promise<T>;
-export function ask<T, Variables>(query: Operation<T, Variables>, variables: NoInfer<Variables>, signal?: AbortSignal): Promise<T>;
-export async function ask<T>(query: string, variables: unknown = {}, signal?: AbortSignal): Promise<T> {
-  const asking = token.peek();
+export function execute<T>(query: Operation<T, NoVariables>): Promise<T>;
+export function execute<T, Variables>(query: Operation<T, Variables>, variables: NoInfer<Variables>, signal?: AbortSignal): Promise<T>;
+export async function execute<T>(query: string, variables: unknown = {}, signal?: AbortSignal): Promise<T> {
+  const requestToken = token.peek();
   const headers: Record<string, string> = { 'content-type': 'application/json', accept: 'application/graphql-response+json' };
-  if (asking !== null) headers['authorization'] = `Bearer ${asking}`;
+  if (requestToken !== null) headers['authorization'] = `Bearer ${requestToken}`;
   const { data, errors } = await send<T>({ method: 'POST', headers, body: JSON.stringify({ query, variables }), signal: signal ?? null });
   // The data of a mutation may hold a refusal too.
   if (errors || query.startsWith('mutation')) await loadAllTexts();
   if (errors?.[0] || !data) {
     const error = apiErrorOf(errors?.[0]);
-    if (error.code === 'UNAUTHENTICATED') sessionEnded(asking);
+    if (error.code === 'UNAUTHENTICATED') sessionEnded(requestToken);
     throw error;
   }
   return data;
@@ -67,10 +67,10 @@ export function apiErrorOf(error?: GraphqlError): ApiError {
 
 export const unreachable = (): ApiError => new ApiError(t('Starling cannot be reached at the moment.'), 'OFFLINE');
 
-async function send<T>(request: RequestInit): Promise<Answer<T>> {
+async function send<T>(request: RequestInit): Promise<GraphqlResponse<T>> {
   try {
-    const answer = await fetch(apiUrl, request);
-    return (await answer.json()) as Answer<T>;
+    const response = await fetch(apiUrl, request);
+    return (await response.json()) as GraphqlResponse<T>;
   } catch (cause) {
     if (request.signal?.aborted) throw cause;
     // No connection, or the page of a proxy whose gateway is away.

@@ -78,7 +78,7 @@ export function subscribe<T, Variables extends object>(subscription: Subscriptio
 function refusalOf(outcome: unknown): ApiError | undefined {
   if (Array.isArray(outcome)) {
     const error = apiErrorOf((outcome as GraphqlError[])[0]);
-    return error.isPassing || error.code === 'CONSUMER_TOO_SLOW' ? undefined : error;
+    return error.isTransient || error.code === 'CONSUMER_TOO_SLOW' ? undefined : error;
   }
   const isEnded = outcome instanceof CloseEvent && outcome.code === sessionEndedCode;
   return isEnded ? new ApiError(t('The session has ended.'), 'UNAUTHENTICATED') : undefined;

@@ -6,7 +6,7 @@ import { readable } from './subjects.ts';
 
 interface ChartProps {
   readonly title: string;
-  readonly says: string;
+  readonly description: string;
   readonly read: (sample: Sample) => number;
   readonly types: readonly Rate[];
 }
@@ -14,7 +14,7 @@ interface ChartProps {
 const [width, height] = [secondsShown, 24];
 
 /** A number that everybody can read, over the last minute of it. */
-export function Chart({ title, says, read, types }: ChartProps) {
+export function Chart({ title, description, read, types }: ChartProps) {
   const { number, latest } = samples.value;
   const values = latest.map(read);
   const top = ceiling(Math.max(...values, 0));
@@ -28,7 +28,7 @@ export function Chart({ title, says, read, types }: ChartProps) {
     <section class="card chart">
       <h2>{title}</h2>
       <p class="number">{figure(values.at(-1) ?? 0)}</p>
-      <p class="soft">{says}</p>
+      <p class="soft">{description}</p>
       <svg
         viewBox={`0 0 ${width} ${height}`}
         preserveAspectRatio="none"

@@ -5,14 +5,14 @@ import { isLost, pictures, refusal, runs, samples, start, state } from './metric
 import type { Rate } from './metrics.ts';
 import { Happenings, Headline, Runs } from './history.tsx';
 import { Nodes } from './nodes.tsx';
-import { OnePost } from './post-trace.tsx';
+import { PostTrace } from './post-trace.tsx';
 import { Pictures } from './pictures.tsx';
 import { ReadModels } from './read-models.tsx';
 import { Stages } from './stages.tsx';
 
 const lost = t('This gateway does not answer. The page goes on when it does.');
 
-export function Room() {
+export function Dashboard() {
   useEffect(start, []);
   if (refusal.value !== null) return <Refused message={refusal.value} />;
   const seen = state.value;
@@ -29,13 +29,23 @@ export function Room() {
         </a>
         {alarm ? <p role="status">{alarm}</p> : <Headline happenings={seen.happenings} />}
       </header>
-      <Chart title={t('Commands')} says={t('answered a second')} read={(each) => each.commandsPerSecond} types={ofKind('commands')} />
-      <Chart title={t('Events')} says={t('in the log a second')} read={(each) => each.eventsPerSecond} types={events} />
-      <Chart title={t('Read models')} says={t('events a second')} read={(each) => each.projectedPerSecond} types={ofKind('projected')} />
-      <Chart title={t('Pushes')} says={t('to people a second')} read={(each) => each.pushedPerSecond} types={ofKind('pushes')} />
+      <Chart
+        title={t('Commands')}
+        description={t('answered a second')}
+        read={(each) => each.commandsPerSecond}
+        types={ofKind('commands')}
+      />
+      <Chart title={t('Events')} description={t('in the log a second')} read={(each) => each.eventsPerSecond} types={events} />
+      <Chart
+        title={t('Read models')}
+        description={t('events a second')}
+        read={(each) => each.projectedPerSecond}
+        types={ofKind('projected')}
+      />
+      <Chart title={t('Pushes')} description={t('to people a second')} read={(each) => each.pushedPerSecond} types={ofKind('pushes')} />
       <Nodes nodes={seen.nodes} />
       <Stages stages={seen.stages} />
-      <OnePost posts={seen.posts} />
+      <PostTrace posts={seen.posts} />
       <Happenings happenings={seen.happenings} />
       <ReadModels projections={seen.projections} replay={seen.replay} />
       <Runs runs={runs.value} />

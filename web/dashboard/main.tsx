@@ -7,9 +7,9 @@ import './dashboard.css';
 
 // The room has texts in constants, so they come first.
 await loadAllTexts();
-const { Room } = await import('./dashboard.tsx');
+const { Dashboard } = await import('./dashboard.tsx');
 
 document.title = `${t('Machine room')} · Starling`;
 const root = document.getElementById('app')!;
-render(<Room />, root);
+render(<Dashboard />, root);
 allowTranslators(root);

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { ApiError, ask } from '../base/api.ts';
+import { ApiError, execute } from '../base/api.ts';
 import { subscribe } from '../base/live.ts';
 import type { ThroughputSubscription, SystemStateQuery, RunsQuery, PictureStatusQuery } from './operations.generated.ts';
 import { throughputSubscription, systemStateQuery, runsQuery, pictureStatusQuery } from './operations.generated.ts';
@@ -35,14 +35,14 @@ export function start(): void {
     },
   });
   void repeat(1_000, async () => {
-    state.value = (await ask(systemStateQuery)).machineRoom;
+    state.value = (await execute(systemStateQuery)).machineRoom;
   });
   // Apart from the state, which must not wait for a store that is silent.
   void repeat(3_000, async () => {
-    pictures.value = (await ask(pictureStatusQuery)).machineRoom.pictures;
+    pictures.value = (await execute(pictureStatusQuery)).machineRoom.pictures;
   });
   void repeat(5_000, async () => {
-    const { statistics } = await ask(runsQuery);
+    const { statistics } = await execute(runsQuery);
     runs.value = statistics.runs.edges.map(({ node }) => node);
   });
 }

@@ -4,7 +4,7 @@ import type { Trace } from './metrics.ts';
 import { milliseconds } from './format.ts';
 
 /** When one post was created, in the log, readable and pushed. */
-export function OnePost({ posts }: { readonly posts: readonly Trace[] }) {
+export function PostTrace({ posts }: { readonly posts: readonly Trace[] }) {
   const [held, hold] = useState<Trace | null>(null);
   const shown = held ?? posts[0];
   return (
@@ -17,12 +17,12 @@ export function OnePost({ posts }: { readonly posts: readonly Trace[] }) {
           </button>
         )}
       </header>
-      {shown ? <Way key={shown.createdAt} trace={shown} /> : <p class="soft">{t('The next one that somebody writes.')}</p>}
+      {shown ? <Steps key={shown.createdAt} trace={shown} /> : <p class="soft">{t('The next one that somebody writes.')}</p>}
     </section>
   );
 }
 
-function Way({ trace }: { readonly trace: Trace }) {
+function Steps({ trace }: { readonly trace: Trace }) {
   const created = Date.parse(trace.createdAt);
   const since = (time: string) => Math.max(0, Date.parse(time) - created);
   const steps = [

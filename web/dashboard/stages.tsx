@@ -2,7 +2,7 @@ import { t, translated } from '../base/texts.ts';
 import type { State } from './metrics.ts';
 import { milliseconds } from './format.ts';
 
-const says: Readonly<Record<string, string>> = {
+const descriptions: Readonly<Record<string, string>> = {
   gateway: t('from the request to its answer'),
   transport: t('to the actor and back'),
   actor: t('the actor decides'),
@@ -21,7 +21,7 @@ export function Stages({ stages }: Pick<State, 'stages'>) {
         {stages.map(({ stage, medianMs, slowMs }) => (
           <div key={stage}>
             <dt>
-              {translated(stage)} <span class="soft">{says[stage]}</span>
+              {translated(stage)} <span class="soft">{descriptions[stage]}</span>
             </dt>
             <dd>{medianMs === null ? '–' : milliseconds(medianMs)}</dd>
             <dd class="bar">

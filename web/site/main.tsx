@@ -3,7 +3,7 @@ import '../base/base.css';
 import { allowTranslators } from '../base/translators.ts';
 import '../ui/controls.css';
 import { App } from './app/app.tsx';
-import { startPhone } from './feeds/web-push/device.ts';
+import { startPushAndBadge } from './feeds/web-push/device.ts';
 import { theme } from './app/theme.ts';
 // These modules work in the background on every page.
 import './content/posts/publish.ts';
@@ -18,4 +18,4 @@ document.querySelector('.plain')?.remove();
 const root = document.getElementById('app')!;
 render(<App />, root);
 allowTranslators(root);
-startPhone();
+startPushAndBadge();

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { cover } from '../base/overlays.ts';
+import { registerOverlay } from '../base/overlays.ts';
 import { t } from '../base/texts.ts';
 import { Icon } from './icon.tsx';
 import './dialog.css';
@@ -24,7 +24,7 @@ export function Dialog({ title, onClose, children }: DialogProps) {
   }, []);
   const latest = useRef(onClose);
   latest.current = onClose;
-  useEffect(() => cover(() => latest.current()), []);
+  useEffect(() => registerOverlay(() => latest.current()), []);
   // Not for what comes from inside: a choice of files that is given up says "cancel" too.
   const onLeave = (event: Event) => {
     if (event.target === dialog.current) onClose();

@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import { t } from '../base/texts.ts';
-import { Flying } from './spinner.tsx';
+import { Spinner } from './spinner.tsx';
 import { reloadIfReachable } from './reload.ts';
 
 type View<Props> = (props: Props) => ComponentChildren;
@@ -25,7 +25,7 @@ export function lazy<Props extends object = object>(load: () => Promise<View<Pro
       );
     }, []);
     const Loaded = loaded.value;
-    if (Loaded === undefined) return isQuiet ? null : <Flying />;
+    if (Loaded === undefined) return isQuiet ? null : <Spinner />;
     return Loaded === 'failed' ? <NotLoaded /> : <Loaded {...props} />;
   };
 }

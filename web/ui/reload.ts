@@ -1,10 +1,10 @@
 import { home } from '../base/urls.ts';
 import { t } from '../base/texts.ts';
-import { say } from './toast.tsx';
+import { showToast } from './toast.tsx';
 
 /** Reloads the page if the server responds. Otherwise a reload would replace the running site with an error page. */
 export async function reloadIfReachable(): Promise<void> {
   const response = await fetch(home, { cache: 'no-store' }).catch(() => undefined);
   if (response?.ok) location.reload();
-  else say(t('The site cannot be reached. Check your connection.'));
+  else showToast(t('The site cannot be reached. Check your connection.'));
 }

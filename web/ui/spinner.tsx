@@ -2,7 +2,7 @@ import { t } from '../base/texts.ts';
 import './spinner.css';
 
 /** Three birds: something is on its way. */
-export function Flying() {
+export function Spinner() {
   return (
     <svg class="flying" viewBox="0 0 64 24" role="img" aria-label={t('Loading')}>
       {[8, 32, 56].map((x) => (

@@ -11,7 +11,7 @@ const toast = signal<Toast | null>(null);
 let hiding: ReturnType<typeof setTimeout> | undefined;
 
 /** Tells in a sentence how something went. It goes by itself. */
-export function say(text: string, link?: Toast['link']): void {
+export function showToast(text: string, link?: Toast['link']): void {
   toast.value = { text, ...(link && { link }) };
   clearTimeout(hiding);
   hiding = setTimeout(() => (toast.value = null), shownMs);

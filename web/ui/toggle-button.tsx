@@ -1,9 +1,9 @@
 import { useRef, useState } from 'preact/hooks';
 import type { ApiError } from '../base/api.ts';
 import { t } from '../base/texts.ts';
-import { say } from './toast.tsx';
+import { showToast } from './toast.tsx';
 
-export interface Switched {
+export interface ToggleProps {
   readonly name: string;
   /** At first. */
   readonly isOn: boolean;
@@ -11,7 +11,7 @@ export interface Switched {
 }
 
 /** It keeps its place, so that a second press takes back the first. */
-export function Switch({ name, isOn: wasOn, on, off, change }: Switched & { readonly on: string; readonly off: string }) {
+export function ToggleButton({ name, isOn: wasOn, on, off, change }: ToggleProps & { readonly on: string; readonly off: string }) {
   const [isOn, setOn] = useState(wasOn);
   const isBusy = useRef(false);
   const press = async () => {
@@ -19,7 +19,7 @@ export function Switch({ name, isOn: wasOn, on, off, change }: Switched & { read
     isBusy.current = true;
     await change(!isOn).then(
       () => setOn(!isOn),
-      (error: ApiError) => say(error.message),
+      (error: ApiError) => showToast(error.message),
     );
     isBusy.current = false;
   };

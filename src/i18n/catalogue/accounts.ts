@@ -1,6 +1,6 @@
 import type { Texts } from '../text.ts';
 
-export const accountTexts = {
+export const accountsTexts = {
   'Your session has ended': {
     de: 'Deine Sitzung ist beendet',
     es: 'Tu sesión ha terminado',

@@ -1,6 +1,6 @@
 import type { Texts } from '../text.ts';
 
-export const shellTexts = {
+export const appTexts = {
   'Starling is being updated. Try again in a moment.': {
     de: 'Starling wird aktualisiert. Versuch es gleich noch einmal.',
     es: 'Starling se está actualizando. Inténtalo en un momento.',

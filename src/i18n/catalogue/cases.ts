@@ -1,6 +1,6 @@
 import type { Texts } from '../text.ts';
 
-export const caseTexts = {
+export const casesTexts = {
   'Avatar removed': {
     de: 'Profilbild entfernt',
     es: 'Foto de perfil eliminada',

@@ -1,6 +1,6 @@
 import type { Texts } from '../text.ts';
 
-export const writingTexts = {
+export const composerTexts = {
   Suggestions: { de: 'Vorschläge', es: 'Sugerencias', fr: 'Suggestions', ja: '候補', ar: 'اقتراحات' },
   'Suggestions: {count}. Choose with the arrow keys.': {
     de: 'Vorschläge: {count}. Wähle mit den Pfeiltasten.',

@@ -1,6 +1,6 @@
 import type { Texts } from '../text.ts';
 
-export const roomTexts = {
+export const dashboardTexts = {
   '{title} over the last minute': {
     de: '{title} in der letzten Minute',
     es: '{title} en el último minuto',

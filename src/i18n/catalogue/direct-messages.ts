@@ -1,6 +1,6 @@
 import type { Texts } from '../text.ts';
 
-export const messagesTexts = {
+export const directMessagesTexts = {
   Messages: { de: 'Nachrichten', es: 'Mensajes', fr: 'Messages', ja: 'メッセージ', ar: 'الرسائل' },
   'New message': { de: 'Neue Nachricht', es: 'Nuevo mensaje', fr: 'Nouveau message', ja: '新しいメッセージ', ar: 'رسالة جديدة' },
   Message: { de: 'Nachricht', es: 'Mensaje', fr: 'Message', ja: 'メッセージ', ar: 'رسالة' },

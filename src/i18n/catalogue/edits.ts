@@ -1,7 +1,7 @@
 import type { Texts } from '../text.ts';
 
 /** Edits, quotes and polls. */
-export const edits = {
+export const editsTexts = {
   'A post can be edited {max} times. Write a new one.': {
     de: 'Ein Beitrag lässt sich {max}-mal bearbeiten. Schreib einen neuen.',
     es: 'Una publicación se puede editar {max} veces. Escribe una nueva.',

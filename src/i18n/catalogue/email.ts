@@ -1,6 +1,6 @@
 import type { Texts } from '../text.ts';
 
-export const mailTexts = {
+export const emailTexts = {
   'Confirm your address for {site}': {
     de: 'Bestätige deine Adresse für {site}',
     es: 'Confirma tu dirección para {site}',

@@ -1,6 +1,6 @@
 import type { Texts } from '../text.ts';
 
-export const refusalsTexts = {
+export const errorsTexts = {
   'New accounts cannot be opened at the moment.': {
     de: 'Zurzeit können keine neuen Konten eröffnet werden.',
     es: 'Ahora no se pueden crear cuentas.',

@@ -1,6 +1,6 @@
 import type { Texts } from '../text.ts';
 
-export const locksTexts = {
+export const followRequestsTexts = {
   'Who may read': { de: 'Wer lesen darf', es: 'Quién puede leer', fr: 'Qui peut lire', ja: '読める人', ar: 'من يمكنه القراءة' },
   'Everybody may read': {
     de: 'Alle dürfen lesen',

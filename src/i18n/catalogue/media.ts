@@ -1,6 +1,6 @@
 import type { Texts } from '../text.ts';
 
-export const picturesTexts = {
+export const mediaTexts = {
   'A post takes up to {max} pictures. The others were left out.': {
     de: 'Ein Beitrag fasst bis zu {max} Bilder. Die übrigen wurden weggelassen.',
     es: 'Una publicación admite hasta {max} imágenes. Las demás se omitieron.',

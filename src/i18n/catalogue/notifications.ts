@@ -1,6 +1,6 @@
 import type { Texts } from '../text.ts';
 
-export const peaceTexts = {
+export const notificationsTexts = {
   'All::notifications': { de: 'Alle', es: 'Todas', fr: 'Toutes', ja: 'すべて', ar: 'الكل' },
   'New::notification': { de: 'Neu', es: 'Nueva', fr: 'Nouveau', ja: '新着', ar: 'جديد' },
   Mentions: { de: 'Erwähnungen', es: 'Menciones', fr: 'Mentions', ja: 'メンション', ar: 'الإشارات' },

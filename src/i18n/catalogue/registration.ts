@@ -1,6 +1,6 @@
 import type { Texts } from '../text.ts';
 
-export const joiningTexts = {
+export const registrationTexts = {
   'Join {site}': { de: 'Mach mit bei {site}', es: 'Únete a {site}', fr: 'Rejoins {site}', ja: '{site}に参加', ar: 'انضم إلى {site}' },
   'Who may join': {
     de: 'Wer beitreten darf',

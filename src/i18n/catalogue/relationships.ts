@@ -1,6 +1,6 @@
 import type { Texts } from '../text.ts';
 
-export const peopleTexts = {
+export const relationshipsTexts = {
   '{name} and {count} others': {
     de: '{name} und {count} weitere',
     es: '{name} y {count} más',

@@ -1,6 +1,6 @@
 import type { Texts } from '../text.ts';
 
-export const keysTexts = {
+export const signInTexts = {
   'Confirm that it is you first, or log in again.': {
     de: 'Bestätige zuerst, dass du es bist, oder melde dich neu an.',
     es: 'Confirma primero que eres tú o vuelve a iniciar sesión.',

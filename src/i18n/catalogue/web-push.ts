@@ -1,6 +1,6 @@
 import type { Texts } from '../text.ts';
 
-export const phoneTexts = {
+export const webPushTexts = {
   '{name} mentioned you': {
     de: '{name} hat dich erwähnt',
     es: '{name} te mencionó',

@@ -25,7 +25,7 @@ test('what a group has shown or left out does not come again on an older page', 
   const older = ['abx', 'ab', 'a'].map((id) => grouped(id, member('a'), member('ab'), member('abx')));
   expect(foldReposts([newer, older])).toMatchObject([
     [
-      { postId: 'ab', folded: 1, isAnswered: true },
+      { postId: 'ab', folded: 1, hasReplyBelow: true },
       { postId: 'abc', isInThread: true },
     ],
     [{ postId: 'abx', recalls: true, isInThread: false }],

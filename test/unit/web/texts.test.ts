@@ -95,7 +95,7 @@ test('plurals and numbers follow the language, and a value is never taken for a 
 });
 
 test('no English stands bare in a page', () => {
-  const bad = `<p class="a b" title="One">Two {x ? 'Three' : t('Fine')} {x === 'fine' && \`Four \${x}\`}</p>; say('Five')`;
+  const bad = `<p class="a b" title="One">Two {x ? 'Three' : t('Fine')} {x === 'fine' && \`Four \${x}\`}</p>; showToast('Five')`;
   expect(bareIn(parseAst(bad, { lang: 'tsx' }))).toEqual(['One', 'Two', 'Three', 'Four', 'Five']);
   const bare = filesIn('web').flatMap((file) =>
     bareIn(parseAst(read(file), { lang: file.endsWith('x') ? 'tsx' : 'ts' })).map((text) => `${file}: ${text}`),
@@ -110,7 +110,7 @@ interface Syntax {
   readonly callee?: { readonly name?: string };
 }
 
-const spoken = /^(aria-label|alt|title|placeholder|label|text|hint|submit|says|empty)$/;
+const spoken = /^(aria-label|alt|title|placeholder|label|text|hint|submit|description|empty)$/;
 const sameEverywhere = /^(Starling|API)$/;
 
 /** `isShown`: what this piece of syntax gives is read by people. */
@@ -123,7 +123,7 @@ function bareIn(syntax: unknown, isShown = false): string[] {
   const shows = (key: string) =>
     key === 'children' ||
     (type === 'JSXAttribute' && spoken.test(name?.name ?? '')) ||
-    /^(say|confirm|useTitle)$/.test(callee?.name ?? '') ||
+    /^(showToast|confirm|useTitle)$/.test(callee?.name ?? '') ||
     (isShown && type !== 'BinaryExpression' && /^(expression|consequent|alternate|right|quasis)$/.test(key));
   return Object.entries(syntax).flatMap(([key, inner]) => bareIn(inner, shows(key)));
 }

@@ -1,15 +1,15 @@
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
 import { cannotSignIn, isSigningIn, viewer } from '../model/viewer.ts';
-import { Flying } from '../../ui/spinner.tsx';
-import { place } from '../navigation/router.ts';
-import { isNewPlace, returnTo } from '../navigation/scroll.ts';
+import { Spinner } from '../../ui/spinner.tsx';
+import { route } from '../navigation/router.ts';
+import { isNewRoute, returnTo } from '../navigation/scroll.ts';
 import { Shell } from './shell.tsx';
 import { useShortcuts } from './shortcuts.ts';
 import { viewOf } from './routes.tsx';
 
 export function App() {
-  const { path, key } = place.value;
+  const { path, key } = route.value;
   useShortcuts();
   // Going back finds the page as it was left; a new place begins at its top.
   useLayoutEffect(() => returnTo(key), [key]);
@@ -17,7 +17,7 @@ export function App() {
   useEffect(() => {
     const main = document.getElementById('main');
     // Who goes back to the middle of a list wants to read.
-    const field = isNewPlace(key) ? main?.querySelector<HTMLElement>('[autofocus]') : null;
+    const field = isNewRoute(key) ? main?.querySelector<HTMLElement>('[autofocus]') : null;
     if (field || key !== firstKey) (field ?? main)?.focus({ preventScroll: true });
   }, [key, isSigningIn.value]);
   if (isSigningIn.value) return <SigningIn />;
@@ -28,10 +28,10 @@ export function App() {
 function SigningIn() {
   return (
     <main>
-      <Flying />
+      <Spinner />
       <p class="signing-in">{cannotSignIn.value ? t('Starling cannot be reached at the moment. Trying again …') : t('One moment …')}</p>
     </main>
   );
 }
 
-const firstKey = place.peek().key;
+const firstKey = route.peek().key;

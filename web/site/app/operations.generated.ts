@@ -3,14 +3,14 @@ import type { Operation } from '../../base/operation.ts';
 import type { Post } from '../model/fragments.generated.ts';
 import type { Profile } from '../model/fragments.generated.ts';
 import { mediaFragment } from '../model/fragments.generated.ts';
-import { personFragment } from '../model/fragments.generated.ts';
 import { postContentFragment } from '../model/fragments.generated.ts';
 import { postFragment } from '../model/fragments.generated.ts';
 import { profileFragment } from '../model/fragments.generated.ts';
+import { userFragment } from '../model/fragments.generated.ts';
 
 export type ProfileQuery = { readonly user: Profile & { readonly pins: ReadonlyArray<Post> } | null };
 export const profileQuery = (
-  "query($handle:String!){user(handle:$handle){...Profile pins:pinnedPosts{...Post}}}" + profileFragment + postFragment + personFragment + postContentFragment + mediaFragment
+  "query($handle:String!){user(handle:$handle){...Profile pins:pinnedPosts{...Post}}}" + profileFragment + postFragment + userFragment + postContentFragment + mediaFragment
 ) as Operation<ProfileQuery, { readonly handle: string }>;
 
 export type DashboardAccessQuery = { readonly machineRoom: { readonly __typename: 'MachineRoom' } };

@@ -1,27 +1,27 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { to } from '../../base/urls.ts';
-import { ApiError, ask } from '../../base/api.ts';
+import { ApiError, execute } from '../../base/api.ts';
 import { locale, rich, t } from '../../base/texts.ts';
-import { Flying } from '../../ui/spinner.tsx';
+import { Spinner } from '../../ui/spinner.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { lazy } from '../../ui/lazy.tsx';
 import { Menu } from '../../ui/menu.tsx';
-import { keepPerson, personOf } from '../model/users.ts';
-import { keepPost } from '../model/posts.ts';
+import { storeUser, userOf } from '../model/users.ts';
+import { storePost } from '../model/posts.ts';
 import { timelineOf } from '../feeds/timelines/timeline.ts';
 import type { Profile as ProfileData } from '../model/fragments.generated.ts';
 import { isViewer, viewer } from '../model/viewer.ts';
-import { Face, Sky } from '../components/user-avatar.tsx';
+import { UserAvatar, ProfileHeader } from '../components/user-avatar.tsx';
 import { Head } from '../components/head.tsx';
 import { FollowButton, RelationButton } from '../graph/relationships/user-row.tsx';
 import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
-import { relationsTo } from '../graph/relationships/menu-items.ts';
+import { relationshipMenuItems } from '../graph/relationships/menu-items.ts';
 import { PostRow } from '../content/posts/post.tsx';
 import { pathToWrite } from '../messaging/direct-messages/unread.ts';
 import { moderatorItems } from '../identity/roles/role.ts';
 import { report } from '../model/report-target.ts';
 import { LongText } from '../components/long-text.tsx';
-import { place } from '../navigation/router.ts';
+import { route } from '../navigation/router.ts';
 import { useHistoryState } from '../navigation/use-history-state.ts';
 import { Empty } from '../components/empty.tsx';
 import { profileQuery } from './operations.generated.ts';
@@ -34,12 +34,12 @@ const EditProfile = lazy(async () => (await import('../identity/accounts/edit-pr
 
 export function Profile({ handle }: { readonly handle: string }) {
   const error = useProfile(handle);
-  const person = personOf(handle).value;
+  const person = userOf(handle).value;
   if (person?.createdAt === undefined) {
     return (
       <>
         <Head title={person?.name ?? `@${handle}`} hasBack />
-        {error ? <Missing handle={handle} error={error} /> : <Flying />}
+        {error ? <Missing handle={handle} error={error} /> : <Spinner />}
       </>
     );
   }
@@ -54,18 +54,18 @@ export function Profile({ handle }: { readonly handle: string }) {
 
 function Missing({ handle, error }: { readonly handle: string; readonly error: ApiError }) {
   const empty = <Empty title={error.message} />;
-  return viewer.value && !error.isPassing ? <SuspendedProfile handle={handle}>{empty}</SuspendedProfile> : empty;
+  return viewer.value && !error.isTransient ? <SuspendedProfile handle={handle}>{empty}</SuspendedProfile> : empty;
 }
 
 function useProfile(handle: string): ApiError | null {
   const [error, setError] = useState<ApiError | null>(null);
-  const { key } = place.value;
+  const { key } = route.value;
   useEffect(() => {
     const stop = new AbortController();
-    void ask(profileQuery, { handle }, stop.signal)
+    void execute(profileQuery, { handle }, stop.signal)
       .then(({ user }) => {
-        for (const post of user?.pins ?? []) keepPost(post);
-        if (user) keepPerson(user);
+        for (const post of user?.pins ?? []) storePost(post);
+        if (user) storeUser(user);
         else setError(new ApiError(t('Nobody is called @{handle}', { handle }), 'NOT_FOUND'));
       })
       .catch((reason: unknown) => !stop.signal.aborted && setError(reason as ApiError));
@@ -85,9 +85,9 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
   const isOwn = isViewer(handle);
   return (
     <section class="profile">
-      <Sky handle={handle} header={profile.header} />
+      <ProfileHeader handle={handle} header={profile.header} />
       <div class="profile-top">
-        <Face handle={handle} size="l" />
+        <UserAvatar handle={handle} size="l" />
         {isOwn && (
           <button class="button small" type="button" onClick={() => setEditing(true)}>
             {t('Edit profile')}
@@ -97,7 +97,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
           <Menu
             label={t('More about {name}', { name })}
             items={() => [
-              ...relationsTo(handle),
+              ...relationshipMenuItems(handle),
               ...(profile.viewerFollows ? [{ icon: 'list', text: t('Add to a list'), run: () => setListing(true) } as const] : []),
               ...moderatorItems(handle),
               { icon: 'flag', text: t('Report'), run: () => report({ handle }, t('Report @{handle}', { handle })) },
@@ -161,8 +161,8 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
 
 function PostsOf({ handle }: { readonly handle: string }) {
   const [hasReplies, setReplies] = useHistoryState('replies', false);
-  const { key } = place.value;
-  const person = personOf(handle).value;
+  const { key } = route.value;
+  const person = userOf(handle).value;
   const timeline = useMemo(
     () => timelineOf(`@${handle} ${hasReplies} ${key}`, { query: userTimelineQuery, variables: { handle, replies: hasReplies } }),
     [handle, hasReplies, key],

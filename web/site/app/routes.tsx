@@ -13,13 +13,13 @@ import { Welcome } from './welcome.tsx';
 
 type Routes = Readonly<Record<string, (props: object) => ComponentChildren>>;
 
-const Enter = lazy(async () => (await import('../identity/accounts/login.tsx')).Enter);
+const Login = lazy(async () => (await import('../identity/accounts/login.tsx')).Login);
 const ListPage = lazy(async () => (await import('../feeds/lists/list.tsx')).ListPage);
-const Desk = lazy(async () => (await import('../moderation/cases/page.tsx')).Desk);
-const Standing = lazy(async () => (await import('../moderation/account-status/page.tsx')).StandingPage);
+const ModerationPage = lazy(async () => (await import('../moderation/cases/page.tsx')).ModerationPage);
+const AccountStatusPage = lazy(async () => (await import('../moderation/account-status/page.tsx')).AccountStatusPage);
 const Thread = lazy(async () => (await import('../content/threads/page.tsx')).Thread);
 const AccountLink = lazy(async () => (await import('../identity/email/account-link.tsx')).AccountLink);
-const PeopleOf = lazy(async () => (await import('../graph/follows/follows-page.tsx')).PeopleOf);
+const FollowsPage = lazy(async () => (await import('../graph/follows/follows-page.tsx')).FollowsPage);
 
 const open: Routes = {
   '/': () => (viewer.value ? <Home /> : <Welcome />),
@@ -30,14 +30,14 @@ const open: Routes = {
   '/undo': AccountLink,
   '/link': lazy(async () => (await import('../identity/accounts/login-link.tsx')).LoginLink),
   '/oauth/authorize': lazy(async () => (await import('../identity/oauth/authorize.tsx')).Authorize),
-  '/provider': lazy(async () => (await import('../identity/oidc/callback.tsx')).FromProvider),
-  '/standing': () => (viewer.value || pass.value ? <Standing /> : viewOf('/login')),
+  '/provider': lazy(async () => (await import('../identity/oidc/callback.tsx')).ProviderCallback),
+  '/standing': () => (viewer.value || pass.value ? <AccountStatusPage /> : viewOf('/login')),
   '/everyone': Everyone,
   '/join': lazy(async () => (await import('../identity/registration/join.tsx')).Join),
   '/about': lazy(async () => (await import('../instance/about/about.tsx')).AboutPage),
   '/privacy': lazy(async () => (await import('../instance/about/about.tsx')).PrivacyPage),
   '/search': lazy(async () => (await import('../feeds/search/search.tsx')).Search),
-  '/login': Enter,
+  '/login': Login,
 };
 
 /** For whoever is signed in alone. */
@@ -45,13 +45,13 @@ const own: Routes = {
   '/notifications': lazy(async () => (await import('../feeds/notifications/page.tsx')).Notifications),
   '/requests': lazy(async () => (await import('../graph/follow-requests/requests.tsx')).Requests),
   '/messages': lazy(async () => (await import('../messaging/direct-messages/page.tsx')).MessagesPage),
-  '/moderation': Desk,
-  '/moderation/case': Desk,
-  '/moderation/people': Desk,
-  '/moderation/record': Desk,
+  '/moderation': ModerationPage,
+  '/moderation/case': ModerationPage,
+  '/moderation/people': ModerationPage,
+  '/moderation/record': ModerationPage,
   '/bookmarks': () => <Saved name="bookmarked" title={t('Bookmarks')} />,
   '/settings/site': lazy(async () => (await import('../instance/about/edit.tsx')).EditSite),
-  '/settings/joining': lazy(async () => (await import('../identity/registration/manage.tsx')).ManageJoining),
+  '/settings/joining': lazy(async () => (await import('../identity/registration/manage.tsx')).RegistrationSettings),
   '/lists': lazy(async () => (await import('../feeds/lists/overview.tsx')).Overview),
   '/likes': () => <Saved name="liked" title={t('Likes')} />,
   '/settings': lazy(async () => (await import('./settings.tsx')).Settings),
@@ -76,6 +76,6 @@ export function viewOf(path: string): ComponentChildren {
     );
   const handle = handleMeantBy(first) ?? first.slice(1);
   if (second === undefined) return <Profile key={handle} handle={handle} />;
-  if (second === 'followers' || second === 'following') return <PeopleOf key={path} handle={handle} list={second} />;
+  if (second === 'followers' || second === 'following') return <FollowsPage key={path} handle={handle} list={second} />;
   return <Thread key={path} path={path} />;
 }

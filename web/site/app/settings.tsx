@@ -3,15 +3,15 @@ import { t } from '../../base/texts.ts';
 import { LanguagePicker } from '../../ui/language-picker.tsx';
 import { SiteSettings } from '../instance/about/settings.tsx';
 import { ExportData } from '../reporting/export/export.tsx';
-import { WaysIn } from '../identity/accounts/sign-in-settings.tsx';
+import { SignInSettings } from '../identity/accounts/sign-in-settings.tsx';
 import { viewer } from '../model/viewer.ts';
 import { Head } from '../components/head.tsx';
 import { LockSettings } from '../graph/follow-requests/settings.tsx';
 import { ModerationLinks } from '../moderation/account-status/settings.tsx';
 import { EmailSettings } from '../identity/email/settings.tsx';
 import { PushSettings } from '../feeds/web-push/settings.tsx';
-import { PeaceSection } from '../graph/filters/settings.tsx';
-import { Face } from '../components/user-avatar.tsx';
+import { FilterSettingsSection } from '../graph/filters/settings.tsx';
+import { UserAvatar } from '../components/user-avatar.tsx';
 import { hasShortcuts, shortcuts } from './shortcuts.ts';
 import { theme } from './theme.ts';
 import { DeleteAccount } from '../identity/accounts/delete-account.tsx';
@@ -34,11 +34,11 @@ export function Settings() {
         <PushSettings />
         <Appearance />
         <Language />
-        <WaysIn onChanged={() => setChanges(changes + 1)} />
+        <SignInSettings onChanged={() => setChanges(changes + 1)} />
         <EmailSettings />
         <Sessions key={changes} />
         <LockSettings />
-        <PeaceSection />
+        <FilterSettingsSection />
         <MutedAndBlocked />
         <ModerationLinks />
         <Shortcuts />
@@ -57,7 +57,7 @@ function OwnProfile() {
     <section>
       <h2>{t('Profile')}</h2>
       <div class="own-profile">
-        <Face handle={profile.handle} />
+        <UserAvatar handle={profile.handle} />
         <p>{t('Avatar, header, name and bio')}</p>
         <button class="button" type="button" onClick={() => setEditing(true)}>
           {t('Edit profile')}

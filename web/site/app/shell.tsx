@@ -10,9 +10,9 @@ import { site } from '../model/site.ts';
 import { Connection } from './connection.tsx';
 import { unread, unreadMessages, unreadStanding } from '../model/unread.ts';
 import { viewer, formerViewer } from '../model/viewer.ts';
-import { Face } from '../components/user-avatar.tsx';
-import { Nearby } from './sidebar.tsx';
-import { ModerationNews } from '../moderation/account-status/alerts.tsx';
+import { UserAvatar } from '../components/user-avatar.tsx';
+import { Sidebar } from './sidebar.tsx';
+import { ModerationAlerts } from '../moderation/account-status/alerts.tsx';
 import { role } from '../identity/roles/role.ts';
 import { waiting } from '../moderation/account-status/live.ts';
 import { Muting } from '../graph/blocks/muting.tsx';
@@ -20,7 +20,7 @@ import { PostDialog } from '../content/posts/post-dialog.tsx';
 import { ReportDialog } from '../moderation/reports/dialog.tsx';
 import { write } from '../content/posts/composer/open.ts';
 import { WritingDialog } from '../content/posts/composer/lazy.tsx';
-import { place } from '../navigation/router.ts';
+import { route } from '../navigation/router.ts';
 import { NewRecoveryCode } from '../identity/accounts/lazy.tsx';
 import './shell.css';
 
@@ -38,10 +38,10 @@ export function Shell({ children }: { readonly children: ComponentChildren }) {
         {me ? <Rail handle={me.handle} /> : <TopBar />}
         <main id="main" tabIndex={-1}>
           <NewRecoveryCode />
-          <ModerationNews />
+          <ModerationAlerts />
           {children}
         </main>
-        {me && <Nearby />}
+        {me && <Sidebar />}
       </div>
       <WritingDialog />
       <Muting />
@@ -96,8 +96,8 @@ function Rail({ handle }: { readonly handle: string }) {
       <RailLink icon="list" text={t('Lists')} path="/lists" isMinor />
       {role.value && <RailLink icon="flag" text={t('Moderation')} path="/moderation" count={waiting.value} isMinor />}
       <RailLink icon="settings" text={t('Settings')} path="/settings" isMinor />
-      <a class="rail-link" href={to(`/@${handle}`)} aria-current={place.value.path === `/@${handle}` ? 'page' : undefined}>
-        <Face handle={handle} size="s" />
+      <a class="rail-link" href={to(`/@${handle}`)} aria-current={route.value.path === `/@${handle}` ? 'page' : undefined}>
+        <UserAvatar handle={handle} size="s" />
         <span>{t('Profile')}</span>
       </a>
       <button class="rail-write" type="button" onClick={() => write()}>
@@ -118,7 +118,7 @@ interface RailLinkProps {
 }
 
 function RailLink({ icon, text, path, count = 0, isMinor = false }: RailLinkProps) {
-  const isHere = place.value.path === path;
+  const isHere = route.value.path === path;
   return (
     <a class={`rail-link${isMinor ? ' minor' : ''}`} href={to(path)} aria-current={isHere ? 'page' : undefined}>
       <Icon name={icon} filled={isHere && !unfilled.has(icon)} />

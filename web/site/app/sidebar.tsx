@@ -1,18 +1,18 @@
 import { useEffect, useState } from 'preact/hooks';
 import { to } from '../../base/urls.ts';
-import { ask } from '../../base/api.ts';
+import { execute } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';
 import { Murmuration } from '../../ui/murmuration.tsx';
 import { SiteLinks } from '../instance/about/links.tsx';
-import { PeopleNearby } from '../feeds/suggestions/suggested-users.tsx';
+import { SuggestedUsers } from '../feeds/suggestions/suggested-users.tsx';
 import { dashboardAccessQuery } from './operations.generated.ts';
 
 /** At the side, where there is room. */
-export function Nearby() {
+export function Sidebar() {
   const [mayWatch, setMayWatch] = useState(false);
   useEffect(() => {
     // Refused to all but operators.
-    void ask(dashboardAccessQuery)
+    void execute(dashboardAccessQuery)
       .then(() => setMayWatch(true))
       .catch(() => undefined);
   }, []);
@@ -21,7 +21,7 @@ export function Nearby() {
       <div class="nearby-sky">
         <Murmuration />
       </div>
-      <PeopleNearby />
+      <SuggestedUsers />
       <footer>
         <SiteLinks />
         <a href={to('/graphiql')}>API</a>

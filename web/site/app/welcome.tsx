@@ -5,7 +5,7 @@ import { SiteLinks } from '../instance/about/links.tsx';
 import { identity } from '../model/site.ts';
 import { useTitle } from '../components/head.tsx';
 import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
-import { DemoPeople } from '../identity/accounts/demo-users.tsx';
+import { DemoUsers } from '../identity/accounts/demo-users.tsx';
 import { Empty } from '../components/empty.tsx';
 import { publicTimeline } from '../feeds/timelines/timeline.ts';
 import './welcome.css';
@@ -30,7 +30,7 @@ export function Welcome() {
           </div>
         </div>
       </section>
-      <DemoPeople />
+      <DemoUsers />
       <h2 class="welcome-now">{t('In the air')}</h2>
       <TimelineView
         label={t('Posts of everyone')}

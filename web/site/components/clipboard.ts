@@ -1,5 +1,5 @@
 import { t } from '../../base/texts.ts';
-import { say } from '../../ui/toast.tsx';
+import { showToast } from '../../ui/toast.tsx';
 
 /** To the clipboard. Over plain HTTP, and where nobody allows it, browsers copy only what is selected. */
 export async function copy(text: string): Promise<void> {
@@ -11,7 +11,7 @@ export async function copy(text: string): Promise<void> {
       return;
     }
   }
-  say(t('Copied.'));
+  showToast(t('Copied.'));
 }
 
 function copySelected(text: string): boolean {

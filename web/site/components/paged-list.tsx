@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { ApiError } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';
-import { Flying } from '../../ui/spinner.tsx';
+import { Spinner } from '../../ui/spinner.tsx';
 import type { PagedState } from '../model/pagination.ts';
 import { Windowed } from './windowed.tsx';
 import './paged-list.css';
@@ -44,7 +44,7 @@ export function PagedList<T>({ label, list, keyOf, show, empty }: PagedListProps
         ))}
       </div>
       <div class="list-end" ref={end}>
-        {(state === 'loading' || state === 'more') && <Flying />}
+        {(state === 'loading' || state === 'more') && <Spinner />}
         {state === 'end' && pages.length === 0 && empty}
         {state === 'end' && pages.length > 0 && <p class="list-bottom">{t('That is all.')}</p>}
         {state instanceof ApiError && (

@@ -1,7 +1,7 @@
 import { textParts } from '../../../src/text/text-parts.ts';
 import type { TextPart } from '../../../src/text/text-parts.ts';
 import { to } from '../../base/urls.ts';
-import { isNobody } from '../model/unknown-handles.ts';
+import { isUnknownHandle } from '../model/unknown-handles.ts';
 import { shortLink } from './short-link.ts';
 
 /** The text of a user. It stays text: nothing in it becomes markup but links that are made here. */
@@ -28,7 +28,7 @@ function Part({ part }: { readonly part: TextPart }) {
     case 'text':
       return <>{part.text}</>;
     case 'mention':
-      if (isNobody(part.handle)) return <bdi dir="ltr">{part.text}</bdi>;
+      if (isUnknownHandle(part.handle)) return <bdi dir="ltr">{part.text}</bdi>;
       return (
         <a href={to(`/@${part.handle}`)} dir="ltr" translate={false}>
           {part.text}

@@ -63,7 +63,7 @@ function newDraft(about: string): Draft {
   return { ...emptyDraft, warning, inheritedWarning: warning, isUnlisted: parent.visibility === 'UNLISTED' };
 }
 
-export function keepDraft(about: string, draft: Partial<Draft>): void {
+export function saveDraft(about: string, draft: Partial<Draft>): void {
   const { [keyOf(about)]: before = untracked(() => newDraft(about)), ...others } = drafts.peek();
   const next = { ...before, ...draft };
   // Who begins the text anew has not asked anybody back in.

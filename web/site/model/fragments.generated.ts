@@ -8,7 +8,7 @@ export type PostVisibility = 'FOLLOWERS' | 'PUBLIC' | 'UNLISTED';
 
 export type QuoteState = 'REVOKED' | 'SHOWN' | 'UNAVAILABLE';
 
-export type Person = {
+export type User = {
   readonly id: string;
   readonly handle: string;
   readonly name: string;
@@ -19,12 +19,12 @@ export type Person = {
   readonly viewerBlocks: boolean;
   readonly viewerMutes: boolean;
 };
-export const personFragment = "fragment Person on User{id handle name avatar{previewUrl}locked viewerRequested viewerFollows viewerBlocks viewerMutes}";
+export const userFragment = "fragment User on User{id handle name avatar{previewUrl}locked viewerRequested viewerFollows viewerBlocks viewerMutes}";
 
-export type ListedPerson = Person & { readonly bio: string; readonly followsViewer: boolean };
-export const listedPersonFragment = "fragment ListedPerson on User{...Person bio followsViewer}";
+export type ListedUser = User & { readonly bio: string; readonly followsViewer: boolean };
+export const listedUserFragment = "fragment ListedUser on User{...User bio followsViewer}";
 
-export type Profile = Person & {
+export type Profile = User & {
   readonly bio: string;
   readonly header: { readonly url: string; readonly description: string | null } | null;
   readonly createdAt: string;
@@ -34,7 +34,7 @@ export type Profile = Person & {
   readonly followsViewer: boolean;
   readonly pinnedPosts: ReadonlyArray<{ readonly id: string }>;
 };
-export const profileFragment = "fragment Profile on User{...Person bio header{url description}createdAt postCount followerCount followingCount followsViewer pinnedPosts{id}}";
+export const profileFragment = "fragment Profile on User{...User bio header{url description}createdAt postCount followerCount followingCount followsViewer pinnedPosts{id}}";
 
 export type Relationship = {
   readonly handle: string;
@@ -122,9 +122,9 @@ export type Post = PostContent & {
     readonly url: string;
     readonly author: { readonly handle: string; readonly name: string };
   } | null;
-  readonly author: Person;
+  readonly author: User;
 };
-export const postFragment = "fragment Post on Post{id url createdAt visibility isReply ...PostContent replyCount repostCount likeCount viewerLikes viewerReposted viewerBookmarked inReplyTo{id url author{handle name}}author{...Person}}";
+export const postFragment = "fragment Post on Post{id url createdAt visibility isReply ...PostContent replyCount repostCount likeCount viewerLikes viewerReposted viewerBookmarked inReplyTo{id url author{handle name}}author{...User}}";
 
 export type PageInfo = {
   readonly hasNextPage: boolean;
@@ -134,7 +134,7 @@ export type PageInfo = {
 export const pageInfoFragment = "fragment PageInfo on PageInfo{hasNextPage endCursor position}";
 
 export type UserPage = {
-  readonly edges: ReadonlyArray<{ readonly cursor: string; readonly node: ListedPerson }>;
+  readonly edges: ReadonlyArray<{ readonly cursor: string; readonly node: ListedUser }>;
   readonly pageInfo: PageInfo;
 };
-export const userPageFragment = "fragment UserPage on UserConnection{edges{cursor node{...ListedPerson}}pageInfo{...PageInfo}}";
+export const userPageFragment = "fragment UserPage on UserConnection{edges{cursor node{...ListedUser}}pageInfo{...PageInfo}}";

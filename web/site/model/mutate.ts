@@ -1,5 +1,5 @@
-import { ApiError, ask } from '../../base/api.ts';
-import { enterByPass } from './suspension-pass.ts';
+import { ApiError, execute } from '../../base/api.ts';
+import { signInWithPass } from './suspension-pass.ts';
 import type { Operation, NoVariables } from '../../base/operation.ts';
 
 const pausesMs = [400, 1_500];
@@ -32,7 +32,7 @@ export async function mutate<T, Input extends CommandInput>(document: Mutation<T
     try {
       return await send(document, variables);
     } catch (error) {
-      if (!(error instanceof ApiError && error.isPassing)) throw error;
+      if (!(error instanceof ApiError && error.isTransient)) throw error;
       await new Promise((resolve) => setTimeout(resolve, error.retryAfterMs ?? pauseMs));
     }
   }
@@ -46,10 +46,10 @@ export function send<T extends Payload, Variables>(
   variables: NoInfer<Variables>,
 ): Promise<T>;
 export async function send(document: Operation<{ readonly result: Payload }, NoVariables>, variables = {}): Promise<Payload> {
-  const { result } = await ask(document, variables);
+  const { result } = await execute(document, variables);
   const [refusal] = result.userErrors;
   // Each way of logging in may find the account suspended.
-  if (result.pass) enterByPass(result.pass);
+  if (result.pass) signInWithPass(result.pass);
   if (refusal) throw new ApiError(refusal.message, refusal.code);
   return result;
 }

@@ -3,10 +3,10 @@ import type { Operation } from '../../base/operation.ts';
 import type { Post } from './fragments.generated.ts';
 import type { Profile } from './fragments.generated.ts';
 import { mediaFragment } from './fragments.generated.ts';
-import { personFragment } from './fragments.generated.ts';
 import { postContentFragment } from './fragments.generated.ts';
 import { postFragment } from './fragments.generated.ts';
 import { profileFragment } from './fragments.generated.ts';
+import { userFragment } from './fragments.generated.ts';
 
 export type CreatePostInput = {
   readonly commandId?: string | null;
@@ -44,7 +44,7 @@ export type WhoMayAnswer = 'EVERYBODY' | 'FOLLOWED' | 'MENTIONED' | 'NOBODY';
 
 export type ViewerQuery = { readonly viewer: Profile | null; readonly unreadNotifications: number };
 export const viewerQuery = (
-  "{viewer{...Profile}unreadNotifications}" + profileFragment + personFragment
+  "{viewer{...Profile}unreadNotifications}" + profileFragment + userFragment
 ) as Operation<ViewerQuery, Record<string, never>>;
 
 export type UnreadNotificationsQuery = { readonly unreadNotifications: number };
@@ -63,7 +63,7 @@ export const unreadConversationsQuery = (
 
 export type PostQuery = { readonly post: Post | null };
 export const postQuery = (
-  "query($id:ID!){post(id:$id){...Post}}" + postFragment + postContentFragment + personFragment + mediaFragment
+  "query($id:ID!){post(id:$id){...Post}}" + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<PostQuery, { readonly id: string }>;
 
 export type CreatePostMutation = {
@@ -73,5 +73,5 @@ export type CreatePostMutation = {
   };
 };
 export const createPostMutation = (
-  "mutation($input:CreatePostInput!){result:createPost(input:$input){post{...Post}userErrors{code message}}}" + postFragment + postContentFragment + personFragment + mediaFragment
+  "mutation($input:CreatePostInput!){result:createPost(input:$input){post{...Post}userErrors{code message}}}" + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<CreatePostMutation, { readonly input: CreatePostInput }>;

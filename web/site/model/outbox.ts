@@ -1,12 +1,12 @@
 import { computed } from '@preact/signals';
 import { stored } from '../../base/storage.ts';
 import { viewer } from './viewer.ts';
-import { emptyDraft, drafts, draftOf, keepDraft, isEmpty, draftsOf } from './drafts.ts';
+import { emptyDraft, drafts, draftOf, saveDraft, isEmpty, draftsOf } from './drafts.ts';
 import type { Attachment } from './drafts.ts';
 import type { CreatePostInput } from './operations.generated.ts';
 
 /** A post that the server has not accepted yet. It keeps its `commandId`, so a retry after a lost response or a reload posts nothing twice. */
-export interface Letter {
+export interface PendingPost {
   readonly commandId: string;
   readonly author: string;
   readonly input: Omit<CreatePostInput, 'commandId' | 'media'>;
@@ -16,16 +16,16 @@ export interface Letter {
   /** Why the server refuses it. Its author decides what becomes of it. */
   readonly refusal?: string;
 }
-export const letters = stored<readonly Letter[]>('outbox', []);
+export const pendingPosts = stored<readonly PendingPost[]>('outbox', []);
 
 /** The viewer's letters that are not posted yet. */
-export const outbox = computed(() => letters.value.filter(({ author }) => author === viewer.value?.handle));
+export const outbox = computed(() => pendingPosts.value.filter(({ author }) => author === viewer.value?.handle));
 
 /** A letter that was refused has a draft of its own to write on: that of another post stays as it is. */
-export function rewrite({ commandId, input, further = [], pictures = [] }: Letter): void {
+export function restoreDraft({ commandId, input, further = [], pictures = [] }: PendingPost): void {
   const { text, contentWarning = null, visibility, whoMayAnswer, without } = input;
   if (isEmpty(draftOf(commandId)))
-    keepDraft(commandId, {
+    saveDraft(commandId, {
       quote: input.quote ?? undefined,
       poll: input.poll ?? undefined,
       further: further.map((next) => next.text),
@@ -40,26 +40,26 @@ export function rewrite({ commandId, input, further = [], pictures = [] }: Lette
 }
 
 /** The draft, and the letter that it came from. */
-export function throwAway(about: string): void {
-  keepDraft(about, emptyDraft);
+export function discardDraft(about: string): void {
+  saveDraft(about, emptyDraft);
   drop(about);
 }
 
 export function drop(commandId: string): void {
-  letters.value = letters.peek().filter((letter) => letter.commandId !== commandId);
+  pendingPosts.value = pendingPosts.peek().filter((pending) => pending.commandId !== commandId);
 }
 
 /** Has this person written something here that is not posted? Others may read it in this browser. */
-export function hasWritten(handle: string): boolean {
-  return letters.value.some(({ author }) => author === handle) || !draftsOf(handle).every(isEmpty);
+export function hasUnsentDrafts(handle: string): boolean {
+  return pendingPosts.value.some(({ author }) => author === handle) || !draftsOf(handle).every(isEmpty);
 }
 
-export function throwAllAway(handle: string): void {
-  letters.value = letters.peek().filter(({ author }) => author !== handle);
+export function discardAllDrafts(handle: string): void {
+  pendingPosts.value = pendingPosts.peek().filter(({ author }) => author !== handle);
   drafts.value = Object.fromEntries(Object.entries(drafts.peek()).filter(([key]) => !key.startsWith(`${handle} `)));
 }
 
 /** It is not sent, and its author decides what becomes of it. */
-export function holdBack({ commandId }: Letter, refusal: string): void {
-  letters.value = letters.peek().map((other) => (other.commandId === commandId ? { ...other, refusal } : other));
+export function markFailed({ commandId }: PendingPost, refusal: string): void {
+  pendingPosts.value = pendingPosts.peek().map((other) => (other.commandId === commandId ? { ...other, refusal } : other));
 }

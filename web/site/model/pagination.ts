@@ -1,6 +1,6 @@
 import { batch, signal } from '@preact/signals';
 import type { ReadonlySignal, Signal } from '@preact/signals';
-import { ApiError, ask } from '../../base/api.ts';
+import { ApiError, execute } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';
 import type { Operation } from '../../base/operation.ts';
 import type { PageInfo } from './fragments.generated.ts';
@@ -60,9 +60,9 @@ export function createPagedBy<Page extends Connection, Variables extends PageVar
     const asked = beginning;
     state.value = 'loading';
     try {
-      const answer = await ask(query, { ...variables, first: pageSize, after, ...(atLeast && { atLeast }) });
+      const response = await execute(query, { ...variables, first: pageSize, after, ...(atLeast && { atLeast }) });
       if (asked !== beginning) return;
-      const page = answer.page ?? answer.parent?.page;
+      const page = response.page ?? response.parent?.page;
       if (!page) throw new ApiError(t('There is nothing here.'), 'NOT_FOUND');
       const { pageInfo } = page;
       end = pageInfo.endCursor ?? end;

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import type { Signal } from '@preact/signals';
-import { ask } from '../../base/api.ts';
-import { keepPerson } from './users.ts';
+import { execute } from '../../base/api.ts';
+import { storeUser } from './users.ts';
 import type { Post } from './fragments.generated.ts';
 import { postQuery } from './operations.generated.ts';
 
@@ -10,11 +10,11 @@ const posts = new Map<string, Signal<Post | null>>();
 const deleted = new Set<string>();
 const idsOfPaths = new Map<string, string>();
 
-export function keepPost(post: Post): void {
+export function storePost(post: Post): void {
   if (deleted.has(post.id)) return;
   postOf(post.id).value = post;
   idsOfPaths.set(pathOfPost(post), post.id);
-  keepPerson(post.author);
+  storeUser(post.author);
 }
 
 /** Prevents a late response from bringing a deleted post back. */
@@ -29,10 +29,10 @@ export function postOf(id: string): Signal<Post | null> {
 }
 
 /** Asks the server again. Without an answer, it counts as there. */
-export async function isThere(id: string): Promise<boolean> {
+export async function refreshPost(id: string): Promise<boolean> {
   try {
-    const { post } = await ask(postQuery, { id });
-    if (post) keepPost(post);
+    const { post } = await execute(postQuery, { id });
+    if (post) storePost(post);
     return post !== null;
   } catch {
     return true;
@@ -48,7 +48,7 @@ export function idAtPath(path: string): string | undefined {
   return idsOfPaths.get(path);
 }
 
-export function forgetPosts(): void {
+export function clearPosts(): void {
   posts.clear();
   idsOfPaths.clear();
 }
@@ -59,18 +59,18 @@ export function updatePost(id: string, to: Partial<Post>): void {
 }
 
 /** The last answer that was written here or that one was told of: the thread in view takes it in. */
-export const latestAnswer = signal<Post | null>(null);
+export const latestReply = signal<Post | null>(null);
 
 /** Those of the thread that is shown. */
 export const postsInView = signal<readonly string[]>([]);
 
 const counted = new Set<string>();
 
-export function takeAnswer(answer: Post): void {
-  if (counted.has(answer.id)) return;
-  counted.add(answer.id);
-  const { id } = answer.inReplyTo!;
-  const answered = postOf(id).peek();
-  if (answered) updatePost(id, { replyCount: answered.replyCount + 1 });
-  latestAnswer.value = answer;
+export function recordReply(reply: Post): void {
+  if (counted.has(reply.id)) return;
+  counted.add(reply.id);
+  const { id } = reply.inReplyTo!;
+  const parent = postOf(id).peek();
+  if (parent) updatePost(id, { replyCount: parent.replyCount + 1 });
+  latestReply.value = reply;
 }

@@ -1,13 +1,13 @@
 import { signal } from '@preact/signals';
 
-type About =
+type ReportTarget =
   | { readonly messageId: string; readonly author: string }
   | { readonly postId: string; readonly author: string }
   | { readonly handle: string };
 
-export const reporting = signal<{ readonly about: About; readonly title: string } | null>(null);
+export const pendingReport = signal<{ readonly about: ReportTarget; readonly title: string } | null>(null);
 
 /** Asks what is wrong, and tells the operators. */
-export function report(about: About, title: string): void {
-  reporting.value = { about, title };
+export function report(about: ReportTarget, title: string): void {
+  pendingReport.value = { about, title };
 }

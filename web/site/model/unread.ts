@@ -1,4 +1,4 @@
-import { ask } from '../../base/api.ts';
+import { execute } from '../../base/api.ts';
 import { signal } from '@preact/signals';
 import type { UnreadConversationsQuery } from './operations.generated.ts';
 import { unreadNotificationsQuery } from './operations.generated.ts';
@@ -10,17 +10,17 @@ export const unreadStanding = signal(0);
 export const noUnreadConversations: UnreadConversationsQuery = { conversations: 0, requests: 0, privacy: { strangersApart: false } };
 
 /** A new object after each change of any conversation. */
-export const unreadIn = signal(noUnreadConversations);
+export const unreadConversations = signal(noUnreadConversations);
 
 /** All requests together count as one, and as none for who keeps strangers apart. */
 export function unreadMessages(): number {
-  const { conversations, requests, privacy } = unreadIn.value;
+  const { conversations, requests, privacy } = unreadConversations.value;
   return conversations + Number(requests > 0 && !privacy.strangersApart);
 }
 
 export async function recount(): Promise<void> {
   const counted = unread.peek();
-  const { unreadNotifications } = await ask(unreadNotificationsQuery).catch(() => ({
+  const { unreadNotifications } = await execute(unreadNotificationsQuery).catch(() => ({
     unreadNotifications: counted,
   }));
   // Meanwhile there may be a new one, or all were read.

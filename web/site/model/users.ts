@@ -1,15 +1,15 @@
 import { signal } from '@preact/signals';
 import type { Signal } from '@preact/signals';
-import type { Relationship, Profile, Person } from './fragments.generated.ts';
+import type { Relationship, Profile, User } from './fragments.generated.ts';
 
-export type Known = Person & Partial<Profile & Relationship>;
+export type Known = User & Partial<Profile & Relationship>;
 
 /** What is known of each person, by handle: a follow shows everywhere. */
 const people = new Map<string, Signal<Known | null>>();
 
 /** Merges the given fields into the store, and returns its argument. */
-export function keepPerson<Fields extends Known>(person: Fields): Fields {
-  const known = personOf(person.handle);
+export function storeUser<Fields extends Known>(person: Fields): Fields {
+  const known = userOf(person.handle);
   const before = known.peek();
   const now = { ...before, ...person };
   if (JSON.stringify(now) !== JSON.stringify(before)) known.value = now;
@@ -17,7 +17,7 @@ export function keepPerson<Fields extends Known>(person: Fields): Fields {
 }
 
 /** Null as long as nothing is known. */
-export function personOf(handle: string): Signal<Known | null> {
+export function userOf(handle: string): Signal<Known | null> {
   let known = people.get(handle);
   if (known === undefined) people.set(handle, (known = signal(null)));
   return known;
@@ -25,12 +25,12 @@ export function personOf(handle: string): Signal<Known | null> {
 
 /** Does the viewer mute or block them? */
 export function isHidden(handle: string): boolean {
-  const person = personOf(handle).value;
+  const person = userOf(handle).value;
   return person !== null && (person.viewerMutes || person.viewerBlocks);
 }
 
-export const needsRequest = ({ locked, viewerFollows }: Person): boolean => locked && !viewerFollows;
+export const needsRequest = ({ locked, viewerFollows }: User): boolean => locked && !viewerFollows;
 
-export function forgetPeople(): void {
+export function clearUsers(): void {
   people.clear();
 }

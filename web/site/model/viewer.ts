@@ -1,9 +1,9 @@
 import { computed, effect, signal } from '@preact/signals';
-import { ask, token } from '../../base/api.ts';
+import { execute, token } from '../../base/api.ts';
 import { stored } from '../../base/storage.ts';
-import { forgetKept } from '../navigation/view-cache.ts';
-import { forgetPeople, keepPerson } from './users.ts';
-import { forgetPosts } from './posts.ts';
+import { clearViewCache } from '../navigation/view-cache.ts';
+import { clearUsers, storeUser } from './users.ts';
+import { clearPosts } from './posts.ts';
 import { unread } from './unread.ts';
 import type { Profile } from './fragments.generated.ts';
 import { viewerQuery } from './operations.generated.ts';
@@ -32,9 +32,9 @@ effect(() => {
   const now = token.value;
   if (now === signedIn) return;
   if (signedIn !== undefined) {
-    forgetPosts();
-    forgetPeople();
-    forgetKept();
+    clearPosts();
+    clearUsers();
+    clearViewCache();
     unread.value = 0;
   }
   signedIn = now;
@@ -42,15 +42,15 @@ effect(() => {
 });
 
 export async function loadViewer(): Promise<void> {
-  const asking = token.peek();
-  if (asking === null) return;
+  const requestToken = token.peek();
+  if (requestToken === null) return;
   const counted = unread.peek();
   try {
-    const data = await ask(viewerQuery);
+    const data = await execute(viewerQuery);
     cannotSignIn.value = false;
-    if (data.viewer === null || asking !== token.peek()) return;
-    kept.value = { token: asking, profile: data.viewer };
-    keepPerson(data.viewer);
+    if (data.viewer === null || requestToken !== token.peek()) return;
+    kept.value = { token: requestToken, profile: data.viewer };
+    storeUser(data.viewer);
     if (unread.peek() === counted) unread.value = data.unreadNotifications;
   } catch {
     // Without a connection, what was kept has to do. An ended session has taken the token away.
@@ -71,7 +71,7 @@ export function changeViewer(change: Partial<Profile> | null): void {
   if (!known) return;
   const profile = { ...known.profile, ...change };
   kept.value = { ...known, profile };
-  keepPerson(profile);
+  storeUser(profile);
 }
 
 export function forgetViewer(): void {

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { home, pathOf, to } from '../../base/urls.ts';
-import { closeTop } from '../../base/overlays.ts';
+import { closeTopOverlay } from '../../base/overlays.ts';
 import { leave, leavePage } from './scroll.ts';
 
 // Places of the site have addresses. A click on a link to one of them changes the view, and all others load a page.
@@ -13,7 +13,7 @@ interface Entry {
   readonly depth: number;
 }
 
-export interface Place extends Entry {
+export interface Route extends Entry {
   /** Such as `/@ada`. */
   readonly path: string;
   readonly query: URLSearchParams;
@@ -27,53 +27,53 @@ export function claim(paths: readonly string[]): void {
   for (const path of paths) names.add(path.split('/')[1]);
 }
 
-export const place = signal<Place>(read());
+export const route = signal<Route>(read());
 history.scrollRestoration = 'manual';
 
-const doors = ['/login', '/join', '/forgot', '/reset', '/confirm', '/undo', '/recover', '/link', '/provider'];
+const signInPaths = ['/login', '/join', '/forgot', '/reset', '/confirm', '/undo', '/recover', '/link', '/provider'];
 /** The last place that was no door. */
 let visited = '/';
 
 /** From a door to where one wanted to be. */
-export function enter(): void {
-  if (doors.includes(place.peek().path)) go(visited, { replace: true });
+export function returnAfterSignIn(): void {
+  if (signInPaths.includes(route.peek().path)) go(visited, { replace: true });
 }
 
 /** Where to go on after a log-in that leaves the site. */
 export function wantedPath(): string {
-  return doors.includes(place.peek().path) ? visited : `${place.peek().path}${location.search}`;
+  return signInPaths.includes(route.peek().path) ? visited : `${route.peek().path}${location.search}`;
 }
 
 export function go(path: string, { replace = false } = {}): void {
-  while (closeTop());
-  const left = place.peek();
+  while (closeTopOverlay());
+  const left = route.peek();
   leave(left.key);
-  if (!doors.includes(left.path)) visited = `${left.path}${location.search}`;
+  if (!signInPaths.includes(left.path)) visited = `${left.path}${location.search}`;
   const entry: Entry = { key: newKey(), depth: replace ? left.depth : left.depth + 1 };
   if (replace) history.replaceState(entry, '', to(path));
   else history.pushState(entry, '', to(path));
-  place.value = read();
+  route.value = read();
 }
 
 /** Whoever opened this page directly came from elsewhere, and gets to know the site. */
 export function goBack(): void {
-  if (place.peek().depth > 0) history.back();
+  if (route.peek().depth > 0) history.back();
   else go('/');
 }
 
 addEventListener('popstate', () => {
-  const left = place.peek();
+  const left = route.peek();
   const next = read();
   if (next.key === left.key) return;
-  if (closeTop()) {
+  if (closeTopOverlay()) {
     history.go(left.depth - next.depth);
     return;
   }
   leave(left.key);
-  place.value = next;
+  route.value = next;
 });
 
-addEventListener('pagehide', () => leavePage(place.peek().key));
+addEventListener('pagehide', () => leavePage(route.peek().key));
 
 document.addEventListener('click', (event) => {
   if (event.defaultPrevented || event.button !== 0 || isForNewTab(event) || event.altKey) return;
@@ -82,7 +82,7 @@ document.addEventListener('click', (event) => {
   const path = pathOf(new URL(link.href));
   if (path === undefined || !isMine(path.replace(/\?.*/, ''))) return;
   event.preventDefault();
-  if (path !== `${place.peek().path}${location.search}`) go(path);
+  if (path !== `${route.peek().path}${location.search}`) go(path);
   else scrollTo({ top: 0, behavior: 'smooth' });
 });
 
@@ -108,7 +108,7 @@ export function isForNewTab({ metaKey, ctrlKey, shiftKey }: MouseEvent): boolean
   return metaKey || ctrlKey || shiftKey;
 }
 
-function read(): Place {
+function read(): Route {
   let entry = history.state as Entry | null;
   if (entry?.depth === undefined) history.replaceState((entry = { key: newKey(), depth: 0 }), '');
   const path = location.pathname.startsWith(home.pathname) ? `/${location.pathname.slice(home.pathname.length)}` : '/';

@@ -42,7 +42,7 @@ export function leavePage(key: string): void {
   }
 }
 
-export function isNewPlace(key: string): boolean {
+export function isNewRoute(key: string): boolean {
   return !spots.get(key)?.top;
 }
 

@@ -1,12 +1,12 @@
 import { signal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
-import { place } from './router.ts';
+import { route } from './router.ts';
 
 type Entry = { readonly view?: Readonly<Record<string, unknown>> };
 
 /** Like `useState`, but stored in the current history entry, so that Back, Forward and a reload restore the value. */
 export function useHistoryState<Value>(name: string, initial: Value): [Value, (value: Value) => void] {
-  const state = useMemo(() => signal(((history.state as Entry | null)?.view?.[name] ?? initial) as Value), [name, place.value.key]);
+  const state = useMemo(() => signal(((history.state as Entry | null)?.view?.[name] ?? initial) as Value), [name, route.value.key]);
   function set(value: Value): void {
     const entry = history.state as Entry | null;
     history.replaceState({ ...entry, view: { ...entry?.view, [name]: value } }, '');

@@ -4,7 +4,7 @@ const keptMax = 40;
 const kept = new Map<string, unknown>();
 
 /** The same one for the same name. */
-export function keep<T>(name: string, create: () => T): T {
+export function cachedView<T>(name: string, create: () => T): T {
   const value = kept.has(name) ? (kept.get(name) as T) : create();
   kept.delete(name);
   kept.set(name, value);
@@ -12,6 +12,6 @@ export function keep<T>(name: string, create: () => T): T {
   return value;
 }
 
-export function forgetKept(): void {
+export function clearViewCache(): void {
   kept.clear();
 }

@@ -1,20 +1,20 @@
 import { useEffect, useId, useRef, useState } from 'preact/hooks';
-import { ask } from '../../../base/api.ts';
+import { execute } from '../../../base/api.ts';
 import { locale, t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { Icon } from '../../../ui/icon.tsx';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { Counter } from '../posts/composer/counter.tsx';
 import { TextField } from '../posts/composer/text-field.tsx';
 import { attach } from '../../instance/media/draft-pictures.ts';
-import { draftOf, keepDraft } from '../../model/drafts.ts';
-import { throwAway } from '../../model/outbox.ts';
+import { draftOf, saveDraft } from '../../model/drafts.ts';
+import { discardDraft } from '../../model/outbox.ts';
 import type { Attachment } from '../../model/drafts.ts';
 import { postOf } from '../../model/posts.ts';
 import { upload, uploadOf } from '../../instance/media/uploads.ts';
 import { Attachments } from '../../instance/media/attachments.tsx';
-import { Choose, takePasted } from '../../instance/media/file-picker.tsx';
+import { FilePicker, takePasted } from '../../instance/media/file-picker.tsx';
 import { knownLanguages } from '../posts/composer/language.ts';
 import type { PostDialogProps } from '../posts/open-dialog.ts';
 import { Quoted } from '../quotes/quote.tsx';
@@ -53,7 +53,7 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
   // New pictures are sent as those of a draft are.
   const about = `edit ${id}`;
   const { pictures = [] } = draftOf(about);
-  useEffect(() => () => throwAway(about), [about]);
+  useEffect(() => () => discardDraft(about), [about]);
 
   const change = (part: Partial<Editable>) => {
     unsaved.set(version, { ...edited, ...part });
@@ -64,7 +64,7 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
     const added = await Promise.all(pictures.map(uploaded));
     // The post may have been edited elsewhere, so only the fields that were changed here are sent.
     const changed = { ...changedFields(post, edited), ...(added.length > 0 && { media: [...fieldsOf(edited).media, ...added] }) };
-    const { post: current } = await ask(postToEditQuery, { id });
+    const { post: current } = await execute(postToEditQuery, { id });
     if (current && Object.keys(changedFields(lastSeen.current, current)).some((name) => name in changed)) {
       lastSeen.current = current;
       throw new Error(t('This post was edited elsewhere in the meantime. Save again to overwrite those changes.'));
@@ -73,7 +73,7 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
     await changePost(editPostMutation, { id, ...content, ...((options || seconds) && { poll: { options, seconds } }) });
     unsaved.delete(version);
     onSaved();
-    say(t('Saved.'));
+    showToast(t('Saved.'));
   };
   const onKeyDown = ({ key, ctrlKey, metaKey, target }: KeyboardEvent) => {
     if (key === 'Enter' && (ctrlKey || metaKey)) (target as Element).closest('form')!.requestSubmit();
@@ -84,7 +84,7 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
       <div class="composer editor" onKeyDown={onKeyDown} onPaste={(event) => takePasted(event, onFiles)}>
         <TextField label={t('Text')} describedBy={counter} text={text} onText={(typed) => change({ text: typed })} />
         {media.length > 0 && <KeptPictures media={media} onChange={(kept) => change({ media: kept })} />}
-        <Attachments pictures={pictures} onChange={(changed) => keepDraft(about, { pictures: changed })} />
+        <Attachments pictures={pictures} onChange={(changed) => saveDraft(about, { pictures: changed })} />
         {leftOut && (
           <p class="wrong" role="alert">
             {leftOut}
@@ -93,9 +93,9 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
         {poll && <PollEditor poll={poll} onChange={(changed) => change({ poll: changed })} />}
         {quote && <div class="quote">{quote.post ? <Quoted post={quote.post} /> : t('The quoted post is not available.')}</div>}
         <footer role="none">
-          <Choose class="round-button" label={t('Add pictures')} from="many" onFiles={onFiles}>
+          <FilePicker class="round-button" label={t('Add pictures')} from="many" onFiles={onFiles}>
             <Icon name="picture" />
-          </Choose>
+          </FilePicker>
           <Counter id={counter} text={text} />
         </footer>
       </div>

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
-import { ask } from '../../../base/api.ts';
+import { execute } from '../../../base/api.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import type { PostDialogProps } from '../posts/open-dialog.ts';
 import type { Operation } from '../../../base/operation.ts';
 
@@ -13,8 +13,8 @@ export function usePost<Fields>(
 ): Fields | null {
   const [fields, setFields] = useState<Fields | null>(null);
   useEffect(() => {
-    const fail = (why: string) => (say(why), onClose());
-    ask(query, { id }).then(
+    const fail = (why: string) => (showToast(why), onClose());
+    execute(query, { id }).then(
       ({ post }) => (post ? setFields(post) : fail(t('There is no such post.'))),
       ({ message }: ApiError) => fail(message),
     );

@@ -1,15 +1,15 @@
 import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { personOf } from '../../model/users.ts';
+import { userOf } from '../../model/users.ts';
 import { changeViewer } from '../../model/viewer.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 import { unpinMutation, pinMutation } from './operations.generated.ts';
 
 export function isPinned({ id, author }: Post): boolean {
   return (
-    personOf(author.handle)
+    userOf(author.handle)
       .peek()
       ?.pinnedPosts?.some((pin) => pin.id === id) ?? false
   );
@@ -22,8 +22,8 @@ export async function setPinned(id: string, isOn: boolean): Promise<void> {
       id,
     });
     if (post) changeViewer(post.author);
-    say(isOn ? t('Pinned to your profile.') : t('Unpinned.'));
+    showToast(isOn ? t('Pinned to your profile.') : t('Unpinned.'));
   } catch (error) {
-    say((error as ApiError).message);
+    showToast((error as ApiError).message);
   }
 }

@@ -1,6 +1,6 @@
 import { locale, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import { draftOf, keepDraft } from '../../model/drafts.ts';
+import { draftOf, saveDraft } from '../../model/drafts.ts';
 import type { PollInput } from '../../model/operations.generated.ts';
 import './polls.css';
 
@@ -22,7 +22,7 @@ export function filledPoll(poll: PollInput): PollInput {
   return { ...poll, options: poll.options.map((text) => text.trim()).filter(Boolean) };
 }
 
-export function isFitPoll(poll: PollInput): boolean {
+export function isValidPoll(poll: PollInput): boolean {
   const { options } = filledPoll(poll);
   return (
     options.length >= 2 &&
@@ -33,7 +33,7 @@ export function isFitPoll(poll: PollInput): boolean {
 
 export function PollToggle({ about }: { readonly about: string }) {
   const { poll } = draftOf(about);
-  const toggle = () => keepDraft(about, { poll: poll ? undefined : { options: ['', ''], seconds: secondsOf.day } });
+  const toggle = () => saveDraft(about, { poll: poll ? undefined : { options: ['', ''], seconds: secondsOf.day } });
   return (
     <button class="round-button" type="button" aria-label={t('Poll')} title={t('Poll')} aria-pressed={poll !== undefined} onClick={toggle}>
       <Icon name="poll" />
@@ -45,7 +45,7 @@ export function PollToggle({ about }: { readonly about: string }) {
 export function PollOfDraft({ about }: { readonly about: string }) {
   const { poll } = draftOf(about);
   if (!poll) return null;
-  const change = (part: Partial<PollInput>) => keepDraft(about, { poll: { ...poll, ...part } });
+  const change = (part: Partial<PollInput>) => saveDraft(about, { poll: { ...poll, ...part } });
   const options = poll.options.length < optionsMax && poll.options.every(Boolean) ? [...poll.options, ''] : poll.options;
   const flag = (name: 'multiple' | 'hidesTotals', text: string) => (
     <label>
@@ -78,7 +78,7 @@ export function PollOfDraft({ about }: { readonly about: string }) {
       </select>
       {flag('multiple', t('Several choices'))}
       {flag('hidesTotals', t('Results only at the end'))}
-      {filledPoll(poll).options.length >= 2 && !isFitPoll(poll) && (
+      {filledPoll(poll).options.length >= 2 && !isValidPoll(poll) && (
         <p class="wrong" role="alert">
           {t('A poll has 2 to {options} different options, each of 1 to {max} characters.', { options: optionsMax, max: graphemesMax })}
         </p>

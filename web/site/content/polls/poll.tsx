@@ -3,8 +3,8 @@ import type { ApiError } from '../../../base/api.ts';
 import { locale, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { fullTime } from '../../../ui/time.tsx';
-import { say } from '../../../ui/toast.tsx';
-import { isThere } from '../../model/posts.ts';
+import { showToast } from '../../../ui/toast.tsx';
+import { refreshPost } from '../../model/posts.ts';
 import type { Poll } from '../../model/types.ts';
 import { viewer } from '../../model/viewer.ts';
 import { changePost } from '../edits/changes.ts';
@@ -34,7 +34,7 @@ export function PollCard({ id, poll }: { readonly id: string; readonly poll: Pol
     setBusy(true);
     // The button goes.
     form.current!.focus({ preventScroll: true });
-    await changePost(voteMutation, { id, choices }).catch(({ message }: ApiError) => (say(message), isThere(id)));
+    await changePost(voteMutation, { id, choices }).catch(({ message }: ApiError) => (showToast(message), refreshPost(id)));
     setBusy(false);
   };
   return (
@@ -67,7 +67,7 @@ export function PollCard({ id, poll }: { readonly id: string; readonly poll: Pol
         </button>
       )}
       {mayVote && !isSecret && (
-        <button class="button small" type="button" aria-pressed={isPeeking} onClick={() => (setPeeking(!isPeeking), void isThere(id))}>
+        <button class="button small" type="button" aria-pressed={isPeeking} onClick={() => (setPeeking(!isPeeking), void refreshPost(id))}>
           {t('Results')}
         </button>
       )}

@@ -1,12 +1,12 @@
 import type { ApiError } from '../../../base/api.ts';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { markDeleted, postOf } from '../../model/posts.ts';
 import type { PostDialogProps } from './open-dialog.ts';
-import { gistOf } from './summary.ts';
+import { summaryOf } from './summary.ts';
 import { deletePostMutation } from './operations.generated.ts';
 
 export function DeleteDialog({ id, onClose }: PostDialogProps) {
@@ -19,7 +19,7 @@ export function DeleteDialog({ id, onClose }: PostDialogProps) {
     <Dialog title={t('Delete this post?')} onClose={onClose}>
       <Form submit={t('Delete')} kind="danger" onSubmit={remove}>
         <blockquote class="answered" dir="auto">
-          {post && gistOf(post)}
+          {post && summaryOf(post)}
         </blockquote>
       </Form>
     </Dialog>
@@ -33,9 +33,9 @@ async function deletePost(id: string): Promise<void> {
   try {
     await mutate(deletePostMutation, { id });
     markDeleted(id);
-    say(t('Deleted.'));
+    showToast(t('Deleted.'));
   } catch (error) {
     known.value = post;
-    say((error as ApiError).message);
+    showToast((error as ApiError).message);
   }
 }

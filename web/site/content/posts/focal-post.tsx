@@ -1,7 +1,7 @@
 import { to } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { fullTime } from '../../../ui/time.tsx';
-import { Face } from '../../components/user-avatar.tsx';
+import { UserAvatar } from '../../components/user-avatar.tsx';
 import { WhoReacted } from '../reactions/who-reacted.tsx';
 import { FollowButton } from '../../graph/relationships/user-row.tsx';
 import { PostActions } from './post-actions.tsx';
@@ -22,7 +22,7 @@ export function FocalPost({ post, joins, more }: { readonly post: Post; readonly
     >
       <header>
         <a href={to(`/@${author.handle}`)}>
-          <Face handle={author.handle} />
+          <UserAvatar handle={author.handle} />
           <span translate={false}>
             <b>
               <bdi>{author.name}</bdi>

@@ -5,24 +5,24 @@ import type { MenuItem } from '../../../ui/menu.tsx';
 import { isPinned, setPinned } from '../pins/pins.ts';
 import { pathOfPost } from '../../model/posts.ts';
 import { isViewer, viewer } from '../../model/viewer.ts';
-import { place } from '../../navigation/router.ts';
+import { route } from '../../navigation/router.ts';
 import { copy } from '../../components/clipboard.ts';
 import { moderatorItems } from '../../identity/roles/role.ts';
 import { openPostDialog } from './open-dialog.ts';
 import { report } from '../../model/report-target.ts';
-import { relationsTo } from '../../graph/relationships/menu-items.ts';
+import { relationshipMenuItems } from '../../graph/relationships/menu-items.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 import { leaveThread } from '../threads/participation.ts';
 
 /** Offered where the post itself shows that the viewer takes part. The thread's page knows all participants, and has a button. */
 export function leaving({ id, isReply, replyCount, author, inReplyTo, text }: Post): readonly MenuItem[] {
   const mentioned = textParts(text).flatMap((part) => (part.type === 'mention' ? part.handle : []));
-  const takesPart = place.peek().path === '/notifications' || [author.handle, inReplyTo?.author.handle ?? '', ...mentioned].some(isViewer);
-  const isTalk = takesPart && (isReply || replyCount > 0);
-  return isTalk ? [{ icon: 'leave', text: t('Leave thread'), run: () => void leaveThread(id) }] : [];
+  const takesPart = route.peek().path === '/notifications' || [author.handle, inReplyTo?.author.handle ?? '', ...mentioned].some(isViewer);
+  const canLeave = takesPart && (isReply || replyCount > 0);
+  return canLeave ? [{ icon: 'leave', text: t('Leave thread'), run: () => void leaveThread(id) }] : [];
 }
 
-export function menuOf(post: Post): readonly MenuItem[] {
+export function postMenuItems(post: Post): readonly MenuItem[] {
   const { handle } = post.author;
   const link: MenuItem = {
     icon: 'link',
@@ -43,7 +43,7 @@ export function menuOf(post: Post): readonly MenuItem[] {
   return [
     link,
     ...quoting(post),
-    ...relationsTo(handle),
+    ...relationshipMenuItems(handle),
     ...moderatorItems(handle, post.id),
     {
       icon: 'flag',

@@ -1,20 +1,20 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import type { Person } from '../../model/fragments.generated.ts';
-import { personFragment } from '../../model/fragments.generated.ts';
+import type { User } from '../../model/fragments.generated.ts';
+import { userFragment } from '../../model/fragments.generated.ts';
 
 export type DeletePostInput = { readonly commandId?: string | null; readonly id: string };
 
 export type CompleteMentionQuery = {
-  readonly post: { readonly author: Person; readonly othersInTalk: ReadonlyArray<Person> } | null;
+  readonly post: { readonly author: User; readonly othersInTalk: ReadonlyArray<User> } | null;
   readonly search: {
     readonly edges: ReadonlyArray<{
-      readonly node: Person & { readonly __typename: 'User' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
+      readonly node: User & { readonly __typename: 'User' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
     }>;
   };
 };
 export const completeMentionQuery = (
-  "query($text:String!$first:Int$parentId:ID!){post(id:$parentId){author{...Person}othersInTalk{...Person}}search(text:$text type:USERS first:$first){edges{node{__typename ...Person}}}}" + personFragment
+  "query($text:String!$first:Int$parentId:ID!){post(id:$parentId){author{...User}othersInTalk{...User}}search(text:$text type:USERS first:$first){edges{node{__typename ...User}}}}" + userFragment
 ) as Operation<CompleteMentionQuery, { readonly text: string; readonly first?: number | null; readonly parentId: string }>;
 
 export type CompleteHashtagQuery = {

@@ -8,7 +8,7 @@ import type { Reaction } from '../reactions/react.ts';
 import { viewer } from '../../model/viewer.ts';
 import { go } from '../../navigation/router.ts';
 import { write, writeQuote } from './composer/open.ts';
-import { leaving, menuOf } from './menu-items.ts';
+import { leaving, postMenuItems } from './menu-items.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 
 const count = new Intl.NumberFormat(locale, { notation: 'compact' });
@@ -33,7 +33,7 @@ export function PostActions({ post, more }: { readonly post: Post; readonly more
       )}
       <Action icon="heart" label={t('Like')} count={post.likeCount} isOn={post.viewerLikes} onClick={act('like')} />
       <Action icon="bookmark" label={t('Bookmark')} isOn={post.viewerBookmarked} onClick={act('bookmark')} />
-      <Menu label={t('More')} items={() => [...menuOf(post), ...(more ? more() : leaving(post))]} />
+      <Menu label={t('More')} items={() => [...postMenuItems(post), ...(more ? more() : leaving(post))]} />
     </div>
   );
 }

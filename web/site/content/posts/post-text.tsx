@@ -4,7 +4,7 @@ import { lazy } from '../../../ui/lazy.tsx';
 import { Time } from '../../../ui/time.tsx';
 import { useChanges } from '../edits/use-changes.ts';
 import { filterWarningOf } from '../../graph/filters/filter-warning.ts';
-import { MutedText } from '../../graph/filters/filtered-post.tsx';
+import { FilteredPost } from '../../graph/filters/filtered-post.tsx';
 import { Gallery } from '../../instance/media/gallery.tsx';
 import { LongText } from '../../components/long-text.tsx';
 import { openPostDialog } from './open-dialog.ts';
@@ -21,7 +21,7 @@ export function PostText({ post, isFocal = false }: { readonly post: Post; reado
   useChanges(post);
   const isShown = contentWarning === null || isOpen;
   const filtered = filterWarningOf(post.viewerFilters);
-  if (filtered && !isWanted) return <MutedText warning={filtered} onShow={() => setWanted(true)} />;
+  if (filtered && !isWanted) return <FilteredPost warning={filtered} onShow={() => setWanted(true)} />;
   const warning = contentWarning ?? (sensitive && media.length > 0 ? t('Marked as sensitive') : null);
   const words = text !== '' && <LongText text={text} language={post.language} />;
   return (

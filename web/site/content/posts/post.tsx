@@ -2,22 +2,22 @@ import { to } from '../../../base/urls.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
-import { personOf } from '../../model/users.ts';
+import { userOf } from '../../model/users.ts';
 import { pathOfPost, postOf } from '../../model/posts.ts';
-import type { PersonName } from '../../model/types.ts';
-import { Face } from '../../components/user-avatar.tsx';
+import type { UserName } from '../../model/types.ts';
+import { UserAvatar } from '../../components/user-avatar.tsx';
 import { Names } from '../../components/names.tsx';
 import { leadsTo } from '../../navigation/router.ts';
 import { PostActions } from './post-actions.tsx';
 import type { MoreItems } from './post-actions.tsx';
-import { gistOf } from './summary.ts';
+import { summaryOf } from './summary.ts';
 import { PostText } from './post-text.tsx';
 import { MissingParent } from './missing-parent.tsx';
 import './post.css';
 
 interface PostRowProps {
   readonly id: string;
-  readonly reposters?: readonly PersonName[];
+  readonly reposters?: readonly UserName[];
   /** Stands in a thread: joined to the post above or below. */
   readonly joins?: string;
   /** Whom it answers is plain from where it stands. */
@@ -47,12 +47,12 @@ export function PostRow({
   const post = postOf(id).value;
   if (!post) return null;
   const { author, inReplyTo } = post;
-  const person = personOf(author.handle).value;
+  const person = userOf(author.handle).value;
   if (person?.viewerBlocks || (person?.viewerMutes && !showsMuted)) return null;
   const recalled = recalls && inReplyTo && postOf(inReplyTo.id).value;
   const path = pathOfPost(post);
   return (
-    <article class={`post ${joins}`} tabIndex={-1} data-post={id} aria-label={`${author.name}: ${gistOf(post)}`} {...leadsTo(path)}>
+    <article class={`post ${joins}`} tabIndex={-1} data-post={id} aria-label={`${author.name}: ${summaryOf(post)}`} {...leadsTo(path)}>
       {isPinned && (
         <p class="post-why">
           <Icon name="pin" />
@@ -68,7 +68,7 @@ export function PostRow({
         </p>
       )}
       <a class="post-face" href={to(`/@${author.handle}`)} tabIndex={-1} aria-hidden="true">
-        <Face handle={author.handle} />
+        <UserAvatar handle={author.handle} />
       </a>
       <div class="post-body">
         <header>
@@ -82,7 +82,7 @@ export function PostRow({
             <Time at={post.createdAt} />
           </a>
         </header>
-        {post.visibility === 'FOLLOWERS' && <ClosedMark />}
+        {post.visibility === 'FOLLOWERS' && <FollowersOnlyLabel />}
         {folded > 0 && (
           <p class="post-answers">
             <Icon name="up" />
@@ -97,7 +97,7 @@ export function PostRow({
               {recalled && (
                 <>
                   {' '}
-                  · <bdi>{gistOf(recalled)}</bdi>
+                  · <bdi>{summaryOf(recalled)}</bdi>
                 </>
               )}
             </a>
@@ -111,7 +111,7 @@ export function PostRow({
   );
 }
 
-function ClosedMark() {
+function FollowersOnlyLabel() {
   return (
     <p class="post-answers">
       <Icon name="lock" />

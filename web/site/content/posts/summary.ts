@@ -3,7 +3,7 @@ import type { QuotedPost } from '../../model/types.ts';
 import { filterWarningOf } from '../../graph/filters/filter-warning.ts';
 
 /** A post in words alone, without what it hides. */
-export function gistOf({ contentWarning, text, media, sensitive, viewerFilters }: QuotedPost): string {
+export function summaryOf({ contentWarning, text, media, sensitive, viewerFilters }: QuotedPost): string {
   const filtered = filterWarningOf(viewerFilters);
   if (filtered) return filtered;
   return contentWarning || text || (!sensitive && media[0]?.description) || t('A picture|{count} pictures', { count: media.length });

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { ask } from '../../../base/api.ts';
+import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { openPostDialog } from '../posts/open-dialog.ts';
 import { quoteCountQuery } from './operations.generated.ts';
@@ -8,7 +8,7 @@ import { quoteCountQuery } from './operations.generated.ts';
 export function QuoteCount({ id }: { readonly id: string }) {
   const [count, setCount] = useState(0);
   useEffect(() => {
-    ask(quoteCountQuery, { id }).then(
+    execute(quoteCountQuery, { id }).then(
       ({ post }) => setCount(post?.quoteCount ?? 0),
       () => undefined,
     );

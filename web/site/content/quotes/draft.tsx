@@ -1,20 +1,20 @@
 import { useEffect } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import { draftOf, keepDraft } from '../../model/drafts.ts';
-import { isThere, postOf } from '../../model/posts.ts';
+import { draftOf, saveDraft } from '../../model/drafts.ts';
+import { refreshPost, postOf } from '../../model/posts.ts';
 import { Quoted } from './quote.tsx';
 
 export function QuoteOfDraft({ about }: { readonly about: string }) {
   const { quote } = draftOf(about);
   const post = quote && postOf(quote).value;
   // After a reload it is not known yet.
-  useEffect(() => void (quote && !post && isThere(quote)), [quote]);
+  useEffect(() => void (quote && !post && refreshPost(quote)), [quote]);
   if (!quote) return null;
   return (
     <div class="quote">
       {post ? <Quoted post={post} /> : <div>{t('The quoted post is not available.')}</div>}
-      <button class="round-button" type="button" aria-label={t('Remove the quote')} onClick={() => keepDraft(about, { quote: undefined })}>
+      <button class="round-button" type="button" aria-label={t('Remove the quote')} onClick={() => saveDraft(about, { quote: undefined })}>
         <Icon name="close" />
       </button>
     </div>

@@ -1,6 +1,6 @@
 import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { send } from '../../model/mutate.ts';
 import { postOf } from '../../model/posts.ts';
 import { isViewer } from '../../model/viewer.ts';
@@ -13,7 +13,7 @@ export function HiddenQuotes({ id, onDone }: { readonly id: string; readonly onD
   const revoke = async () => {
     await send(revokeHiddenQuotesMutation, { id });
     onDone();
-    say(t('Your post was removed from any hidden quotes.'));
+    showToast(t('Your post was removed from any hidden quotes.'));
   };
   return (
     <Form submit={t('Remove from hidden quotes')} kind="" onSubmit={revoke}>

@@ -5,9 +5,9 @@ import type { Post } from '../../model/fragments.generated.ts';
 import type { PostContent } from '../../model/fragments.generated.ts';
 import { mediaFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
-import { personFragment } from '../../model/fragments.generated.ts';
 import { postContentFragment } from '../../model/fragments.generated.ts';
 import { postFragment } from '../../model/fragments.generated.ts';
+import { userFragment } from '../../model/fragments.generated.ts';
 
 export type RevokeQuoteInput = { readonly commandId?: string | null; readonly id: string };
 
@@ -25,7 +25,7 @@ export type QuotesQuery = {
   } | null;
 };
 export const quotesQuery = (
-  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:quotes(first:$first after:$after){edges{cursor node{...Post}}pageInfo{...PageInfo}}}}" + postFragment + pageInfoFragment + postContentFragment + personFragment + mediaFragment
+  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:quotes(first:$first after:$after){edges{cursor node{...Post}}pageInfo{...PageInfo}}}}" + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<QuotesQuery, { readonly id: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type RevokeQuoteMutation = {

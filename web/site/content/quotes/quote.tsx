@@ -7,7 +7,7 @@ import { isHidden } from '../../model/users.ts';
 import { pathOfPost } from '../../model/posts.ts';
 import type { Quote, QuotedPost } from '../../model/types.ts';
 import { filterWarningOf } from '../../graph/filters/filter-warning.ts';
-import { gistOf } from '../posts/summary.ts';
+import { summaryOf } from '../posts/summary.ts';
 import './quotes.css';
 
 export function QuoteCard({ quote: { state, post } }: { readonly quote: Quote }) {
@@ -38,7 +38,7 @@ export function Quoted({ post }: { readonly post: QuotedPost }) {
           <bdi translate={false}>@{author.handle}</bdi> <Time at={createdAt} />
         </p>
         <p class="quote-text" dir="auto">
-          {textParts(gistOf(post)).map(({ type, text }) => (type === 'mention' ? <bdi>{text}</bdi> : text))}
+          {textParts(summaryOf(post)).map(({ type, text }) => (type === 'mention' ? <bdi>{text}</bdi> : text))}
         </p>
         {post.poll && (
           <small class="quote-poll">

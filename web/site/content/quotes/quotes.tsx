@@ -2,7 +2,7 @@ import { useMemo } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { createPaged } from '../../model/pagination.ts';
-import { keepPost } from '../../model/posts.ts';
+import { storePost } from '../../model/posts.ts';
 import { PagedList } from '../../components/paged-list.tsx';
 import type { PostDialogProps } from '../posts/open-dialog.ts';
 import { PostRow } from '../posts/post.tsx';
@@ -11,7 +11,7 @@ import { quotesQuery } from './operations.generated.ts';
 import './quotes.css';
 
 export function QuotesDialog({ id, onClose }: PostDialogProps) {
-  const list = useMemo(() => createPaged(quotesQuery, { id }, ({ node }) => (keepPost(node), node.id)), [id]);
+  const list = useMemo(() => createPaged(quotesQuery, { id }, ({ node }) => (storePost(node), node.id)), [id]);
   return (
     <Dialog title={t('Who quoted')} onClose={onClose}>
       <div class="quotes">

@@ -1,9 +1,9 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
 import type { UserPage } from '../../model/fragments.generated.ts';
-import { listedPersonFragment } from '../../model/fragments.generated.ts';
+import { listedUserFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
-import { personFragment } from '../../model/fragments.generated.ts';
+import { userFragment } from '../../model/fragments.generated.ts';
 import { userPageFragment } from '../../model/fragments.generated.ts';
 
 export type BookmarkInput = { readonly commandId?: string | null; readonly id: string };
@@ -74,10 +74,10 @@ export const removeBookmarkMutation = (
 
 export type LikedByQuery = { readonly parent: { readonly page: UserPage } | null };
 export const likedByQuery = (
-  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:likedBy(first:$first after:$after){...UserPage}}}" + userPageFragment + listedPersonFragment + pageInfoFragment + personFragment
+  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:likedBy(first:$first after:$after){...UserPage}}}" + userPageFragment + listedUserFragment + pageInfoFragment + userFragment
 ) as Operation<LikedByQuery, { readonly id: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type RepostedByQuery = { readonly parent: { readonly page: UserPage } | null };
 export const repostedByQuery = (
-  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:repostedBy(first:$first after:$after){...UserPage}}}" + userPageFragment + listedPersonFragment + pageInfoFragment + personFragment
+  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:repostedBy(first:$first after:$after){...UserPage}}}" + userPageFragment + listedUserFragment + pageInfoFragment + userFragment
 ) as Operation<RepostedByQuery, { readonly id: string; readonly first?: number | null; readonly after?: string | null }>;

@@ -1,5 +1,5 @@
 import type { ApiError } from '../../../base/api.ts';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { postOf, updatePost } from '../../model/posts.ts';
 import type { LikeInput } from './operations.generated.ts';
@@ -23,7 +23,7 @@ const reactions = {
 export type Reaction = keyof typeof reactions;
 
 /** Of each post and reaction, the last one under way: they reach the server in the order of the clicks. */
-const underWay = new Map<string, Promise<void>>();
+const inFlight = new Map<string, Promise<void>>();
 
 /** Shows at once, and is taken back if the server refuses. */
 export function react(reaction: Reaction, id: string): void {
@@ -38,15 +38,15 @@ export function react(reaction: Reaction, id: string): void {
   };
   flip(isOn);
   const key = `${reaction} ${id}`;
-  const sending = (underWay.get(key) ?? Promise.resolve()).then(async () => {
+  const sending = (inFlight.get(key) ?? Promise.resolve()).then(async () => {
     try {
       const mutation: Mutation<{ post: Partial<Post> | null }, LikeInput> = isOn ? on : off;
       const { post: now } = await mutate(mutation, { id });
-      if (now && underWay.get(key) === sending) updatePost(id, now);
+      if (now && inFlight.get(key) === sending) updatePost(id, now);
     } catch (error) {
       flip(!isOn);
-      say((error as ApiError).message);
+      showToast((error as ApiError).message);
     }
   });
-  underWay.set(key, sending);
+  inFlight.set(key, sending);
 }

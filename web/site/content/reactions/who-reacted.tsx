@@ -2,9 +2,9 @@ import { useMemo, useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { createPaged } from '../../model/pagination.ts';
-import { keepPerson } from '../../model/users.ts';
+import { storeUser } from '../../model/users.ts';
 import { PagedList } from '../../components/paged-list.tsx';
-import { PersonRow } from '../../graph/relationships/user-row.tsx';
+import { UserRow } from '../../graph/relationships/user-row.tsx';
 import { QuoteCount } from '../quotes/count.tsx';
 import type { Post } from '../../model/fragments.generated.ts';
 import { repostedByQuery, likedByQuery } from './operations.generated.ts';
@@ -36,13 +36,13 @@ export function WhoReacted({ post }: { readonly post: Post }) {
 }
 
 function People({ id, count }: { readonly id: string; readonly count: Count }) {
-  const list = useMemo(() => createPaged(whoReacted[count], { id }, ({ node }) => keepPerson(node)), [id, count]);
+  const list = useMemo(() => createPaged(whoReacted[count], { id }, ({ node }) => storeUser(node)), [id, count]);
   return (
     <PagedList
       label={titles[count]}
       list={list}
       keyOf={({ handle }) => `${id} ${count} ${handle}`}
-      show={({ handle, bio }) => <PersonRow key={handle} handle={handle} bio={bio} />}
+      show={({ handle, bio }) => <UserRow key={handle} handle={handle} bio={bio} />}
       empty={<p>{t('Nobody yet')}</p>}
     />
   );

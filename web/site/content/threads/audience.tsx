@@ -1,9 +1,9 @@
 import { useEffect } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import { draftOf, keepDraft } from '../../model/drafts.ts';
+import { draftOf, saveDraft } from '../../model/drafts.ts';
 import { isForFollowers } from '../posts/composer/visibility.tsx';
-import { readTalk, talkOf } from './participation.ts';
+import { loadParticipation, participationOf } from './participation.ts';
 import type { WhoMayAnswer } from './participation.generated.ts';
 import './audience.css';
 
@@ -15,14 +15,14 @@ const choices: Readonly<Record<WhoMayAnswer, string>> = {
 };
 
 /** The same, as others are told. */
-export const ruleSays: typeof choices = {
+export const replyControlLabels: typeof choices = {
   ...choices,
   FOLLOWED: t('Only people whom the first author follows or mentions may answer'),
   MENTIONED: t('Only people whom the first post mentions may answer'),
   NOBODY: t('This thread is closed to answers'),
 };
 
-export function RuleChoice({ rule, onChange }: { readonly rule: WhoMayAnswer; readonly onChange: (rule: WhoMayAnswer) => void }) {
+export function ReplyControlPicker({ rule, onChange }: { readonly rule: WhoMayAnswer; readonly onChange: (rule: WhoMayAnswer) => void }) {
   return (
     <select
       class="answer-rule"
@@ -41,12 +41,12 @@ export function RuleChoice({ rule, onChange }: { readonly rule: WhoMayAnswer; re
 
 /** Who else is told of an answer to the post `to`. `about` names the draft. */
 export function Addressees({ to, about }: { readonly to: string; readonly about: string }) {
-  useEffect(() => void readTalk(to), [to]);
-  const others = talkOf(to)?.othersInTalk ?? [];
+  useEffect(() => void loadParticipation(to), [to]);
+  const others = participationOf(to)?.othersInTalk ?? [];
   const { without = [] } = draftOf(about);
   if (others.length === 0) return null;
   const toggle = (id: string) =>
-    keepDraft(about, { without: without.includes(id) ? without.filter((each) => each !== id) : [...without, id] });
+    saveDraft(about, { without: without.includes(id) ? without.filter((each) => each !== id) : [...without, id] });
   return (
     <div class="addressees" role="group" aria-label={t('Also told')}>
       <span aria-hidden="true">{t('Also told')}</span>

@@ -4,13 +4,13 @@ import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import type { MenuItem } from '../../../ui/menu.tsx';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { send } from '../../model/mutate.ts';
 import { relate } from '../../graph/relationships/relate.ts';
 import { postOf } from '../../model/posts.ts';
 import type { Line } from './thread.ts';
 import { PostRow } from '../posts/post.tsx';
-import { changeTalk } from './participation.ts';
+import { changeThread } from './participation.ts';
 import { unhideReplyMutation, hideReplyMutation, hideRepliesOfMutation } from './operations.generated.ts';
 
 interface LineRowProps {
@@ -51,7 +51,7 @@ export function Gap({ line, children }: { readonly line: Line; readonly children
       <Icon name={deleted ? 'trash' : 'mute'} />
       <span>{deleted ? t('Deleted post') : unseen}</span>
       {viewerMayUnhide && (
-        <button class="button small" type="button" onClick={() => void changeTalk(unhideReplyMutation, { id })}>
+        <button class="button small" type="button" onClick={() => void changeThread(unhideReplyMutation, { id })}>
           {t('Unhide')}
         </button>
       )}
@@ -67,18 +67,18 @@ export function menuOfLine({ id, hidden, viewerMayHide }: Line): MenuItem[] {
     {
       icon: 'quiet',
       text: t('Hide answer'),
-      run: () => void changeTalk(hideReplyMutation, { id }, t('Hidden. Anybody can still open it.')),
+      run: () => void changeThread(hideReplyMutation, { id }, t('Hidden. Anybody can still open it.')),
     },
-    { icon: 'block', text: t('Block and hide all their answers'), isDanger: true, run: () => void shutOut(handle) },
+    { icon: 'block', text: t('Block and hide all their answers'), isDanger: true, run: () => void blockAndHideReplies(handle) },
   ];
 }
 
-async function shutOut(handle: string): Promise<void> {
+async function blockAndHideReplies(handle: string): Promise<void> {
   if (!(await relate('block', handle))) return;
   try {
     while ((await send(hideRepliesOfMutation, { handle })).count > 0);
-    say(t('@{handle} is blocked.', { handle }));
+    showToast(t('@{handle} is blocked.', { handle }));
   } catch (error) {
-    say((error as ApiError).message);
+    showToast((error as ApiError).message);
   }
 }

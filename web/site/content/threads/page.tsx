@@ -2,29 +2,29 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { to } from '../../../base/urls.ts';
 import { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
-import { Flying } from '../../../ui/spinner.tsx';
+import { Spinner } from '../../../ui/spinner.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { draftOf, isEmpty } from '../../model/drafts.ts';
-import { idAtPath, latestAnswer, postOf, postsInView } from '../../model/posts.ts';
+import { idAtPath, latestReply, postOf, postsInView } from '../../model/posts.ts';
 import { createThread } from './thread.ts';
 import type { Thread as OpenThread, ThreadLines } from './thread.ts';
 import { viewer } from '../../model/viewer.ts';
 import { Head } from '../../components/head.tsx';
-import { useKept } from '../../navigation/use-view-cache.ts';
+import { useViewCache } from '../../navigation/use-view-cache.ts';
 import { Windowed } from '../../components/windowed.tsx';
 import { Composer } from '../posts/composer/composer.tsx';
 import { FocalPost } from '../posts/focal-post.tsx';
 import { Outbox } from '../posts/composer/outbox-list.tsx';
 import { writeApart } from '../posts/composer/open.ts';
 import { Gap, LineRow, menuOfLine } from './lines.tsx';
-import { readTalk, talkOf } from './participation.ts';
+import { loadParticipation, participationOf } from './participation.ts';
 import { ThreadBar } from './thread-bar.tsx';
 import { Empty } from '../../components/empty.tsx';
 import './page.css';
 
 /** One post, with what it answers above it and the answers below. */
 export function Thread({ path }: { readonly path: string }) {
-  const thread = useKept('thread', () => createThread(path, answerAtTop));
+  const thread = useViewCache('thread', () => createThread(path, replyAtTop));
   const lines = thread.lines.value;
   const state = thread.state.value;
   const error = state instanceof ApiError ? state : undefined;
@@ -38,10 +38,10 @@ export function Thread({ path }: { readonly path: string }) {
     postsInView.value = ids;
     return () => void (postsInView.value = []);
   }, [lines]);
-  const answer = latestAnswer.value;
-  useEffect(() => void (answer && thread.add(answer)), [answer]);
+  const reply = latestReply.value;
+  useEffect(() => void (reply && thread.add(reply)), [reply]);
   // Replying makes the viewer a participant.
-  useEffect(() => void (answer && id && !talkOf(id)?.viewerInThread && readTalk(id)), [answer]);
+  useEffect(() => void (reply && id && !participationOf(id)?.viewerInThread && loadParticipation(id)), [reply]);
   // What is above comes later: the post that one came for stays where it is.
   useLayoutEffect(() => {
     if (above.length > 0) focal.current?.scrollIntoView();
@@ -51,14 +51,14 @@ export function Thread({ path }: { readonly path: string }) {
     return (
       <>
         <Head title={t('Post::noun')} hasBack />
-        {error || lines ? <MissingPost error={error} /> : <Flying />}
+        {error || lines ? <MissingPost error={error} /> : <Spinner />}
       </>
     );
   }
   return (
     <>
       <Head title={t('Thread')} hasBack />
-      <NewAnswers thread={thread} />
+      <NewReplies thread={thread} />
       {above.map((line) => (
         <LineRow key={line.id} line={line} joins isPlain />
       ))}
@@ -67,11 +67,11 @@ export function Thread({ path }: { readonly path: string }) {
         {post && <FocalPost post={post} joins={above.length > 0} more={() => (lines ? menuOfLine(lines.focal) : [])} />}
       </div>
       {post && <ThreadBar id={id} />}
-      {viewer.value && <Answering id={id} />}
+      {viewer.value && <ReplyComposer id={id} />}
       <Outbox about={[id, ...ids]} />
-      {lines && <Answers {...lines} />}
+      {lines && <Replies {...lines} />}
       <div class="list-end">
-        {state === 'loading' && <Flying />}
+        {state === 'loading' && <Spinner />}
         {error && <p>{error.message}</p>}
         {(state === 'more' || error) && (
           <button class="button" type="button" onClick={() => thread.more()}>
@@ -98,8 +98,8 @@ function MissingPost({ error }: { readonly error: ApiError | undefined }) {
 }
 
 /** What somebody has begun to write stays when the post closes or goes. */
-function Answering({ id }: { readonly id: string }) {
-  const isOpen = postOf(id).value !== null && talkOf(id)?.viewerMayAnswer !== false;
+function ReplyComposer({ id }: { readonly id: string }) {
+  const isOpen = postOf(id).value !== null && participationOf(id)?.viewerMayAnswer !== false;
   if (!isOpen && isEmpty(draftOf(id))) return null;
   return (
     <div class="home-composer">
@@ -111,7 +111,7 @@ function Answering({ id }: { readonly id: string }) {
 const partLength = 50;
 
 /** Depth first. A line joins an answer to what it answers, where that stands right above it. */
-function Answers({ focal, below }: ThreadLines) {
+function Replies({ focal, below }: ThreadLines) {
   const show = (index: number) => {
     const line = below[index]!;
     const isPlain = line.parentId === focal.id || line.parentId === below[index - 1]?.id;
@@ -129,7 +129,7 @@ function Answers({ focal, below }: ThreadLines) {
   );
 }
 
-function NewAnswers({ thread: { waiting, lines } }: { readonly thread: OpenThread }) {
+function NewReplies({ thread: { waiting, lines } }: { readonly thread: OpenThread }) {
   const ids = waiting.value;
   const show = () => {
     waiting.value = [];
@@ -157,7 +157,7 @@ function NewAnswers({ thread: { waiting, lines } }: { readonly thread: OpenThrea
   );
 }
 
-function answerAtTop(): string | undefined {
+function replyAtTop(): string | undefined {
   return [...document.querySelectorAll<HTMLElement>('.answers [data-line]')].findLast((line) => line.getBoundingClientRect().top < 0)
     ?.dataset['line'];
 }

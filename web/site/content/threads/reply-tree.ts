@@ -6,12 +6,12 @@ interface Placed {
 }
 
 /** Puts a new answer where a reload shows it: behind the older answers to the same post, and all that hangs below those. */
-export function withAnswer<Line extends Placed>(lines: readonly Line[], answer: Line): readonly Line[] {
-  let place = lines.findIndex(({ id }) => id === answer.parentId) + 1;
-  if (place === 0 || lines.some(({ id }) => id === answer.id)) return lines;
-  const branch = new Set([answer.parentId]);
+export function withReply<Line extends Placed>(lines: readonly Line[], reply: Line): readonly Line[] {
+  let place = lines.findIndex(({ id }) => id === reply.parentId) + 1;
+  if (place === 0 || lines.some(({ id }) => id === reply.id)) return lines;
+  const branch = new Set([reply.parentId]);
   while (place < lines.length && branch.has(lines[place]!.parentId)) branch.add(lines[place++]!.id);
-  return lines.toSpliced(place, 0, answer);
+  return lines.toSpliced(place, 0, reply);
 }
 
 /** Leaves out the lines that say nothing, unless something hangs below them. */

@@ -1,13 +1,13 @@
 import { batch, computed, signal } from '@preact/signals';
 import type { ReadonlySignal, Signal } from '@preact/signals';
-import { ApiError, ask } from '../../../base/api.ts';
+import { ApiError, execute } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
 import { t } from '../../../base/texts.ts';
-import { readTalk } from './participation.ts';
-import { withAnswer, withoutIdle } from './reply-tree.ts';
+import { loadParticipation } from './participation.ts';
+import { withReply, withoutIdle } from './reply-tree.ts';
 import type { PagedState } from '../../model/pagination.ts';
 import { isHidden } from '../../model/users.ts';
-import { isThere, keepPost, postOf, takeAnswer } from '../../model/posts.ts';
+import { refreshPost, storePost, postOf, recordReply } from '../../model/posts.ts';
 import { viewer } from '../../model/viewer.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 import type { ThreadLine } from './operations.generated.ts';
@@ -41,7 +41,7 @@ export interface Thread {
   /** Reads the post and its first answers, or those that come after the ones shown. */
   more(): void;
   /** Takes in an answer of the viewer, without waiting for its push. */
-  add(answer: Post): void;
+  add(reply: Post): void;
   /** Is pushed changes until the function that it returns is called. */
   follow(id: string): () => void;
 }
@@ -69,21 +69,21 @@ export function createThread(path: string, readAt: () => string | undefined): Th
   }
 
   async function readFirstPage(): Promise<void> {
-    const { line, linesAbove, linesBelow, ...post } = requirePost(await ask(threadQuery, { url: path, first: pageSize }));
+    const { line, linesAbove, linesBelow, ...post } = requirePost(await execute(threadQuery, { url: path, first: pageSize }));
     batch(() => {
-      above.value = linesAbove.map(keepLine);
+      above.value = linesAbove.map(storeLine);
       // A post that was opened directly is shown even if its author is muted.
-      showPage([keepLine({ ...line, post })], linesBelow);
+      showPage([storeLine({ ...line, post })], linesBelow);
     });
   }
 
   async function readNextPage(after: string): Promise<void> {
-    const { linesBelow } = requirePost(await ask(moreRepliesQuery, { url: path, first: pageSize, after }));
+    const { linesBelow } = requirePost(await execute(moreRepliesQuery, { url: path, first: pageSize, after }));
     batch(() => showPage(tree.peek().slice(0, indexOf(after) + 1), linesBelow, after));
   }
 
   function showPage(before: readonly Line[], page: readonly ThreadLine[], after?: string): void {
-    tree.value = tree.peek().reduce(withAnswer<Line>, [...before, ...page.map(keepLine)]);
+    tree.value = tree.peek().reduce(withReply<Line>, [...before, ...page.map(storeLine)]);
     end = page.at(-1)?.id ?? after;
     state.value = page.length < pageSize ? 'end' : 'more';
   }
@@ -95,15 +95,15 @@ export function createThread(path: string, readAt: () => string | undefined): Th
   }
 
   function take(pushed: ThreadLine): void {
-    const line = keepLine(pushed);
+    const line = storeLine(pushed);
     const isNew = indexOf(line.id) < 0;
     const replace = (known: Line) => (known.id === line.id ? line : known);
     above.value = above.peek().map(replace);
-    tree.value = withAnswer(tree.peek().map(replace), line);
+    tree.value = withReply(tree.peek().map(replace), line);
     // Its count of answers has changed.
-    if (!isNew && line.deleted && line.parentId) void isThere(line.parentId);
+    if (!isNew && line.deleted && line.parentId) void refreshPost(line.parentId);
     if (!isNew || !pushed.post || indexOf(line.id) < 0) return;
-    if (pushed.post.inReplyTo) takeAnswer(pushed.post);
+    if (pushed.post.inReplyTo) recordReply(pushed.post);
     const wouldMove = indexOf(line.id) < indexOf(readAt()) || waiting.peek().includes(line.parentId!);
     if (wouldMove && !isOwn(pushed.post)) waiting.value = [...waiting.peek(), line.id];
   }
@@ -127,15 +127,15 @@ export function createThread(path: string, readAt: () => string | undefined): Th
       if (hasFailed && end) inTurn(() => read(undefined, end));
       else inTurn(() => read(end));
     },
-    add(answer) {
-      if (isOwn(answer)) inTurn(() => void (tree.value = withAnswer(tree.peek(), { id: answer.id, parentId: answer.inReplyTo!.id })));
+    add(reply) {
+      if (isOwn(reply)) inTurn(() => void (tree.value = withReply(tree.peek(), { id: reply.id, parentId: reply.inReplyTo!.id })));
     },
     follow: (id) =>
       subscribe({
         query: threadChangesSubscription,
         variables: () => ({ id }),
         onNext({ change: { line } }) {
-          if (!line) void readTalk(id);
+          if (!line) void loadParticipation(id);
           inTurn(() => (line ? batch(() => take(line)) : read(undefined, end)));
         },
       }),
@@ -144,8 +144,8 @@ export function createThread(path: string, readAt: () => string | undefined): Th
 
 const isOwn = ({ author }: Post) => author.handle === viewer.peek()?.handle;
 
-function keepLine({ post, ...line }: ThreadLine): Line {
-  if (post) keepPost(post);
+function storeLine({ post, ...line }: ThreadLine): Line {
+  if (post) storePost(post);
   else if (line.deleted) postOf(line.id).value = null;
   return { ...line, absent: post === null };
 }

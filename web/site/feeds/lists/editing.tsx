@@ -3,17 +3,17 @@ import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { mutate } from '../../model/mutate.ts';
 import './lists.css';
-import { Switch } from '../../../ui/toggle-button.tsx';
-import type { Switched } from '../../../ui/toggle-button.tsx';
+import { ToggleButton } from '../../../ui/toggle-button.tsx';
+import type { ToggleProps } from '../../../ui/toggle-button.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
 import { removeFromListMutation, createListMutation, addToListMutation } from './operations.generated.ts';
 
 /** Counts changes of lists, after which what was kept of them is out of date. */
-export const edition = signal(0);
+export const listsVersion = signal(0);
 
 export async function setMember(id: string, handle: string, isMember: boolean): Promise<void> {
   await mutate(isMember ? addToListMutation : removeFromListMutation, { id, handle });
-  edition.value += 1;
+  listsVersion.value += 1;
 }
 
 export function NewList({ onMade }: { readonly onMade: (id: string) => void | Promise<void> }) {
@@ -31,6 +31,6 @@ export function NewList({ onMade }: { readonly onMade: (id: string) => void | Pr
   );
 }
 
-export function MemberButton(props: Switched) {
-  return <Switch {...props} on={t('Remove')} off={t('Add')} />;
+export function MemberButton(props: ToggleProps) {
+  return <ToggleButton {...props} on={t('Remove')} off={t('Add')} />;
 }

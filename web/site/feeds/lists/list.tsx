@@ -3,17 +3,17 @@ import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { Menu } from '../../../ui/menu.tsx';
-import { Asked } from '../../components/query.tsx';
+import { Query } from '../../components/query.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { timelineOf } from '../timelines/timeline.ts';
 import { Head } from '../../components/head.tsx';
 import { TimelineView } from '../timelines/timeline-view.tsx';
-import { go, place } from '../../navigation/router.ts';
+import { go, route } from '../../navigation/router.ts';
 import { useHistoryState } from '../../navigation/use-history-state.ts';
 import { Empty } from '../../components/empty.tsx';
 import { Members } from './members.tsx';
-import { edition } from './editing.tsx';
-import { keep } from '../../navigation/view-cache.ts';
+import { listsVersion } from './editing.tsx';
+import { cachedView } from '../../navigation/view-cache.ts';
 import { ReplyPolicyDialog } from './reply-policy.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
 import type { List } from './operations.generated.ts';
@@ -21,11 +21,11 @@ import { renameListMutation, listTimelineQuery, listQuery, listPostsSubscription
 
 export function ListPage({ id }: { readonly id: string }) {
   // Going back finds the posts at once, and so the place among them.
-  const known = keep(`list ${id} ${place.value.key} ${edition.peek()}`, (): { list?: List } => ({}));
+  const known = cachedView(`list ${id} ${route.value.key} ${listsVersion.peek()}`, (): { list?: List } => ({}));
   const [list] = useState(known.list);
   if (list) return <ListView list={list} />;
   return (
-    <Asked query={listQuery} variables={{ id }}>
+    <Query query={listQuery} variables={{ id }}>
       {(found) =>
         found.list ? (
           <ListView list={(known.list = found.list)} />
@@ -36,7 +36,7 @@ export function ListPage({ id }: { readonly id: string }) {
           </>
         )
       }
-    </Asked>
+    </Query>
   );
 }
 
@@ -49,15 +49,15 @@ function ListView({ list }: { readonly list: List }) {
   const rename = async (entered: FormValues) => {
     const renamed = await mutate(renameListMutation, { id, title: entered['title'] ?? '' });
     if (renamed.list) setTitle(renamed.list.title);
-    edition.value += 1;
+    listsVersion.value += 1;
     close();
   };
   const remove = async () => {
     await mutate(deleteListMutation, { id });
-    edition.value += 1;
+    listsVersion.value += 1;
     go('/lists', { replace: true });
   };
-  const timeline = timelineOf(`list ${id} ${place.value.key} ${edition.value}`, {
+  const timeline = timelineOf(`list ${id} ${route.value.key} ${listsVersion.value}`, {
     query: listTimelineQuery,
     live: listPostsSubscription,
     variables: { id },

@@ -2,15 +2,15 @@ import { computed } from '@preact/signals';
 import { useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
-import { Asked } from '../../components/query.tsx';
+import { Query } from '../../components/query.tsx';
 import { createPaged } from '../../model/pagination.ts';
-import { keepPerson } from '../../model/users.ts';
+import { storeUser } from '../../model/users.ts';
 import { viewer } from '../../model/viewer.ts';
 import { PagedList } from '../../components/paged-list.tsx';
-import { PersonRow } from '../../graph/relationships/user-row.tsx';
+import { UserRow } from '../../graph/relationships/user-row.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { MemberButton, NewList, setMember } from './editing.tsx';
-import type { Person } from '../../model/fragments.generated.ts';
+import type { User } from '../../model/fragments.generated.ts';
 import { followingQuery } from '../../graph/follows/operations.generated.ts';
 import { listsWithUserQuery, listMembersQuery } from './operations.generated.ts';
 
@@ -20,7 +20,7 @@ export function Members({ id }: { readonly id: string }) {
     // Rows that scroll far away are made anew.
     const change = (wanted: boolean) => setMember(id, person.handle, wanted).then(() => (person.isMember = wanted));
     return (
-      <PersonRow
+      <UserRow
         key={person.id}
         handle={person.handle}
         actions={<MemberButton name={person.name} isOn={person.isMember} change={change} />}
@@ -31,11 +31,11 @@ export function Members({ id }: { readonly id: string }) {
   return <PagedList label={t('People')} list={list} keyOf={({ handle }) => handle} show={show} empty={empty} />;
 }
 
-type Candidate = Person & { isMember: boolean };
+type Candidate = User & { isMember: boolean };
 
 /** First all members, then the others whom the viewer follows. */
 function candidatesOf(id: string) {
-  const candidate = (user: Person, isMember: boolean): Candidate => ({ ...keepPerson(user), isMember });
+  const candidate = (user: User, isMember: boolean): Candidate => ({ ...storeUser(user), isMember });
   const inside = createPaged(listMembersQuery, { id }, ({ node }) => candidate(node, true));
   const followed = createPaged(followingQuery, { handle: viewer.peek()!.handle }, ({ node }) => candidate(node, false));
   const current = computed(() => (inside.state.value === 'end' ? followed : inside));
@@ -50,8 +50,8 @@ function candidatesOf(id: string) {
 export function ListsDialog({ handle, onClose }: { readonly handle: string; readonly onClose: () => void }) {
   return (
     <Dialog title={t('Lists with @{handle}', { handle })} onClose={onClose}>
-      <Asked query={listsWithUserQuery} variables={{ handle }}>
-        {({ lists, having }, askAgain) => (
+      <Query query={listsWithUserQuery} variables={{ handle }}>
+        {({ lists, having }, reload) => (
           <>
             <ul class="chosen-rows">
               {lists.map(({ id, title }) => (
@@ -65,10 +65,10 @@ export function ListsDialog({ handle, onClose }: { readonly handle: string; read
                 </li>
               ))}
             </ul>
-            <NewList onMade={(id) => setMember(id, handle, true).finally(askAgain)} />
+            <NewList onMade={(id) => setMember(id, handle, true).finally(reload)} />
           </>
         )}
-      </Asked>
+      </Query>
     </Dialog>
   );
 }

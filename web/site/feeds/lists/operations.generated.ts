@@ -3,15 +3,15 @@ import type { Edge } from '../timelines/operations.generated.ts';
 import type { GroupedEdges } from '../timelines/operations.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
 import type { PageInfo } from '../../model/fragments.generated.ts';
-import type { Person } from '../../model/fragments.generated.ts';
 import type { Post } from '../../model/fragments.generated.ts';
+import type { User } from '../../model/fragments.generated.ts';
 import { edgeFragment } from '../timelines/operations.generated.ts';
 import { groupedEdgesFragment } from '../timelines/operations.generated.ts';
 import { mediaFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
-import { personFragment } from '../../model/fragments.generated.ts';
 import { postContentFragment } from '../../model/fragments.generated.ts';
 import { postFragment } from '../../model/fragments.generated.ts';
+import { userFragment } from '../../model/fragments.generated.ts';
 
 export type CreateListInput = {
   readonly commandId?: string | null;
@@ -62,13 +62,13 @@ export const listsWithUserQuery = (
 export type ListMembersQuery = {
   readonly parent: {
     readonly page: {
-      readonly edges: ReadonlyArray<{ readonly cursor: string; readonly node: Person }>;
+      readonly edges: ReadonlyArray<{ readonly cursor: string; readonly node: User }>;
       readonly pageInfo: PageInfo;
     };
   } | null;
 };
 export const listMembersQuery = (
-  "query($id:ID!$first:Int$after:String){parent:list(id:$id){page:members(first:$first after:$after){edges{cursor node{...Person}}pageInfo{...PageInfo}}}}" + personFragment + pageInfoFragment
+  "query($id:ID!$first:Int$after:String){parent:list(id:$id){page:members(first:$first after:$after){edges{cursor node{...User}}pageInfo{...PageInfo}}}}" + userFragment + pageInfoFragment
 ) as Operation<ListMembersQuery, { readonly id: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type ListTimelineQuery = {
@@ -82,7 +82,7 @@ export type ListTimelineQuery = {
   };
 };
 export const listTimelineQuery = (
-  "query($id:ID!$first:Int$after:String$atLeast:Position){page:listTimeline(id:$id first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped{startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + personFragment + mediaFragment
+  "query($id:ID!$first:Int$after:String$atLeast:Position){page:listTimeline(id:$id first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped{startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<ListTimelineQuery, {
   readonly id: string;
   readonly first?: number | null;
@@ -92,7 +92,7 @@ export const listTimelineQuery = (
 
 export type ListPostsSubscription = { readonly edge: Edge };
 export const listPostsSubscription = (
-  "subscription($id:ID!$after:String$since:Position){edge:listTimeline(id:$id after:$after since:$since){...Edge}}" + edgeFragment + postFragment + postContentFragment + personFragment + mediaFragment
+  "subscription($id:ID!$after:String$since:Position){edge:listTimeline(id:$id after:$after since:$since){...Edge}}" + edgeFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<ListPostsSubscription, { readonly id: string; readonly after?: string | null; readonly since?: string | null }>;
 
 export type CreateListMutation = {

@@ -1,7 +1,7 @@
 import { to } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import { Asked } from '../../components/query.tsx';
+import { Query } from '../../components/query.tsx';
 import { Head } from '../../components/head.tsx';
 import { go } from '../../navigation/router.ts';
 import { NewList } from './editing.tsx';
@@ -13,7 +13,7 @@ export function Overview() {
   return (
     <>
       <Head title={t('Lists')} hasBack />
-      <Asked query={listsAndTagsQuery}>
+      <Query query={listsAndTagsQuery}>
         {({ lists, followedTags }) => (
           <>
             <section class="chosen">
@@ -48,7 +48,7 @@ export function Overview() {
             </section>
           </>
         )}
-      </Asked>
+      </Query>
     </>
   );
 }

@@ -2,8 +2,8 @@ import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { Asked } from '../../components/query.tsx';
-import { edition } from './editing.tsx';
+import { Query } from '../../components/query.tsx';
+import { listsVersion } from './editing.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
 import type { ListReplyPolicy } from './operations.generated.ts';
 import { setListReplyPolicyMutation, listReplyPolicyQuery } from './operations.generated.ts';
@@ -13,12 +13,12 @@ export function ReplyPolicyDialog({ id, onClose }: { readonly id: string; readon
   const labels: Record<ListReplyPolicy, string> = { FOLLOWED: t('Anyone you follow'), LIST: t('Members of the list'), NONE: t('No one') };
   const save = async ({ replyPolicy }: FormValues) => {
     await mutate(setListReplyPolicyMutation, { id, replyPolicy: replyPolicy as keyof typeof labels });
-    edition.value += 1;
+    listsVersion.value += 1;
     onClose();
   };
   return (
     <Dialog title={t('Replies in this list')} onClose={onClose}>
-      <Asked query={listReplyPolicyQuery} variables={{ id }}>
+      <Query query={listReplyPolicyQuery} variables={{ id }}>
         {({ list }) => (
           <Form submit={t('Save')} onSubmit={save}>
             <label class="field">
@@ -33,7 +33,7 @@ export function ReplyPolicyDialog({ id, onClose }: { readonly id: string; readon
             </label>
           </Form>
         )}
-      </Asked>
+      </Query>
     </Dialog>
   );
 }

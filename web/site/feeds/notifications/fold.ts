@@ -1,17 +1,17 @@
 import type { Notification } from './live.ts';
-import type { Person } from '../../model/fragments.generated.ts';
+import type { User } from '../../model/fragments.generated.ts';
 
 /** A line: the newest of several who did the same with the same post, or followed. */
-export interface News extends Notification {
-  readonly actors: Person[];
+export interface NotificationGroup extends Notification {
+  readonly actors: User[];
 }
 
 /** Likes of one post make one line, whatever stands between them; so do reposts. Follows fold with their neighbours. What people wrote stays apart. */
-export function foldNotifications(pages: readonly (readonly Notification[])[]): News[][] {
-  const groups = new Map<string, News>();
+export function foldNotifications(pages: readonly (readonly Notification[])[]): NotificationGroup[][] {
+  const groups = new Map<string, NotificationGroup>();
   const seen = new Set<string>();
   return pages.map((page) => {
-    const lines: News[] = [];
+    const lines: NotificationGroup[] = [];
     for (const each of page) {
       // Pushed, and read too.
       if (seen.has(each.id)) continue;

@@ -1,6 +1,6 @@
 import { computed } from '@preact/signals';
 import { foldNotifications } from './fold.ts';
-import { arrived, isWritten, keepNotification } from './live.ts';
+import { arrived, isWritten, storeNotification } from './live.ts';
 import type { NotificationEdge } from './live.ts';
 import { createPaged } from '../../model/pagination.ts';
 import { notificationsQuery } from './operations.generated.ts';
@@ -11,7 +11,7 @@ export type Tab = 'ALL' | 'MENTIONS' | 'STRANGERS';
 export const fullLine = 15;
 
 /** The lines of one tab. What came after `since` is new. */
-export function createNews(tab: Tab, since: string | null) {
+export function createNotificationList(tab: Tab, since: string | null) {
   const variables = {
     only: tab === 'ALL' ? null : tab,
     since,
@@ -20,7 +20,7 @@ export function createNews(tab: Tab, since: string | null) {
       return lines.flatMap(({ group, actors }) => (group && actors.length >= fullLine ? group : [])).slice(-100);
     },
   };
-  const paged = createPaged(notificationsQuery, variables, keepNotification);
+  const paged = createPaged(notificationsQuery, variables, storeNotification);
   const known = arrived.peek().length;
   const belongs = ({ node }: NotificationEdge) => tab === 'ALL' || (tab === 'MENTIONS' && isWritten(node));
   const edges = computed(() => {

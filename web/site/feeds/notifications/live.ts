@@ -1,9 +1,9 @@
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
-import { ask } from '../../../base/api.ts';
+import { execute } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
 import { send } from '../../model/mutate.ts';
-import { keepPerson } from '../../model/users.ts';
-import { keepPost, takeAnswer } from '../../model/posts.ts';
+import { storeUser } from '../../model/users.ts';
+import { storePost, recordReply } from '../../model/posts.ts';
 import { unread, recount } from '../../model/unread.ts';
 import { viewer } from '../../model/viewer.ts';
 import type { NotificationsQuery } from './operations.generated.ts';
@@ -23,9 +23,9 @@ export function isWritten({ kind }: Pick<Notification, 'kind'>): boolean {
   return ['MENTION', 'REPLY', 'CONVERSATION', 'QUOTE'].includes(kind);
 }
 
-export function keepNotification(edge: NotificationEdge): NotificationEdge {
-  keepPerson(edge.node.actor);
-  if (edge.node.post) keepPost(edge.node.post);
+export function storeNotification(edge: NotificationEdge): NotificationEdge {
+  storeUser(edge.node.actor);
+  if (edge.node.post) storePost(edge.node.post);
   return edge;
 }
 
@@ -48,7 +48,7 @@ function follow(): () => void {
   async function run(): Promise<void> {
     unsubscribe();
     // A connection that comes late, or again, goes on from here.
-    const now = await ask(notificationsPositionQuery).catch(() => undefined);
+    const now = await execute(notificationsPositionQuery).catch(() => undefined);
     if (isOver) return;
     let place: { since?: string; after?: string } = { since: now?.page.pageInfo.position };
     unsubscribe = subscribe({
@@ -58,8 +58,8 @@ function follow(): () => void {
         batch(() => {
           place = { after: cursor };
           unread.value += 1;
-          arrived.value = [...arrived.peek(), keepNotification({ cursor, node: { ...node, isNew: true } })];
-          if (isWritten(node) && node.post?.inReplyTo && !node.post.editedAt) takeAnswer(node.post);
+          arrived.value = [...arrived.peek(), storeNotification({ cursor, node: { ...node, isNew: true } })];
+          if (isWritten(node) && node.post?.inReplyTo && !node.post.editedAt) recordReply(node.post);
         }),
       onRefused: ({ code }) => {
         if (code.startsWith('CURSOR'))

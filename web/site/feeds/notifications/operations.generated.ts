@@ -1,13 +1,13 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
 import type { PageInfo } from '../../model/fragments.generated.ts';
-import type { Person } from '../../model/fragments.generated.ts';
 import type { Post } from '../../model/fragments.generated.ts';
+import type { User } from '../../model/fragments.generated.ts';
 import { mediaFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
-import { personFragment } from '../../model/fragments.generated.ts';
 import { postContentFragment } from '../../model/fragments.generated.ts';
 import { postFragment } from '../../model/fragments.generated.ts';
+import { userFragment } from '../../model/fragments.generated.ts';
 
 export type NotificationFilter = 'MENTIONS' | 'STRANGERS';
 
@@ -18,10 +18,10 @@ export type NotificationFields = {
   readonly kind: NotificationKind;
   readonly group: string | null;
   readonly createdAt: string;
-  readonly actor: Person;
+  readonly actor: User;
   readonly post: Post | null;
 };
-export const notificationFieldsFragment = "fragment NotificationFields on Notification{id kind group createdAt actor{...Person}post{...Post}}";
+export const notificationFieldsFragment = "fragment NotificationFields on Notification{id kind group createdAt actor{...User}post{...Post}}";
 
 export type NotificationsQuery = {
   readonly page: {
@@ -33,7 +33,7 @@ export type NotificationsQuery = {
   };
 };
 export const notificationsQuery = (
-  "query($only:NotificationFilter$exceptGroups:[String!]$since:Position$first:Int$after:String){page:notifications(only:$only exceptGroups:$exceptGroups first:$first after:$after){edges{cursor node{...NotificationFields isNew(since:$since)}}pageInfo{...PageInfo}}}" + notificationFieldsFragment + pageInfoFragment + personFragment + postFragment + postContentFragment + mediaFragment
+  "query($only:NotificationFilter$exceptGroups:[String!]$since:Position$first:Int$after:String){page:notifications(only:$only exceptGroups:$exceptGroups first:$first after:$after){edges{cursor node{...NotificationFields isNew(since:$since)}}pageInfo{...PageInfo}}}" + notificationFieldsFragment + pageInfoFragment + userFragment + postFragment + postContentFragment + mediaFragment
 ) as Operation<NotificationsQuery, {
   readonly only?: NotificationFilter | null;
   readonly exceptGroups?: ReadonlyArray<string> | null;
@@ -54,7 +54,7 @@ export const readMarkerQuery = (
 
 export type NewNotificationsSubscription = { readonly edge: { readonly cursor: string; readonly node: NotificationFields } };
 export const newNotificationsSubscription = (
-  "subscription($after:String$since:Position){edge:notifications(after:$after since:$since){cursor node{...NotificationFields}}}" + notificationFieldsFragment + personFragment + postFragment + postContentFragment + mediaFragment
+  "subscription($after:String$since:Position){edge:notifications(after:$after since:$since){cursor node{...NotificationFields}}}" + notificationFieldsFragment + userFragment + postFragment + postContentFragment + mediaFragment
 ) as Operation<NewNotificationsSubscription, { readonly after?: string | null; readonly since?: string | null }>;
 
 export type MarkNotificationsReadMutation = {

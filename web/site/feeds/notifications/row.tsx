@@ -2,13 +2,13 @@ import { to } from '../../../base/urls.ts';
 import { rich } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
-import type { News } from './fold.ts';
+import type { NotificationGroup } from './fold.ts';
 import { fullLine } from './list.ts';
 import { isHidden } from '../../model/users.ts';
 import { pathOfPost, postOf } from '../../model/posts.ts';
-import { Face } from '../../components/user-avatar.tsx';
+import { UserAvatar } from '../../components/user-avatar.tsx';
 import { Names } from '../../components/names.tsx';
-import { gistOf } from '../../content/posts/summary.ts';
+import { summaryOf } from '../../content/posts/summary.ts';
 import { Excerpt } from '../../components/rich-text.tsx';
 import { leadsTo } from '../../navigation/router.ts';
 
@@ -23,12 +23,12 @@ const did = {
 
 const editedPoll = { icon: 'poll', text: '{names} edited a poll that you voted in' } as const;
 
-export function NewsRow({ news }: { readonly news: News }) {
-  const kind = news.kind as keyof typeof did;
-  const actors = news.actors.filter(({ handle }) => !isHidden(handle));
-  const post = news.post && postOf(news.post.id).value;
+export function NotificationRow({ group }: { readonly group: NotificationGroup }) {
+  const kind = group.kind as keyof typeof did;
+  const actors = group.actors.filter(({ handle }) => !isHidden(handle));
+  const post = group.post && postOf(group.post.id).value;
   if (actors.length === 0) return null;
-  const all = post && news.actors.length >= fullLine ? post[kind === 'LIKE' ? 'likeCount' : 'repostCount'] : 0;
+  const all = post && group.actors.length >= fullLine ? post[kind === 'LIKE' ? 'likeCount' : 'repostCount'] : 0;
   const count = Math.max(actors.length, all);
   const { icon, text } = kind === 'EDIT' && post?.poll?.viewerChoices.length ? editedPoll : did[kind];
   const path = post ? pathOfPost(post) : kind === 'FOLLOW_REQUEST' ? '/requests' : `/@${actors[0]!.handle}`;
@@ -39,10 +39,10 @@ export function NewsRow({ news }: { readonly news: News }) {
         <p class="news-faces">
           {actors.slice(0, 8).map(({ handle, name }) => (
             <a key={handle} href={to(`/@${handle}`)} aria-label={name}>
-              <Face handle={handle} size="s" />
+              <UserAvatar handle={handle} size="s" />
             </a>
           ))}
-          <Time at={news.createdAt} />
+          <Time at={group.createdAt} />
         </p>
         <p>
           <a href={to(path)}>
@@ -62,7 +62,7 @@ export function NewsRow({ news }: { readonly news: News }) {
         </p>
         {post && (
           <p class="news-post">
-            <Excerpt text={gistOf(post)} />
+            <Excerpt text={summaryOf(post)} />
           </p>
         )}
       </div>

@@ -1,14 +1,14 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
-import type { ListedPerson } from '../../model/fragments.generated.ts';
+import type { ListedUser } from '../../model/fragments.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
 import type { PageInfo } from '../../model/fragments.generated.ts';
 import type { Post } from '../../model/fragments.generated.ts';
-import { listedPersonFragment } from '../../model/fragments.generated.ts';
+import { listedUserFragment } from '../../model/fragments.generated.ts';
 import { mediaFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
-import { personFragment } from '../../model/fragments.generated.ts';
 import { postContentFragment } from '../../model/fragments.generated.ts';
 import { postFragment } from '../../model/fragments.generated.ts';
+import { userFragment } from '../../model/fragments.generated.ts';
 
 export type SearchPostsQuery = {
   readonly page: {
@@ -20,20 +20,20 @@ export type SearchPostsQuery = {
   };
 };
 export const searchPostsQuery = (
-  "query($text:String!$first:Int$after:String){page:search(text:$text type:POSTS first:$first after:$after){edges{cursor node{__typename ...Post}}pageInfo{...PageInfo}}}" + postFragment + pageInfoFragment + postContentFragment + personFragment + mediaFragment
+  "query($text:String!$first:Int$after:String){page:search(text:$text type:POSTS first:$first after:$after){edges{cursor node{__typename ...Post}}pageInfo{...PageInfo}}}" + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<SearchPostsQuery, { readonly text: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type SearchUsersQuery = {
   readonly page: {
     readonly edges: ReadonlyArray<{
       readonly cursor: string;
-      readonly node: ListedPerson & { readonly __typename: 'User' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
+      readonly node: ListedUser & { readonly __typename: 'User' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
     }>;
     readonly pageInfo: PageInfo;
   };
 };
 export const searchUsersQuery = (
-  "query($text:String!$first:Int$after:String){page:search(text:$text type:USERS first:$first after:$after){edges{cursor node{__typename ...ListedPerson}}pageInfo{...PageInfo}}}" + listedPersonFragment + pageInfoFragment + personFragment
+  "query($text:String!$first:Int$after:String){page:search(text:$text type:USERS first:$first after:$after){edges{cursor node{__typename ...ListedUser}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment
 ) as Operation<SearchUsersQuery, { readonly text: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type SearchHashtagsQuery = {
@@ -52,7 +52,7 @@ export const searchHashtagsQuery = (
 export type AlsoFoundQuery = {
   readonly people: {
     readonly edges: ReadonlyArray<{
-      readonly node: ListedPerson & { readonly __typename: 'User' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
+      readonly node: ListedUser & { readonly __typename: 'User' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
     }>;
   };
   readonly hashtags: {
@@ -62,5 +62,5 @@ export type AlsoFoundQuery = {
   };
 };
 export const alsoFoundQuery = (
-  "query($text:String!){people:search(text:$text type:USERS first:3){edges{node{__typename ...ListedPerson}}}hashtags:search(text:$text type:HASHTAGS first:3){edges{node{__typename ...on Hashtag{tag}}}}}" + listedPersonFragment + personFragment
+  "query($text:String!){people:search(text:$text type:USERS first:3){edges{node{__typename ...ListedUser}}}hashtags:search(text:$text type:HASHTAGS first:3){edges{node{__typename ...on Hashtag{tag}}}}}" + listedUserFragment + userFragment
 ) as Operation<AlsoFoundQuery, { readonly text: string }>;

@@ -3,19 +3,19 @@ import { to } from '../../../base/urls.ts';
 import { locale, rich, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { createPaged } from '../../model/pagination.ts';
-import { keepPost } from '../../model/posts.ts';
+import { storePost } from '../../model/posts.ts';
 import { useTitle } from '../../components/head.tsx';
-import { PeopleNearby } from '../suggestions/suggested-users.tsx';
+import { SuggestedUsers } from '../suggestions/suggested-users.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
-import { useKept } from '../../navigation/use-view-cache.ts';
+import { useViewCache } from '../../navigation/use-view-cache.ts';
 import { PostRow } from '../../content/posts/post.tsx';
-import { go, place } from '../../navigation/router.ts';
+import { go, route } from '../../navigation/router.ts';
 import { AlsoFound } from './also-found.tsx';
 import { Empty } from '../../components/empty.tsx';
-import { PeopleList } from '../../graph/follows/user-list.tsx';
+import { UserList } from '../../graph/follows/user-list.tsx';
 import type { SearchHashtagsQuery } from './operations.generated.ts';
 import { expectType } from '../../../base/operation.ts';
-import { keepPerson } from '../../model/users.ts';
+import { storeUser } from '../../model/users.ts';
 import { searchUsersQuery, searchPostsQuery, searchHashtagsQuery } from './operations.generated.ts';
 import './search.css';
 
@@ -27,7 +27,7 @@ const pauseMs = 250;
 
 /** What is searched stands in the address: it can be shared, and going back finds it. */
 export function Search() {
-  const { query } = place.value;
+  const { query } = route.value;
   const text = query.get('q') ?? '';
   const asked = query.get('in') ?? '';
   const kind = Object.hasOwn(kinds, asked) ? (asked as Kind) : 'posts';
@@ -43,7 +43,7 @@ export function Search() {
       {text === '' ? (
         <>
           <Empty title={t('Who, what, where?')} text={t('Words of a post, a name, or a hashtag. from:ada finds what Ada wrote.')} />
-          <PeopleNearby />
+          <SuggestedUsers />
         </>
       ) : (
         <>
@@ -99,15 +99,15 @@ function Found({ text, kind }: { readonly text: string; readonly kind: Kind }) {
 }
 
 function Users({ text }: { readonly text: string }) {
-  const create = () => createPaged(searchUsersQuery, { text }, ({ node }) => keepPerson(expectType(node, 'User')));
-  return <PeopleList name="users" create={create} label={t('People')} empty={t('Nobody found')} />;
+  const create = () => createPaged(searchUsersQuery, { text }, ({ node }) => storeUser(expectType(node, 'User')));
+  return <UserList name="users" create={create} label={t('People')} empty={t('Nobody found')} />;
 }
 
 function Posts({ text }: { readonly text: string }) {
-  const list = useKept('posts', () =>
+  const list = useViewCache('posts', () =>
     createPaged(searchPostsQuery, { text }, ({ node }) => {
       const post = expectType(node, 'Post');
-      keepPost(post);
+      storePost(post);
       return post;
     }),
   );
@@ -118,7 +118,7 @@ function Posts({ text }: { readonly text: string }) {
 type Hashtag = Extract<SearchHashtagsQuery['page']['edges'][number]['node'], { __typename: 'Hashtag' }>;
 
 function Hashtags({ text }: { readonly text: string }) {
-  const list = useKept('hashtags', () => createPaged(searchHashtagsQuery, { text }, ({ node }) => expectType(node, 'Hashtag')));
+  const list = useViewCache('hashtags', () => createPaged(searchHashtagsQuery, { text }, ({ node }) => expectType(node, 'Hashtag')));
   const show = ({ tag, postCount }: Hashtag) => (
     <article class="tag" key={tag}>
       <a href={to(`/tags/${encodeURIComponent(tag)}`)}>

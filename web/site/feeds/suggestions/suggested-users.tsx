@@ -1,16 +1,16 @@
 import { rich, t } from '../../../base/texts.ts';
 import { useSuggestions } from './suggestions.ts';
 import { Names } from '../../components/names.tsx';
-import { PersonRow } from '../../graph/relationships/user-row.tsx';
+import { UserRow } from '../../graph/relationships/user-row.tsx';
 
-export function PeopleNearby() {
+export function SuggestedUsers() {
   const people = useSuggestions();
   if (people.length === 0) return null;
   return (
     <section class="people-nearby">
       <h2>{t('Birds nearby')}</h2>
       {people.map(({ user: { handle }, followedBy }) => (
-        <PersonRow
+        <UserRow
           key={handle}
           handle={handle}
           note={followedBy.length > 0 && rich('Followed by {names}', { names: <Names of={followedBy} /> })}

@@ -1,11 +1,11 @@
 import { computed, signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { ask } from '../../../base/api.ts';
+import { execute } from '../../../base/api.ts';
 import { arrived, isWritten } from '../notifications/live.ts';
-import { isHidden, keepPerson, personOf } from '../../model/users.ts';
+import { isHidden, storeUser, userOf } from '../../model/users.ts';
 import { postOf, postsInView } from '../../model/posts.ts';
 import { viewer } from '../../model/viewer.ts';
-import { place } from '../../navigation/router.ts';
+import { route } from '../../navigation/router.ts';
 import { reported } from '../../moderation/reports/reported-users.ts';
 import type { SuggestionsQuery } from './operations.generated.ts';
 import { suggestionsQuery } from './operations.generated.ts';
@@ -16,7 +16,7 @@ const shownMax = 5;
 const freshMs = 5 * 60_000;
 
 const suggested = signal<readonly Suggestion[]>([]);
-let asked: { readonly of: string | undefined; readonly at: number; readonly place: string } | undefined;
+let asked: { readonly of: string | undefined; readonly at: number; readonly route: string } | undefined;
 
 /** Who has just written to the viewer, or in the thread in view, may have insulted: they do not stand beside their words as somebody to follow. */
 const leftOut = computed(() => {
@@ -25,20 +25,20 @@ const leftOut = computed(() => {
 });
 
 /** Has the viewer just followed one of them? */
-export const hasFollowedNearby = computed(() => suggested.value.some(({ user }) => personOf(user.handle).value?.viewerFollows));
+export const hasFollowedSuggestion = computed(() => suggested.value.some(({ user }) => userOf(user.handle).value?.viewerFollows));
 
 /** They change only when one goes to another place, so that no button moves away. */
 export function useSuggestions(): readonly Suggestion[] {
   const me = viewer.value?.handle;
-  const { key } = place.value;
+  const { key } = route.value;
   useEffect(() => {
     if (!asked || asked.of !== me) suggested.value = [];
-    else if (asked.place === key || (Date.now() - asked.at < freshMs && !hasFollowedNearby.peek())) return;
-    const asking = (asked = { of: me, at: Date.now(), place: key });
-    void ask(suggestionsQuery).then(
+    else if (asked.route === key || (Date.now() - asked.at < freshMs && !hasFollowedSuggestion.peek())) return;
+    const request = (asked = { of: me, at: Date.now(), route: key });
+    void execute(suggestionsQuery).then(
       ({ suggestions }) => {
-        if (asked !== asking) return;
-        for (const { user } of suggestions) keepPerson(user);
+        if (asked !== request) return;
+        for (const { user } of suggestions) storeUser(user);
         suggested.value = suggestions;
       },
       () => (asked = undefined),

@@ -1,10 +1,10 @@
-import type { PersonName } from '../../model/types.ts';
+import type { UserName } from '../../model/types.ts';
 
 /** An entry of a timeline whose post is kept elsewhere. */
 export interface Entry {
   readonly cursor: string;
   readonly postId: string;
-  readonly repostedBy: PersonName | null;
+  readonly repostedBy: UserName | null;
   /** The posts that it hangs together with, in the order of their talk. */
   readonly group?: readonly Member[] | undefined;
 }
@@ -20,11 +20,11 @@ export interface Member {
 export interface Row {
   readonly key: string;
   readonly postId: string;
-  readonly reposters: readonly PersonName[];
+  readonly reposters: readonly UserName[];
   /** It answers the row above. */
   readonly isInThread?: boolean;
   /** By the row below. */
-  readonly isAnswered?: boolean;
+  readonly hasReplyBelow?: boolean;
   /** What it answers stands further up. */
   readonly recalls?: boolean;
   readonly folded?: number;
@@ -32,7 +32,7 @@ export interface Row {
 
 /** Pages and entries come newest first. A page may end up empty. */
 export function foldReposts(pages: readonly (readonly Entry[])[]): Row[][] {
-  const reposters = new Map<string, PersonName[]>();
+  const reposters = new Map<string, UserName[]>();
   for (const { postId, repostedBy } of pages.flat()) {
     const names = reposters.get(postId) ?? [];
     if (repostedBy && !names.some(({ handle }) => handle === repostedBy.handle)) reposters.set(postId, [...names, repostedBy]);
@@ -48,7 +48,7 @@ export function foldReposts(pages: readonly (readonly Entry[])[]): Row[][] {
       for (const each of [id, ...foldedIds]) seen.add(each);
       if (!group) return row;
       const isInThread = at > 0 && members[at - 1]!.id === parentId;
-      return { ...row, isInThread, isAnswered: members[at + 1]?.parentId === id, recalls, folded: recalls ? 0 : foldedIds.length };
+      return { ...row, isInThread, hasReplyBelow: members[at + 1]?.parentId === id, recalls, folded: recalls ? 0 : foldedIds.length };
     });
   };
   return pages.map((page) => page.flatMap(rowsOf));

@@ -6,12 +6,12 @@ import { publicTimeline, timelineOf } from './timeline.ts';
 import type { Timeline } from './timeline.ts';
 import { viewer } from '../../model/viewer.ts';
 import { Head } from '../../components/head.tsx';
-import { hasFollowedNearby } from '../suggestions/suggestions.ts';
-import { PeopleNearby } from '../suggestions/suggested-users.tsx';
+import { hasFollowedSuggestion } from '../suggestions/suggestions.ts';
+import { SuggestedUsers } from '../suggestions/suggested-users.tsx';
 import { TimelineView } from './timeline-view.tsx';
 import { AddressPrompt } from '../../identity/email/prompt.tsx';
 import { Composer, Outbox } from '../../content/posts/composer/lazy.tsx';
-import { place } from '../../navigation/router.ts';
+import { route } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
 import {
   likedPostsQuery,
@@ -47,10 +47,10 @@ function NobodyYet({ timeline }: { readonly timeline: Timeline }) {
     if (isEmpty) setOpen(true);
     else if (isWriting) setOpen(false);
   }, [isEmpty, isWriting]);
-  if (!isEmpty && !(isOpen && hasFollowedNearby.value)) return null;
+  if (!isEmpty && !(isOpen && hasFollowedSuggestion.value)) return null;
   return (
     <Empty title={t('Quiet skies')} text={t('Follow a few people, and what they write lands here.')}>
-      <PeopleNearby />
+      <SuggestedUsers />
     </Empty>
   );
 }
@@ -85,7 +85,7 @@ export function Hashtag({ tag }: { readonly tag: string }) {
 
 /** The viewer's likes or bookmarks. */
 export function Saved({ name, title }: { readonly name: 'liked' | 'bookmarked'; readonly title: string }) {
-  const { key } = place.value;
+  const { key } = route.value;
   const query = name === 'liked' ? likedPostsQuery : bookmarkedPostsQuery;
   const timeline = useMemo(() => timelineOf(`${name} ${key}`, { query }), [name, key]);
   const text = name === 'liked' ? t('What you like is kept here.') : t('Keep a post for later: nobody else sees it.');

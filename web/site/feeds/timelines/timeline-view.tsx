@@ -6,7 +6,7 @@ import { postOf } from '../../model/posts.ts';
 import { readingFrom } from './timeline.ts';
 import type { Timeline } from './timeline.ts';
 import { viewer } from '../../model/viewer.ts';
-import { Face } from '../../components/user-avatar.tsx';
+import { UserAvatar } from '../../components/user-avatar.tsx';
 import { PostRow } from '../../content/posts/post.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
 
@@ -29,8 +29,8 @@ export function TimelineView({ label, timeline, empty, showsMuted = false }: Tim
         label={label}
         list={timeline}
         keyOf={({ key }) => key}
-        show={({ key, postId, isAnswered, ...row }) => (
-          <PostRow key={key} id={postId} {...row} joins={isAnswered ? 'joins-below' : ''} showsMuted={showsMuted} />
+        show={({ key, postId, hasReplyBelow, ...row }) => (
+          <PostRow key={key} id={postId} {...row} joins={hasReplyBelow ? 'joins-below' : ''} showsMuted={showsMuted} />
         )}
         empty={empty}
       />
@@ -66,7 +66,7 @@ function NewPosts({ timeline }: { readonly timeline: Timeline }) {
           <Icon name="up" />
           <span class="faces">
             {authors.slice(0, 3).map((handle) => (
-              <Face key={handle} handle={handle} size="s" />
+              <UserAvatar key={handle} handle={handle} size="s" />
             ))}
           </span>
           {t('{count} new post|{count} new posts', { count: waiting.length })}

@@ -3,9 +3,9 @@ import type { ReadonlySignal } from '@preact/signals';
 import { subscribe } from '../../../base/live.ts';
 import { foldReposts } from './fold.ts';
 import type { Entry, Member, Row } from './fold.ts';
-import { keep } from '../../navigation/view-cache.ts';
+import { cachedView } from '../../navigation/view-cache.ts';
 import type { PageVariables, PageQuery, PagedState } from '../../model/pagination.ts';
-import { isThere, keepPost, postOf } from '../../model/posts.ts';
+import { refreshPost, storePost, postOf } from '../../model/posts.ts';
 import type { PublicPostsSubscription, PostPage, HomeQuery, HomeChangesSubscription, Edge } from './operations.generated.ts';
 import type { WithVariables, Operation } from '../../../base/operation.ts';
 import { createPagedBy } from '../../model/pagination.ts';
@@ -39,7 +39,7 @@ export interface Timeline {
 export const readingFrom = 200;
 
 export function timelineOf<Variables extends PageVariables>(name: string, source: TimelineSource<Variables>): Timeline {
-  return keep(`timeline ${name}`, () => createTimeline(source));
+  return cachedView(`timeline ${name}`, () => createTimeline(source));
 }
 
 export function publicTimeline(): Timeline {
@@ -96,7 +96,7 @@ function createTimeline<Variables extends PageVariables>({ query, live, variable
       pages.value = pages.peek().map((page) => (page.every(stays) ? page : page.filter(stays)));
       // It may still stand in the group of another entry.
       const { id } = change;
-      if (shown.peek().has(id)) void isThere(id).then((isFound) => isFound || (postOf(id).value = null));
+      if (shown.peek().has(id)) void refreshPost(id).then((isFound) => isFound || (postOf(id).value = null));
     } else {
       staleSince = change.position;
       if (scrollY < readingFrom) void refresh();
@@ -143,13 +143,13 @@ function groupedEntryOf({ cursor, repostedBy, node: { id } }: GroupedPage['edges
   const start = grouped.findLastIndex(({ startsGroup }, at) => startsGroup && at <= own);
   const end = grouped.findIndex(({ startsGroup }, at) => startsGroup && at > own);
   const group = grouped.slice(start, end < 0 ? undefined : end).map(({ node, foldedIds }): Member => {
-    keepPost(node);
+    storePost(node);
     return { id: node.id, parentId: node.inReplyTo?.id, foldedIds };
   });
   return { cursor, postId: id, repostedBy, group };
 }
 
 function entryOf({ cursor, repostedBy, node }: Edge): Entry {
-  keepPost(node);
+  storePost(node);
   return { cursor, postId: node.id, repostedBy };
 }

@@ -1,5 +1,5 @@
 import { to } from '../../../base/urls.ts';
-import { ask, token } from '../../../base/api.ts';
+import { execute, token } from '../../../base/api.ts';
 import { language } from '../../../base/texts.ts';
 import { send } from '../../model/mutate.ts';
 import { pushChoice } from './preference.ts';
@@ -8,8 +8,8 @@ import { webPushKeyQuery, unsubscribeWebPushMutation, subscribeWebPushMutation }
 
 /** Needs the permission to notify. */
 export async function turnPushOn(kinds: PushKinds): Promise<void> {
-  const asking = token.peek();
-  const { webPushKey } = await ask(webPushKeyQuery);
+  const requestToken = token.peek();
+  const { webPushKey } = await execute(webPushKeyQuery);
   await navigator.serviceWorker.register(to('/service-worker.js'));
   const { pushManager } = await navigator.serviceWorker.ready;
   // With the same key, this gives the subscription that there is.
@@ -20,10 +20,10 @@ export async function turnPushOn(kinds: PushKinds): Promise<void> {
     await (await pushManager.getSubscription())?.unsubscribe();
     return subscribe();
   });
-  if (asking !== token.peek()) return;
+  if (requestToken !== token.peek()) return;
   const { endpoint = '', keys: { p256dh = '', auth = '' } = {} } = subscription.toJSON();
   await send(subscribeWebPushMutation, { input: { endpoint, p256dh, auth, ...kinds, language } });
-  pushChoice.value = { token: asking, kinds };
+  pushChoice.value = { token: requestToken, kinds };
 }
 
 /** Also takes away what is shown: the next person at this device is not to read it. */

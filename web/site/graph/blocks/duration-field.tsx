@@ -4,7 +4,7 @@ import type { FormValues } from '../../../ui/form.tsx';
 const seconds = { hour: 3_600, day: 86_400, week: 7 * 86_400, month: 30 * 86_400 };
 
 /** A field of a form, read by `secondsOf`. `current` describes an existing expiry, which is then offered as the value `keep`. */
-export function HowLong({ atFirst, current }: { readonly atFirst?: keyof typeof seconds; readonly current?: string | undefined }) {
+export function DurationField({ atFirst, current }: { readonly atFirst?: keyof typeof seconds; readonly current?: string | undefined }) {
   return (
     <label class="field">
       <span>{t('Duration::of a mute')}</span>

@@ -1,10 +1,10 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
-import type { ListedPerson } from '../../model/fragments.generated.ts';
+import type { ListedUser } from '../../model/fragments.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
 import type { PageInfo } from '../../model/fragments.generated.ts';
-import { listedPersonFragment } from '../../model/fragments.generated.ts';
+import { listedUserFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
-import { personFragment } from '../../model/fragments.generated.ts';
+import { userFragment } from '../../model/fragments.generated.ts';
 
 export type BlockInput = { readonly commandId?: string | null; readonly handle: string };
 
@@ -33,26 +33,26 @@ export type BlockedUsersQuery = {
   readonly page: {
     readonly edges: ReadonlyArray<{
       readonly cursor: string;
-      readonly node: ListedPerson & { readonly viewerMutesUntil: string | null };
+      readonly node: ListedUser & { readonly viewerMutesUntil: string | null };
     }>;
     readonly pageInfo: PageInfo;
   };
 };
 export const blockedUsersQuery = (
-  "query($first:Int$after:String){page:blockedUsers(first:$first after:$after){edges{cursor node{...ListedPerson viewerMutesUntil}}pageInfo{...PageInfo}}}" + listedPersonFragment + pageInfoFragment + personFragment
+  "query($first:Int$after:String){page:blockedUsers(first:$first after:$after){edges{cursor node{...ListedUser viewerMutesUntil}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment
 ) as Operation<BlockedUsersQuery, { readonly first?: number | null; readonly after?: string | null }>;
 
 export type MutedUsersQuery = {
   readonly page: {
     readonly edges: ReadonlyArray<{
       readonly cursor: string;
-      readonly node: ListedPerson & { readonly viewerMutesUntil: string | null };
+      readonly node: ListedUser & { readonly viewerMutesUntil: string | null };
     }>;
     readonly pageInfo: PageInfo;
   };
 };
 export const mutedUsersQuery = (
-  "query($first:Int$after:String){page:mutedUsers(first:$first after:$after){edges{cursor node{...ListedPerson viewerMutesUntil}}pageInfo{...PageInfo}}}" + listedPersonFragment + pageInfoFragment + personFragment
+  "query($first:Int$after:String){page:mutedUsers(first:$first after:$after){edges{cursor node{...ListedUser viewerMutesUntil}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment
 ) as Operation<MutedUsersQuery, { readonly first?: number | null; readonly after?: string | null }>;
 
 export type SuspendedAccountQuery = { readonly account: SuspendedAccount | null };

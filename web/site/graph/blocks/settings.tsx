@@ -1,18 +1,18 @@
 import { useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
-import { PeopleList } from '../follows/user-list.tsx';
+import { UserList } from '../follows/user-list.tsx';
 import { mutedUsersQuery, blockedUsersQuery } from './operations.generated.ts';
 import { createPaged } from '../../model/pagination.ts';
-import { keepPerson } from '../../model/users.ts';
+import { storeUser } from '../../model/users.ts';
 
 /** Those whom the viewer mutes or blocks, once somebody asks. */
 function Hidden({ title, relation }: { readonly title: string; readonly relation: 'block' | 'mute' }) {
   const [isOpen, setOpen] = useState(false);
-  const create = () => createPaged(relation === 'block' ? blockedUsersQuery : mutedUsersQuery, {}, ({ node }) => keepPerson(node));
+  const create = () => createPaged(relation === 'block' ? blockedUsersQuery : mutedUsersQuery, {}, ({ node }) => storeUser(node));
   return (
     <details class="unfolding" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>{title}</summary>
-      {isOpen && <PeopleList name={relation} create={create} label={title} empty={t('Nobody')} relation={relation} />}
+      {isOpen && <UserList name={relation} create={create} label={title} empty={t('Nobody')} relation={relation} />}
     </details>
   );
 }

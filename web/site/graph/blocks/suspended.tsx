@@ -1,13 +1,13 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { ask } from '../../../base/api.ts';
+import { execute } from '../../../base/api.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { changeViewer } from '../../model/viewer.ts';
 import { report } from '../../model/report-target.ts';
-import { Asked } from '../../components/query.tsx';
+import { Query } from '../../components/query.tsx';
 import type { SuspendedRelation, SuspendedAccount } from './operations.generated.ts';
 import {
   unmuteSuspendedMutation,
@@ -37,12 +37,12 @@ export function SuspendedAccounts({ among }: { readonly among: SuspendedRelation
   const [accounts, setAccounts] = useState<readonly SuspendedAccount[]>([]);
   const [hasMore, setHasMore] = useState(false);
   const load = () =>
-    ask(suspendedAccountsQuery, { among, first: pageSize, after: accounts.at(-1)?.handle }).then(
+    execute(suspendedAccountsQuery, { among, first: pageSize, after: accounts.at(-1)?.handle }).then(
       (page) => {
         setAccounts([...accounts, ...page.accounts]);
         setHasMore(page.accounts.length === pageSize);
       },
-      ({ message }: ApiError) => say(message),
+      ({ message }: ApiError) => showToast(message),
     );
   useEffect(() => void load(), []);
   if (accounts.length === 0) return null;
@@ -65,7 +65,7 @@ export function SuspendedAccounts({ among }: { readonly among: SuspendedRelation
 /** For a profile that was not found. It shows `children` unless the account is suspended. */
 export function SuspendedProfile({ handle, children }: { readonly handle: string; readonly children: ComponentChildren }) {
   return (
-    <Asked key={handle} query={suspendedAccountQuery} variables={{ handle }}>
+    <Query key={handle} query={suspendedAccountQuery} variables={{ handle }}>
       {({ account }) =>
         account ? (
           <div class="suspended-accounts">
@@ -76,7 +76,7 @@ export function SuspendedProfile({ handle, children }: { readonly handle: string
           children
         )
       }
-    </Asked>
+    </Query>
   );
 }
 
@@ -86,13 +86,13 @@ function SuspendedRow({ initial }: { readonly initial: SuspendedAccount }) {
   const { handle } = account;
   const run = async (action: keyof typeof suspendedActions) => {
     changeViewer((await mutate(suspendedActions[action], { handle })).viewer);
-    const updated = await ask(suspendedAccountQuery, { handle });
+    const updated = await execute(suspendedAccountQuery, { handle });
     // The button that had the focus may disappear.
     row.current?.focus();
     if (updated.account) setAccount(updated.account);
   };
   const button = (text: string, action: keyof typeof suspendedActions) => (
-    <button type="button" class="button small" onClick={() => void run(action).catch(({ message }: ApiError) => say(message))}>
+    <button type="button" class="button small" onClick={() => void run(action).catch(({ message }: ApiError) => showToast(message))}>
       {text}
     </button>
   );

@@ -3,10 +3,10 @@ import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { Icon } from '../../../ui/icon.tsx';
-import { say } from '../../../ui/toast.tsx';
-import { change } from './preferences.ts';
+import { showToast } from '../../../ui/toast.tsx';
+import { changePreferences } from './preferences.ts';
 import type { Filter } from './preferences.ts';
-import { HowLong, secondsOf } from '../blocks/duration-field.tsx';
+import { DurationField, secondsOf } from '../blocks/duration-field.tsx';
 import { describeExpiry } from '../blocks/expiry.ts';
 import type { FilterKeywordInput, FilterContext, FilterAction } from './operations.generated.ts';
 import type { FormValues } from '../../../ui/form.tsx';
@@ -31,7 +31,8 @@ export function FilterForm({ filter, onClose }: { readonly filter: Filter | unde
   const [keywords, setKeywords] = useState<readonly Keyword[]>(filter?.keywords.length ? filter.keywords : [blankKeyword]);
   const title = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => title.current?.focus(), []);
-  const remove = (id: string) => change(deleteFilterMutation, { id }).then(onClose, ({ message }: ApiError) => say(message));
+  const remove = (id: string) =>
+    changePreferences(deleteFilterMutation, { id }).then(onClose, ({ message }: ApiError) => showToast(message));
   return (
     <>
       <Form submit={t('Save')} onSubmit={(entered) => save(filter, entered, keywords).then(onClose)}>
@@ -58,7 +59,7 @@ export function FilterForm({ filter, onClose }: { readonly filter: Filter | unde
             </label>
           ))}
         </fieldset>
-        <HowLong current={filter?.expiresAt ? describeExpiry(filter.expiresAt) : undefined} />
+        <DurationField current={filter?.expiresAt ? describeExpiry(filter.expiresAt) : undefined} />
       </Form>
       <div class="filter-buttons">
         <button class="button" type="button" onClick={onClose}>
@@ -124,7 +125,7 @@ function save(before: Filter | undefined, entered: FormValues, rows: readonly Ke
     ...(seconds !== (before?.expiresAt ? 'keep' : '') && { seconds: secondsOf(entered) }),
     keywords: keywords.filter((keyword) => !before?.keywords.some((saved) => saved === keyword)),
   };
-  if (before === undefined) return change(createFilterMutation, { ...input, title });
+  if (before === undefined) return changePreferences(createFilterMutation, { ...input, title });
   const removeKeywordIds = before.keywords.map(({ id }) => id).filter((id) => !keywords.some((kept) => kept.id === id));
-  return change(updateFilterMutation, { ...input, id: before.id, removeKeywordIds });
+  return changePreferences(updateFilterMutation, { ...input, id: before.id, removeKeywordIds });
 }

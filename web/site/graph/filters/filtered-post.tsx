@@ -1,7 +1,7 @@
 import { t } from '../../../base/texts.ts';
 
 /** Replaces a filtered post until the reader asks to see it. */
-export function MutedText({ warning, onShow }: { readonly warning: string; readonly onShow: () => void }) {
+export function FilteredPost({ warning, onShow }: { readonly warning: string; readonly onShow: () => void }) {
   const show = (event: Event) => {
     // The button goes.
     (event.currentTarget as Element).closest('article')?.focus({ preventScroll: true });

@@ -1,33 +1,33 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
-import { Flying } from '../../../ui/spinner.tsx';
+import { Spinner } from '../../../ui/spinner.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { Icon } from '../../../ui/icon.tsx';
-import { say } from '../../../ui/toast.tsx';
-import { change, choices, loadChoices } from './preferences.ts';
-import type { Choices } from './preferences.ts';
+import { showToast } from '../../../ui/toast.tsx';
+import { changePreferences, preferences, loadPreferences } from './preferences.ts';
+import type { Preferences } from './preferences.ts';
 import { Filters } from './filters.tsx';
-import { HowLong, secondsOf } from '../blocks/duration-field.tsx';
+import { DurationField, secondsOf } from '../blocks/duration-field.tsx';
 import { mutedUntil } from '../blocks/expiry.ts';
 import { changePrivacyMutation } from '../../identity/privacy/operations.generated.ts';
 import { muteWordMutation, deleteFilterMutation } from './operations.generated.ts';
 import './settings.css';
 
-export function PeaceSection() {
+export function FilterSettingsSection() {
   return (
     <section>
       <h2>{t('Peace and quiet')}</h2>
-      <Peace />
+      <FilterSettings />
     </section>
   );
 }
 
 /** What one can do to be left in peace: in the settings, and right above the notifications. */
-export function Peace() {
+export function FilterSettings() {
   const [problem, setProblem] = useState('');
-  useEffect(() => void loadChoices().catch(({ message }: ApiError) => setProblem(message)), []);
-  if (!choices.value) return problem === '' ? <Flying /> : <p role="alert">{problem}</p>;
+  useEffect(() => void loadPreferences().catch(({ message }: ApiError) => setProblem(message)), []);
+  if (!preferences.value) return problem === '' ? <Spinner /> : <p role="alert">{problem}</p>;
   return (
     <div class="peace">
       <Choice
@@ -37,26 +37,26 @@ export function Peace() {
       />
       <Choice name="notSuggested" label={t('Do not suggest me to others')} />
       <Choice name="hidesReadMarks" label={t('Hide read marks of messages')} hint={t('Then you do not see those of others either.')} />
-      <MutedWords words={choices.value.filters.filter(({ isMutedWord }) => isMutedWord)} />
-      <Filters filters={choices.value.filters.filter(({ isMutedWord }) => !isMutedWord)} />
+      <MutedWords words={preferences.value.filters.filter(({ isMutedWord }) => isMutedWord)} />
+      <Filters filters={preferences.value.filters.filter(({ isMutedWord }) => !isMutedWord)} />
     </div>
   );
 }
 
-const complain = ({ message }: ApiError) => say(message);
+const showError = ({ message }: ApiError) => showToast(message);
 
-function Choice({ name, label, hint }: { readonly name: keyof Choices['privacy']; readonly label: string; readonly hint?: string }) {
+function Choice({ name, label, hint }: { readonly name: keyof Preferences['privacy']; readonly label: string; readonly hint?: string }) {
   const [wished, setWished] = useState<boolean>();
   const choose = async (isOn: boolean) => {
     setWished(isOn);
-    await change(changePrivacyMutation, { [name]: isOn }).catch(complain);
+    await changePreferences(changePrivacyMutation, { [name]: isOn }).catch(showError);
     setWished(undefined);
   };
   return (
     <label class="check">
       <input
         type="checkbox"
-        checked={wished ?? choices.value?.privacy[name]}
+        checked={wished ?? preferences.value?.privacy[name]}
         onChange={(event) => void choose(event.currentTarget.checked)}
       />
       <span>
@@ -67,9 +67,10 @@ function Choice({ name, label, hint }: { readonly name: keyof Choices['privacy']
   );
 }
 
-function MutedWords({ words }: { readonly words: Choices['filters'] }) {
+function MutedWords({ words }: { readonly words: Preferences['filters'] }) {
   const heading = useRef<HTMLHeadingElement>(null);
-  const unmute = (id: string) => change(deleteFilterMutation, { id }).then(() => heading.current?.focus({ preventScroll: true }), complain);
+  const unmute = (id: string) =>
+    changePreferences(deleteFilterMutation, { id }).then(() => heading.current?.focus({ preventScroll: true }), showError);
   return (
     <>
       <h3 ref={heading} tabIndex={-1}>
@@ -79,14 +80,14 @@ function MutedWords({ words }: { readonly words: Choices['filters'] }) {
       <Form
         submit={t('Mute')}
         kind=""
-        onSubmit={(entered) => change(muteWordMutation, { word: entered['word'] ?? '', seconds: secondsOf(entered) })}
+        onSubmit={(entered) => changePreferences(muteWordMutation, { word: entered['word'] ?? '', seconds: secondsOf(entered) })}
       >
         <div class="peace-word">
           <label class="field">
             <span>{t('Word or phrase')}</span>
             <input class="input" name="word" dir="auto" autocomplete="off" autocapitalize="none" required />
           </label>
-          <HowLong />
+          <DurationField />
         </div>
       </Form>
       <ul aria-live="polite">

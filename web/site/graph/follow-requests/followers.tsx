@@ -1,8 +1,8 @@
 import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { keepPerson, personOf } from '../../model/users.ts';
+import { storeUser, userOf } from '../../model/users.ts';
 import { changeViewer, viewer } from '../../model/viewer.ts';
 import { Menu } from '../../../ui/menu.tsx';
 import { removeFollowerMutation } from './operations.generated.ts';
@@ -11,7 +11,7 @@ import './requests.css';
 
 /** In the list of one's own followers. */
 export function FollowerMenu({ handle }: { readonly handle: string }) {
-  const person = personOf(handle).value;
+  const person = userOf(handle).value;
   if (!person?.followsViewer) return <span class="request-decision">{t('Does not follow you')}</span>;
   return (
     <Menu
@@ -24,7 +24,7 @@ export function FollowerMenu({ handle }: { readonly handle: string }) {
 export async function remove(handle: string): Promise<void> {
   if (!(await changeFollower(removeFollowerMutation, handle))) return;
   const done = t('@{handle} no longer follows you, and is not told.', { handle });
-  say(viewer.peek()?.locked ? done : `${done} ${t('Anybody can follow you without asking.')}`);
+  showToast(viewer.peek()?.locked ? done : `${done} ${t('Anybody can follow you without asking.')}`);
 }
 
 export type FollowerMutation = typeof removeFollowerMutation;
@@ -32,11 +32,11 @@ export type FollowerMutation = typeof removeFollowerMutation;
 export async function changeFollower(document: FollowerMutation, handle: string): Promise<boolean> {
   try {
     const changed = await mutate(document, { handle });
-    if (changed.user) keepPerson(changed.user);
+    if (changed.user) storeUser(changed.user);
     changeViewer(changed.viewer);
     return true;
   } catch (error) {
-    say((error as ApiError).message);
+    showToast((error as ApiError).message);
     return false;
   }
 }

@@ -1,9 +1,9 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
 import type { PageInfo } from '../../model/fragments.generated.ts';
-import type { Person } from '../../model/fragments.generated.ts';
+import type { User } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
-import { personFragment } from '../../model/fragments.generated.ts';
+import { userFragment } from '../../model/fragments.generated.ts';
 
 export type FollowInput = { readonly commandId?: string | null; readonly handle: string };
 
@@ -11,12 +11,12 @@ export type LockInput = { readonly commandId?: string | null };
 
 export type FollowRequestsQuery = {
   readonly page: {
-    readonly edges: ReadonlyArray<{ readonly cursor: string; readonly node: Person & { readonly bio: string } }>;
+    readonly edges: ReadonlyArray<{ readonly cursor: string; readonly node: User & { readonly bio: string } }>;
     readonly pageInfo: PageInfo;
   };
 };
 export const followRequestsQuery = (
-  "query($first:Int$after:String){page:followRequests(first:$first after:$after){edges{cursor node{...Person bio}}pageInfo{...PageInfo}}}" + personFragment + pageInfoFragment
+  "query($first:Int$after:String){page:followRequests(first:$first after:$after){edges{cursor node{...User bio}}pageInfo{...PageInfo}}}" + userFragment + pageInfoFragment
 ) as Operation<FollowRequestsQuery, { readonly first?: number | null; readonly after?: string | null }>;
 
 export type HasFollowRequestsQuery = {
@@ -28,24 +28,24 @@ export const hasFollowRequestsQuery = (
 
 export type AcceptFollowerMutation = {
   readonly result: {
-    readonly user: Person & { readonly followsViewer: boolean } | null;
+    readonly user: User & { readonly followsViewer: boolean } | null;
     readonly viewer: { readonly followerCount: number } | null;
     readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
   };
 };
 export const acceptFollowerMutation = (
-  "mutation($input:FollowInput!){result:acceptFollower(input:$input){user{...Person followsViewer}viewer{followerCount}userErrors{code message}}}" + personFragment
+  "mutation($input:FollowInput!){result:acceptFollower(input:$input){user{...User followsViewer}viewer{followerCount}userErrors{code message}}}" + userFragment
 ) as Operation<AcceptFollowerMutation, { readonly input: FollowInput }>;
 
 export type RemoveFollowerMutation = {
   readonly result: {
-    readonly user: Person & { readonly followsViewer: boolean } | null;
+    readonly user: User & { readonly followsViewer: boolean } | null;
     readonly viewer: { readonly followerCount: number } | null;
     readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
   };
 };
 export const removeFollowerMutation = (
-  "mutation($input:FollowInput!){result:removeFollower(input:$input){user{...Person followsViewer}viewer{followerCount}userErrors{code message}}}" + personFragment
+  "mutation($input:FollowInput!){result:removeFollower(input:$input){user{...User followsViewer}viewer{followerCount}userErrors{code message}}}" + userFragment
 ) as Operation<RemoveFollowerMutation, { readonly input: FollowInput }>;
 
 export type LockAccountMutation = {

@@ -1,23 +1,23 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { to } from '../../../base/urls.ts';
-import { ask } from '../../../base/api.ts';
+import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { createPaged } from '../../model/pagination.ts';
-import { keepPerson, personOf } from '../../model/users.ts';
+import { storeUser, userOf } from '../../model/users.ts';
 import { viewer } from '../../model/viewer.ts';
 import { Head } from '../../components/head.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
-import { PersonRow } from '../relationships/user-row.tsx';
+import { UserRow } from '../relationships/user-row.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { SuspendedAccounts } from '../blocks/suspended.tsx';
 import './requests.css';
 import { changeFollower } from './followers.tsx';
 import type { FollowerMutation } from './followers.tsx';
-import type { Person } from '../../model/fragments.generated.ts';
+import type { User } from '../../model/fragments.generated.ts';
 import { removeFollowerMutation, hasFollowRequestsQuery, followRequestsQuery, acceptFollowerMutation } from './operations.generated.ts';
 
 export function Requests() {
-  const [list] = useState(() => createPaged(followRequestsQuery, {}, ({ node }) => keepPerson(node)));
+  const [list] = useState(() => createPaged(followRequestsQuery, {}, ({ node }) => storeUser(node)));
   return (
     <>
       <Head title={t('Follow requests')} hasBack />
@@ -26,7 +26,7 @@ export function Requests() {
         label={t('Follow requests')}
         list={list}
         keyOf={({ id }) => id}
-        show={(person) => <PersonRow key={person.id} handle={person.handle} bio={person.bio} actions={<Decision person={person} />} />}
+        show={(person) => <UserRow key={person.id} handle={person.handle} bio={person.bio} actions={<Decision person={person} />} />}
         empty={<Empty title={t('Nobody is waiting')} />}
       />
     </>
@@ -34,7 +34,7 @@ export function Requests() {
 }
 
 /** The row stays, so that a second click does not decide about the next person. */
-function Decision({ person: { handle, name } }: { readonly person: Person }) {
+function Decision({ person: { handle, name } }: { readonly person: User }) {
   const [isDecided, setDecided] = useState(false);
   const place = useRef<HTMLDivElement>(null);
   const decide = async (document: FollowerMutation) => {
@@ -52,7 +52,7 @@ function Decision({ person: { handle, name } }: { readonly person: Person }) {
       {action}
     </button>
   );
-  const outcome = personOf(handle).value?.followsViewer ? t('Follows you') : t('Does not follow you');
+  const outcome = userOf(handle).value?.followsViewer ? t('Follows you') : t('Does not follow you');
   return (
     <div class="request-decision" ref={place} tabIndex={-1} aria-live="polite">
       {isDecided ? (
@@ -72,7 +72,7 @@ export function RequestsLink() {
   const [isWaiting, setWaiting] = useState(false);
   useEffect(() => {
     if (!viewer.peek()?.locked) return;
-    void ask(hasFollowRequestsQuery).then(
+    void execute(hasFollowRequestsQuery).then(
       ({ followRequests }) => setWaiting(followRequests.edges.length > 0),
       () => undefined,
     );

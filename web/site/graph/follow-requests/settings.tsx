@@ -3,7 +3,7 @@ import { to } from '../../../base/urls.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { changeViewer, viewer } from '../../model/viewer.ts';
 import { unlockAccountMutation, lockAccountMutation } from './operations.generated.ts';
@@ -56,7 +56,7 @@ export function LockSettings() {
         <Dialog title={action} onClose={() => setAsking(false)}>
           <p>{means}</p>
           <div class="lock-buttons">
-            <button class="button main" type="button" onClick={() => void change().catch(({ message }: ApiError) => say(message))}>
+            <button class="button main" type="button" onClick={() => void change().catch(({ message }: ApiError) => showToast(message))}>
               {action}
             </button>
           </div>

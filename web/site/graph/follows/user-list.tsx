@@ -1,31 +1,31 @@
 import { t } from '../../../base/texts.ts';
-import { useKept } from '../../navigation/use-view-cache.ts';
+import { useViewCache } from '../../navigation/use-view-cache.ts';
 import { PagedList } from '../../components/paged-list.tsx';
-import { FollowButton, PersonRow } from '../relationships/user-row.tsx';
+import { FollowButton, UserRow } from '../relationships/user-row.tsx';
 import { FollowerMenu } from '../follow-requests/followers.tsx';
 import { Empty } from '../../components/empty.tsx';
-import type { ListedPerson } from '../../model/fragments.generated.ts';
+import type { ListedUser } from '../../model/fragments.generated.ts';
 import type { Paged } from '../../model/pagination.ts';
 
-interface PeopleListProps {
+interface UserListProps {
   /** Identifies the list on its page, so that Back restores it. */
   readonly name: string;
-  readonly create: () => Paged<ListedPerson>;
+  readonly create: () => Paged<ListedUser>;
   readonly label: string;
   readonly mayRemove?: boolean;
   readonly empty?: string;
   readonly relation?: 'block' | 'mute';
 }
 
-export function PeopleList({ name, create, label, empty = t('Nobody yet'), relation, mayRemove }: PeopleListProps) {
-  const list = useKept(name, create);
+export function UserList({ name, create, label, empty = t('Nobody yet'), relation, mayRemove }: UserListProps) {
+  const list = useViewCache(name, create);
   return (
     <PagedList
       label={label}
       list={list}
       keyOf={({ id }) => id}
       show={({ id, handle, bio }) => (
-        <PersonRow
+        <UserRow
           key={id}
           handle={handle}
           bio={bio}

@@ -1,14 +1,15 @@
 import { t } from '../../../base/texts.ts';
 import type { MenuItem } from '../../../ui/menu.tsx';
-import { say } from '../../../ui/toast.tsx';
-import { personOf } from '../../model/users.ts';
+import { showToast } from '../../../ui/toast.tsx';
+import { userOf } from '../../model/users.ts';
 import { relate } from './relate.ts';
 import { muting } from '../blocks/muting.tsx';
 
 /** Mute and block, or their ends. */
-export function relationsTo(handle: string): readonly MenuItem[] {
-  const person = personOf(handle).peek();
-  const change = (relation: 'mute' | 'block', done: string) => () => void relate(relation, handle).then((isDone) => isDone && say(done));
+export function relationshipMenuItems(handle: string): readonly MenuItem[] {
+  const person = userOf(handle).peek();
+  const change = (relation: 'mute' | 'block', done: string) => () =>
+    void relate(relation, handle).then((isDone) => isDone && showToast(done));
   return [
     person?.viewerMutes
       ? { icon: 'mute', text: t('Unmute @{handle}', { handle }), run: change('mute', t('You hear @{handle} again.', { handle })) }

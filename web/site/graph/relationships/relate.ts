@@ -1,7 +1,7 @@
 import type { ApiError } from '../../../base/api.ts';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { personOf, needsRequest } from '../../model/users.ts';
+import { userOf, needsRequest } from '../../model/users.ts';
 import { unmuteMutation, unfollowMutation, unblockMutation, muteMutation, followMutation, blockMutation } from './operations.generated.ts';
 
 const relations = {
@@ -13,7 +13,7 @@ const relations = {
 /** Shows at once, and is taken back if the server refuses. */
 export async function relate(relation: keyof typeof relations, handle: string): Promise<boolean> {
   const { on, off } = relations[relation];
-  const known = personOf(handle);
+  const known = userOf(handle);
   const before = known.peek();
   if (!before) return false;
   const flag = relation === 'follow' && needsRequest(before) ? 'viewerRequested' : relations[relation].flag;
@@ -25,7 +25,7 @@ export async function relate(relation: keyof typeof relations, handle: string): 
     return true;
   } catch (error) {
     known.value = before;
-    say((error as ApiError).message);
+    showToast((error as ApiError).message);
     return false;
   }
 }

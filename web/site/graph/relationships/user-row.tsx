@@ -1,16 +1,16 @@
 import type { ComponentChildren } from 'preact';
 import { to } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
-import { needsRequest, personOf } from '../../model/users.ts';
+import { needsRequest, userOf } from '../../model/users.ts';
 import { relate } from './relate.ts';
 import { viewer } from '../../model/viewer.ts';
 import { mutedUntil } from '../blocks/expiry.ts';
-import { Face } from '../../components/user-avatar.tsx';
+import { UserAvatar } from '../../components/user-avatar.tsx';
 import { Excerpt } from '../../components/rich-text.tsx';
 import { go } from '../../navigation/router.ts';
 import './user-row.css';
 
-interface PersonRowProps {
+interface UserRowProps {
   readonly handle: string;
   readonly bio?: string;
   /** Why they stand here. */
@@ -21,13 +21,13 @@ interface PersonRowProps {
   readonly relation?: 'block' | 'mute' | undefined;
 }
 
-export function PersonRow({ handle, bio = '', note, actions, relation }: PersonRowProps) {
-  const person = personOf(handle).value;
+export function UserRow({ handle, bio = '', note, actions, relation }: UserRowProps) {
+  const person = userOf(handle).value;
   if (!person) return null;
   return (
     <article class="person">
       <a href={to(`/@${handle}`)}>
-        <Face handle={handle} />
+        <UserAvatar handle={handle} />
         <span>
           <b translate={false}>
             <bdi>{person.name}</bdi>
@@ -47,7 +47,7 @@ export function PersonRow({ handle, bio = '', note, actions, relation }: PersonR
 
 /** Ends a block where there is one: nobody follows whom they block. */
 export function FollowButton({ handle }: { readonly handle: string }) {
-  return <RelationButton relation={personOf(handle).value?.viewerBlocks ? 'block' : 'follow'} handle={handle} />;
+  return <RelationButton relation={userOf(handle).value?.viewerBlocks ? 'block' : 'follow'} handle={handle} />;
 }
 
 const relations = {
@@ -65,7 +65,7 @@ interface RelationButtonProps {
 
 /** Begins or ends a relation. A second click takes back the first. */
 export function RelationButton({ handle, relation }: RelationButtonProps) {
-  const person = personOf(handle).value;
+  const person = userOf(handle).value;
   if (!person || viewer.value?.handle === handle) return null;
   const { flag, on, off } = relation === 'follow' && needsRequest(person) ? request : relations[relation];
   const text = person[flag] ? on : off;

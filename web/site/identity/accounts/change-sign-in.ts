@@ -1,13 +1,13 @@
-import { say } from '../../../ui/toast.tsx';
-import { loadWays } from './sign-in-methods.ts';
-import { withProof } from './reauthentication.tsx';
+import { showToast } from '../../../ui/toast.tsx';
+import { loadSignInMethods } from './sign-in-methods.ts';
+import { withReauthentication } from './reauthentication.tsx';
 
-export const refreshSignInMethods = () => loadWays().catch(() => undefined);
+export const refreshSignInMethods = () => loadSignInMethods().catch(() => undefined);
 
 /** `done`: what to say afterwards. */
 export const changeSignIn = (run: () => Promise<unknown>, done: string) =>
-  withProof(async () => {
+  withReauthentication(async () => {
     await run();
     await refreshSignInMethods();
-    say(done);
+    showToast(done);
   });

@@ -3,12 +3,12 @@ import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
-import { say } from '../../../ui/toast.tsx';
-import { throwAllAway } from '../../model/outbox.ts';
+import { showToast } from '../../../ui/toast.tsx';
+import { discardAllDrafts } from '../../model/outbox.ts';
 import { deleteAccount } from './session.ts';
 import { viewer } from '../../model/viewer.ts';
-import { ways } from './sign-in-methods.ts';
-import { withProof } from './reauthentication.tsx';
+import { signInMethods } from './sign-in-methods.ts';
+import { withReauthentication } from './reauthentication.tsx';
 import { go } from '../../navigation/router.ts';
 import type { FormValues } from '../../../ui/form.tsx';
 
@@ -16,10 +16,10 @@ export function DeleteAccount() {
   const [isAsking, setAsking] = useState(false);
   const leave = async ({ password }: FormValues) => {
     const { handle } = viewer.peek()!;
-    if (!(await withProof(() => deleteAccount(password).then(() => true)))) return;
-    throwAllAway(handle);
+    if (!(await withReauthentication(() => deleteAccount(password).then(() => true)))) return;
+    discardAllDrafts(handle);
     go('/', { replace: true });
-    say(t('Your account is deleted. Fly well.'));
+    showToast(t('Your account is deleted. Fly well.'));
   };
   return (
     <section>
@@ -36,7 +36,7 @@ export function DeleteAccount() {
         <Dialog title={t('Delete @{handle}?', { handle: viewer.peek()?.handle ?? '' })} onClose={() => setAsking(false)}>
           <Form submit={t('Delete for good')} kind="danger" onSubmit={leave}>
             <p>{t('Your posts, likes and followers are gone at once. There is no way back.')}</p>
-            {ways.value?.password !== false && <PasswordField />}
+            {signInMethods.value?.password !== false && <PasswordField />}
           </Form>
         </Dialog>
       )}

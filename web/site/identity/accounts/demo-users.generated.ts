@@ -1,16 +1,16 @@
 // Generated from demo-users.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import type { Person } from '../../model/fragments.generated.ts';
-import { personFragment } from '../../model/fragments.generated.ts';
+import type { User } from '../../model/fragments.generated.ts';
+import { userFragment } from '../../model/fragments.generated.ts';
 
 export type DemoUsersQuery = {
-  readonly june: Person | null;
-  readonly yuki: Person | null;
-  readonly raul: Person | null;
-  readonly noor: Person | null;
-  readonly amelie: Person | null;
-  readonly oskar: Person | null;
+  readonly june: User | null;
+  readonly yuki: User | null;
+  readonly raul: User | null;
+  readonly noor: User | null;
+  readonly amelie: User | null;
+  readonly oskar: User | null;
 };
 export const demoUsersQuery = (
-  "{june:user(handle:\"june_moves\"){...Person}yuki:user(handle:\"yuki_noodles\"){...Person}raul:user(handle:\"raul_fixes\"){...Person}noor:user(handle:\"noor_writes\"){...Person}amelie:user(handle:\"dr_amelie\"){...Person}oskar:user(handle:\"oskar_paints\"){...Person}}" + personFragment
+  "{june:user(handle:\"june_moves\"){...User}yuki:user(handle:\"yuki_noodles\"){...User}raul:user(handle:\"raul_fixes\"){...User}noor:user(handle:\"noor_writes\"){...User}amelie:user(handle:\"dr_amelie\"){...User}oskar:user(handle:\"oskar_paints\"){...User}}" + userFragment
 ) as Operation<DemoUsersQuery, Record<string, never>>;

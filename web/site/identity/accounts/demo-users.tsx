@@ -1,14 +1,14 @@
 import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { ask } from '../../../base/api.ts';
+import { execute } from '../../../base/api.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
-import { say } from '../../../ui/toast.tsx';
-import { keepPerson } from '../../model/users.ts';
+import { showToast } from '../../../ui/toast.tsx';
+import { storeUser } from '../../model/users.ts';
 import { logIn } from './session.ts';
-import { Face } from '../../components/user-avatar.tsx';
-import { enter } from '../../navigation/router.ts';
-import type { Person } from '../../model/fragments.generated.ts';
+import { UserAvatar } from '../../components/user-avatar.tsx';
+import { returnAfterSignIn } from '../../navigation/router.ts';
+import type { User } from '../../model/fragments.generated.ts';
 import { demoUsersQuery } from './demo-users.generated.ts';
 import './login.css';
 
@@ -16,16 +16,16 @@ import './login.css';
 const names = ['June Okafor', 'ゆき', 'Raúl Costa', 'نور حداد', 'Amélie Dubois', 'Oskar Brandt'];
 const password = 'murmuration';
 
-const people = signal<readonly Person[] | null>(null);
+const people = signal<readonly User[] | null>(null);
 
 /** Lends somebody to whoever wants to look around. Only where all of them live, as in a demo. */
-export function DemoPeople() {
+export function DemoUsers() {
   useEffect(() => {
     if (people.peek()) return;
-    void ask(demoUsersQuery)
+    void execute(demoUsersQuery)
       .then(({ june, yuki, raul, noor, amelie, oskar }) => {
         const living = [june, yuki, raul, noor, amelie, oskar].filter((user) => user !== null);
-        living.forEach(keepPerson);
+        living.forEach(storeUser);
         people.value = living.every(({ name }, index) => name === names[index]) && living.length === names.length ? living : [];
       })
       .catch(() => undefined);
@@ -33,15 +33,15 @@ export function DemoPeople() {
   if (!people.value?.length) return null;
   const borrow = (handle: string) => () =>
     void logIn(handle, password)
-      .then(enter)
-      .catch((error: unknown) => say((error as ApiError).message));
+      .then(returnAfterSignIn)
+      .catch((error: unknown) => showToast((error as ApiError).message));
   return (
     <section class="demo-people" aria-label={t('Try it as somebody of the demo')}>
       <h2>{t('Just looking? Be somebody for a while.')}</h2>
       <div>
         {people.value.map(({ handle, name }) => (
           <button key={handle} type="button" onClick={borrow(handle)}>
-            <Face handle={handle} />
+            <UserAvatar handle={handle} />
             <bdi>{name.split(' ')[0]}</bdi>
           </button>
         ))}

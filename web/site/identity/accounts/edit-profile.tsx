@@ -7,8 +7,8 @@ import { Icon } from '../../../ui/icon.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { sendPicture } from '../../instance/media/send-picture.ts';
 import { changeViewer } from '../../model/viewer.ts';
-import { Choose, useAddressOf } from '../../instance/media/file-picker.tsx';
-import { Face, Sky } from '../../components/user-avatar.tsx';
+import { FilePicker, useObjectUrl } from '../../instance/media/file-picker.tsx';
+import { UserAvatar, ProfileHeader } from '../../components/user-avatar.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
 import type { Profile } from '../../model/fragments.generated.ts';
 import { updateProfileMutation } from './operations.generated.ts';
@@ -104,12 +104,12 @@ interface FieldProps {
 /** Shows the picture as it will be cut. */
 function PictureField({ purpose, profile, chosen, onChange }: FieldProps & { readonly profile: Profile }) {
   const { handle, header } = profile;
-  const address = useAddressOf(chosen?.file);
+  const address = useObjectUrl(chosen?.file);
   const stays = chosen === undefined;
-  const Shown = stays ? Face : Avatar;
+  const Shown = stays ? UserAvatar : Avatar;
   return (
     <div class={`picture-field for-${purpose}`}>
-      {purpose === 'header' ? <Sky handle={handle} header={stays ? header : null} /> : <Shown handle={handle} size="l" />}
+      {purpose === 'header' ? <ProfileHeader handle={handle} header={stays ? header : null} /> : <Shown handle={handle} size="l" />}
       {chosen && address && (
         <img
           class="chosen-picture"
@@ -120,9 +120,9 @@ function PictureField({ purpose, profile, chosen, onChange }: FieldProps & { rea
         />
       )}
       <span>
-        <Choose class="on-picture" label={words[purpose].choose} onFiles={([file]) => onChange({ file: file!, position: middle })}>
+        <FilePicker class="on-picture" label={words[purpose].choose} onFiles={([file]) => onChange({ file: file!, position: middle })}>
           <Icon name="camera" />
-        </Choose>
+        </FilePicker>
         {(stays ? profile[purpose] : chosen) && (
           <button
             class="on-picture"

@@ -3,7 +3,7 @@ import { newCode } from './new-recovery-code.ts';
 
 // All that the first load has of this folder.
 
-export const OtherWays = lazy(async () => (await import('./passwordless-login.tsx')).OtherWays, { isQuiet: true });
+export const PasswordlessLogin = lazy(async () => (await import('./passwordless-login.tsx')).PasswordlessLogin, { isQuiet: true });
 
 const CodeCard = lazy(async () => (await import('./recovery-code.tsx')).CodeCard, { isQuiet: true });
 export const NewRecoveryCode = () => newCode.value !== null && <CodeCard code={newCode.value} onSaved={() => (newCode.value = null)} />;

@@ -2,7 +2,7 @@ import { token } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { go } from '../../navigation/router.ts';
-import { Door } from './sign-in-controls.tsx';
+import { SignInPage } from './sign-in-controls.tsx';
 import { loginByLinkMutation } from './operations.generated.ts';
 import { send } from '../../model/mutate.ts';
 
@@ -15,7 +15,7 @@ export function LoginLink() {
     token.value = session.token;
   };
   return (
-    <Door title={t('Welcome back')}>
+    <SignInPage title={t('Welcome back')}>
       {handle === '' ? (
         <p>{t('This log-in is too old, or was used already. Begin again.')}</p>
       ) : (
@@ -23,6 +23,6 @@ export function LoginLink() {
           <p>{rich('This link logs you in as {handle}. Go on only if you made it yourself.', { handle: <bdi>@{handle}</bdi> })}</p>
         </Form>
       )}
-    </Door>
+    </SignInPage>
   );
 }

@@ -8,20 +8,20 @@ import { PasswordField } from '../../../ui/password-field.tsx';
 import { logIn } from './session.ts';
 import { useTitle } from '../../components/head.tsx';
 import { offerMissingRecoveryCode } from './recovery-code.tsx';
-import { OtherWays } from './passwordless-login.tsx';
-import { enter } from '../../navigation/router.ts';
-import { DemoPeople } from './demo-users.tsx';
+import { PasswordlessLogin } from './passwordless-login.tsx';
+import { returnAfterSignIn } from '../../navigation/router.ts';
+import { DemoUsers } from './demo-users.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
 import './login.css';
 
 /** Logging in. */
-export function Enter() {
+export function Login() {
   const [handle, setHandle] = useState('');
   useTitle(t('Log in'));
 
   const submit = async ({ password = '' }: FormValues) => {
     await logIn(handle, password);
-    enter();
+    returnAfterSignIn();
     await offerMissingRecoveryCode();
   };
   return (
@@ -46,7 +46,7 @@ export function Enter() {
           </label>
           <PasswordField />
         </Form>
-        <OtherWays hasNameField />
+        <PasswordlessLogin hasNameField />
         <p>
           <a href={to('/forgot')}>{t('Forgot your password?')}</a>
         </p>
@@ -54,7 +54,7 @@ export function Enter() {
           {t('New here?')} <a href={to('/join')}>{t('Join')}</a>
         </p>
       </div>
-      <DemoPeople />
+      <DemoUsers />
     </div>
   );
 }

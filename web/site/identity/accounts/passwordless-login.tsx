@@ -1,8 +1,8 @@
 import { useEffect } from 'preact/hooks';
 import { token } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
-import { say } from '../../../ui/toast.tsx';
-import { enter } from '../../navigation/router.ts';
+import { showToast } from '../../../ui/toast.tsx';
+import { returnAfterSignIn } from '../../navigation/router.ts';
 import { Action } from './sign-in-controls.tsx';
 import { canUsePasskeys, sign } from '../passkeys/webauthn.ts';
 import { ProviderButton } from '../oidc/provider-button.tsx';
@@ -13,7 +13,7 @@ import { send } from '../../model/mutate.ts';
 const offerAgainMs = 10 * 60_000;
 
 /** Logging in without a password. `hasNameField`: one that offers passkeys stands beside it. */
-export function OtherWays({ hasNameField = false }: { readonly hasNameField?: boolean }) {
+export function PasswordlessLogin({ hasNameField = false }: { readonly hasNameField?: boolean }) {
   useEffect(() => {
     if (!canUsePasskeys || !hasNameField) return undefined;
     void offerInNameField();
@@ -45,11 +45,11 @@ async function offerInNameField(): Promise<void> {
   if (!(await PublicKeyCredential.isConditionalMediationAvailable?.())) return;
   // Nobody has asked for it, so it fails in silence until a passkey is chosen.
   const credential = await sign(beginPasskeyLoginMutation, { mediation: 'conditional', signal }).catch(() => undefined);
-  if (credential) await logIn(credential).catch((error: Error) => say(error.message));
+  if (credential) await logIn(credential).catch((error: Error) => showToast(error.message));
 }
 
 async function logIn(credential: string): Promise<void> {
   const session = await send(loginByPasskeyMutation, { input: { credential } });
-  enter();
+  returnAfterSignIn();
   token.value = session.token;
 }

@@ -2,7 +2,7 @@ import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
-import { loadWays, provider } from './sign-in-methods.ts';
+import { loadSignInMethods, provider } from './sign-in-methods.ts';
 import { Action, showDialog } from './sign-in-controls.tsx';
 import { canUsePasskeys, sign } from '../passkeys/webauthn.ts';
 import { goToProvider } from '../oidc/redirect.tsx';
@@ -11,22 +11,22 @@ import { proveByPasswordMutation } from './operations.generated.ts';
 import { send } from '../../model/mutate.ts';
 
 /** Where the server wants a fresh proof, asks for one and tries again. Undefined if the person gives up. */
-export async function withProof<T>(change: () => Promise<T>): Promise<T | undefined> {
+export async function withReauthentication<T>(change: () => Promise<T>): Promise<T | undefined> {
   try {
     return await change();
   } catch (error) {
     if ((error as ApiError).code !== 'proof-needed') throw error;
-    return (await askForProof()) ? change() : undefined;
+    return (await reauthenticate()) ? change() : undefined;
   }
 }
 
-async function askForProof(): Promise<boolean> {
-  const ways = await loadWays();
-  const byPasskey = canUsePasskeys && ways.passkeys.length > 0;
-  const linked = ways.provider && provider.peek();
+async function reauthenticate(): Promise<boolean> {
+  const signInMethods = await loadSignInMethods();
+  const byPasskey = canUsePasskeys && signInMethods.passkeys.length > 0;
+  const linked = signInMethods.provider && provider.peek();
   return showDialog(t('Confirm that it is you'), (done) => (
     <>
-      {ways.password && (
+      {signInMethods.password && (
         <Form submit={t('Confirm')} onSubmit={({ password = '' }) => send(proveByPasswordMutation, { input: { password } }).then(done)}>
           <PasswordField />
         </Form>
@@ -38,7 +38,7 @@ async function askForProof(): Promise<boolean> {
         />
       )}
       {linked && <Action text={t('Continue with {provider}', { provider: linked })} run={() => goToProvider('Proof')} />}
-      {!ways.password && !byPasskey && !linked && (
+      {!signInMethods.password && !byPasskey && !linked && (
         <p>{t('None of your ways in works here. Try another device, or ask those who run this place.')}</p>
       )}
     </>

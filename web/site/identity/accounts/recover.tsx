@@ -3,9 +3,9 @@ import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { HandleField } from '../../../ui/handle-field.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
-import { say } from '../../../ui/toast.tsx';
-import { enter } from '../../navigation/router.ts';
-import { Door } from './sign-in-controls.tsx';
+import { showToast } from '../../../ui/toast.tsx';
+import { returnAfterSignIn } from '../../navigation/router.ts';
+import { SignInPage } from './sign-in-controls.tsx';
 import { offerRecoveryCode } from './recovery-code.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
 import { recoverAccountMutation } from './operations.generated.ts';
@@ -13,7 +13,7 @@ import { send } from '../../model/mutate.ts';
 
 export function Recover() {
   return (
-    <Door title={t('Come back with your code')}>
+    <SignInPage title={t('Come back with your code')}>
       <Form submit={t('Log in')} onSubmit={recover}>
         <HandleField autofocus autocomplete="username" />
         <label class="field">
@@ -22,14 +22,14 @@ export function Recover() {
         </label>
         <PasswordField name="newPassword" label={t('New password')} isNew hint={t('At least 8 characters. All other sessions end.')} />
       </Form>
-    </Door>
+    </SignInPage>
   );
 }
 
 async function recover({ handle = '', code = '', newPassword = '' }: FormValues): Promise<void> {
   const session = await send(recoverAccountMutation, { input: { handle, code, newPassword } });
-  enter();
+  returnAfterSignIn();
   token.value = session.token;
-  say(t('Your password is changed. All other sessions have ended.'));
+  showToast(t('Your password is changed. All other sessions have ended.'));
   await offerRecoveryCode();
 }

@@ -1,4 +1,4 @@
-import { ask } from '../../../base/api.ts';
+import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { newCode } from './new-recovery-code.ts';
 import { Secret } from './sign-in-controls.tsx';
@@ -16,7 +16,7 @@ export async function offerRecoveryCode(): Promise<void> {
 
 /** After a login, for members who joined by approval and so got no code at sign-up. */
 export async function offerMissingRecoveryCode(): Promise<void> {
-  const data = await ask(needsRecoveryCodeQuery).catch(() => undefined);
+  const data = await execute(needsRecoveryCodeQuery).catch(() => undefined);
   if (data?.waysIn.needsRecoveryCode) await offerRecoveryCode();
 }
 

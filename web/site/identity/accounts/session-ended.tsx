@@ -3,11 +3,11 @@ import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
-import { hasWritten, throwAllAway } from '../../model/outbox.ts';
+import { hasUnsentDrafts, discardAllDrafts } from '../../model/outbox.ts';
 import { forgetViewer, formerViewer } from '../../model/viewer.ts';
 import { logIn } from './session.ts';
-import { OtherWays } from './lazy.tsx';
-import { Face } from '../../components/user-avatar.tsx';
+import { PasswordlessLogin } from './lazy.tsx';
+import { UserAvatar } from '../../components/user-avatar.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
 import './session-ended.css';
 
@@ -16,7 +16,7 @@ export function SessionEnded() {
   const former = formerViewer.value;
   if (!former) return null;
   const leave = () => {
-    throwAllAway(former.handle);
+    discardAllDrafts(former.handle);
     forgetViewer();
   };
   const comeBack = ({ password = '' }: FormValues) => logIn(former.handle, password);
@@ -27,17 +27,17 @@ export function SessionEnded() {
         <label class="field">
           <span>{t('Handle')}</span>
           <span class="as-whom">
-            <Face handle={former.handle} />
+            <UserAvatar handle={former.handle} />
             <input class="input" name="username" autocomplete="username" value={former.handle} readOnly />
           </span>
         </label>
         <PasswordField />
       </Form>
-      <OtherWays />
+      <PasswordlessLogin />
       <a class="button small stay-out" href={to('/forgot')}>
         {t('Forgot your password?')}
       </a>
-      {hasWritten(former.handle) && (
+      {hasUnsentDrafts(former.handle) && (
         <button class="button small stay-out" type="button" onClick={leave}>
           {t('Delete what I was writing, and stay out')}
         </button>

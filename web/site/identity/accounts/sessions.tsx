@@ -1,18 +1,18 @@
 import { useEffect, useState } from 'preact/hooks';
-import { ask } from '../../../base/api.ts';
+import { execute } from '../../../base/api.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { send } from '../../model/mutate.ts';
-import { hasWritten, throwAllAway } from '../../model/outbox.ts';
+import { hasUnsentDrafts, discardAllDrafts } from '../../model/outbox.ts';
 import { logOut, logOutEverywhere } from './session.ts';
 import { viewer } from '../../model/viewer.ts';
 import { deviceName } from './device-name.ts';
 import { offerProviderLogout } from '../oidc/redirect.tsx';
-import { powersOf } from '../oauth/scopes.ts';
+import { describeScopes } from '../oauth/scopes.ts';
 import { go } from '../../navigation/router.ts';
 import type { SessionsQuery } from './operations.generated.ts';
 import { sessionsQuery, endSessionMutation } from './operations.generated.ts';
@@ -23,7 +23,7 @@ type Session = SessionsQuery['sessions'][number];
 export function Sessions() {
   const [sessions, setSessions] = useState<readonly Session[]>([]);
   useEffect(() => {
-    void ask(sessionsQuery)
+    void execute(sessionsQuery)
       .then((data) => setSessions(data.sessions))
       .catch(() => undefined);
   }, []);
@@ -32,7 +32,7 @@ export function Sessions() {
       await send(endSessionMutation, { id });
       setSessions((all) => all.filter((session) => session.id !== id));
     } catch (error) {
-      say((error as ApiError).message);
+      showToast((error as ApiError).message);
     }
   };
   return (
@@ -43,7 +43,7 @@ export function Sessions() {
           <li key={session.id}>
             <span>
               <b>{session.app ? t('App: {name}', { name: session.app.name }) : deviceName(session.device)}</b>
-              {session.app && <small>{powersOf(session.app).join(' · ')}</small>}
+              {session.app && <small>{describeScopes(session.app).join(' · ')}</small>}
               <small>{session.current ? t('This one') : rich('Last used: {time}', { time: <Time at={session.lastUsedAt} /> })}</small>
             </span>
             {!session.current && (
@@ -67,15 +67,15 @@ function LogOut({ isElsewhere }: { readonly isElsewhere: boolean }) {
     try {
       if (everywhere) await logOutEverywhere();
       else logOut();
-      throwAllAway(handle);
+      discardAllDrafts(handle);
       go('/');
       offerProviderLogout();
-      if (everywhere) say(t('You are logged out everywhere.'));
+      if (everywhere) showToast(t('You are logged out everywhere.'));
     } catch (error) {
-      say((error as ApiError).message);
+      showToast((error as ApiError).message);
     }
   };
-  const begin = (everywhere: boolean) => () => (hasWritten(handle) ? setAsked({ everywhere }) : void leave(everywhere));
+  const begin = (everywhere: boolean) => () => (hasUnsentDrafts(handle) ? setAsked({ everywhere }) : void leave(everywhere));
   return (
     <div class="row">
       <button class="button" type="button" onClick={begin(false)}>

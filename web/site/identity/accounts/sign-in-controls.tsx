@@ -18,7 +18,7 @@ export function Action({ text, run }: { readonly text: string; readonly run: () 
 }
 
 /** A page that looks like that of the log-in. */
-export function Door({ title, children }: { readonly title: string; readonly children: ComponentChildren }) {
+export function SignInPage({ title, children }: { readonly title: string; readonly children: ComponentChildren }) {
   useTitle(title);
   return (
     <div class="enter">

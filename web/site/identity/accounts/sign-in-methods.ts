@@ -1,23 +1,23 @@
 import { signal } from '@preact/signals';
-import { ask, token } from '../../../base/api.ts';
+import { execute, token } from '../../../base/api.ts';
 import type { SignInMethodsQuery } from './operations.generated.ts';
 import { signInMethodsQuery, identityProviderQuery } from './operations.generated.ts';
 
-export type Ways = SignInMethodsQuery['waysIn'];
+export type SignInMethods = SignInMethodsQuery['waysIn'];
 
 /** Of the viewer; undefined until they are loaded. */
-export const ways = signal<Ways | undefined>(undefined);
-token.subscribe(() => (ways.value = undefined));
+export const signInMethods = signal<SignInMethods | undefined>(undefined);
+token.subscribe(() => (signInMethods.value = undefined));
 
 /** The name of the identity provider, if one is known. */
 export const provider = signal<string | null>(null);
 
-export async function loadWays(): Promise<Ways> {
-  const data = await ask(signInMethodsQuery);
+export async function loadSignInMethods(): Promise<SignInMethods> {
+  const data = await execute(signInMethodsQuery);
   provider.value = data.identityProvider;
-  return (ways.value = data.waysIn);
+  return (signInMethods.value = data.waysIn);
 }
 
 export async function loadProvider(): Promise<void> {
-  provider.value = (await ask(identityProviderQuery)).identityProvider;
+  provider.value = (await execute(identityProviderQuery)).identityProvider;
 }

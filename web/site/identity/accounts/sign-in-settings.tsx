@@ -4,11 +4,11 @@ import { Form } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
 import { fullTime } from '../../../ui/time.tsx';
 import { send, mutate } from '../../model/mutate.ts';
-import { provider, ways } from './sign-in-methods.ts';
-import type { Ways } from './sign-in-methods.ts';
+import { provider, signInMethods } from './sign-in-methods.ts';
+import type { SignInMethods } from './sign-in-methods.ts';
 import { newCode } from './new-recovery-code.ts';
 import { Action, Secret, showDialog } from './sign-in-controls.tsx';
-import { withProof } from './reauthentication.tsx';
+import { withReauthentication } from './reauthentication.tsx';
 import { CodeCard } from './recovery-code.tsx';
 import { refreshSignInMethods, changeSignIn } from './change-sign-in.ts';
 import { PasskeySettings } from '../passkeys/settings.tsx';
@@ -22,9 +22,9 @@ interface Props {
 }
 
 /** The sections of the settings about logging in. */
-export function WaysIn({ onChanged }: Props) {
+export function SignInSettings({ onChanged }: Props) {
   useEffect(() => void refreshSignInMethods(), []);
-  const known = ways.value;
+  const known = signInMethods.value;
   return (
     <>
       <Password onChanged={onChanged} />
@@ -44,7 +44,7 @@ export function WaysIn({ onChanged }: Props) {
 }
 
 function Password({ onChanged }: Props) {
-  const { password = true, passkeys = [], provider: isLinked = false } = ways.value ?? {};
+  const { password = true, passkeys = [], provider: isLinked = false } = signInMethods.value ?? {};
   const hasOther = passkeys.some(({ domain }) => domain === location.hostname) || (isLinked && provider.value !== null);
   const set = ({ oldPassword, newPassword = '' }: FormValues) =>
     changeSignIn(
@@ -65,7 +65,7 @@ function Password({ onChanged }: Props) {
   );
 }
 
-function RecoveryCode({ recoveryCodeMadeAt: madeAt }: Ways) {
+function RecoveryCode({ recoveryCodeMadeAt: madeAt }: SignInMethods) {
   const [code, setCode] = useState<string | null>(null);
   const make = async () => {
     setCode((await send(makeRecoveryCodeMutation)).code);
@@ -80,14 +80,14 @@ function RecoveryCode({ recoveryCodeMadeAt: madeAt }: Ways) {
           ? t('You have none. It lets you in when your password and passkeys are lost.')
           : t('Yours was made on {date}. A new one replaces it.', { date: fullTime(madeAt) })}
       </p>
-      <Action text={t('Make a new code')} run={() => withProof(make)} />
+      <Action text={t('Make a new code')} run={() => withReauthentication(make)} />
       <div aria-live="polite">{code && <CodeCard code={code} onSaved={() => setCode(null)} />}</div>
     </section>
   );
 }
 
 async function showLoginLink(): Promise<void> {
-  const url = (await withProof(() => send(makeLoginLinkMutation)))?.url;
+  const url = (await withReauthentication(() => send(makeLoginLinkMutation)))?.url;
   if (!url) return;
   await showDialog(t('Another device'), () => (
     <>

@@ -1,16 +1,16 @@
 import { useEffect, useState } from 'preact/hooks';
 import { to } from '../../../base/urls.ts';
-import { ask, token as session } from '../../../base/api.ts';
+import { execute, token as session } from '../../../base/api.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
-import { Flying } from '../../../ui/spinner.tsx';
+import { Spinner } from '../../../ui/spinner.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { send } from '../../model/mutate.ts';
 import { logOut } from '../accounts/session.ts';
-import { go, place } from '../../navigation/router.ts';
-import { Page } from './step-page.tsx';
+import { go, route } from '../../navigation/router.ts';
+import { StepPage } from './step-page.tsx';
 import type { AccountLinkQuery } from './operations.generated.ts';
 import type { FormValues } from '../../../ui/form.tsx';
 import { undoEmailChangeMutation, confirmEmailMutation, accountLinkQuery } from './operations.generated.ts';
@@ -27,12 +27,12 @@ interface StepProps extends Omit<Link, 'purpose'> {
 
 /** Where the links of mails lead. Opening one changes nothing, since scanners do that too: only its button does. */
 export function AccountLink() {
-  return <Opened key={place.value.key} token={location.hash.slice(1)} />;
+  return <Opened key={route.value.key} token={location.hash.slice(1)} />;
 }
 
 function Opened({ token }: { readonly token: string }) {
   const [link, setLink] = useState<Link | Error | null>();
-  const load = () => ask(accountLinkQuery, { token }).then(({ accountLink }) => setLink(accountLink), setLink);
+  const load = () => execute(accountLinkQuery, { token }).then(({ accountLink }) => setLink(accountLink), setLink);
   useEffect(() => void load(), []);
   const redeem: StepProps['redeem'] = (use) =>
     use(token).catch((error: ApiError) => {
@@ -40,15 +40,15 @@ function Opened({ token }: { readonly token: string }) {
       throw error;
     });
 
-  if (link === undefined) return <Flying />;
+  if (link === undefined) return <Spinner />;
   if (link === null) return <Dead />;
   if (link instanceof Error)
     return (
-      <Page title={link.message}>
+      <StepPage title={link.message}>
         <button class="button main" type="button" onClick={() => void load()}>
           {t('Try again')}
         </button>
-      </Page>
+      </StepPage>
     );
   const Step = steps[link.purpose];
   return <Step {...link} redeem={redeem} />;
@@ -60,13 +60,13 @@ function Reset({ handle, redeem }: StepProps) {
     if (session.peek() !== null) logOut();
     session.value = result.token;
     // Whoever changed the address may have added a passkey too.
-    const isUndone = place.peek().query.has('undone');
+    const isUndone = route.peek().query.has('undone');
     go(isUndone ? '/settings' : '/', { replace: true });
-    if (isUndone) say(t('Your password is changed. Remove every way in that is not yours, and make a new recovery code.'));
-    else say(t('Your password is changed. All other sessions have ended.'));
+    if (isUndone) showToast(t('Your password is changed. Remove every way in that is not yours, and make a new recovery code.'));
+    else showToast(t('Your password is changed. All other sessions have ended.'));
   };
   return (
-    <Page title={t('Choose a new password')} handle={handle}>
+    <StepPage title={t('Choose a new password')} handle={handle}>
       <Form submit={t('Save and log in')} onSubmit={choose}>
         <label class="field">
           <span>{t('Handle')}</span>
@@ -74,14 +74,14 @@ function Reset({ handle, redeem }: StepProps) {
         </label>
         <PasswordField label={t('New password')} isNew hint={t('At least 8 characters. All other sessions end.')} />
       </Form>
-    </Page>
+    </StepPage>
   );
 }
 
 function Confirm({ handle, address, redeem }: StepProps) {
   const [isDone, setDone] = useState(false);
   return (
-    <Page title={isDone ? t('Your address is confirmed') : t('Confirm your address')} handle={handle}>
+    <StepPage title={isDone ? t('Your address is confirmed') : t('Confirm your address')} handle={handle}>
       <p>{rich('If you forget the password of {handle}, a link goes to {address}.', named(handle, address))}</p>
       {isDone ? (
         <a class="button main" href={to('/')}>
@@ -95,7 +95,7 @@ function Confirm({ handle, address, redeem }: StepProps) {
           {null}
         </Form>
       )}
-    </Page>
+    </StepPage>
   );
 }
 
@@ -105,7 +105,7 @@ function Undo({ handle, address, redeem }: StepProps) {
     go(`/reset?undone#${resetToken}`, { replace: true });
   };
   return (
-    <Page title={t('Was that not you?')} handle={handle}>
+    <StepPage title={t('Was that not you?')} handle={handle}>
       <p>
         {rich(
           'The account {handle} gets the address {address} back, and is logged out everywhere. Then you choose a new password.',
@@ -115,18 +115,18 @@ function Undo({ handle, address, redeem }: StepProps) {
       <Form submit={t('Undo the change')} onSubmit={undo}>
         {null}
       </Form>
-    </Page>
+    </StepPage>
   );
 }
 
 function Dead() {
   return (
-    <Page title={t('This link no longer works')}>
+    <StepPage title={t('This link no longer works')}>
       <p>{t('This link is used, too old or incomplete.')}</p>
-      <a class="button main" href={to(place.value.path === '/confirm' ? '/settings' : '/forgot')}>
+      <a class="button main" href={to(route.value.path === '/confirm' ? '/settings' : '/forgot')}>
         {t('Get a new link')}
       </a>
-    </Page>
+    </StepPage>
   );
 }
 

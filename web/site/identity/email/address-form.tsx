@@ -1,10 +1,10 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { language, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { send } from '../../model/mutate.ts';
 import { viewer } from '../../model/viewer.ts';
-import { withProof } from '../accounts/reauthentication.tsx';
+import { withReauthentication } from '../accounts/reauthentication.tsx';
 import { awaitingConfirmation } from './unconfirmed.ts';
 import type { FormValues } from '../../../ui/form.tsx';
 import { changeEmailMutation } from './operations.generated.ts';
@@ -40,9 +40,9 @@ export function AddressForm({ onSent }: { readonly onSent: () => void }) {
 
 /** False if the viewer gave no proof. */
 export async function propose(address: string): Promise<boolean> {
-  const sent = await withProof(() => send(changeEmailMutation, { input: { address, language } }));
+  const sent = await withReauthentication(() => send(changeEmailMutation, { input: { address, language } }));
   if (sent === undefined) return false;
   awaitingConfirmation.value = viewer.peek()?.handle ?? '';
-  say(t('Open the link that is on its way to {address}.', { address }));
+  showToast(t('Open the link that is on its way to {address}.', { address }));
   return true;
 }

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { rich, t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { AddressForm, propose } from './address-form.tsx';
 
 interface Props {
@@ -31,7 +31,7 @@ export function PromptCard({ unconfirmed, onSent, onDismiss }: Props) {
         <button
           class="button small main"
           type="button"
-          onClick={() => void propose(unconfirmed).catch((error: Error) => say(error.message))}
+          onClick={() => void propose(unconfirmed).catch((error: Error) => showToast(error.message))}
         >
           {t('Send again')}
         </button>

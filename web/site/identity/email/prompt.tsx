@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { ask } from '../../../base/api.ts';
+import { execute } from '../../../base/api.ts';
 import { stored } from '../../../base/storage.ts';
 import { lazy } from '../../../ui/lazy.tsx';
 import { viewer } from '../../model/viewer.ts';
@@ -29,7 +29,7 @@ export function AddressPrompt() {
     if (addresses.unconfirmedEmail) awaitingConfirmation.value = handle;
     setKnown(addresses);
   };
-  const load = () => void ask(emailStatusQuery).then(show, () => undefined);
+  const load = () => void execute(emailStatusQuery).then(show, () => undefined);
   useEffect(() => {
     if (!isOpen) return undefined;
     load();

@@ -1,10 +1,10 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { ask } from '../../../base/api.ts';
+import { execute } from '../../../base/api.ts';
 import { language, t } from '../../../base/texts.ts';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { send } from '../../model/mutate.ts';
-import { withProof } from '../accounts/reauthentication.tsx';
+import { withReauthentication } from '../accounts/reauthentication.tsx';
 import { AddressForm, propose } from './address-form.tsx';
 import { UndoLinks } from './undo-links.tsx';
 import type { EmailAddressesQuery, Email } from './operations.generated.ts';
@@ -34,7 +34,7 @@ function CurrentAddress({ known, load }: { readonly known: Addresses; readonly l
     load();
   };
   const button = (text: string, act: () => Promise<unknown>) => (
-    <button class="button small" type="button" onClick={() => void act().then(changed, (error: Error) => say(error.message))}>
+    <button class="button small" type="button" onClick={() => void act().then(changed, (error: Error) => showToast(error.message))}>
       {text}
     </button>
   );
@@ -46,7 +46,7 @@ function CurrentAddress({ known, load }: { readonly known: Addresses; readonly l
       <p>{t('With an e-mail address you get back in if you forget your password. It is shown to nobody.')}</p>
       {email && (
         <Address {...email} state={t('Confirmed')}>
-          {button(t('Remove'), () => withProof(() => send(removeEmailMutation, { input: {} })))}
+          {button(t('Remove'), () => withReauthentication(() => send(removeEmailMutation, { input: {} })))}
         </Address>
       )}
       {unconfirmedEmail && (
@@ -79,7 +79,7 @@ function Address({ address, refused, state, children }: Email & { readonly state
 
 function useAddresses(): [Addresses | undefined, () => void] {
   const [known, setKnown] = useState<Addresses>();
-  const load = () => void ask(emailAddressesQuery).then(setKnown, () => undefined);
+  const load = () => void execute(emailAddressesQuery).then(setKnown, () => undefined);
   useEffect(() => {
     load();
     // The link is opened in another tab.

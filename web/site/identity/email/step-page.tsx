@@ -7,7 +7,7 @@ import '../accounts/login.css';
 import './email.css';
 
 /** A step on the way back into an account. */
-export function Page({
+export function StepPage({
   title,
   handle = '',
   children,

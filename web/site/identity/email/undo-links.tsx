@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { ask } from '../../../base/api.ts';
+import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { fullTime } from '../../../ui/time.tsx';
 import type { UndoLinksQuery } from './operations.generated.ts';
@@ -11,7 +11,7 @@ type UndoLink = UndoLinksQuery['waysIn']['emailUndoLinks'][number];
 export function UndoLinks({ current }: { readonly current: string | undefined }) {
   const [links, setLinks] = useState<readonly UndoLink[]>([]);
   useEffect(() => {
-    void ask(undoLinksQuery).then(
+    void execute(undoLinksQuery).then(
       ({ waysIn }) => setLinks(waysIn.emailUndoLinks),
       () => undefined,
     );

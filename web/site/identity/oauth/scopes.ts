@@ -29,7 +29,7 @@ const subjects: Readonly<Record<string, string>> = {
 };
 
 /** What its scopes let an app do, in words. */
-export function powersOf({ scopes }: App): string[] {
+export function describeScopes({ scopes }: App): string[] {
   const below = (prefix: string) =>
     new Intl.ListFormat(locale).format(
       scopes.filter((scope) => scope.startsWith(prefix)).map((scope) => subjects[scope.slice(prefix.length)] ?? scope),

@@ -1,20 +1,20 @@
 import { useEffect, useState } from 'preact/hooks';
 import { to } from '../../../base/urls.ts';
-import { ask, token } from '../../../base/api.ts';
+import { execute, token } from '../../../base/api.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
-import { Flying } from '../../../ui/spinner.tsx';
+import { Spinner } from '../../../ui/spinner.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { HandleField } from '../../../ui/handle-field.tsx';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { Rules } from '../../instance/about/about.tsx';
 import { site } from '../../model/site.ts';
 import { savedInvitation } from '../registration/invitation.ts';
 import { go } from '../../navigation/router.ts';
 import { loadProvider, provider } from '../accounts/sign-in-methods.ts';
-import { Door } from '../accounts/sign-in-controls.tsx';
-import { providerLogout, takeTrip } from './redirect.tsx';
-import type { Trip } from './redirect.tsx';
+import { SignInPage } from '../accounts/sign-in-controls.tsx';
+import { providerLogout, takePendingRedirect } from './redirect.tsx';
+import type { PendingRedirect } from './redirect.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
 import type { RegistrationRulesQuery, LoginByProviderMutation, Joining } from './operations.generated.ts';
 import {
@@ -27,62 +27,64 @@ import {
 import { send } from '../../model/mutate.ts';
 
 interface Arrival extends RegistrationRulesQuery {
-  readonly trip: Trip;
+  readonly redirect: PendingRedirect;
   readonly newcomer: NonNullable<LoginByProviderMutation['result']['newcomer']>;
 }
 
 /** Where the identity provider sends the browser back. */
-export function FromProvider() {
-  const [trip] = useState(takeTrip);
+export function ProviderCallback() {
+  const [redirect] = useState(takePendingRedirect);
   const [outcome, setOutcome] = useState<Arrival | Error>();
-  useEffect(() => void finish(trip).then(setOutcome, setOutcome), []);
-  if (outcome === undefined) return <Flying />;
+  useEffect(() => void finish(redirect).then(setOutcome, setOutcome), []);
+  if (outcome === undefined) return <Spinner />;
   if (!(outcome instanceof Error)) return <Join {...outcome} />;
   return (
-    <Door title={t('That did not work')}>
+    <SignInPage title={t('That did not work')}>
       <p role="alert">{outcome.message}</p>
       <p>
-        <a href={to(token.value === null ? '/login' : (trip?.from ?? '/'))}>{t('Back')}</a>
+        <a href={to(token.value === null ? '/login' : (redirect?.from ?? '/'))}>{t('Back')}</a>
       </p>
-    </Door>
+    </SignInPage>
   );
 }
 
 /** Goes on to where the person was, unless they are new. */
-async function finish(trip: Trip | null): Promise<Arrival | undefined> {
-  if (trip === null) throw new Error(t('This log-in is too old, or was used already. Begin again.'));
-  const input = { ticket: trip.ticket, answer: location.search };
+async function finish(redirect: PendingRedirect | null): Promise<Arrival | undefined> {
+  if (redirect === null) throw new Error(t('This log-in is too old, or was used already. Begin again.'));
+  const input = { ticket: redirect.ticket, answer: location.search };
   await loadProvider();
   const name = provider.peek() ?? '';
-  if (trip.purpose !== 'Login') {
-    await send(trip.purpose === 'Link' ? linkProviderMutation : proveByProviderMutation, { input });
-    go(trip.from, { replace: true });
-    say(
-      trip.purpose === 'Link' ? t('You can log in with {provider}.', { provider: name }) : t('It is you. Now make your change once more.'),
+  if (redirect.purpose !== 'Login') {
+    await send(redirect.purpose === 'Link' ? linkProviderMutation : proveByProviderMutation, { input });
+    go(redirect.from, { replace: true });
+    showToast(
+      redirect.purpose === 'Link'
+        ? t('You can log in with {provider}.', { provider: name })
+        : t('It is you. Now make your change once more.'),
     );
     return undefined;
   }
   const { newcomer, logoutUrl, ...session } = await send(loginByProviderMutation, { input });
   providerLogout.value = logoutUrl === null ? null : { name, url: logoutUrl };
-  if (newcomer) return { trip, newcomer, ...(await ask(registrationRulesQuery)) };
-  comeIn(trip, session);
+  if (newcomer) return { redirect, newcomer, ...(await execute(registrationRulesQuery)) };
+  completeSignIn(redirect, session);
   return undefined;
 }
 
-function comeIn({ from }: Trip, session: { readonly token: string | null }): void {
+function completeSignIn({ from }: PendingRedirect, session: { readonly token: string | null }): void {
   go(from, { replace: true });
   token.value = session.token;
 }
 
-function Join({ trip, newcomer, about }: Arrival) {
+function Join({ redirect, newcomer, about }: Arrival) {
   const [application, setApplication] = useState(newcomer.application);
-  const way = newcomer.admitted || (trip.invitation && about.joining !== 'CLOSED') ? 'OPEN' : about.joining;
+  const way = newcomer.admitted || (redirect.invitation && about.joining !== 'CLOSED') ? 'OPEN' : about.joining;
   const hindrance = hindranceOf(way, application);
   const join = async ({ handle = '', name, reason }: FormValues) => {
     try {
-      comeIn(
-        trip,
-        await send(joinByProviderMutation, { input: { handle, name, reason, ticket: newcomer.ticket, invitation: trip.invitation } }),
+      completeSignIn(
+        redirect,
+        await send(joinByProviderMutation, { input: { handle, name, reason, ticket: newcomer.ticket, invitation: redirect.invitation } }),
       );
       savedInvitation.value = '';
     } catch (error) {
@@ -91,7 +93,7 @@ function Join({ trip, newcomer, about }: Arrival) {
     }
   };
   return (
-    <Door title={t('Join {site}', { site: site.name })}>
+    <SignInPage title={t('Join {site}', { site: site.name })}>
       {hindrance ? (
         <p role="alert">{hindrance}</p>
       ) : (
@@ -116,7 +118,7 @@ function Join({ trip, newcomer, about }: Arrival) {
       <p>
         <a href={to('/settings')}>{t('You have an account here? Log in, and link it in the settings.')}</a>
       </p>
-    </Door>
+    </SignInPage>
   );
 }
 

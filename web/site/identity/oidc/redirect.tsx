@@ -8,31 +8,34 @@ import { beginProviderProofMutation, beginProviderLoginMutation, beginProviderLi
 import { send } from '../../model/mutate.ts';
 
 /** What this tab remembers while it is at the provider. */
-export interface Trip {
+export interface PendingRedirect {
   readonly purpose: 'Login' | 'Link' | 'Proof';
   readonly ticket: string;
   readonly from: string;
   readonly invitation?: string | undefined;
 }
 
-const tripKey = 'starling:provider';
+const redirectKey = 'starling:provider';
 const beginMutations = { Login: beginProviderLoginMutation, Link: beginProviderLinkMutation, Proof: beginProviderProofMutation };
 
 /** Where the provider logs out, if the last session came from there. */
 export const providerLogout = stored<{ readonly name: string; readonly url: string } | null>('provider-logout', null);
 
-export async function goToProvider(purpose: Trip['purpose'], invitation?: string): Promise<void> {
+export async function goToProvider(purpose: PendingRedirect['purpose'], invitation?: string): Promise<void> {
   const { url, ticket } = await send(beginMutations[purpose]);
-  sessionStorage.setItem(tripKey, JSON.stringify({ purpose, ticket: ticket!, from: wantedPath(), invitation } satisfies Trip));
+  sessionStorage.setItem(
+    redirectKey,
+    JSON.stringify({ purpose, ticket: ticket!, from: wantedPath(), invitation } satisfies PendingRedirect),
+  );
   // Otherwise the page would say again that the session has ended. What was written stays.
   if (token.peek() === null) forgetViewer();
   location.assign(url!);
 }
 
-export function takeTrip(): Trip | null {
-  const trip = JSON.parse(sessionStorage.getItem(tripKey) ?? 'null') as Trip | null;
-  sessionStorage.removeItem(tripKey);
-  return trip;
+export function takePendingRedirect(): PendingRedirect | null {
+  const redirect = JSON.parse(sessionStorage.getItem(redirectKey) ?? 'null') as PendingRedirect | null;
+  sessionStorage.removeItem(redirectKey);
+  return redirect;
 }
 
 /** On a shared computer, the next person would be let in by one click. */

@@ -1,6 +1,6 @@
 import { t } from '../../../base/texts.ts';
 import { Action } from '../accounts/sign-in-controls.tsx';
-import { withProof } from '../accounts/reauthentication.tsx';
+import { withReauthentication } from '../accounts/reauthentication.tsx';
 import { goToProvider } from './redirect.tsx';
 import { changeSignIn } from '../accounts/change-sign-in.ts';
 import { send } from '../../model/mutate.ts';
@@ -16,7 +16,7 @@ export function ProviderSettings({ name, isLinked }: { readonly name: string; re
       {isLinked ? (
         <Action text={t('Unlink')} run={() => changeSignIn(() => send(unlinkProviderMutation), unlinked)} />
       ) : (
-        <Action text={t('Link with {provider}', named)} run={() => withProof(() => goToProvider('Link'))} />
+        <Action text={t('Link with {provider}', named)} run={() => withReauthentication(() => goToProvider('Link'))} />
       )}
     </section>
   );

@@ -1,18 +1,18 @@
 import { t } from '../../../base/texts.ts';
 import { fullTime } from '../../../ui/time.tsx';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { deviceName } from '../accounts/device-name.ts';
-import type { Ways } from '../accounts/sign-in-methods.ts';
+import type { SignInMethods } from '../accounts/sign-in-methods.ts';
 import { Action } from '../accounts/sign-in-controls.tsx';
 import { canUsePasskeys, makePasskey } from './webauthn.ts';
 import { changeSignIn } from '../accounts/change-sign-in.ts';
 import { removePasskeyMutation } from './operations.generated.ts';
 import { send } from '../../model/mutate.ts';
 
-export function PasskeySettings({ passkeys }: Ways) {
+export function PasskeySettings({ passkeys }: SignInMethods) {
   const remove = (id: string) =>
     changeSignIn(() => send(removePasskeyMutation, { input: { id } }), t('The passkey is removed.')).catch((error: Error) =>
-      say(error.message),
+      showToast(error.message),
     );
   return (
     <section>

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'preact/hooks';
 import { to } from '../../../base/urls.ts';
-import { ask } from '../../../base/api.ts';
+import { execute } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
-import { Flying } from '../../../ui/spinner.tsx';
+import { Spinner } from '../../../ui/spinner.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { send } from '../../model/mutate.ts';
-import { Page } from '../email/step-page.tsx';
+import { StepPage } from '../email/step-page.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
 import { sendsMailQuery, requestPasswordResetMutation } from './operations.generated.ts';
 
@@ -14,7 +14,7 @@ export function Forgot() {
   const [asked, setAsked] = useState('');
   useEffect(() => {
     // Without an answer the form shows, and says what is wrong when it is sent.
-    void ask(sendsMailQuery).then(
+    void execute(sendsMailQuery).then(
       (data) => setSendsMail(data.sendsMail),
       () => setSendsMail(true),
     );
@@ -24,10 +24,10 @@ export function Forgot() {
     setAsked(account);
   };
 
-  if (sendsMail === undefined) return <Flying />;
+  if (sendsMail === undefined) return <Spinner />;
   if (asked)
     return (
-      <Page title={t('Check your mail')}>
+      <StepPage title={t('Check your mail')}>
         <p>
           {rich('If {account} belongs to an account with a confirmed address, a link is on its way. It works for an hour.', {
             account: <bdi>{asked}</bdi>,
@@ -37,11 +37,11 @@ export function Forgot() {
         <button class="button" type="button" onClick={() => setAsked('')}>
           {t('Try again')}
         </button>
-        <OtherWays />
-      </Page>
+        <OtherOptions />
+      </StepPage>
     );
   return (
-    <Page title={t('Forgot your password?')}>
+    <StepPage title={t('Forgot your password?')}>
       {sendsMail ? (
         <Form submit={t('Send me a link')} onSubmit={request}>
           <label class="field">
@@ -61,12 +61,12 @@ export function Forgot() {
       ) : (
         <p>{t('This site sends no mail. Its moderators can give you a link for a new password.')}</p>
       )}
-      <OtherWays />
-    </Page>
+      <OtherOptions />
+    </StepPage>
   );
 }
 
-function OtherWays() {
+function OtherOptions() {
   return (
     <>
       <p>

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { fullTime, Time } from '../../../ui/time.tsx';
-import { Asked } from '../../components/query.tsx';
-import { tell } from './actions.ts';
+import { Query } from '../../components/query.tsx';
+import { reportOutcome } from './actions.ts';
 import type { ApplicationsQuery } from './operations.generated.ts';
 import {
   refuseApplicationsMutation,
@@ -39,7 +39,7 @@ export function Applications() {
   return (
     <section>
       <h2>{t('Requests to join')}</h2>
-      <Asked key={after ?? ''} query={applicationsQuery} variables={{ first, after }}>
+      <Query key={after ?? ''} query={applicationsQuery} variables={{ first, after }}>
         {(pending, reload) => (
           <Page
             {...pending}
@@ -48,7 +48,7 @@ export function Applications() {
             onPrevious={after === undefined ? undefined : () => setCursors(cursors.slice(0, -1))}
           />
         )}
-      </Asked>
+      </Query>
     </section>
   );
 }
@@ -79,7 +79,8 @@ function Page({ applications, applicationCount, onChange, onNext, onPrevious }: 
               type="button"
               aria-disabled={selected.length === 0}
               onClick={() =>
-                selected.length > 0 && tell(send(refuseApplicationsMutation, { ids: selected }), t('Requests to join declined'), onChange)
+                selected.length > 0 &&
+                reportOutcome(send(refuseApplicationsMutation, { ids: selected }), t('Requests to join declined'), onChange)
               }
             >
               {t('Decline selected')}
@@ -132,14 +133,14 @@ function ApplicationCard({ id, handle, name, reason, createdAt, refusedAt, isSel
         <button
           class="button main small"
           type="button"
-          onClick={() => tell(send(approveApplicationMutation, { id }), t('@{handle} can log in now.', { handle }), onChange)}
+          onClick={() => reportOutcome(send(approveApplicationMutation, { id }), t('@{handle} can log in now.', { handle }), onChange)}
         >
           {t('Let in')}
         </button>
         <button
           class="button danger small"
           type="button"
-          onClick={() => tell(send(refuseApplicationMutation, { id }), t('The request is declined.'), onChange)}
+          onClick={() => reportOutcome(send(refuseApplicationMutation, { id }), t('The request is declined.'), onChange)}
         >
           {t('Decline')}
         </button>

@@ -7,24 +7,24 @@ import { Avatar } from '../../../ui/avatar.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
 import { Contact, Rules } from '../../instance/about/about.tsx';
-import { Asked } from '../../components/query.tsx';
+import { Query } from '../../components/query.tsx';
 import { SiteLinks } from '../../instance/about/links.tsx';
 import { site } from '../../model/site.ts';
 import { mutate } from '../../model/mutate.ts';
 import { useTitle } from '../../components/head.tsx';
 import { offerRecoveryCode } from '../accounts/recovery-code.tsx';
 import { ProviderButton } from '../oidc/provider-button.tsx';
-import { enter, place } from '../../navigation/router.ts';
-import { DemoPeople } from '../accounts/demo-users.tsx';
+import { returnAfterSignIn, route } from '../../navigation/router.ts';
+import { DemoUsers } from '../accounts/demo-users.tsx';
 import { savedInvitation } from './invitation.ts';
-import { whoMayJoin } from '../../instance/about/registration-modes.ts';
+import { registrationModeTexts } from '../../instance/about/registration-modes.ts';
 import type { FormValues } from '../../../ui/form.tsx';
 import type { SignUpQuery } from './operations.generated.ts';
 import { signUpQuery, registerMutation } from './operations.generated.ts';
 import '../accounts/login.css';
 import './registration.css';
 
-interface DoorProps extends SignUpQuery {
+interface RegistrationProps extends SignUpQuery {
   /** The invitation code, or an empty string. */
   readonly code: string;
   readonly handle: string;
@@ -34,7 +34,7 @@ interface DoorProps extends SignUpQuery {
 export function Join() {
   const [handle, setHandle] = useState('');
   useTitle(t('Join'));
-  const { key } = place.value;
+  const { key } = route.value;
   const code = useMemo(() => location.hash.slice(1) || savedInvitation.peek(), [key]);
   useLayoutEffect(() => void (savedInvitation.value = code), [code]);
   return (
@@ -42,9 +42,9 @@ export function Join() {
       <div>
         <Avatar handle={handleMeantBy(handle) ?? ''} size="l" />
         <h1>{rich('Join {site}', { site: <bdi>{site.name}</bdi> })}</h1>
-        <Asked key={key} query={signUpQuery} variables={{ code }}>
-          {(door) => <WayIn {...door} code={code} handle={handle} onHandle={setHandle} />}
-        </Asked>
+        <Query key={key} query={signUpQuery} variables={{ code }}>
+          {(data) => <Registration {...data} code={code} handle={handle} onHandle={setHandle} />}
+        </Query>
         <p>
           {t('You have an account?')} <a href={to('/login')}>{t('Log in')}</a>
         </p>
@@ -52,36 +52,36 @@ export function Join() {
           <SiteLinks />
         </div>
       </div>
-      <DemoPeople />
+      <DemoUsers />
     </div>
   );
 }
 
 /** Says how one gets in, before anything is filled in. */
-function WayIn(door: DoorProps) {
-  const { about, code, invitationValid: isInvited } = door;
+function Registration(data: RegistrationProps) {
+  const { about, code, invitationValid: isInvited } = data;
   const [hasApplied, setApplied] = useState(false);
-  const way = isInvited ? 'OPEN' : about.joining;
+  const mode = isInvited ? 'OPEN' : about.joining;
   useLayoutEffect(() => {
     // An invitation may work again when a closed site reopens.
-    if (!isInvited && way !== 'CLOSED') savedInvitation.value = '';
+    if (!isInvited && mode !== 'CLOSED') savedInvitation.value = '';
   }, []);
   if (hasApplied) return <Applied />;
   return (
     <>
       {isInvited && <div class="joining-note">{t('You are invited.')}</div>}
-      {way !== 'OPEN' && (
+      {mode !== 'OPEN' && (
         <div class="joining-note">
-          <p>{whoMayJoin[way]}</p>
-          {code !== '' && way !== 'CLOSED' && <p>{t('This invitation has ended or is used up. Ask for a new one.')}</p>}
+          <p>{registrationModeTexts[mode]}</p>
+          {code !== '' && mode !== 'CLOSED' && <p>{t('This invitation has ended or is used up. Ask for a new one.')}</p>}
         </div>
       )}
-      {way === 'CLOSED' || way === 'INVITED' ? (
+      {mode === 'CLOSED' || mode === 'INVITED' ? (
         <Contact contact={about.contact} />
       ) : (
         <>
           <Rules rules={about.rules} />
-          <SignUp {...door} mustApply={way === 'APPROVAL'} onApplied={() => setApplied(true)} />
+          <SignUp {...data} mustApply={mode === 'APPROVAL'} onApplied={() => setApplied(true)} />
         </>
       )}
       <ProviderButton invitation={isInvited ? code : undefined} />
@@ -97,7 +97,7 @@ function SignUp({
   sendsMail,
   mustApply,
   onApplied,
-}: DoorProps & { readonly mustApply: boolean; readonly onApplied: () => void }) {
+}: RegistrationProps & { readonly mustApply: boolean; readonly onApplied: () => void }) {
   const id = useId();
   const first = useFocus<HTMLInputElement>();
   const submit = async ({ password = '', name, email, reason }: FormValues) => {
@@ -109,7 +109,7 @@ function SignUp({
       throw error;
     }
     savedInvitation.value = '';
-    enter();
+    returnAfterSignIn();
     // An address cannot recover the account until it is confirmed, and it may be mistyped.
     await offerRecoveryCode();
   };

@@ -2,13 +2,13 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { rich, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { fullTime } from '../../../ui/time.tsx';
-import { say } from '../../../ui/toast.tsx';
-import { Asked } from '../../components/query.tsx';
+import { showToast } from '../../../ui/toast.tsx';
+import { Query } from '../../components/query.tsx';
 import { Head } from '../../components/head.tsx';
 import { copy } from '../../components/clipboard.ts';
-import { tell } from './actions.ts';
+import { reportOutcome } from './actions.ts';
 import { Applications } from './applications.tsx';
-import { whoMayJoin } from '../../instance/about/registration-modes.ts';
+import { registrationModeTexts } from '../../instance/about/registration-modes.ts';
 import type { FormValues } from '../../../ui/form.tsx';
 import type { RegistrationSettingsQuery, Joining } from './operations.generated.ts';
 import { setJoiningMutation, registrationSettingsQuery, endInvitationMutation, createInvitationMutation } from './operations.generated.ts';
@@ -22,7 +22,7 @@ interface Changing {
   readonly onChange: () => void;
 }
 
-const wayNames: Readonly<Record<Joining, string>> = {
+const modeNames: Readonly<Record<Joining, string>> = {
   OPEN: t('Open to all'),
   INVITED: t('By invitation'),
   APPROVAL: t('By approval'),
@@ -30,11 +30,11 @@ const wayNames: Readonly<Record<Joining, string>> = {
 };
 
 /** For operators and moderators. */
-export function ManageJoining() {
+export function RegistrationSettings() {
   return (
     <>
       <Head title={t('Invitations and requests')} hasBack />
-      <Asked query={registrationSettingsQuery}>{(door, reload) => <Sections {...door} onChange={() => void reload()} />}</Asked>
+      <Query query={registrationSettingsQuery}>{(data, reload) => <Sections {...data} onChange={() => void reload()} />}</Query>
     </>
   );
 }
@@ -47,7 +47,7 @@ function Sections({ viewerRole, about: { joining }, invitations, applicationCoun
       // An operator who selects "By invitation" and then creates a link expects both to take effect.
       if (chosen !== joining && (chosen === 'INVITED' || chosen === 'APPROVAL')) {
         await send(setJoiningMutation, { way: chosen });
-        say(t('Setting saved: {setting}', { setting: wayNames[chosen] }));
+        showToast(t('Setting saved: {setting}', { setting: modeNames[chosen] }));
       }
       await send(createInvitationMutation, { input: { note, uses: Number(uses), days: Number(days) } });
     } finally {
@@ -60,9 +60,9 @@ function Sections({ viewerRole, about: { joining }, invitations, applicationCoun
       <section>
         <h2>{t('Who may join')}</h2>
         {viewerRole === 'OPERATOR' ? (
-          <Ways way={joining} chosen={chosen} choose={choose} onChange={onChange} />
+          <ModePicker mode={joining} chosen={chosen} choose={choose} onChange={onChange} />
         ) : (
-          <p>{whoMayJoin[joining]}</p>
+          <p>{registrationModeTexts[joining]}</p>
         )}
       </section>
       <section>
@@ -79,20 +79,20 @@ function Sections({ viewerRole, about: { joining }, invitations, applicationCoun
 }
 
 /** It takes a button: arrow keys pass "open" on their way. */
-function Ways({
-  way,
+function ModePicker({
+  mode,
   chosen,
   choose,
   onChange,
-}: Changing & { readonly way: Joining; readonly chosen: Joining; readonly choose: (way: Joining) => void }) {
+}: Changing & { readonly mode: Joining; readonly chosen: Joining; readonly choose: (mode: Joining) => void }) {
   return (
     <>
       <div class="joining-ways" role="radiogroup" aria-label={t('Who may join')}>
-        {(Object.keys(wayNames) as Joining[]).map((each) => (
+        {(Object.keys(modeNames) as Joining[]).map((each) => (
           <label key={each}>
             <input type="radio" name="way" checked={each === chosen} onChange={() => choose(each)} />
-            <b>{wayNames[each]}</b>
-            <small>{whoMayJoin[each]}</small>
+            <b>{modeNames[each]}</b>
+            <small>{registrationModeTexts[each]}</small>
           </label>
         ))}
       </div>
@@ -100,12 +100,14 @@ function Ways({
         <button
           class="button main"
           type="button"
-          aria-disabled={chosen === way}
-          onClick={() => chosen !== way && tell(send(setJoiningMutation, { way: chosen }), whoMayJoin[chosen], onChange)}
+          aria-disabled={chosen === mode}
+          onClick={() =>
+            chosen !== mode && reportOutcome(send(setJoiningMutation, { way: chosen }), registrationModeTexts[chosen], onChange)
+          }
         >
           {t('Save')}
         </button>
-        <span aria-live="polite">{chosen !== way && t('Not saved yet. Current setting: {setting}', { setting: wayNames[way] })}</span>
+        <span aria-live="polite">{chosen !== mode && t('Not saved yet. Current setting: {setting}', { setting: modeNames[mode] })}</span>
       </div>
     </>
   );
@@ -150,7 +152,7 @@ function InvitationCard({ code, url, note, uses, used, expiresAt, createdBy, onC
         <button
           class="button danger small"
           type="button"
-          onClick={() => tell(send(endInvitationMutation, { code }), t('The link no longer works.'), onChange)}
+          onClick={() => reportOutcome(send(endInvitationMutation, { code }), t('The link no longer works.'), onChange)}
         >
           {t('Withdraw')}
         </button>

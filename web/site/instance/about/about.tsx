@@ -3,9 +3,9 @@ import { mailtoOf } from '../../../../src/text/contact.ts';
 import { to } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Head } from '../../components/head.tsx';
-import { whoMayJoin } from './registration-modes.ts';
+import { registrationModeTexts } from './registration-modes.ts';
 import { RichText } from '../../components/rich-text.tsx';
-import { Asked } from '../../components/query.tsx';
+import { Query } from '../../components/query.tsx';
 import { site } from '../../model/site.ts';
 import type { About } from './operations.generated.ts';
 import { aboutQuery } from './operations.generated.ts';
@@ -15,7 +15,7 @@ export function AboutPage() {
   return (
     <>
       <Head title={t('About {site}', { site: site.name })} hasBack />
-      <Asked query={aboutQuery}>
+      <Query query={aboutQuery}>
         {({ about, viewerRole }) => (
           <div class="about">
             <div class="about-lead">
@@ -24,7 +24,7 @@ export function AboutPage() {
             <Rules rules={about.rules} />
             <section>
               <h2>{t('Who may join')}</h2>
-              <p>{whoMayJoin[about.joining]}</p>
+              <p>{registrationModeTexts[about.joining]}</p>
             </section>
             <Contact contact={about.contact} />
             <div class="about-row">
@@ -39,7 +39,7 @@ export function AboutPage() {
             </div>
           </div>
         )}
-      </Asked>
+      </Query>
     </>
   );
 }
@@ -48,7 +48,7 @@ export function PrivacyPage() {
   return (
     <>
       <Head title={t('Privacy')} hasBack />
-      <Asked query={aboutQuery}>
+      <Query query={aboutQuery}>
         {({ about }) => (
           <div class="about">
             <Paragraph text={about.privacy} />
@@ -61,7 +61,7 @@ export function PrivacyPage() {
             <Contact contact={about.contact} />
           </div>
         )}
-      </Asked>
+      </Query>
     </>
   );
 }

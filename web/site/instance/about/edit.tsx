@@ -1,13 +1,13 @@
 import { useId, useState } from 'preact/hooks';
 import { languageNames } from '../../../../src/i18n/text.ts';
-import { ApiError, ask } from '../../../base/api.ts';
+import { ApiError, execute } from '../../../base/api.ts';
 import { language, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { Head } from '../../components/head.tsx';
 import { go } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
 import { Contact, Paragraph, Rules } from './about.tsx';
-import { Asked } from '../../components/query.tsx';
+import { Query } from '../../components/query.tsx';
 import { identity } from '../../model/site.ts';
 import type { About } from './operations.generated.ts';
 import type { FormValues } from '../../../ui/form.tsx';
@@ -17,7 +17,7 @@ export function EditSite() {
   return (
     <>
       <Head title={t('Edit the site')} hasBack />
-      <Asked query={aboutQuery}>
+      <Query query={aboutQuery}>
         {({ about, viewerRole }) =>
           viewerRole === 'OPERATOR' ? (
             <Editor about={about} />
@@ -25,7 +25,7 @@ export function EditSite() {
             <Empty title={t('There is nothing here')} text={t('Only operators edit the site.')} />
           )
         }
-      </Asked>
+      </Query>
     </>
   );
 }
@@ -38,7 +38,7 @@ function Editor({ about }: { readonly about: About }) {
     // Pasted rules bring numbers of their own.
     const lines = rules.split('\n').map((line) => line.replace(/^\s*(?:\d+[.)]|[-*•])\s+/, ''));
     const input = { name, description, contact, privacy, language: chosen, rules: lines, version: (newer ?? about).version };
-    const { result } = await ask(describeSiteMutation, { input });
+    const { result } = await execute(describeSiteMutation, { input });
     const [refusal] = result.userErrors;
     identity.value = result.about;
     if (!refusal) return go('/about');

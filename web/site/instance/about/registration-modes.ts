@@ -1,7 +1,7 @@
 import { t } from '../../../base/texts.ts';
 import type { Joining } from './operations.generated.ts';
 
-export const whoMayJoin: Readonly<Record<Joining, string>> = {
+export const registrationModeTexts: Readonly<Record<Joining, string>> = {
   OPEN: t('Everybody can join.'),
   INVITED: t('You need an invitation to join.'),
   APPROVAL: t('Moderators approve each new account, unless it has an invitation.'),

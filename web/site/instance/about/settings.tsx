@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { to } from '../../../base/urls.ts';
-import { ask } from '../../../base/api.ts';
+import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { site } from '../../model/site.ts';
 import type { Role } from './operations.generated.ts';
@@ -10,7 +10,7 @@ import { viewerRoleQuery } from './operations.generated.ts';
 export function SiteSettings() {
   const [role, setRole] = useState<Role | null>(null);
   useEffect(() => {
-    void ask(viewerRoleQuery).then(
+    void execute(viewerRoleQuery).then(
       ({ viewerRole }) => setRole(viewerRole),
       () => undefined,
     );

@@ -4,7 +4,7 @@ import { Icon } from '../../../ui/icon.tsx';
 import { fileOf } from './files.ts';
 import type { Attachment } from '../../model/drafts.ts';
 import { uploadAgain, uploadOf } from './uploads.ts';
-import { useAddressOf } from './file-picker.tsx';
+import { useObjectUrl } from './file-picker.tsx';
 import './attachments.css';
 
 const descriptionMax = 1_500;
@@ -88,7 +88,7 @@ export function Thumbnail({ picture: { key }, number }: { readonly picture: Atta
   const [isBroken, setBroken] = useState(false);
   // Another tab may still be storing it at first.
   useEffect(() => void (file ?? fileOf(key).then(setFile)), [key, upload.state]);
-  const address = useAddressOf(file);
+  const address = useObjectUrl(file);
   const isShown = address && !isBroken && upload.state !== 'refused';
   return (
     <div class="thumbnail" data-state={upload.state}>

@@ -1,14 +1,14 @@
 import { computed } from '@preact/signals';
 import { t } from '../../../base/texts.ts';
-import { keepFile } from './files.ts';
+import { saveFile } from './files.ts';
 import { newCommandId } from '../../model/mutate.ts';
 import { isScalable, pictureBytesMax } from './scale-picture.ts';
 import { tooLarge } from './send-picture.ts';
 import { keepOnlyUploads, upload } from './uploads.ts';
-import { drafts, draftOf, keepDraft } from '../../model/drafts.ts';
+import { drafts, draftOf, saveDraft } from '../../model/drafts.ts';
 import type { Draft } from '../../model/drafts.ts';
-import type { Letter } from '../../model/outbox.ts';
-import { letters } from '../../model/outbox.ts';
+import type { PendingPost } from '../../model/outbox.ts';
+import { pendingPosts } from '../../model/outbox.ts';
 
 const picturesMax = 4;
 
@@ -18,19 +18,19 @@ export function attach(about: string, files: readonly File[], picturesElsewhere 
   const fitting = files.filter((file) => file.size <= pictureBytesMax || isScalable(file));
   const added = fitting.slice(0, picturesMax - picturesElsewhere - pictures.length).map((file) => {
     const key = newCommandId();
-    keepFile(key, file);
+    saveFile(key, file);
     void upload(key);
     return { key, description: '' };
   });
-  keepDraft(about, { pictures: [...pictures, ...added] });
+  saveDraft(about, { pictures: [...pictures, ...added] });
   if (added.length < fitting.length) return t('A post takes up to {max} pictures. The others were left out.', { max: picturesMax });
   return fitting.length < files.length ? tooLarge : undefined;
 }
 
-export function keysOf({ pictures = [] }: Letter | Draft): string[] {
+export function keysOf({ pictures = [] }: PendingPost | Draft): string[] {
   return pictures.map(({ key }) => key);
 }
 
 // A picture stays in this browser as long as a draft or a letter has it. One text of all keys does not change while somebody types.
-const attached = computed(() => [...Object.values(drafts.value), ...letters.value].flatMap(keysOf).join());
+const attached = computed(() => [...Object.values(drafts.value), ...pendingPosts.value].flatMap(keysOf).join());
 attached.subscribe(() => keepOnlyUploads((key) => attached.peek().includes(key)));

@@ -4,7 +4,7 @@ import { pictureTypes } from './send-picture.ts';
 
 type OnFiles = (files: readonly File[]) => void;
 
-interface ChooseProps {
+interface FilePickerProps {
   readonly label: string;
   readonly class: string;
   readonly from?: 'one' | 'many' | 'camera';
@@ -13,7 +13,7 @@ interface ChooseProps {
 }
 
 /** A button that opens the files of the device, or its camera. */
-export function Choose({ label, class: looks, from = 'one', onFiles, children }: ChooseProps) {
+export function FilePicker({ label, class: looks, from = 'one', onFiles, children }: FilePickerProps) {
   const input = useRef<HTMLInputElement>(null);
   const onChange = () => {
     const files = [...input.current!.files!];
@@ -69,7 +69,7 @@ export function useDrop(form: RefObject<HTMLElement | null>, onFiles: OnFiles): 
 }
 
 /** An address that shows the file as long as the component is there. */
-export function useAddressOf(file: Blob | undefined): string | undefined {
+export function useObjectUrl(file: Blob | undefined): string | undefined {
   const [address, setAddress] = useState<string>();
   useEffect(() => {
     const made = file && URL.createObjectURL(file);

@@ -13,7 +13,7 @@ interface StoredFile {
 const store = createStore(`starling:${home.pathname}:pictures`, 'files');
 const files = new Map<string, Promise<Blob | undefined>>();
 
-export function keepFile(key: string, file: File): void {
+export function saveFile(key: string, file: File): void {
   const copy = async () => {
     // Nothing is shown as SVG or HTML under our origin.
     const kept = { bytes: await file.arrayBuffer(), type: pictureTypes.includes(file.type) ? file.type : 'application/octet-stream' };

@@ -1,5 +1,5 @@
 import PhotoSwipe from 'photoswipe';
-import { cover } from '../../../base/overlays.ts';
+import { registerOverlay } from '../../../base/overlays.ts';
 import { t } from '../../../base/texts.ts';
 import type { Media } from '../../model/fragments.generated.ts';
 import 'photoswipe/style.css';
@@ -49,7 +49,7 @@ export function showFullSize(media: readonly Media[], index: number, tiles: read
   });
   // While it opens, it takes no notice of `close`.
   const close = () => (viewer.opener.isOpen ? viewer.close() : viewer.on('bindEvents', () => setTimeout(() => viewer.close())));
-  const uncover = cover(close);
+  const uncover = registerOverlay(close);
   dialog.addEventListener('close', close);
   // A long description is scrolled, and not the picture.
   caption.addEventListener('wheel', (event) => event.stopPropagation(), { passive: true });

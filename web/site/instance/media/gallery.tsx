@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { connection } from '../../../base/live.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { isForNewTab } from '../../navigation/router.ts';
 import type { Media } from '../../model/fragments.generated.ts';
 import './gallery.css';
@@ -33,7 +33,7 @@ export function Gallery({ media, isHidden, onShow, isSharp }: GalleryProps) {
     void import('./full-size.ts').then(
       ({ showFullSize }) => gallery.current && showFullSize(media, index, [...gallery.current.querySelectorAll('a')]),
       // No connection, or the gateway has a newer version of the scripts.
-      () => say(t('It cannot be shown here at the moment.'), { text: t('Open the picture'), href: media[index]!.url }),
+      () => showToast(t('It cannot be shown here at the moment.'), { text: t('Open the picture'), href: media[index]!.url }),
     );
   };
   const show = () => {

@@ -24,7 +24,7 @@ export async function sendPicture(chosen: Blob, { purpose = 'post', onProgress, 
   // Checked here, so that nobody uploads for minutes only to be refused.
   if (file.size > pictureBytesMax) throw new ApiError(tooLarge, 'TOO_LARGE');
   if (signal.aborted) throw unreachable();
-  const asking = token.peek();
+  const requestToken = token.peek();
   const form = new FormData();
   form.append('purpose', purpose);
   form.append('file', file, 'picture');
@@ -40,13 +40,13 @@ export async function sendPicture(chosen: Blob, { purpose = 'post', onProgress, 
     if (total > 0) onProgress(loaded / total);
   });
   request.open('POST', to('/media'));
-  request.setRequestHeader('authorization', `Bearer ${asking}`);
+  request.setRequestHeader('authorization', `Bearer ${requestToken}`);
   request.responseType = 'json';
   request.send(form);
   await new Promise((resolve) => request.addEventListener('loadend', resolve));
   clearTimeout(silence);
   signal.removeEventListener('abort', abort);
-  if (request.status === 401) sessionEnded(asking);
+  if (request.status === 401) sessionEnded(requestToken);
   return idOf(request);
 }
 

@@ -31,7 +31,7 @@ export function uploadOf(key: string): Upload {
 export function upload(key: string): Promise<void> {
   if (!running.has(key) && !outcomes.peek()[key]) {
     const stop = new AbortController();
-    last = last.then(() => sendUntilAnswered(key, stop.signal));
+    last = last.then(() => sendWithRetries(key, stop.signal));
     running.set(key, { stop, ended: last });
   }
   return running.get(key)?.ended ?? Promise.resolve();
@@ -49,7 +49,7 @@ export function keepOnlyUploads(isWanted: (key: string) => boolean): void {
   void keepOnlyFiles(isWanted);
 }
 
-async function sendUntilAnswered(key: string, stopped: AbortSignal): Promise<void> {
+async function sendWithRetries(key: string, stopped: AbortSignal): Promise<void> {
   const tell = (now: Progress) => (progress.value = { ...progress.peek(), [key]: now });
   const end = (outcome: Outcome) => {
     outcomes.value = { ...outcomes.peek(), [key]: outcome };
@@ -62,8 +62,8 @@ async function sendUntilAnswered(key: string, stopped: AbortSignal): Promise<voi
       end({ state: 'done', id: await sendPicture(file, { signal: stopped, onProgress: (part) => tell({ state: 'sending', part }) }) });
     } catch (error) {
       if (stopped.aborted) return;
-      const { isPassing, message: why, retryAfterMs = retryMs } = error as ApiError;
-      if (!isPassing) return end({ state: 'refused', why });
+      const { isTransient, message: why, retryAfterMs = retryMs } = error as ApiError;
+      if (!isTransient) return end({ state: 'refused', why });
       tell({ state: 'waiting', why });
       await new Promise((resolve) => setTimeout(resolve, retryAfterMs));
     }

@@ -7,7 +7,7 @@ import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { fullTime } from '../../../ui/time.tsx';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { draftOf } from '../../model/drafts.ts';
 import { isViewer } from '../../model/viewer.ts';
@@ -67,7 +67,7 @@ export function Bubbles({ chat, about }: { readonly chat: Chat; readonly about: 
         })}
       </div>
       <div class="bubbles">
-        {unsent.value.map((one) => one.conversationId === about.id && !hasArrived(one) && <OnItsWay key={one.commandId} one={one} />)}
+        {unsent.value.map((one) => one.conversationId === about.id && !hasArrived(one) && <PendingBubble key={one.commandId} one={one} />)}
       </div>
       {doomed && (
         <Dialog title={t('Delete this message for everybody?')} onClose={() => setDoomed(undefined)}>
@@ -100,7 +100,7 @@ function Bubble({ message, isRequest, onChange, onDelete }: BubbleProps) {
   const toggleLike = () =>
     void mutate(viewerLikes ? unlikeMessageMutation : likeMessageMutation, { id }).then(
       (result) => result.message && onChange(result.message),
-      (error: ApiError) => say(error.message),
+      (error: ApiError) => showToast(error.message),
     );
   return (
     <div class={`bubble${isOwn ? ' is-own' : ''}`} tabIndex={-1}>
@@ -139,7 +139,7 @@ function Bubble({ message, isRequest, onChange, onDelete }: BubbleProps) {
   );
 }
 
-function OnItsWay({ one }: { readonly one: Unsent }) {
+function PendingBubble({ one }: { readonly one: Unsent }) {
   const { text, pictures = [] } = draftOf(one.commandId);
   return (
     <>

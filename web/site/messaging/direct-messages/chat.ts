@@ -1,8 +1,8 @@
 import { batch, signal } from '@preact/signals';
-import { ask } from '../../../base/api.ts';
+import { execute } from '../../../base/api.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
-import { keepPerson } from '../../model/users.ts';
+import { storeUser } from '../../model/users.ts';
 import { taken } from './unsent.ts';
 import type { MessageChangesSubscription, Message, Conversation } from './operations.generated.ts';
 import { messageChangesSubscription, conversationQuery } from './operations.generated.ts';
@@ -26,8 +26,8 @@ export function createChat(named: Named) {
   const older = signal<string | null>(null);
   const problem = signal('');
   let last = Promise.resolve();
-  const complain = ({ message }: ApiError) => void (problem.value = message);
-  const inTurn = (step: () => Promise<void> | void) => void (last = last.then(step).catch(complain));
+  const showError = ({ message }: ApiError) => void (problem.value = message);
+  const inTurn = (step: () => Promise<void> | void) => void (last = last.then(step).catch(showError));
 
   function add(more: readonly Message[], to = messages.peek()): void {
     const byId = new Map([...to, ...more].map((message) => [message.id, message]));
@@ -43,12 +43,12 @@ export function createChat(named: Named) {
   }
 
   async function load(after: string | null): Promise<void> {
-    const { conversation } = await ask(conversationQuery, { ...named, after });
+    const { conversation } = await execute(conversationQuery, { ...named, after });
     batch(() => {
       [about.value, problem.value] = [conversation, ''];
       if (conversation === null) return;
       const { edges, pageInfo } = conversation.messages;
-      conversation.others.forEach(keepPerson);
+      conversation.others.forEach(storeUser);
       add(
         edges.map(({ node }) => node),
         after === null ? [] : undefined,
@@ -84,7 +84,7 @@ export function createChat(named: Named) {
         subscribe({
           query: messageChangesSubscription,
           onNext: ({ change }) => inTurn(() => apply(change)),
-          onRefused: complain,
+          onRefused: showError,
         }),
         taken.subscribe((own) => void (own && own.conversationId === about.peek()?.id && add([own.message]))),
       ];

@@ -2,15 +2,15 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { to } from '../../../base/urls.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
-import { Flying } from '../../../ui/spinner.tsx';
+import { Spinner } from '../../../ui/spinner.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { Menu } from '../../../ui/menu.tsx';
 import type { MenuItem } from '../../../ui/menu.tsx';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { send } from '../../model/mutate.ts';
 import { Head } from '../../components/head.tsx';
-import { Face } from '../../components/user-avatar.tsx';
-import { relationsTo } from '../../graph/relationships/menu-items.ts';
+import { UserAvatar } from '../../components/user-avatar.tsx';
+import { relationshipMenuItems } from '../../graph/relationships/menu-items.ts';
 import { go } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
 import { Bubbles } from './bubbles.tsx';
@@ -34,7 +34,7 @@ export function ConversationPage({ named }: { readonly named: Named }) {
     <>
       <Head title={t('Messages')} hasBack />
       {about === null && <Empty title={named.id ? t('You have no such conversation.') : t('There is no such user.')} />}
-      {about === undefined && (chat.problem.value ? <Problem chat={chat} /> : <Flying />)}
+      {about === undefined && (chat.problem.value ? <Problem chat={chat} /> : <Spinner />)}
     </>
   );
 }
@@ -60,7 +60,7 @@ function Open({ chat, about }: { readonly chat: Chat; readonly about: Conversati
           <p class="chat-people">
             {about.others.map(({ handle }) => (
               <a key={handle} href={to(`/@${handle}`)}>
-                <Face handle={handle} /> <bdi>@{handle}</bdi>
+                <UserAvatar handle={handle} /> <bdi>@{handle}</bdi>
               </a>
             ))}
             {Array.from({ length: about.unavailableCount }, (_, at) => (
@@ -111,27 +111,27 @@ function Problem({ chat }: { readonly chat: Chat }) {
   );
 }
 
-const complain = ({ message }: ApiError) => say(message);
+const showError = ({ message }: ApiError) => showToast(message);
 
 function itemsOf(about: Conversation, newest: string | undefined): MenuItem[] {
   const { id, muted, others } = about;
   const archive = async () => {
     await send(archiveConversationMutation, { input: { id, upTo: newest } });
     go('/messages', { replace: true });
-    say(t('Archived. To find it again, write to the same people.'));
+    showToast(t('Archived. To find it again, write to the same people.'));
   };
   const marks: MenuItem[] = [
     {
       icon: 'bell',
       text: muted ? t('Unmute conversation') : t('Mute conversation'),
-      run: () => void send(muteConversationMutation, { id, muted: !muted }).catch(complain),
+      run: () => void send(muteConversationMutation, { id, muted: !muted }).catch(showError),
     },
-    { icon: 'leave', text: t('Archive'), run: () => void archive().catch(complain) },
+    { icon: 'leave', text: t('Archive'), run: () => void archive().catch(showError) },
   ];
   return [
     ...others.map(({ handle }): MenuItem => ({ icon: 'person', text: `\u2066@${handle}\u2069`, run: () => go(`/@${handle}`) })),
     ...(newest ? marks : []),
-    ...(others[0] && !isGroup(about) ? relationsTo(others[0].handle) : []),
+    ...(others[0] && !isGroup(about) ? relationshipMenuItems(others[0].handle) : []),
   ];
 }
 

@@ -4,14 +4,14 @@ import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
 import { createPaged } from '../../model/pagination.ts';
-import { keepPerson } from '../../model/users.ts';
+import { storeUser } from '../../model/users.ts';
 import { isViewer } from '../../model/viewer.ts';
 import { Head } from '../../components/head.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
-import { Face } from '../../components/user-avatar.tsx';
+import { UserAvatar } from '../../components/user-avatar.tsx';
 import { useHistoryState } from '../../navigation/use-history-state.ts';
 import { Empty } from '../../components/empty.tsx';
-import { unreadIn } from '../../model/unread.ts';
+import { unreadConversations } from '../../model/unread.ts';
 import { AboutRequests, UnavailableAvatar, WhoReads, isGroup, titleOf } from './members.tsx';
 import { Recipients } from './recipients.tsx';
 import { unsent } from './unsent.ts';
@@ -21,7 +21,7 @@ import { conversationsQuery } from './operations.generated.ts';
 export function Inbox() {
   const [requests, setRequests] = useHistoryState('requests', false);
   const [isChoosing, setChoosing] = useState(false);
-  const counts = unreadIn.value;
+  const counts = unreadConversations.value;
   const list = useMemo(() => createPaged(conversationsQuery, { requests }, read), [requests]);
   useEffect(() => void list.startAgain(), [list, counts]);
   return (
@@ -54,7 +54,7 @@ export function Inbox() {
 }
 
 function read({ node }: { readonly node: ListedConversation }): ListedConversation {
-  node.others.forEach(keepPerson);
+  node.others.forEach(storeUser);
   return node;
 }
 
@@ -68,7 +68,7 @@ function Row(conversation: ListedConversation) {
       <a class={`inbox-row${unread > 0 && !muted ? ' is-unread' : ''}`} href={to(`/messages/${id}`)}>
         <span class="inbox-faces">
           {others.slice(0, 2).map(({ handle }) => (
-            <Face key={handle} handle={handle} size={size} />
+            <UserAvatar key={handle} handle={handle} size={size} />
           ))}
           {others.length < 2 && unavailableCount > 0 && <UnavailableAvatar size={size} />}
         </span>

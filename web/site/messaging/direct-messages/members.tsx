@@ -1,7 +1,7 @@
 import { directionOf } from '../../../../src/i18n/text.ts';
 import { language, locale, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import type { PersonName } from '../../model/types.ts';
+import type { UserName } from '../../model/types.ts';
 import type { Conversation } from './operations.generated.ts';
 
 type Members = Pick<Conversation, 'others' | 'unavailableCount'>;
@@ -11,7 +11,7 @@ const list = new Intl.ListFormat(locale, { style: 'short' });
 const direction = directionOf(language) === 'rtl' ? '\u200F' : '\u200E';
 
 /** In a list each is isolated, so that a name of another direction moves no comma. */
-export function namesOf(people: readonly Pick<PersonName, 'name'>[]): string {
+export function namesOf(people: readonly Pick<UserName, 'name'>[]): string {
   if (people.length > 1) return direction + list.format(people.map(({ name }) => `\u2068${name}\u2069`));
   return people[0]?.name ?? '';
 }

@@ -1,13 +1,13 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
-import type { ListedPerson } from '../../model/fragments.generated.ts';
+import type { ListedUser } from '../../model/fragments.generated.ts';
 import type { Media } from '../../model/fragments.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
 import type { PageInfo } from '../../model/fragments.generated.ts';
-import type { Person } from '../../model/fragments.generated.ts';
-import { listedPersonFragment } from '../../model/fragments.generated.ts';
+import type { User } from '../../model/fragments.generated.ts';
+import { listedUserFragment } from '../../model/fragments.generated.ts';
 import { mediaFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
-import { personFragment } from '../../model/fragments.generated.ts';
+import { userFragment } from '../../model/fragments.generated.ts';
 
 export type ConversationInput = { readonly id: string; readonly upTo?: string | null };
 
@@ -54,20 +54,20 @@ export type Conversation = {
   readonly isRequest: boolean;
   readonly viewerMayWrite: boolean;
   readonly unavailableCount: number;
-  readonly others: ReadonlyArray<Person>;
+  readonly others: ReadonlyArray<User>;
   readonly readMarks: ReadonlyArray<{
     readonly upTo: string;
     readonly user: { readonly handle: string; readonly name: string };
   }>;
 };
-export const conversationFragment = "fragment Conversation on Conversation{id unread muted isRequest viewerMayWrite unavailableCount others(first:7){...Person}readMarks{upTo user{handle name}}}";
+export const conversationFragment = "fragment Conversation on Conversation{id unread muted isRequest viewerMayWrite unavailableCount others(first:7){...User}readMarks{upTo user{handle name}}}";
 
 export type ListedConversation = {
   readonly id: string;
   readonly unread: number;
   readonly muted: boolean;
   readonly unavailableCount: number;
-  readonly others: ReadonlyArray<Person>;
+  readonly others: ReadonlyArray<User>;
   readonly lastMessage: {
     readonly createdAt: string;
     readonly text: string;
@@ -76,7 +76,7 @@ export type ListedConversation = {
     readonly media: ReadonlyArray<{ readonly width: number }>;
   } | null;
 };
-export const listedConversationFragment = "fragment ListedConversation on Conversation{id unread muted unavailableCount others(first:7){...Person}lastMessage{createdAt text contentWarning sender{handle name}media{width}}}";
+export const listedConversationFragment = "fragment ListedConversation on Conversation{id unread muted unavailableCount others(first:7){...User}lastMessage{createdAt text contentWarning sender{handle name}media{width}}}";
 
 export type ConversationsQuery = {
   readonly page: {
@@ -85,7 +85,7 @@ export type ConversationsQuery = {
   };
 };
 export const conversationsQuery = (
-  "query($requests:Boolean$first:Int$after:String){page:conversations(requests:$requests first:$first after:$after){edges{cursor node{...ListedConversation}}pageInfo{...PageInfo}}}" + listedConversationFragment + pageInfoFragment + personFragment
+  "query($requests:Boolean$first:Int$after:String){page:conversations(requests:$requests first:$first after:$after){edges{cursor node{...ListedConversation}}pageInfo{...PageInfo}}}" + listedConversationFragment + pageInfoFragment + userFragment
 ) as Operation<ConversationsQuery, {
   readonly requests?: boolean | null;
   readonly first?: number | null;
@@ -101,7 +101,7 @@ export type ConversationQuery = {
   } | null;
 };
 export const conversationQuery = (
-  "query($id:ID$with:[String!]$after:String){conversation(id:$id with:$with){...Conversation messages(first:40 after:$after){edges{cursor node{...Message}}pageInfo{...PageInfo}}}}" + conversationFragment + messageFragment + pageInfoFragment + personFragment + mediaFragment
+  "query($id:ID$with:[String!]$after:String){conversation(id:$id with:$with){...Conversation messages(first:40 after:$after){edges{cursor node{...Message}}pageInfo{...PageInfo}}}}" + conversationFragment + messageFragment + pageInfoFragment + userFragment + mediaFragment
 ) as Operation<ConversationQuery, {
   readonly id?: string | null;
   readonly with?: ReadonlyArray<string> | null;
@@ -109,21 +109,21 @@ export const conversationQuery = (
 }>;
 
 export type FollowedRecipientsQuery = {
-  readonly viewer: { readonly following: { readonly edges: ReadonlyArray<{ readonly node: Person }> } } | null;
+  readonly viewer: { readonly following: { readonly edges: ReadonlyArray<{ readonly node: User }> } } | null;
 };
 export const followedRecipientsQuery = (
-  "{viewer{following(first:6){edges{node{...Person}}}}}" + personFragment
+  "{viewer{following(first:6){edges{node{...User}}}}}" + userFragment
 ) as Operation<FollowedRecipientsQuery, Record<string, never>>;
 
 export type SearchRecipientsQuery = {
   readonly search: {
     readonly edges: ReadonlyArray<{
-      readonly node: ListedPerson & { readonly __typename: 'User' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
+      readonly node: ListedUser & { readonly __typename: 'User' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
     }>;
   };
 };
 export const searchRecipientsQuery = (
-  "query($text:String!){search(text:$text type:USERS first:6){edges{node{__typename ...ListedPerson}}}}" + listedPersonFragment + personFragment
+  "query($text:String!){search(text:$text type:USERS first:6){edges{node{__typename ...ListedUser}}}}" + listedUserFragment + userFragment
 ) as Operation<SearchRecipientsQuery, { readonly text: string }>;
 
 export type MessageChangesSubscription = {
@@ -135,7 +135,7 @@ export type MessageChangesSubscription = {
   };
 };
 export const messageChangesSubscription = (
-  "subscription{change:messageChanges{conversation{...Conversation}message{...Message}updated{...Message}deletedId}}" + conversationFragment + messageFragment + personFragment + mediaFragment
+  "subscription{change:messageChanges{conversation{...Conversation}message{...Message}updated{...Message}deletedId}}" + conversationFragment + messageFragment + userFragment + mediaFragment
 ) as Operation<MessageChangesSubscription, Record<string, never>>;
 
 export type SendMessageMutation = {

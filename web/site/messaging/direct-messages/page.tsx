@@ -1,5 +1,5 @@
 import { useEffect } from 'preact/hooks';
-import { place } from '../../navigation/router.ts';
+import { route } from '../../navigation/router.ts';
 import { ConversationPage } from './conversation.tsx';
 import { Inbox } from './inbox.tsx';
 import { deliverAll } from './unsent.ts';
@@ -7,7 +7,7 @@ import './messages.css';
 
 /** `/messages`, `/messages/ID` and `/messages/with?people=ada,bob`. */
 export function MessagesPage() {
-  const { path, query, key } = place.value;
+  const { path, query, key } = route.value;
   // Another tab may have been closed before it could send its message.
   useEffect(() => void deliverAll(), [key]);
   const [, , id] = path.split('/');

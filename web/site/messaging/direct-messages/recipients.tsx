@@ -1,15 +1,15 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { ask } from '../../../base/api.ts';
+import { execute } from '../../../base/api.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Icon } from '../../../ui/icon.tsx';
-import { keepPerson } from '../../model/users.ts';
+import { storeUser } from '../../model/users.ts';
 import { isViewer } from '../../model/viewer.ts';
-import { Face } from '../../components/user-avatar.tsx';
+import { UserAvatar } from '../../components/user-avatar.tsx';
 import { go } from '../../navigation/router.ts';
 import { pathToWrite } from './unread.ts';
-import type { Person } from '../../model/fragments.generated.ts';
+import type { User } from '../../model/fragments.generated.ts';
 import { expectType } from '../../../base/operation.ts';
 import { searchRecipientsQuery, followedRecipientsQuery } from './operations.generated.ts';
 
@@ -69,7 +69,7 @@ export function Recipients({ onClose }: { readonly onClose: () => void }) {
           {offered?.map(({ handle, name }) => (
             <li key={handle}>
               <button type="button" onClick={() => choose([...chosen, handle])}>
-                <Face handle={handle} size="s" /> <b dir="auto">{name}</b> <bdi>@{handle}</bdi>
+                <UserAvatar handle={handle} size="s" /> <b dir="auto">{name}</b> <bdi>@{handle}</bdi>
               </button>
             </li>
           ))}
@@ -79,20 +79,20 @@ export function Recipients({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-async function findRecipients(text: string, signal: AbortSignal): Promise<Person[]> {
-  if (text) return (await ask(searchRecipientsQuery, { text }, signal)).search.edges.map(({ node }) => expectType(node, 'User'));
-  const { viewer } = await ask(followedRecipientsQuery, {}, signal);
+async function findRecipients(text: string, signal: AbortSignal): Promise<User[]> {
+  if (text) return (await execute(searchRecipientsQuery, { text }, signal)).search.edges.map(({ node }) => expectType(node, 'User'));
+  const { viewer } = await execute(followedRecipientsQuery, {}, signal);
   return viewer?.following.edges.map(({ node }) => node) ?? [];
 }
 
 /** Without a text, whom one follows. Never those of an earlier text: Enter would choose the wrong person. */
-function usePeople(text: string): { readonly people?: readonly Person[]; readonly problem?: string } {
-  const [found, setFound] = useState<{ text: string; people?: Person[]; problem?: string }>();
+function usePeople(text: string): { readonly people?: readonly User[]; readonly problem?: string } {
+  const [found, setFound] = useState<{ text: string; people?: User[]; problem?: string }>();
   useEffect(() => {
     const stop = new AbortController();
     const find = async () => {
       const people = await findRecipients(text, stop.signal);
-      people.forEach(keepPerson);
+      people.forEach(storeUser);
       setFound({ text, people });
     };
     const fail = ({ message }: ApiError) => stop.signal.aborted || setFound({ text, problem: message });

@@ -3,8 +3,8 @@ import { ApiError } from '../../../base/api.ts';
 import { connection } from '../../../base/live.ts';
 import { stored } from '../../../base/storage.ts';
 import { newCommandId, send } from '../../model/mutate.ts';
-import { draftOf, isEmpty, keepDraft } from '../../model/drafts.ts';
-import { hasWritten, throwAway } from '../../model/outbox.ts';
+import { draftOf, isEmpty, saveDraft } from '../../model/drafts.ts';
+import { hasUnsentDrafts, discardDraft } from '../../model/outbox.ts';
 import { upload, uploadAgain, uploadOf } from '../../instance/media/uploads.ts';
 import { viewer } from '../../model/viewer.ts';
 import type { Message } from './operations.generated.ts';
@@ -37,8 +37,8 @@ export const taken = signal<{ readonly conversationId: string; readonly message:
 export function sendDraft(where: Pick<Unsent, 'conversationId' | 'to' | 'after'>): void {
   const commandId = newCommandId();
   batch(() => {
-    keepDraft(commandId, draftOf(where.conversationId));
-    throwAway(where.conversationId);
+    saveDraft(commandId, draftOf(where.conversationId));
+    discardDraft(where.conversationId);
     all.value = [...all.peek(), { ...where, commandId, author: viewer.peek()!.handle }];
   });
   void deliverAll();
@@ -53,7 +53,7 @@ export function sendAgain(one: Unsent): void {
 
 export function forget({ commandId }: Unsent): void {
   all.value = all.peek().filter((other) => other.commandId !== commandId);
-  throwAway(commandId);
+  discardDraft(commandId);
 }
 
 function setRefusal({ commandId }: Unsent, refusal: string | undefined): void {
@@ -69,7 +69,7 @@ export async function deliverAll(): Promise<void> {
     try {
       await deliver(next);
     } catch (error) {
-      if ((error as ApiError).isPassing) await new Promise((resolve) => setTimeout(resolve, retryMs));
+      if ((error as ApiError).isTransient) await new Promise((resolve) => setTimeout(resolve, retryMs));
       else setRefusal(next, (error as ApiError).message);
     }
   }
@@ -98,7 +98,7 @@ async function deliver(one: Unsent): Promise<void> {
 
 // After a log-out, the browser does not keep to whom one wanted to write.
 viewer.subscribe((me) => {
-  if (me === null) all.value = all.peek().filter(({ author }) => hasWritten(author));
+  if (me === null) all.value = all.peek().filter(({ author }) => hasUnsentDrafts(author));
 });
 
 // Every tab loads this module. If each reacted to the shared list, they would all send each new message at once.

@@ -2,11 +2,11 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { isLongerThan } from '../../../../src/text/text-length.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { attach } from '../../instance/media/draft-pictures.ts';
-import { draftOf, keepDraft } from '../../model/drafts.ts';
+import { draftOf, saveDraft } from '../../model/drafts.ts';
 import { Attachments, isPostable } from '../../instance/media/attachments.tsx';
-import { Choose, takePasted, useDrop } from '../../instance/media/file-picker.tsx';
+import { FilePicker, takePasted, useDrop } from '../../instance/media/file-picker.tsx';
 
 const [graphemesMax, bytesMax, picturesMax] = [2_000, 8_192, 4];
 /** There Enter begins a line, and the keyboard waits until it is asked for. */
@@ -21,7 +21,8 @@ export function WritingBar({ about, onSend }: { readonly about: string; readonly
   const canSend = (text.trim() !== '' || pictures.length > 0) && !isTooLong && pictures.every(isPostable);
   const onFiles = (files: readonly File[]) => {
     const why = attach(about, files);
-    if (why) say(pictures.length + files.length > picturesMax ? t('A message has at most {max} pictures.', { max: picturesMax }) : why);
+    if (why)
+      showToast(pictures.length + files.length > picturesMax ? t('A message has at most {max} pictures.', { max: picturesMax }) : why);
   };
   const isDropping = useDrop(form, onFiles);
   useLayoutEffect(() => void (touch.matches || field.current!.focus()), []);
@@ -42,14 +43,14 @@ export function WritingBar({ about, onSend }: { readonly about: string; readonly
   return (
     <form class="writing-bar" ref={form} onSubmit={submit}>
       <div>
-        <Attachments pictures={pictures} onChange={(changed) => keepDraft(about, { pictures: changed })} />
+        <Attachments pictures={pictures} onChange={(changed) => saveDraft(about, { pictures: changed })} />
         {isTooLong && (
           <p role="alert">{t('A message has at most {max} characters, and {bytes} bytes.', { max: graphemesMax, bytes: bytesMax })}</p>
         )}
       </div>
-      <Choose class="round-button" label={t('Add pictures')} from="many" onFiles={onFiles}>
+      <FilePicker class="round-button" label={t('Add pictures')} from="many" onFiles={onFiles}>
         <Icon name="picture" />
-      </Choose>
+      </FilePicker>
       <textarea
         class="input"
         ref={field}
@@ -58,7 +59,7 @@ export function WritingBar({ about, onSend }: { readonly about: string; readonly
         aria-label={t('Message')}
         placeholder={isDropping ? t('Drop pictures to add them') : t('Message')}
         value={text}
-        onInput={(event) => keepDraft(about, { text: event.currentTarget.value })}
+        onInput={(event) => saveDraft(about, { text: event.currentTarget.value })}
         onKeyDown={onKeyDown}
         onPaste={(event) => takePasted(event, onFiles)}
       />

@@ -1,13 +1,13 @@
 import { to } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
-import { place } from '../../navigation/router.ts';
+import { route } from '../../navigation/router.ts';
 import { unreadStanding } from '../../model/unread.ts';
 import { waiting } from './live.ts';
 import './alerts.css';
 
 /** It floats, so that nothing moves under the reader when it comes. */
-export function ModerationNews() {
-  if (!['/', '/notifications'].includes(place.value.path)) return null;
+export function ModerationAlerts() {
+  if (!['/', '/notifications'].includes(route.value.path)) return null;
   return (
     <div class="moderation-news">
       {unreadStanding.value > 0 && (

@@ -1,5 +1,5 @@
 import { effect, signal, untracked } from '@preact/signals';
-import { ask, token } from '../../../base/api.ts';
+import { execute, token } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
 import { unreadStanding } from '../../model/unread.ts';
 import { pass } from '../../model/suspension-pass.ts';
@@ -11,13 +11,13 @@ import { roleAndNoticesQuery, queueLengthQuery, accountStatusChangesSubscription
 /** The number of open cases, appeals and requests to join. */
 export const waiting = signal(0);
 
-async function loadNews(): Promise<void> {
-  const asking = token.peek();
-  if (asking === null || document.hidden) return;
+async function loadCounters(): Promise<void> {
+  const requestToken = token.peek();
+  if (requestToken === null || document.hidden) return;
   try {
-    const news = await ask(roleAndNoticesQuery);
-    const desk = news.viewerRole && (await ask(queueLengthQuery));
-    if (asking !== token.peek()) return;
+    const news = await execute(roleAndNoticesQuery);
+    const desk = news.viewerRole && (await execute(queueLengthQuery));
+    if (requestToken !== token.peek()) return;
     [role.value, unreadStanding.value, waiting.value] = [news.viewerRole, news.unreadStanding, desk?.moderation.waiting ?? 0];
   } catch {
     // The next look brings them.
@@ -27,20 +27,20 @@ async function loadNews(): Promise<void> {
 effect(() => {
   [role.value, unreadStanding.value, waiting.value, pass.value] = [null, 0, 0, null];
   if (token.value === null) return undefined;
-  void loadNews();
+  void loadCounters();
   return untracked(() =>
     subscribe({
       query: accountStatusChangesSubscription,
       onNext({ change: { unread } }) {
         // The new entry may have given or removed a role.
-        if (unread > unreadStanding.peek()) void loadNews();
+        if (unread > unreadStanding.peek()) void loadCounters();
         unreadStanding.value = unread;
       },
     }),
   );
 });
 effect(() => {
-  const looking = setInterval(() => void loadNews(), role.value ? 20_000 : 300_000);
+  const looking = setInterval(() => void loadCounters(), role.value ? 20_000 : 300_000);
   return () => clearInterval(looking);
 });
-document.addEventListener('visibilitychange', () => void loadNews());
+document.addEventListener('visibilitychange', () => void loadCounters());

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { headlineOf } from '../../../../src/i18n/moderation.ts';
 import { to } from '../../../base/urls.ts';
-import { ask } from '../../../base/api.ts';
+import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
@@ -19,7 +19,7 @@ export function ModerationNotices() {
   useEffect(() => {
     if (unread === 0) return setNotices([]);
     const stop = new AbortController();
-    ask(unreadNoticesQuery, {}, stop.signal).then(
+    execute(unreadNoticesQuery, {}, stop.signal).then(
       ({ standing }) => setNotices(standing.unread),
       // The floating link still leads to them.
       () => undefined,

@@ -1,29 +1,29 @@
 import { useEffect, useState } from 'preact/hooks';
 import { outcomeSentences } from '../../../../src/i18n/moderation.ts';
 import { to } from '../../../base/urls.ts';
-import { ask } from '../../../base/api.ts';
+import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { Time } from '../../../ui/time.tsx';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { throwAllAway } from '../../model/outbox.ts';
+import { discardAllDrafts } from '../../model/outbox.ts';
 import { forgetViewer } from '../../model/viewer.ts';
 import { Head } from '../../components/head.tsx';
 import { go } from '../../navigation/router.ts';
-import { Asked } from '../../components/query.tsx';
+import { Query } from '../../components/query.tsx';
 import type { Reload } from '../../components/query.tsx';
 import { pass } from '../../model/suspension-pass.ts';
 import { unreadStanding } from '../../model/unread.ts';
-import { Handle, Words, WordsField } from '../evidence/text.tsx';
+import { Handle, PlainText, WordsField } from '../evidence/text.tsx';
 import { RecordEntry } from '../record/entry.tsx';
 import type { AccountStatusQuery } from './operations.generated.ts';
 import type { FormValues } from '../../../ui/form.tsx';
 import { markNoticesReadMutation, deleteSuspendedAccountMutation, appealMutation, accountStatusQuery } from './operations.generated.ts';
 
 /** What moderators have told the viewer. It is the only page of the suspended. */
-export function StandingPage() {
+export function AccountStatusPage() {
   useEffect(() => {
     // Otherwise the site would go on asking them to log in again.
     if (pass.peek() !== null) forgetViewer();
@@ -32,18 +32,18 @@ export function StandingPage() {
   return (
     <>
       <Head title={t('Your standing')} hasBack />
-      <Asked query={accountStatusQuery} variables={{ pass: pass.value }}>
-        {({ standing }, reload) => <Told standing={standing} reload={reload} />}
-      </Asked>
+      <Query query={accountStatusQuery} variables={{ pass: pass.value }}>
+        {({ standing }, reload) => <AccountStatus standing={standing} reload={reload} />}
+      </Query>
     </>
   );
 }
 
-function Told({ standing, reload }: { readonly standing: AccountStatusQuery['standing']; readonly reload: Reload }) {
+function AccountStatus({ standing, reload }: { readonly standing: AccountStatusQuery['standing']; readonly reload: Reload }) {
   const { handle, limited, suspended, history, reports } = standing;
   useEffect(() => {
     if (!suspended)
-      ask(markNoticesReadMutation).then(
+      execute(markNoticesReadMutation).then(
         () => (unreadStanding.value = 0),
         () => undefined,
       );
@@ -64,7 +64,7 @@ function Told({ standing, reload }: { readonly standing: AccountStatusQuery['sta
           <p class="mod-meta">
             <Handle of={report.handle} /> <Time at={report.at} />
           </p>
-          <Words text={report.reason} />
+          <PlainText text={report.reason} />
         </article>
       ))}
       {suspended && <Leave handle={handle} />}
@@ -99,9 +99,9 @@ function Leave({ handle }: { readonly handle: string }) {
   const [isAsking, setAsking] = useState(false);
   const leave = async () => {
     await mutate(deleteSuspendedAccountMutation, { pass: pass.peek() ?? '' });
-    throwAllAway(handle);
+    discardAllDrafts(handle);
     go('/', { replace: true });
-    say(t('Your account is deleted. Fly well.'));
+    showToast(t('Your account is deleted. Fly well.'));
   };
   return (
     <div class="mod-row mod-foot">

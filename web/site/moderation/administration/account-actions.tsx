@@ -2,16 +2,16 @@ import { useState } from 'preact/hooks';
 import { rich, t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { mutate, send } from '../../model/mutate.ts';
-import { withProof } from '../../identity/accounts/reauthentication.tsx';
+import { withReauthentication } from '../../identity/accounts/reauthentication.tsx';
 import { copy } from '../../components/clipboard.ts';
 import type { Reload } from '../../components/query.tsx';
 import { Handle } from '../evidence/text.tsx';
 import type { ModeratedUser } from '../evidence/fragments.generated.ts';
 import { setModeratorMutation, giveResetLinkMutation } from './operations.generated.ts';
 
-export function Account({
+export function AccountActions({
   person,
   isOperator,
   reload,
@@ -23,12 +23,12 @@ export function Account({
   const { handle, role, suspended } = person;
   const [link, setLink] = useState<string>();
   const makeLink = async () => {
-    const made = await withProof(() => send(giveResetLinkMutation, { input: { handle } }));
+    const made = await withReauthentication(() => send(giveResetLinkMutation, { input: { handle } }));
     setLink(made?.url ?? undefined);
     await reload();
   };
   const setRole = () =>
-    mutate(setModeratorMutation, { handle, moderator: role === null }).then(reload, (error: Error) => say(error.message));
+    mutate(setModeratorMutation, { handle, moderator: role === null }).then(reload, (error: Error) => showToast(error.message));
   return (
     <div class="mod-row mod-foot">
       {role === null && !suspended && (

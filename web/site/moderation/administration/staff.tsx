@@ -4,14 +4,14 @@ import { Form } from '../../../ui/form.tsx';
 import { HandleField } from '../../../ui/handle-field.tsx';
 import { isViewer } from '../../model/viewer.ts';
 import { go } from '../../navigation/router.ts';
-import { Asked } from '../../components/query.tsx';
+import { Query } from '../../components/query.tsx';
 import { casePath, role } from '../../identity/roles/role.ts';
-import { Who } from '../evidence/evidence.tsx';
+import { UserSummary } from '../evidence/evidence.tsx';
 import { staffQuery } from './operations.generated.ts';
 
-export function People() {
+export function Staff() {
   return (
-    <Asked query={staffQuery} forbidden={t('This page is for moderators')}>
+    <Query query={staffQuery} forbidden={t('This page is for moderators')}>
       {({ moderation: { staff } }) => (
         <>
           <Form submit={t('Look up')} onSubmit={async ({ handle = '' }) => go(casePath(handle.trim()))}>
@@ -21,11 +21,11 @@ export function People() {
           {role.value === 'OPERATOR' && <p class="mod-meta">{t('To make somebody a moderator, look them up.')}</p>}
           {staff.map((person) => (
             <a key={person.handle} class="card" href={to(isViewer(person.handle) ? '/standing' : casePath(person.handle))}>
-              <Who person={person} />
+              <UserSummary person={person} />
             </a>
           ))}
         </>
       )}
-    </Asked>
+    </Query>
   );
 }

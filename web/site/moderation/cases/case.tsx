@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { to } from '../../../base/urls.ts';
-import { ask } from '../../../base/api.ts';
+import { execute } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { fullTime, Time } from '../../../ui/time.tsx';
@@ -8,13 +8,13 @@ import { mutate } from '../../model/mutate.ts';
 import { isViewer } from '../../model/viewer.ts';
 import { Head } from '../../components/head.tsx';
 import { Empty } from '../../components/empty.tsx';
-import { Asked } from '../../components/query.tsx';
+import { Query } from '../../components/query.tsx';
 import type { Reload } from '../../components/query.tsx';
 import { Decide } from '../decisions/decide.tsx';
-import { Handle, Words, WordsField } from '../evidence/text.tsx';
-import { Quoted, Who } from '../evidence/evidence.tsx';
+import { Handle, PlainText, WordsField } from '../evidence/text.tsx';
+import { PostEvidence, UserSummary } from '../evidence/evidence.tsx';
 import { RecordEntry } from '../record/entry.tsx';
-import { Account } from '../administration/account-actions.tsx';
+import { AccountActions } from '../administration/account-actions.tsx';
 import type { Case } from './operations.generated.ts';
 import { makeNoteMutation, lookAtCaseMutation, caseQuery } from './operations.generated.ts';
 
@@ -29,7 +29,7 @@ export function CasePage({ handle, postId }: Named) {
   return (
     <>
       <Head title={t('Moderation')} hasBack />
-      <Asked query={caseQuery} forbidden={t('This page is for moderators')} variables={{ handle, postId }}>
+      <Query query={caseQuery} forbidden={t('This page is for moderators')} variables={{ handle, postId }}>
         {({ viewerRole, about, moderation: { case: found } }, reload) =>
           found === null ? (
             <Empty title={missing} />
@@ -44,11 +44,11 @@ export function CasePage({ handle, postId }: Named) {
               )}
               <Reports title={t('Other reports')} reports={found.otherReports} />
               <History person={found.person} reload={reload} />
-              {!found.person.deleted && <Account person={found.person} isOperator={viewerRole === 'OPERATOR'} reload={reload} />}
+              {!found.person.deleted && <AccountActions person={found.person} isOperator={viewerRole === 'OPERATOR'} reload={reload} />}
             </div>
           )
         }
-      </Asked>
+      </Query>
     </>
   );
 }
@@ -58,26 +58,26 @@ function Reported({ person, post, above, quoted, profiles, reports }: Case) {
   return (
     <>
       <a href={to(`/@${person.handle}`)}>
-        <Who person={person} />
+        <UserSummary person={person} />
       </a>
       <p class="mod-meta">
         {t('Account opened: {time}', { time: fullTime(person.createdAt) })}
         {strikes.length > 0 && <span class="mod-tag grave">{t('Earlier measures: {count}', { count: strikes.length })}</span>}
       </p>
       {above.map((each) => (
-        <Quoted key={each.postId} post={each} />
+        <PostEvidence key={each.postId} post={each} />
       ))}
       {post && (
         <div class="mod-reported">
-          <Quoted post={post} />
+          <PostEvidence post={post} />
         </div>
       )}
       {post?.isQuote && <p class="mod-meta">{quoted ? t('Quoted post') : t('The quoted post is not available.')}</p>}
-      {quoted && <Quoted post={quoted} />}
+      {quoted && <PostEvidence post={quoted} />}
       {profiles.map((profile, index) => (
         <blockquote key={index} class="mod-quote">
           <p class="mod-meta">{t('The profile as it was reported')}</p>
-          <Words text={`${profile.name}\n${profile.bio}`} />
+          <PlainText text={`${profile.name}\n${profile.bio}`} />
           <Pictures {...profile} />
         </blockquote>
       ))}
@@ -111,7 +111,7 @@ function Reports({ title, reports }: { readonly title: string; readonly reports:
           <p class="mod-meta">
             {by ? <Handle of={by} /> : t('Account deleted')} <Time at={at} />
           </p>
-          <Words text={reason} />
+          <PlainText text={reason} />
         </div>
       ))}
     </>
@@ -123,7 +123,7 @@ function AlsoLooking(named: Named) {
   useEffect(() => {
     const look = () => {
       if (!document.hidden)
-        ask(lookAtCaseMutation, named).then(
+        execute(lookAtCaseMutation, named).then(
           ({ lookAtCase }) => setOthers(lookAtCase),
           () => undefined,
         );

@@ -1,22 +1,22 @@
 import { to } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Head } from '../../components/head.tsx';
-import { go, place } from '../../navigation/router.ts';
+import { go, route } from '../../navigation/router.ts';
 import { CasePage } from './case.tsx';
 import { role } from '../../identity/roles/role.ts';
 import { Queue } from './queue.tsx';
 import { RecordPage } from '../record/page.tsx';
-import { People } from '../administration/staff.tsx';
+import { Staff } from '../administration/staff.tsx';
 
 const tabs = [
   { path: '/moderation', name: 'Queue', View: Queue },
   { path: '/moderation/record', name: 'Record', View: RecordPage },
-  { path: '/moderation/people', name: 'People', View: People },
+  { path: '/moderation/people', name: 'People', View: Staff },
 ] as const;
 
 /** Where moderators work. */
-export function Desk() {
-  const { path, query, key } = place.value;
+export function ModerationPage() {
+  const { path, query, key } = route.value;
   if (path === '/moderation/case') return <CasePage key={key} handle={query.get('handle') ?? ''} postId={query.get('post')} />;
   const chosen = tabs.find((tab) => tab.path === path) ?? tabs[0];
   return (

@@ -3,12 +3,12 @@ import { to } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Time } from '../../../ui/time.tsx';
 import { Empty } from '../../components/empty.tsx';
-import { Asked } from '../../components/query.tsx';
+import { Query } from '../../components/query.tsx';
 import type { Reload } from '../../components/query.tsx';
 import { casePath } from '../../identity/roles/role.ts';
 import { waiting } from '../account-status/live.ts';
-import { Handle, Words } from '../evidence/text.tsx';
-import { Who } from '../evidence/evidence.tsx';
+import { Handle, PlainText } from '../evidence/text.tsx';
+import { UserSummary } from '../evidence/evidence.tsx';
 import { AppealCard } from '../decisions/appeal-card.tsx';
 import type { QueuedCase, QueueQuery } from './operations.generated.ts';
 import { queueQuery } from './operations.generated.ts';
@@ -17,9 +17,9 @@ type Application = QueueQuery['applications'][number];
 
 export function Queue() {
   return (
-    <Asked query={queueQuery} forbidden={t('This page is for moderators')}>
+    <Query query={queueQuery} forbidden={t('This page is for moderators')}>
       {(data, reload) => <Lists {...data} reload={reload} />}
-    </Asked>
+    </Query>
   );
 }
 
@@ -51,10 +51,10 @@ function CaseCard({ person, post, reports }: QueuedCase) {
   const [first] = reports;
   return (
     <a class="card mod-card" href={to(casePath(person.handle, post?.postId))}>
-      <Who person={person} />
+      <UserSummary person={person} />
       {post && (
         <div class="mod-quote">
-          <Words text={post.text || t('Pictures: {count}', { count: post.pictures.length })} />
+          <PlainText text={post.text || t('Pictures: {count}', { count: post.pictures.length })} />
         </div>
       )}
       <p class="mod-meta">
@@ -62,7 +62,7 @@ function CaseCard({ person, post, reports }: QueuedCase) {
         {post?.isMessage && <span class="mod-tag">{t('Private message')}</span>}
         {first && <Time at={first.at} />}
       </p>
-      <Words text={first?.reason ?? ''} />
+      <PlainText text={first?.reason ?? ''} />
     </a>
   );
 }
@@ -73,7 +73,7 @@ function ApplicationCard({ handle, reason, createdAt }: Application) {
       <p class="mod-meta">
         <span class="mod-tag">{t('Request to join')}</span> <Handle of={handle} /> <Time at={createdAt} />
       </p>
-      <Words text={reason} />
+      <PlainText text={reason} />
     </a>
   );
 }

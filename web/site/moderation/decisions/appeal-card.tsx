@@ -5,12 +5,12 @@ import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { Time } from '../../../ui/time.tsx';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import type { Reload } from '../../components/query.tsx';
 import { casePath } from '../../identity/roles/role.ts';
 import { RecordEntry } from '../record/entry.tsx';
-import { Words, WordsField } from '../evidence/text.tsx';
+import { PlainText, WordsField } from '../evidence/text.tsx';
 import type { Appeal } from './operations.generated.ts';
 import type { FormValues } from '../../../ui/form.tsx';
 import { answerAppealMutation } from './operations.generated.ts';
@@ -22,10 +22,10 @@ export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readon
     if (decisionId === null || granted === undefined) return;
     try {
       await mutate(answerAppealMutation, { handle, decisionId, granted, words });
-      say(granted ? t('Decision taken back') : t('Decision kept'));
+      showToast(granted ? t('Decision taken back') : t('Decision kept'));
     } catch (error) {
       if ((error as ApiError).code !== 'already-decided') throw error;
-      say((error as ApiError).message, { text: t('History'), href: to(casePath(handle)) });
+      showToast((error as ApiError).message, { text: t('History'), href: to(casePath(handle)) });
     }
     setGranted(undefined);
     await reload();
@@ -35,7 +35,7 @@ export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readon
     <RecordEntry entry={{ ...appeal.decision, appeal: null }} where="record">
       <div class="mod-hint">
         <b>{t('Appeal')}</b> · <Time at={appeal.at} />
-        <Words text={appeal.words} />
+        <PlainText text={appeal.words} />
       </div>
       {appeal.viewerMayDecide ? (
         <div class="mod-row">

@@ -3,7 +3,7 @@ import { headlineOf } from '../../../../src/i18n/moderation.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { locale, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { go } from '../../navigation/router.ts';
 import type { Reload } from '../../components/query.tsx';
@@ -51,7 +51,7 @@ export function Decide({ found, rules, reload }: { readonly found: Case; readonl
       if ((error as ApiError).code === 'already-decided') await reload();
       throw error;
     }
-    say(headlineOf({ kind: 'DECISION', measures, post }, t));
+    showToast(headlineOf({ kind: 'DECISION', measures, post }, t));
     go('/moderation', { replace: true });
   };
   const verbOf = (measure: Measure) => t(measure === 'DELETE' && post?.isMessage ? 'Delete the message' : verbs[measure]);

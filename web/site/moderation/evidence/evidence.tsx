@@ -2,10 +2,10 @@ import { to } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Avatar } from '../../../ui/avatar.tsx';
 import { fullTime, Time } from '../../../ui/time.tsx';
-import { Handle, Words } from './text.tsx';
+import { Handle, PlainText } from './text.tsx';
 import type { ModeratedUser, Evidence } from './fragments.generated.ts';
 
-export function Who({ person }: { readonly person: ModeratedUser }) {
+export function UserSummary({ person }: { readonly person: ModeratedUser }) {
   const { handle, name, role, limited, suspended, deleted } = person;
   return (
     <div class="mod-who">
@@ -22,7 +22,7 @@ export function Who({ person }: { readonly person: ModeratedUser }) {
 }
 
 /** Plain text, since links in it may be what is wrong. Pictures wait until one wants to see them. */
-export function Quoted({ post }: { readonly post: Evidence }) {
+export function PostEvidence({ post }: { readonly post: Evidence }) {
   return (
     <blockquote class="mod-quote">
       <p class="mod-meta">
@@ -31,12 +31,12 @@ export function Quoted({ post }: { readonly post: Evidence }) {
         {post.deleted && <span class="mod-tag grave">{post.isMessage ? t('Message deleted') : t('Post deleted')}</span>}
         {post.url && <a href={to(post.url.slice(post.url.lastIndexOf('/@')))}>{t('View post')}</a>}
       </p>
-      <Words text={[post.contentWarning, post.text].filter(Boolean).join('\n')} />
+      <PlainText text={[post.contentWarning, post.text].filter(Boolean).join('\n')} />
       {post.edits.length > 0 && (
         <details>
           <summary>{t('Versions')}</summary>
           {post.edits.map(({ text, contentWarning, createdAt }, at) => (
-            <Words key={at} text={[fullTime(createdAt), contentWarning, text].filter(Boolean).join('\n')} />
+            <PlainText key={at} text={[fullTime(createdAt), contentWarning, text].filter(Boolean).join('\n')} />
           ))}
         </details>
       )}

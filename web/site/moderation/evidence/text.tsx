@@ -8,7 +8,7 @@ export function Handle({ of }: { readonly of: string }) {
   );
 }
 
-export function Words({ text }: { readonly text: string }) {
+export function PlainText({ text }: { readonly text: string }) {
   return text === '' ? null : (
     <p class="mod-words" dir="auto">
       {text}

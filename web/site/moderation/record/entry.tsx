@@ -5,8 +5,8 @@ import { rich, t } from '../../../base/texts.ts';
 import { fullTime, Time } from '../../../ui/time.tsx';
 import { isViewer } from '../../model/viewer.ts';
 import { casePath } from '../../identity/roles/role.ts';
-import { Handle, Words } from '../evidence/text.tsx';
-import { Quoted } from '../evidence/evidence.tsx';
+import { Handle, PlainText } from '../evidence/text.tsx';
+import { PostEvidence } from '../evidence/evidence.tsx';
 import type { Entry } from './operations.generated.ts';
 
 interface EntryProps {
@@ -37,10 +37,10 @@ export function RecordEntry({ entry, where, children }: EntryProps) {
         </p>
       </header>
       {rule && <p>{rich('Rule: {rule}', { rule: <bdi>{rule}</bdi> })}</p>}
-      <Words text={entry.words} />
+      <PlainText text={entry.words} />
       {entry.people !== null && <p>{t('People: {count}', { count: entry.people })}</p>}
       {until && <p class="mod-meta">{t('Until {time}', { time: fullTime(until) })}</p>}
-      {post && <Quoted post={post} />}
+      {post && <PostEvidence post={post} />}
       {children}
     </article>
   );

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Empty } from '../../components/empty.tsx';
-import { Asked } from '../../components/query.tsx';
+import { Query } from '../../components/query.tsx';
 import { RecordEntry } from './entry.tsx';
 import { recordQuery } from './operations.generated.ts';
 
@@ -10,7 +10,7 @@ const recordPageSize = 30;
 export function RecordPage({ after }: { readonly after?: string }) {
   const [goesOn, setGoesOn] = useState(false);
   return (
-    <Asked query={recordQuery} forbidden={t('This page is for moderators')} variables={{ first: recordPageSize, after }}>
+    <Query query={recordQuery} forbidden={t('This page is for moderators')} variables={{ first: recordPageSize, after }}>
       {({ moderation: { record } }) => (
         <>
           {record.length === 0 && !after && <Empty title={t('Nothing so far')} />}
@@ -25,6 +25,6 @@ export function RecordPage({ after }: { readonly after?: string }) {
           )}
         </>
       )}
-    </Asked>
+    </Query>
   );
 }

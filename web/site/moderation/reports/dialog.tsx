@@ -1,22 +1,22 @@
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
-import { say } from '../../../ui/toast.tsx';
+import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { neverSuggest } from './reported-users.ts';
-import { reporting } from '../../model/report-target.ts';
+import { pendingReport } from '../../model/report-target.ts';
 import type { FormValues } from '../../../ui/form.tsx';
 import { reportMutation } from './operations.generated.ts';
 
 export function ReportDialog() {
-  const { value } = reporting;
+  const { value } = pendingReport;
   if (!value) return null;
-  const close = () => (reporting.value = null);
+  const close = () => (pendingReport.value = null);
   const send = async ({ reason = '' }: FormValues) => {
     await mutate(reportMutation, { ...value.about, reason });
     neverSuggest('messageId' in value.about ? { handle: value.about.author } : value.about);
     close();
-    say(t('Thank you. Those who run this place will look at it.'));
+    showToast(t('Thank you. Those who run this place will look at it.'));
   };
   return (
     <Dialog title={value.title} onClose={close}>

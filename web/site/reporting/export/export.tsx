@@ -29,11 +29,13 @@ export function ExportData() {
 
 /** Not by a link, which would carry a secret into the logs of proxies. */
 async function download(): Promise<Blob> {
-  const asking = token.peek();
-  const answer = await fetch(`${to('/export')}?language=${language}`, { headers: { authorization: `Bearer ${asking}` } }).catch(brokeOff);
-  if (answer.ok) return answer.blob().catch(brokeOff);
-  if (answer.status === 401) sessionEnded(asking);
-  const { error } = (await answer.json().catch(brokeOff)) as { error?: { code: string; message?: string } };
+  const requestToken = token.peek();
+  const response = await fetch(`${to('/export')}?language=${language}`, { headers: { authorization: `Bearer ${requestToken}` } }).catch(
+    brokeOff,
+  );
+  if (response.ok) return response.blob().catch(brokeOff);
+  if (response.status === 401) sessionEnded(requestToken);
+  const { error } = (await response.json().catch(brokeOff)) as { error?: { code: string; message?: string } };
   if (!error?.message) brokeOff();
   throw new ApiError(error.message, error.code);
 }

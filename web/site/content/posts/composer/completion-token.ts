@@ -1,7 +1,7 @@
 import { textParts } from '../../../../../src/text/text-parts.ts';
 
 /** A mention, hashtag or name of an emoji that is being typed. */
-export interface Begun {
+export interface CompletionToken {
   readonly sign: '@' | '#' | ':';
   /** Between the sign and the caret. */
   readonly typed: string;
@@ -14,11 +14,11 @@ const mentionOrTag = /[@#\uff20\uff03][\p{L}\p{M}\p{N}_]{0,100}$/u;
 /** Neither "12:30" nor ":D" nor ":-D". */
 const emoji = /(?<![\p{Cased}\p{N}:/]):(?:[\w+][\w-]{1,40}|-1)$/u;
 
-export function begunAt(text: string, caret: number): Begun | undefined {
+export function completionTokenAt(text: string, caret: number): CompletionToken | undefined {
   const before = text.slice(0, caret);
   const found = mentionOrTag.exec(before) ?? emoji.exec(before);
   if (!found) return undefined;
-  const sign = found[0][0]!.normalize('NFKC') as Begun['sign'];
+  const sign = found[0][0]!.normalize('NFKC') as CompletionToken['sign'];
   // Would it count there? Not in a link or an address of e-mail.
   const { type } = textParts(`${text.slice(0, found.index)}${sign}a`).at(-1)!;
   if (type === 'link' || (type === 'text' && sign !== ':')) return undefined;

@@ -1,26 +1,26 @@
 import type { RefObject } from 'preact';
 import { useEffect, useId, useLayoutEffect, useState } from 'preact/hooks';
 import { t } from '../../../../base/texts.ts';
-import { Face } from '../../../components/user-avatar.tsx';
-import { begunAt } from './completion-token.ts';
-import type { Begun } from './completion-token.ts';
-import { findOffers } from './completion-options.ts';
-import type { Offer } from './completion-options.ts';
+import { UserAvatar } from '../../../components/user-avatar.tsx';
+import { completionTokenAt } from './completion-token.ts';
+import type { CompletionToken } from './completion-token.ts';
+import { findCompletions } from './completion-options.ts';
+import type { Completion } from './completion-options.ts';
 
 /** Who types fast asks once. */
 const pauseMs = 80;
 
 /** Completes what is typed in `field`, which takes `attributes` and calls `onTyped`. The focus never leaves it. */
-export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text: string, answered: string | undefined) {
+export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text: string, parentId: string | undefined) {
   const id = useId();
-  const [begun, setBegun] = useState<Begun>();
-  const [offers, setOffers] = useState<readonly Offer[]>([]);
+  const [begun, setBegun] = useState<CompletionToken>();
+  const [offers, setOffers] = useState<readonly Completion[]>([]);
   /** By its text, since a late answer may change the order. */
   const [chosen, setChosen] = useState<string>();
   const at = offers.findIndex((offer) => offer.text === chosen);
-  const atCaret = () => begunAt(field.current!.value, field.current!.selectionEnd);
+  const atCaret = () => completionTokenAt(field.current!.value, field.current!.selectionEnd);
 
-  const begin = (next?: Begun) => {
+  const begin = (next?: CompletionToken) => {
     if (!next || next.from !== begun?.from || next.sign !== begun.sign) setOffers([]);
     setBegun(next);
     setChosen(undefined);
@@ -31,20 +31,20 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
   useLayoutEffect(closeIfLeft, [text]);
   useLayoutEffect(() => {
     if (!begun) return undefined;
-    const asking = new AbortController();
+    const request = new AbortController();
     const timer = setTimeout(async () => {
       // One can write without offers.
-      const found = await findOffers(begun, answered, asking.signal).catch(() => []);
-      if (!asking.signal.aborted) setOffers(found);
+      const found = await findCompletions(begun, parentId, request.signal).catch(() => []);
+      if (!request.signal.aborted) setOffers(found);
     }, pauseMs);
     return () => {
       clearTimeout(timer);
-      asking.abort();
+      request.abort();
     };
   }, [begun]);
   useEffect(() => void document.getElementById(`${id}-${Math.max(at, 0)}`)?.scrollIntoView({ block: 'nearest' }), [at, offers.length]);
 
-  const take = (offer: Offer) => {
+  const take = (offer: Completion) => {
     const { from, to } = begun!;
     field.current!.setSelectionRange(from, text[to] === ' ' ? to + 1 : to);
     // Unlike `setRangeText`, this can be undone.
@@ -84,7 +84,7 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
           <div id={id} class="offers" role="listbox" aria-label={t('Suggestions')} onMouseDown={(event) => event.preventDefault()}>
             {offers.map((offer, index) => (
               <div key={offer.text} id={`${id}-${index}`} role="option" aria-selected={index === at} onClick={() => take(offer)}>
-                {offer.handle && <Face handle={offer.handle} size="s" />}
+                {offer.handle && <UserAvatar handle={offer.handle} size="s" />}
                 <bdi translate={false}>{offer.text}</bdi> <bdi>{offer.note}</bdi>
               </div>
             ))}

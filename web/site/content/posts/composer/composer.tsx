@@ -6,19 +6,19 @@ import { FurtherPosts } from './further-posts.tsx';
 import { excessAt } from './post-length.ts';
 import { TextField } from './text-field.tsx';
 import { attach } from '../../../instance/media/draft-pictures.ts';
-import { draftOf, keepDraft } from '../../../model/drafts.ts';
-import { post } from '../publish.ts';
+import { draftOf, saveDraft } from '../../../model/drafts.ts';
+import { publishDraft } from '../publish.ts';
 import type { Attachment } from '../../../model/drafts.ts';
 import { postOf } from '../../../model/posts.ts';
 import { viewer } from '../../../model/viewer.ts';
-import { isForFollowers, ReadersChoice, ReadersNote } from './visibility.tsx';
+import { isForFollowers, VisibilityPicker, VisibilityNote } from './visibility.tsx';
 import { Attachments, isPostable } from '../../../instance/media/attachments.tsx';
-import { Choose, takePasted, useDrop } from '../../../instance/media/file-picker.tsx';
-import { Face } from '../../../components/user-avatar.tsx';
-import { filledPoll, isFitPoll, PollOfDraft, PollToggle } from '../../polls/draft.tsx';
+import { FilePicker, takePasted, useDrop } from '../../../instance/media/file-picker.tsx';
+import { UserAvatar } from '../../../components/user-avatar.tsx';
+import { filledPoll, isValidPoll, PollOfDraft, PollToggle } from '../../polls/draft.tsx';
 import { QuoteOfDraft } from '../../quotes/draft.tsx';
-import { Addressees, RuleChoice, ruleSays } from '../../threads/audience.tsx';
-import { talkOf } from '../../threads/participation.ts';
+import { Addressees, ReplyControlPicker, replyControlLabels } from '../../threads/audience.tsx';
+import { participationOf } from '../../threads/participation.ts';
 import { languageOf } from './language.ts';
 import './composer.css';
 
@@ -37,15 +37,15 @@ interface ComposerProps {
 export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = false, onPosted, onApart }: ComposerProps) {
   const { text, further = [], warning, isUnlisted, pictures = [], whoMayAnswer = 'EVERYBODY', without = [] } = draftOf(about);
   const { quote, poll } = draftOf(about);
-  const talk = inReplyTo === undefined ? undefined : talkOf(inReplyTo);
-  const isClosed = talk?.viewerMayAnswer === false;
+  const participation = inReplyTo === undefined ? undefined : participationOf(inReplyTo);
+  const isClosed = participation?.viewerMayAnswer === false;
   const isBegun = text.trim() !== '' || pictures.length > 0;
   const [leftOut, setLeftOut] = useState<string>();
   const form = useRef<HTMLFormElement>(null);
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
   const fits = [text, ...further].every((each) => excessAt(each) === undefined);
-  const canPost = isBegun && !isClosed && fits && pictures.every(isPostable) && (!poll || isFitPoll(poll));
+  const canPost = isBegun && !isClosed && fits && pictures.every(isPostable) && (!poll || isValidPoll(poll));
   const onFiles = (files: readonly File[]) => {
     setLeftOut(attach(about, files));
     if (!form.current!.contains(document.activeElement)) field.current?.focus();
@@ -53,7 +53,7 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
   const onPictures = (changed: readonly Attachment[]) => {
     if (changed.length < pictures.length) field.current?.focus({ preventScroll: true });
     setLeftOut(undefined);
-    keepDraft(about, { pictures: changed });
+    saveDraft(about, { pictures: changed });
   };
   const isDropping = useDrop(form, onFiles);
   useEffect(() => {
@@ -67,7 +67,7 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
     if (!canPost) return;
     setLeftOut(undefined);
     const language = languageOf(text, navigator.languages);
-    post(about, {
+    publishDraft(about, {
       text: text.trim(),
       visibility: isForFollowers(about) ? 'FOLLOWERS' : isUnlisted ? 'UNLISTED' : 'PUBLIC',
       ...(inReplyTo !== undefined && { inReplyTo }),
@@ -100,10 +100,10 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
   };
   const toggleWarning = () => {
     field.current?.focus();
-    keepDraft(about, { warning: warning === null ? '' : null });
+    saveDraft(about, { warning: warning === null ? '' : null });
   };
-  const answered = inReplyTo === undefined ? null : postOf(inReplyTo).value;
-  const label = answered ? t('Reply to {name}', { name: answered.author.name }) : t('What is going on?');
+  const parent = inReplyTo === undefined ? null : postOf(inReplyTo).value;
+  const label = parent ? t('Reply to {name}', { name: parent.author.name }) : t('What is going on?');
   return (
     <form
       class="composer"
@@ -114,7 +114,7 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
       onPaste={(event) => takePasted(event, onFiles)}
     >
       {isDropping && <p class="composer-drop">{t('Drop pictures to add them')}</p>}
-      <Face handle={viewer.value?.handle ?? ''} />
+      <UserAvatar handle={viewer.value?.handle ?? ''} />
       <div>
         {warning !== null && (
           <input
@@ -125,7 +125,7 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
             aria-label={t('Content warning')}
             placeholder={t('What should people know before they read?')}
             value={warning}
-            onInput={(event) => keepDraft(about, { warning: event.currentTarget.value })}
+            onInput={(event) => saveDraft(about, { warning: event.currentTarget.value })}
           />
         )}
         <TextField
@@ -134,7 +134,7 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
           describedBy={`${id}-left`}
           inReplyTo={inReplyTo}
           text={text}
-          onText={(typed) => keepDraft(about, { text: typed })}
+          onText={(typed) => saveDraft(about, { text: typed })}
         />
         <Attachments pictures={pictures} onChange={onPictures} />
         {leftOut && (
@@ -149,7 +149,7 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
         {isClosed && (
           <p class="answers-closed">
             <span class="wrong" role="alert">
-              {ruleSays[talk.whoMayAnswer]}
+              {replyControlLabels[participation.whoMayAnswer]}
             </span>
             {isBegun && (
               <button class="button small" type="button" onClick={() => onApart?.(about)}>
@@ -159,30 +159,30 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
           </p>
         )}
         <footer>
-          <Choose class="round-button" label={t('Add pictures')} from="many" onFiles={onFiles}>
+          <FilePicker class="round-button" label={t('Add pictures')} from="many" onFiles={onFiles}>
             <Icon name="picture" />
-          </Choose>
-          <Choose class="round-button composer-camera" label={t('Take a picture')} from="camera" onFiles={onFiles}>
+          </FilePicker>
+          <FilePicker class="round-button composer-camera" label={t('Take a picture')} from="camera" onFiles={onFiles}>
             <Icon name="camera" />
-          </Choose>
+          </FilePicker>
           <PollToggle about={about} />
           <Toggle icon="warning" label={t('Content warning')} isOn={warning !== null} onClick={toggleWarning} />
           <Toggle
             icon="quiet"
             label={t('Unlisted: not in public lists')}
             isOn={isUnlisted}
-            onClick={() => keepDraft(about, { isUnlisted: !isUnlisted })}
+            onClick={() => saveDraft(about, { isUnlisted: !isUnlisted })}
           />
           <Counter id={`${id}-left`} text={text} />
           <button class="button main small" type="submit" aria-disabled={!canPost}>
             {further.length > 0 ? t('Post all') : inReplyTo === undefined ? t('Post') : t('Reply')}
           </button>
         </footer>
-        <ReadersChoice about={about} />
+        <VisibilityPicker about={about} />
         {inReplyTo === undefined && (isBegun || whoMayAnswer !== 'EVERYBODY') && (
-          <RuleChoice rule={whoMayAnswer} onChange={(rule) => keepDraft(about, { whoMayAnswer: rule })} />
+          <ReplyControlPicker rule={whoMayAnswer} onChange={(rule) => saveDraft(about, { whoMayAnswer: rule })} />
         )}
-        <ReadersNote about={about} />
+        <VisibilityNote about={about} />
       </div>
     </form>
   );

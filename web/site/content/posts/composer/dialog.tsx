@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { t } from '../../../../base/texts.ts';
 import { Dialog } from '../../../../ui/dialog.tsx';
-import { isThere, postOf } from '../../../model/posts.ts';
+import { refreshPost, postOf } from '../../../model/posts.ts';
 import { Composer } from './composer.tsx';
 import { PostText } from '../post-text.tsx';
 import { writeApart, writing } from './open.ts';
@@ -10,7 +10,7 @@ export function WritingDialog() {
   if (!writing.value) return null;
   const { to, about } = writing.value;
   const close = () => (writing.value = null);
-  if (to !== undefined) return <Answer to={to} about={about} onClose={close} />;
+  if (to !== undefined) return <ReplyDialog to={to} about={about} onClose={close} />;
   return (
     <Dialog title={t('Write a post')} onClose={close}>
       <Composer about={about} isFocused onPosted={close} />
@@ -18,17 +18,17 @@ export function WritingDialog() {
   );
 }
 
-interface AnswerProps {
+interface ReplyDialogProps {
   readonly to: string;
   readonly about: string | undefined;
   readonly onClose: () => void;
 }
 
-function Answer({ to, about, onClose }: AnswerProps) {
+function ReplyDialog({ to, about, onClose }: ReplyDialogProps) {
   const [isGone, setGone] = useState(false);
   useEffect(() => {
     // Refused, perhaps because what it answers is no longer there. Nor may it be known yet, after a reload.
-    if (about !== undefined) void isThere(to).then((isFound) => setGone(!isFound));
+    if (about !== undefined) void refreshPost(to).then((isFound) => setGone(!isFound));
   }, [to, about]);
   const post = postOf(to).value;
   if (isGone) {

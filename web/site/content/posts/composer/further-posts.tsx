@@ -1,6 +1,6 @@
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../../../../base/texts.ts';
-import { draftOf, keepDraft } from '../../../model/drafts.ts';
+import { draftOf, saveDraft } from '../../../model/drafts.ts';
 import { Counter } from './counter.tsx';
 import { excessAt, splitIntoPosts } from './post-length.ts';
 import { TextField } from './text-field.tsx';
@@ -21,7 +21,7 @@ export function FurtherPosts({ about, inReplyTo }: { readonly about: string; rea
     field?.setSelectionRange(caret.at, caret.at);
   }, [caret]);
 
-  const keep = ([first = '', ...others]: readonly string[]) => keepDraft(about, { text: first, further: others });
+  const keep = ([first = '', ...others]: readonly string[]) => saveDraft(about, { text: first, further: others });
   const cut = () => {
     const all = fields();
     const field = all.find((each) => each === document.activeElement) ?? all.at(-1)!;

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
-import { draftOf, isEmpty, keepDraft } from '../../../model/drafts.ts';
-import { rewrite } from '../../../model/outbox.ts';
-import type { Letter } from '../../../model/outbox.ts';
+import { draftOf, isEmpty, saveDraft } from '../../../model/drafts.ts';
+import { restoreDraft } from '../../../model/outbox.ts';
+import type { PendingPost } from '../../../model/outbox.ts';
 import { postOf } from '../../../model/posts.ts';
 import { viewer } from '../../../model/viewer.ts';
 import { go } from '../../../navigation/router.ts';
@@ -25,14 +25,14 @@ export function write(to?: string): void {
 export function writeQuote(quote: string): void {
   const about = `quote ${quote}`;
   // A public quote would carry an unlisted post into the public timeline.
-  keepDraft(about, { quote, ...(isEmpty(draftOf(about)) && { isUnlisted: postOf(quote).peek()?.visibility === 'UNLISTED' }) });
+  saveDraft(about, { quote, ...(isEmpty(draftOf(about)) && { isUnlisted: postOf(quote).peek()?.visibility === 'UNLISTED' }) });
   writing.value = { about };
 }
 
 /** Opens it with what was refused. */
-export function writeAgain(letter: Letter): void {
-  rewrite(letter);
-  writing.value = { to: letter.input.inReplyTo ?? undefined, about: letter.commandId };
+export function writeAgain(pending: PendingPost): void {
+  restoreDraft(pending);
+  writing.value = { to: pending.input.inReplyTo ?? undefined, about: pending.commandId };
 }
 
 /** Opens it with the draft of an answer, for a post that answers nothing. */

@@ -1,34 +1,34 @@
 import { t } from '../../../../base/texts.ts';
 import { draftOf, isEmpty } from '../../../model/drafts.ts';
-import { holdBack, outbox, throwAway } from '../../../model/outbox.ts';
+import { markFailed, outbox, discardDraft } from '../../../model/outbox.ts';
 import { inputOf } from '../publish.ts';
-import type { Letter } from '../../../model/outbox.ts';
+import type { PendingPost } from '../../../model/outbox.ts';
 import { uploadOf } from '../../../instance/media/uploads.ts';
 import { Thumbnail } from '../../../instance/media/attachments.tsx';
-import { Face } from '../../../components/user-avatar.tsx';
+import { UserAvatar } from '../../../components/user-avatar.tsx';
 import { writeAgain } from './open.ts';
 
 /** What is written and not posted yet. `about`: answers to these posts alone. */
 export function Outbox({ about }: { readonly about?: readonly string[] }) {
-  const letters = outbox.value.filter(({ input }) => about === undefined || about.includes(input.inReplyTo!));
+  const pendingPosts = outbox.value.filter(({ input }) => about === undefined || about.includes(input.inReplyTo!));
   return (
     <>
-      {letters.map((letter) => (
-        <Waiting key={letter.commandId} letter={letter} />
+      {pendingPosts.map((pending) => (
+        <Waiting key={pending.commandId} pending={pending} />
       ))}
     </>
   );
 }
 
-function Waiting({ letter }: { readonly letter: Letter }) {
-  const { commandId, author, input, refusal } = letter;
+function Waiting({ pending }: { readonly pending: PendingPost }) {
+  const { commandId, author, input, refusal } = pending;
   const draft = draftOf(commandId);
-  const { text, pictures = [] } = isEmpty(draft) ? { ...letter, ...input } : draft;
-  const further = (isEmpty(draft) ? letter.further?.map((next) => next.text) : draft.further) ?? [];
+  const { text, pictures = [] } = isEmpty(draft) ? { ...pending, ...input } : draft;
+  const further = (isEmpty(draft) ? pending.further?.map((next) => next.text) : draft.further) ?? [];
   const delay = pictures.map(({ key }) => uploadOf(key)).find((upload) => upload.state === 'waiting');
   return (
     <article class={`post waiting${refusal === undefined ? '' : ' refused'}`}>
-      <Face handle={author} />
+      <UserAvatar handle={author} />
       <div>
         <p class="post-text" dir="auto">
           {[text, ...further].join('\n\n')}
@@ -42,17 +42,17 @@ function Waiting({ letter }: { readonly letter: Letter }) {
         )}
         <p class="waiting-why" role="status">
           <span>{refusal ?? (delay ? `${delay.why} ${t('Trying again …')}` : t('Sending …'))}</span>
-          {refusal === undefined && !inputOf(letter) && (
-            <button class="button small" type="button" onClick={() => holdBack(letter, t('Not posted.'))}>
+          {refusal === undefined && !inputOf(pending) && (
+            <button class="button small" type="button" onClick={() => markFailed(pending, t('Not posted.'))}>
               {t('Stop')}
             </button>
           )}
           {refusal !== undefined && (
             <>
-              <button class="button small" type="button" onClick={() => writeAgain(letter)}>
+              <button class="button small" type="button" onClick={() => writeAgain(pending)}>
                 {t('Edit')}
               </button>
-              <button class="button small" type="button" onClick={() => throwAway(commandId)}>
+              <button class="button small" type="button" onClick={() => discardDraft(commandId)}>
                 {t('Delete')}
               </button>
             </>

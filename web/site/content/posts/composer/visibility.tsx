@@ -1,6 +1,6 @@
 import { useEffect } from 'preact/hooks';
 import { t } from '../../../../base/texts.ts';
-import { draftOf, isEmpty, keepDraft } from '../../../model/drafts.ts';
+import { draftOf, isEmpty, saveDraft } from '../../../model/drafts.ts';
 import { postOf } from '../../../model/posts.ts';
 import { viewer } from '../../../model/viewer.ts';
 import './visibility.css';
@@ -11,18 +11,18 @@ export function isForFollowers(about: string): boolean {
 }
 
 /** Who may read the draft `about`. */
-export function ReadersChoice({ about }: { readonly about: string }) {
+export function VisibilityPicker({ about }: { readonly about: string }) {
   const isClosed = isForFollowers(about);
   const isBegun = !isEmpty(draftOf(about));
   // What was begun for followers stays so, also when what it answers goes.
-  useEffect(() => void (isClosed && isBegun && keepDraft(about, { isForFollowers: true })), [about, isClosed, isBegun]);
+  useEffect(() => void (isClosed && isBegun && saveDraft(about, { isForFollowers: true })), [about, isClosed, isBegun]);
   if (!isBegun && !isClosed && draftOf(about).isForFollowers === undefined) return null;
   return (
     <select
       class={isClosed ? 'answer-rule readers closed' : 'answer-rule readers'}
       aria-label={t('Who may read')}
       value={isClosed ? 'FOLLOWERS' : 'PUBLIC'}
-      onChange={(event) => keepDraft(about, { isForFollowers: event.currentTarget.value === 'FOLLOWERS' })}
+      onChange={(event) => saveDraft(about, { isForFollowers: event.currentTarget.value === 'FOLLOWERS' })}
     >
       <option value="PUBLIC">{t('Everybody may read')}</option>
       <option value="FOLLOWERS">{t('Followers only')}</option>
@@ -30,7 +30,7 @@ export function ReadersChoice({ about }: { readonly about: string }) {
   );
 }
 
-export function ReadersNote({ about }: { readonly about: string }) {
+export function VisibilityNote({ about }: { readonly about: string }) {
   if (!isForFollowers(about) || isEmpty(draftOf(about))) return null;
   return (
     <p class="readers-note">

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { withAnswer, withoutIdle } from '../../../web/site/content/threads/reply-tree.ts';
+import { withReply, withoutIdle } from '../../../web/site/content/threads/reply-tree.ts';
 
 /** `a1` answers `a`. */
 const lineOf = (id: string) => ({ id, parentId: id.slice(0, -1) });
 const lines = (ids: string) => ids.split(' ').map(lineOf);
 
 test('a new answer stands behind the older ones to the same post, where a reload shows it', () => {
-  expect(withAnswer(lines('a a1 a1x a2 b'), lineOf('a3'))).toEqual(lines('a a1 a1x a2 a3 b'));
-  expect(withAnswer(lines('a b'), lineOf('a1'))).toEqual(lines('a a1 b'));
-  expect(withAnswer(lines('a a1'), lineOf('a1'))).toEqual(lines('a a1'));
-  expect(withAnswer(lines('b'), lineOf('a1'))).toEqual(lines('b'));
+  expect(withReply(lines('a a1 a1x a2 b'), lineOf('a3'))).toEqual(lines('a a1 a1x a2 a3 b'));
+  expect(withReply(lines('a b'), lineOf('a1'))).toEqual(lines('a a1 b'));
+  expect(withReply(lines('a a1'), lineOf('a1'))).toEqual(lines('a a1'));
+  expect(withReply(lines('b'), lineOf('a1'))).toEqual(lines('b'));
 });
 
 test('a line stays for what hangs below it', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { limits } from '../../../src/config/limits.ts';
-import { begunAt } from '../../../web/site/content/posts/composer/completion-token.ts';
+import { completionTokenAt } from '../../../web/site/content/posts/composer/completion-token.ts';
 import { excessAt, graphemesLeft, splitIntoPosts } from '../../../web/site/content/posts/composer/post-length.ts';
 
 test.each([
@@ -15,7 +15,7 @@ test.each([
   ]),
 ])('in "%s", what is completed is %s', (typed, replaced) => {
   const text = typed!.replace('|', '');
-  const begun = begunAt(text, typed!.indexOf('|'));
+  const begun = completionTokenAt(text, typed!.indexOf('|'));
   expect(begun && text.slice(begun.from, begun.to)).toBe(replaced);
 });
 
