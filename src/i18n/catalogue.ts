@@ -1,56 +1,62 @@
 import { aboutTexts } from './catalogue/about.ts';
 import { accountsTexts } from './catalogue/accounts.ts';
+import { appTexts } from './catalogue/app.ts';
+import { casesTexts } from './catalogue/cases.ts';
+import { composerTexts } from './catalogue/composer.ts';
+import { dashboardTexts } from './catalogue/dashboard.ts';
+import { directMessagesTexts } from './catalogue/direct-messages.ts';
+import { editsTexts } from './catalogue/edits.ts';
+import { emailTexts } from './catalogue/email.ts';
+import { errorsTexts } from './catalogue/errors.ts';
 import { exportTexts } from './catalogue/export.ts';
 import { filtersTexts } from './catalogue/filters.ts';
-import { registrationTexts } from './catalogue/registration.ts';
-import { editsTexts } from './catalogue/edits.ts';
-import { listsTexts } from './catalogue/lists.ts';
 import { followRequestsTexts } from './catalogue/follow-requests.ts';
-import { signInTexts } from './catalogue/sign-in.ts';
-import { emailTexts } from './catalogue/email.ts';
-import { directMessagesTexts } from './catalogue/direct-messages.ts';
-import { casesTexts } from './catalogue/cases.ts';
-import { moderationTexts } from './catalogue/moderation.ts';
-import { oauthTexts } from './catalogue/oauth.ts';
-import { notificationsTexts } from './catalogue/notifications.ts';
-import { relationshipsTexts } from './catalogue/relationships.ts';
-import { webPushTexts } from './catalogue/web-push.ts';
+import { listsTexts } from './catalogue/lists.ts';
 import { mediaTexts } from './catalogue/media.ts';
+import { moderationTexts } from './catalogue/moderation.ts';
+import { notificationsTexts } from './catalogue/notifications.ts';
+import { oauthTexts } from './catalogue/oauth.ts';
+import { pollsTexts } from './catalogue/polls.ts';
 import { postsTexts } from './catalogue/posts.ts';
-import { errorsTexts } from './catalogue/errors.ts';
-import { dashboardTexts } from './catalogue/dashboard.ts';
-import { appTexts } from './catalogue/app.ts';
+import { quotesTexts } from './catalogue/quotes.ts';
+import { rateLimitsTexts } from './catalogue/rate-limits.ts';
+import { registrationTexts } from './catalogue/registration.ts';
+import { relationshipsTexts } from './catalogue/relationships.ts';
+import { signInTexts } from './catalogue/sign-in.ts';
 import { threadsTexts } from './catalogue/threads.ts';
-import { composerTexts } from './catalogue/composer.ts';
+import { webPushTexts } from './catalogue/web-push.ts';
 import { fill } from './text.ts';
 import type { Language, Texts, Translation, ValuesOf } from './text.ts';
 
-/** All that pages, mails and pushes say, by subject. The translations were made by a model. */
+/** The texts of pages, emails and push notifications, by feature. The translations were made by a model. */
 export const catalogue = {
   ...aboutTexts,
   ...accountsTexts,
+  ...appTexts,
+  ...casesTexts,
+  ...composerTexts,
+  ...dashboardTexts,
+  ...directMessagesTexts,
+  ...editsTexts,
+  ...emailTexts,
+  ...errorsTexts,
   ...exportTexts,
   ...filtersTexts,
-  ...registrationTexts,
-  ...editsTexts,
-  ...listsTexts,
   ...followRequestsTexts,
-  ...signInTexts,
-  ...emailTexts,
-  ...directMessagesTexts,
-  ...moderationTexts,
-  ...casesTexts,
-  ...oauthTexts,
-  ...notificationsTexts,
-  ...relationshipsTexts,
-  ...webPushTexts,
+  ...listsTexts,
   ...mediaTexts,
+  ...moderationTexts,
+  ...notificationsTexts,
+  ...oauthTexts,
+  ...pollsTexts,
   ...postsTexts,
-  ...errorsTexts,
-  ...dashboardTexts,
-  ...appTexts,
+  ...quotesTexts,
+  ...rateLimitsTexts,
+  ...registrationTexts,
+  ...relationshipsTexts,
+  ...signInTexts,
   ...threadsTexts,
-  ...composerTexts,
+  ...webPushTexts,
 };
 
 export type Text = keyof typeof catalogue;

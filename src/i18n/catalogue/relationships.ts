@@ -277,4 +277,11 @@ export const relationshipsTexts = {
   },
   Muted: { de: 'Stummgeschaltet', es: 'Silenciados', fr: 'Masqués', ja: 'ミュート中', ar: 'المكتومون' },
   Blocked: { de: 'Blockiert', es: 'Bloqueados', fr: 'Bloqués', ja: 'ブロック中', ar: 'المحظورون' },
+  'Followed by {names}': {
+    de: 'Gefolgt von {names}',
+    es: 'Entre sus seguidores: {names}',
+    fr: 'Suivi par {names}',
+    ja: '{names}がフォロー中',
+    ar: 'يتابعه {names}',
+  },
 } satisfies Texts;
