@@ -6,12 +6,12 @@ import type { Operation, NoVariables } from './operation.ts';
 /** The token of the session; null when signed out. */
 export const token = stored<string | null>('token', null);
 
-/** The server no longer knows this token. By now there may be another one. */
+/** Clears a token that the server rejected, unless it has been replaced in the meantime. */
 export function sessionEnded(of: string | null): void {
   if (token.peek() === of) token.value = null;
 }
 
-/** Why the API did not answer as asked. `code` is `extensions.code`, or OFFLINE when nobody answered. */
+/** A failed request. `code` is `extensions.code`, or OFFLINE if there was no response. */
 export class ApiError extends Error {
   override readonly name = 'ApiError';
   readonly code: string;
@@ -23,7 +23,7 @@ export class ApiError extends Error {
     this.retryAfterMs = retryAfterMs;
   }
 
-  /** The same may work in a moment. A mutation is repeated with the same `commandId`. */
+  /** Whether a retry may succeed. A mutation must be retried with the same `commandId`. */
   get isTransient(): boolean {
     return ['OFFLINE', 'TIMEOUT', 'OVERLOADED', 'NOT_CAUGHT_UP', 'UPGRADING'].includes(this.code);
   }
@@ -47,7 +47,7 @@ export async function execute<T>(query: string, variables: unknown = {}, signal?
   const headers: Record<string, string> = { 'content-type': 'application/json', accept: 'application/graphql-response+json' };
   if (requestToken !== null) headers['authorization'] = `Bearer ${requestToken}`;
   const { data, errors } = await send<T>({ method: 'POST', headers, body: JSON.stringify({ query, variables }), signal: signal ?? null });
-  // The data of a mutation may hold a refusal too.
+  // Error messages need their translations, and a mutation's data may contain user errors.
   if (errors || query.startsWith('mutation')) await loadAllTexts();
   if (errors?.[0] || !data) {
     const error = apiErrorOf(errors?.[0]);
@@ -73,7 +73,7 @@ async function send<T>(request: RequestInit): Promise<GraphqlResponse<T>> {
     return (await response.json()) as GraphqlResponse<T>;
   } catch (cause) {
     if (request.signal?.aborted) throw cause;
-    // No connection, or the page of a proxy whose gateway is away.
+    // There is no connection, or a proxy returned its own error page.
     throw unreachable();
   }
 }

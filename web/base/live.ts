@@ -7,15 +7,15 @@ import type { GraphqlError } from './api.ts';
 import { t } from './texts.ts';
 import type { WithVariables, Operation } from './operation.ts';
 
-// Subscriptions over one WebSocket. After a break each goes on where it was: `variables` is asked again, and gives the last cursor or position.
+// All subscriptions share one WebSocket. After a reconnection, `variables` is called again for the cursor or position to resume from.
 
-/** `lost`: somebody waits for pushes, and there is no connection. */
+/** The value is `lost` while there are subscriptions but no connection. */
 export const connection = signal<'live' | 'lost'>('live');
 
 export type Subscription<T, Variables> = WithVariables<Variables, () => NoInfer<Variables>> & {
   readonly query: Operation<T, Variables>;
   readonly onNext: (data: T) => void;
-  /** The server refuses to go on, for instance because too much was missed. The subscription has ended. */
+  /** Called when the server ends the subscription, for example because too many events were missed. */
   readonly onRefused?: (error: ApiError) => void;
 };
 
@@ -74,7 +74,7 @@ export function subscribe<T, Variables extends object>(subscription: Subscriptio
   };
 }
 
-/** What the server said, if it was more than the end of the connection. */
+/** Returns the server's error, unless subscribing again may succeed. */
 function refusalOf(outcome: unknown): ApiError | undefined {
   if (Array.isArray(outcome)) {
     const error = apiErrorOf((outcome as GraphqlError[])[0]);
@@ -97,7 +97,7 @@ function socket(): Client {
     connectionParams: signedIn === null ? {} : { authorization: `Bearer ${signedIn}` },
     retryAttempts: 0,
     lazyCloseTimeout: 2_000,
-    // A connection may die without a word, as when a laptop sleeps.
+    // A connection can die silently, for example when a laptop sleeps.
     keepAlive: 15_000,
     on: {
       ping: (received) => {

@@ -5,12 +5,12 @@ import { showToast } from './toast.tsx';
 
 export interface ToggleProps {
   readonly name: string;
-  /** At first. */
+  /** The initial state. */
   readonly isOn: boolean;
   readonly change: (wanted: boolean) => Promise<unknown>;
 }
 
-/** It keeps its place, so that a second press takes back the first. */
+/** The button stays in place, so that a second press undoes the first. */
 export function ToggleButton({ name, isOn: wasOn, on, off, change }: ToggleProps & { readonly on: string; readonly off: string }) {
   const [isOn, setOn] = useState(wasOn);
   const isBusy = useRef(false);

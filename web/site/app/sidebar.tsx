@@ -7,11 +7,11 @@ import { SiteLinks } from '../instance/about/links.tsx';
 import { SuggestedUsers } from '../feeds/suggestions/suggested-users.tsx';
 import { dashboardAccessQuery } from './operations.generated.ts';
 
-/** At the side, where there is room. */
+/** Shown only on wide screens. */
 export function Sidebar() {
   const [mayWatch, setMayWatch] = useState(false);
   useEffect(() => {
-    // Refused to all but operators.
+    // The query fails for everyone except operators.
     void execute(dashboardAccessQuery)
       .then(() => setMayWatch(true))
       .catch(() => undefined);

@@ -4,13 +4,13 @@ import { postOf } from './posts.ts';
 import { viewer } from './viewer.ts';
 import type { WhoMayAnswer, PollInput } from './operations.generated.ts';
 
-/** Who may answer a new post, or who is taken out of the talk of an answer. */
+/** The reply control of a new post, or the participants removed from a reply. */
 export interface Audience {
   readonly whoMayAnswer?: WhoMayAnswer | undefined;
   readonly without?: readonly string[] | undefined;
 }
 
-/** They stay with the first post of a thread. */
+/** These apply only to the first post of a thread. */
 export interface Extras {
   readonly quote?: string | undefined;
   readonly poll?: PollInput | undefined;
@@ -30,7 +30,7 @@ export interface Draft extends Audience, Extras {
 }
 
 export interface Attachment {
-  /** Names its file and its upload. */
+  /** Identifies both the stored file and its upload. */
   readonly key: string;
   readonly description: string;
 }
@@ -50,7 +50,7 @@ export const emptyDraft: Draft = {
 
 export const drafts = stored<Readonly<Record<string, Draft>>>('drafts', {});
 
-/** `about`: the id of the post that is answered, the `commandId` of a letter that was refused, or "new". */
+/** `about` is the draft's key, such as the id of the parent post, the `commandId` of a rejected post, or "new". */
 export function draftOf(about: string): Draft {
   return drafts.value[keyOf(about)] ?? newDraft(about);
 }
@@ -66,7 +66,7 @@ function newDraft(about: string): Draft {
 export function saveDraft(about: string, draft: Partial<Draft>): void {
   const { [keyOf(about)]: before = untracked(() => newDraft(about)), ...others } = drafts.peek();
   const next = { ...before, ...draft };
-  // Who begins the text anew has not asked anybody back in.
+  // Clearing the text must not widen the audience.
   const hasAudience = next.isForFollowers || next.isUnlisted || next.without?.length || (next.whoMayAnswer ?? 'EVERYBODY') !== 'EVERYBODY';
   drafts.value =
     isEmpty(next) && !hasAudience && !next.quote && !next.poll && draft.text !== undefined ? others : { ...others, [keyOf(about)]: next };

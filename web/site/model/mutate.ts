@@ -23,7 +23,7 @@ export interface CommandInput {
 export type Mutation<Result, Input> = Operation<{ readonly result: Result & Payload }, { readonly input: Input }>;
 
 /**
- * Carries out a mutation once, however often it has to be sent: the same `commandId` has no second effect.
+ * Sends a mutation and retries transient failures. Every attempt has the same `commandId`, so it takes effect only once.
  * @throws {ApiError} also with the code of a `userError`.
  */
 export async function mutate<T, Input extends CommandInput>(document: Mutation<T, Input>, input: NoInfer<Input>): Promise<T> {
@@ -48,7 +48,7 @@ export function send<T extends Payload, Variables>(
 export async function send(document: Operation<{ readonly result: Payload }, NoVariables>, variables = {}): Promise<Payload> {
   const { result } = await execute(document, variables);
   const [refusal] = result.userErrors;
-  // Each way of logging in may find the account suspended.
+  // Any sign-in method can find that the account is suspended.
   if (result.pass) signInWithPass(result.pass);
   if (refusal) throw new ApiError(refusal.message, refusal.code);
   return result;

@@ -11,17 +11,17 @@ export interface PendingPost {
   readonly author: string;
   readonly input: Omit<CreatePostInput, 'commandId' | 'media'>;
   readonly pictures?: readonly Attachment[];
-  /** The rest of a thread. Each post has its id from the start, so that two tabs send the same. */
+  /** The rest of a thread. The command ids are assigned in advance, so that two tabs cannot post duplicates. */
   readonly further?: readonly { readonly commandId: string; readonly text: string }[];
-  /** Why the server refuses it. Its author decides what becomes of it. */
+  /** Why the post failed. The author can then edit or discard it. */
   readonly refusal?: string;
 }
 export const pendingPosts = stored<readonly PendingPost[]>('outbox', []);
 
-/** The viewer's letters that are not posted yet. */
+/** The viewer's pending posts. */
 export const outbox = computed(() => pendingPosts.value.filter(({ author }) => author === viewer.value?.handle));
 
-/** A letter that was refused has a draft of its own to write on: that of another post stays as it is. */
+/** Copies a failed post into a draft of its own, so that other drafts are not overwritten. */
 export function restoreDraft({ commandId, input, further = [], pictures = [] }: PendingPost): void {
   const { text, contentWarning = null, visibility, whoMayAnswer, without } = input;
   if (isEmpty(draftOf(commandId)))
@@ -39,7 +39,7 @@ export function restoreDraft({ commandId, input, further = [], pictures = [] }: 
     });
 }
 
-/** The draft, and the letter that it came from. */
+/** Also discards the pending post that the draft was restored from. */
 export function discardDraft(about: string): void {
   saveDraft(about, emptyDraft);
   drop(about);
@@ -49,7 +49,7 @@ export function drop(commandId: string): void {
   pendingPosts.value = pendingPosts.peek().filter((pending) => pending.commandId !== commandId);
 }
 
-/** Has this person written something here that is not posted? Others may read it in this browser. */
+/** Whether this browser holds drafts or pending posts of the user, which its next user could read. */
 export function hasUnsentDrafts(handle: string): boolean {
   return pendingPosts.value.some(({ author }) => author === handle) || !draftsOf(handle).every(isEmpty);
 }
@@ -59,7 +59,7 @@ export function discardAllDrafts(handle: string): void {
   drafts.value = Object.fromEntries(Object.entries(drafts.peek()).filter(([key]) => !key.startsWith(`${handle} `)));
 }
 
-/** It is not sent, and its author decides what becomes of it. */
+/** Stops sending a post, and leaves it for the author to edit or discard. */
 export function markFailed({ commandId }: PendingPost, refusal: string): void {
   pendingPosts.value = pendingPosts.peek().map((other) => (other.commandId === commandId ? { ...other, refusal } : other));
 }

@@ -7,17 +7,17 @@ import type { PageInfo } from './fragments.generated.ts';
 
 const pageSize = 20;
 
-/** `more`: there may be older ones. An error: loading stopped, and `more()` tries again. */
+/** `more` means that there may be another page. After an error, `more()` tries again. */
 export type PagedState = 'loading' | 'more' | 'end' | ApiError;
 
 /** A list of the API that is loaded page by page. */
 export interface Paged<E> {
   readonly pages: Signal<readonly (readonly E[])[]>;
   readonly state: ReadonlySignal<PagedState>;
-  /** The state that the first page was read at: pushes go on from there. */
+  /** The log position of the first page, from which a subscription can resume. */
   readonly begin: () => string | undefined;
   more(): Promise<void>;
-  /** Loads the first page again. Until it is there, the old ones stay. */
+  /** Reloads the first page. The old pages remain visible until it arrives. */
   startAgain(atLeast?: string): Promise<void>;
 }
 
@@ -53,7 +53,7 @@ export function createPagedBy<Page extends Connection, Variables extends PageVar
   const state = signal<PagedState>('more');
   let end: string | null = null;
   let begin: string | undefined;
-  /** Counts the beginnings: an answer to an earlier one is dropped. */
+  /** Incremented on every restart, so that responses to earlier requests are ignored. */
   let beginning = 0;
 
   async function load(after: string | null, atLeast?: string): Promise<void> {

@@ -5,7 +5,7 @@ import { storeUser } from './users.ts';
 import type { Post } from './fragments.generated.ts';
 import { postQuery } from './operations.generated.ts';
 
-/** A post stands here once, however many lists show it: a like shows everywhere. Null: it is not known, or was deleted. */
+/** Each post is stored once, so a change appears in every list. The value is null for unknown and deleted posts. */
 const posts = new Map<string, Signal<Post | null>>();
 const deleted = new Set<string>();
 const idsOfPaths = new Map<string, string>();
@@ -28,7 +28,7 @@ export function postOf(id: string): Signal<Post | null> {
   return known;
 }
 
-/** Asks the server again. Without an answer, it counts as there. */
+/** Reloads a post and returns whether it still exists. If the request fails, it is assumed to exist. */
 export async function refreshPost(id: string): Promise<boolean> {
   try {
     const { post } = await execute(postQuery, { id });
@@ -39,7 +39,7 @@ export async function refreshPost(id: string): Promise<boolean> {
   }
 }
 
-/** `/@HANDLE/NUMBER`, whatever the gateway takes for its own address. */
+/** Returns `/@HANDLE/NUMBER`, regardless of the gateway's public URL. */
 export function pathOfPost({ url }: Pick<Post, 'url'>): string {
   return url.slice(url.lastIndexOf('/@'));
 }
@@ -58,10 +58,10 @@ export function updatePost(id: string, to: Partial<Post>): void {
   if (known.peek()) known.value = { ...known.peek()!, ...to };
 }
 
-/** The last answer that was written here or that one was told of: the thread in view takes it in. */
+/** The latest reply that the viewer wrote or was notified about. The open thread watches it. */
 export const latestReply = signal<Post | null>(null);
 
-/** Those of the thread that is shown. */
+/** The ids of the posts in the open thread. */
 export const postsInView = signal<readonly string[]>([]);
 
 const counted = new Set<string>();

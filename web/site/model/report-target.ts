@@ -7,7 +7,7 @@ type ReportTarget =
 
 export const pendingReport = signal<{ readonly about: ReportTarget; readonly title: string } | null>(null);
 
-/** Asks what is wrong, and tells the operators. */
+/** Opens the report dialog, which `moderation/reports` renders. */
 export function report(about: ReportTarget, title: string): void {
   pendingReport.value = { about, title };
 }

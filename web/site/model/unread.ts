@@ -9,10 +9,10 @@ export const unreadStanding = signal(0);
 
 export const noUnreadConversations: UnreadConversationsQuery = { conversations: 0, requests: 0, privacy: { strangersApart: false } };
 
-/** A new object after each change of any conversation. */
+/** The value is replaced whenever any conversation changes. */
 export const unreadConversations = signal(noUnreadConversations);
 
-/** All requests together count as one, and as none for who keeps strangers apart. */
+/** All message requests together count as one, or as none if the viewer filters notifications from strangers. */
 export function unreadMessages(): number {
   const { conversations, requests, privacy } = unreadConversations.value;
   return conversations + Number(requests > 0 && !privacy.strangersApart);
@@ -23,6 +23,6 @@ export async function recount(): Promise<void> {
   const { unreadNotifications } = await execute(unreadNotificationsQuery).catch(() => ({
     unreadNotifications: counted,
   }));
-  // Meanwhile there may be a new one, or all were read.
+  // The count is stale if a notification arrived or was read during the request.
   if (unread.peek() === counted) unread.value = unreadNotifications;
 }

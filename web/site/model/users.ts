@@ -4,7 +4,7 @@ import type { Relationship, Profile, User } from './fragments.generated.ts';
 
 export type Known = User & Partial<Profile & Relationship>;
 
-/** What is known of each person, by handle: a follow shows everywhere. */
+/** Each user is stored once, by handle, so a change appears everywhere. */
 const people = new Map<string, Signal<Known | null>>();
 
 /** Merges the given fields into the store, and returns its argument. */
@@ -16,7 +16,7 @@ export function storeUser<Fields extends Known>(person: Fields): Fields {
   return person;
 }
 
-/** Null as long as nothing is known. */
+/** The value is null until the user has been loaded. */
 export function userOf(handle: string): Signal<Known | null> {
   let known = people.get(handle);
   if (known === undefined) people.set(handle, (known = signal(null)));

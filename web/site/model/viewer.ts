@@ -8,26 +8,26 @@ import { unread } from './unread.ts';
 import type { Profile } from './fragments.generated.ts';
 import { viewerQuery } from './operations.generated.ts';
 
-/** Whose session a token is. Kept over a reload, so that the site shows at once, also while there is no connection. */
+/** The profile that belongs to a token. It is stored so that the site renders immediately after a reload, even without a connection. */
 const kept = stored<{ readonly token: string; readonly profile: Profile } | null>('viewer', null);
 
-/** Who is signed in; null for nobody. */
+/** The signed-in user, or null. */
 export const viewer = computed(() => (token.value !== null && kept.value?.token === token.value ? kept.value.profile : null));
 
-/** A token is there, and nobody knows yet whose. */
+/** There is a token, but its profile has not been loaded yet. */
 export const isSigningIn = computed(() => token.value !== null && viewer.value === null);
 
-/** The last try had no answer. */
+/** The last attempt to load the viewer failed. */
 export const cannotSignIn = signal(false);
 
 export const isLeaving = signal(false);
 
-/** Who was signed in until the session ended, and did not log out. */
+/** The user whose session ended without them logging out. */
 export const formerViewer = computed(() => (token.value === null && !isLeaving.value ? kept.value?.profile : undefined));
 
 let signedIn: string | null | undefined;
 
-// What the one could see is none of the other's business.
+// One user must not see what was cached for another.
 effect(() => {
   const now = token.value;
   if (now === signedIn) return;
@@ -53,7 +53,7 @@ export async function loadViewer(): Promise<void> {
     storeUser(data.viewer);
     if (unread.peek() === counted) unread.value = data.unreadNotifications;
   } catch {
-    // Without a connection, what was kept has to do. An ended session has taken the token away.
+    // Without a connection, the stored profile is used. If the session has ended, the token is already cleared.
     cannotSignIn.value = true;
     if (isSigningIn.peek()) setTimeout(() => void loadViewer(), 3_000);
   }

@@ -27,7 +27,7 @@ export function publishDraft(about: string, input: PendingPost['input']): void {
   void deliverWithPictures(pending);
 }
 
-/** What `createPost` takes. Undefined as long as the server does not have all of the pictures. */
+/** Returns undefined until all pictures have been uploaded. */
 export function inputOf({ input, commandId, pictures = [] }: PendingPost): CreatePostInput | undefined {
   const media = pictures.flatMap(({ key, description }) => {
     const sent = uploadOf(key);
@@ -52,10 +52,10 @@ async function deliverWithPictures(pending: PendingPost): Promise<void> {
 }
 
 let isDelivering = false;
-/** Letters whose pictures were sent a second time. */
+/** The command ids of posts whose pictures were uploaded a second time. */
 const renewed = new Set<string>();
 
-/** Sends what waits, in order, until all is posted or refused. A letter that waits for its pictures holds up no other. */
+/** Sends the pending posts in order. A post that is waiting for its pictures does not delay the others. */
 async function deliver(): Promise<void> {
   if (isDelivering) return;
   isDelivering = true;
@@ -82,7 +82,7 @@ async function deliver(): Promise<void> {
   isDelivering = false;
 }
 
-/** The next post of a thread takes the place of the one that is posted. That is one write: a reload finds either. */
+/** Replaces a published post with the next one in its thread. This is a single write, so a reload finds exactly one of them. */
 function advance({ commandId, author, input, further: [next, ...further] = [] }: PendingPost, posted: Post | null): void {
   if (!next) return drop(commandId);
   const { visibility, contentWarning, language } = input;
@@ -97,7 +97,7 @@ function advance({ commandId, author, input, further: [next, ...further] = [] }:
   pendingPosts.value = pendingPosts.peek().map((pending) => (pending.commandId === commandId ? following : pending));
 }
 
-// After a reload, a log-in, or a break of the connection.
+// Sending resumes after a reload, a sign-in or a reconnection.
 effect(() => {
   const handle = viewer.value?.handle;
   if (handle === undefined || connection.value !== 'live') return;

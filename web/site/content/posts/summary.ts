@@ -2,7 +2,7 @@ import { t } from '../../../base/texts.ts';
 import type { QuotedPost } from '../../model/types.ts';
 import { filterWarningOf } from '../../graph/filters/filter-warning.ts';
 
-/** A post in words alone, without what it hides. */
+/** A plain-text summary of a post that respects content warnings and filters. */
 export function summaryOf({ contentWarning, text, media, sensitive, viewerFilters }: QuotedPost): string {
   const filtered = filterWarningOf(viewerFilters);
   if (filtered) return filtered;

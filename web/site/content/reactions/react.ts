@@ -22,10 +22,10 @@ const reactions = {
 
 export type Reaction = keyof typeof reactions;
 
-/** Of each post and reaction, the last one under way: they reach the server in the order of the clicks. */
+/** The latest request for each post and reaction. Requests are chained so that they arrive in the order of the clicks. */
 const inFlight = new Map<string, Promise<void>>();
 
-/** Shows at once, and is taken back if the server refuses. */
+/** Toggles a reaction optimistically, and rolls it back if the request fails. */
 export function react(reaction: Reaction, id: string): void {
   const { on, off, flag, count } = reactions[reaction];
   const post = postOf(id).peek();

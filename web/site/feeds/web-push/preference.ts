@@ -3,5 +3,5 @@ import type { WebPushInput } from './operations.generated.ts';
 
 export type PushKinds = Required<Pick<WebPushInput, 'mentions' | 'answers' | 'messages'>>;
 
-/** What this device is told of, and for which session. */
+/** The kinds of notification that this device receives, and the session that chose them. */
 export const pushChoice = stored<{ readonly token: string | null; readonly kinds: PushKinds } | null>('push', null);

@@ -5,7 +5,7 @@ import { mutedUsersQuery, blockedUsersQuery } from './operations.generated.ts';
 import { createPaged } from '../../model/pagination.ts';
 import { storeUser } from '../../model/users.ts';
 
-/** Those whom the viewer mutes or blocks, once somebody asks. */
+/** The muted or blocked users. The list loads when it is expanded. */
 function Hidden({ title, relation }: { readonly title: string; readonly relation: 'block' | 'mute' }) {
   const [isOpen, setOpen] = useState(false);
   const create = () => createPaged(relation === 'block' ? blockedUsersQuery : mutedUsersQuery, {}, ({ node }) => storeUser(node));

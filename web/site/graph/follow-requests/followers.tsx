@@ -9,7 +9,7 @@ import { removeFollowerMutation } from './operations.generated.ts';
 
 import './requests.css';
 
-/** In the list of one's own followers. */
+/** The menu of a row in the viewer's own list of followers. */
 export function FollowerMenu({ handle }: { readonly handle: string }) {
   const person = userOf(handle).value;
   if (!person?.followsViewer) return <span class="request-decision">{t('Does not follow you')}</span>;

@@ -11,7 +11,7 @@ export function TagButton({ tag, isOn }: { readonly tag: string; readonly isOn: 
   return <ToggleButton name={`#${tag}`} isOn={isOn} on={t('Following')} off={t('Follow')} change={change} />;
 }
 
-/** In the head of a hashtag's page. */
+/** The button in the header of a hashtag's page. */
 export function FollowTag({ tag }: { readonly tag: string }) {
   const [answer, setResult] = useState<FollowsTagQuery>();
   useEffect(() => void execute(followsTagQuery, { tag }).then(setResult, () => setResult({ followsTag: false })), [tag]);

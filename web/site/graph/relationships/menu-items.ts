@@ -5,7 +5,7 @@ import { userOf } from '../../model/users.ts';
 import { relate } from './relate.ts';
 import { muting } from '../blocks/muting.tsx';
 
-/** Mute and block, or their ends. */
+/** The menu items for muting, blocking and removing a follower. */
 export function relationshipMenuItems(handle: string): readonly MenuItem[] {
   const person = userOf(handle).peek();
   const change = (relation: 'mute' | 'block', done: string) => () =>

@@ -10,7 +10,7 @@ const relations = {
   mute: { on: muteMutation, off: unmuteMutation, flag: 'viewerMutes' },
 } as const;
 
-/** Shows at once, and is taken back if the server refuses. */
+/** Toggles a relationship optimistically, and rolls it back if the request fails. */
 export async function relate(relation: keyof typeof relations, handle: string): Promise<boolean> {
   const { on, off } = relations[relation];
   const known = userOf(handle);

@@ -4,7 +4,7 @@ import { withReauthentication } from './reauthentication.tsx';
 
 export const refreshSignInMethods = () => loadSignInMethods().catch(() => undefined);
 
-/** `done`: what to say afterwards. */
+/** Changes a sign-in method, reauthenticating if necessary, and then shows `done` as a toast. */
 export const changeSignIn = (run: () => Promise<unknown>, done: string) =>
   withReauthentication(async () => {
     await run();

@@ -8,7 +8,7 @@ export async function logIn(handle: string, password: string): Promise<void> {
 }
 
 export function logOut(): void {
-  // The request has the token already.
+  // The request reads the token before it is cleared below.
   void send(logoutMutation).catch(() => undefined);
   forgetViewer();
 }
@@ -21,7 +21,7 @@ export function deleteAccount(password?: string): Promise<void> {
   return leave(() => mutate(deleteAccountMutation, { password }));
 }
 
-/** The end of the session may be told before the answer comes: here it is no news. */
+/** The WebSocket may report the end of the session before the response arrives. `isLeaving` suppresses the dialog for that. */
 async function leave(end: () => Promise<unknown>): Promise<void> {
   isLeaving.value = true;
   try {

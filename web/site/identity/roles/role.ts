@@ -10,7 +10,7 @@ export function casePath(handle: string, postId?: string): string {
   return `/moderation/case?${new URLSearchParams({ handle, ...(postId && { post: postId }) }).toString()}`;
 }
 
-/** For the menu of a post or profile. */
+/** The items that moderators see in the menu of a post or profile. */
 export function moderatorItems(handle: string, postId?: string): MenuItem[] {
   return role.value ? [{ icon: 'warning', text: t('Moderate'), run: () => go(casePath(handle, postId)) }] : [];
 }

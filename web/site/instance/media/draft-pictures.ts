@@ -12,7 +12,7 @@ import { pendingPosts } from '../../model/outbox.ts';
 
 const picturesMax = 4;
 
-/** Adds pictures to a draft, and begins to send them. Says why if some were left out. */
+/** Adds pictures to a draft and starts uploading them. Returns a message if some were left out. */
 export function attach(about: string, files: readonly File[], picturesElsewhere = 0): string | undefined {
   const { pictures = [] } = draftOf(about);
   const fitting = files.filter((file) => file.size <= pictureBytesMax || isScalable(file));
@@ -31,6 +31,6 @@ export function keysOf({ pictures = [] }: PendingPost | Draft): string[] {
   return pictures.map(({ key }) => key);
 }
 
-// A picture stays in this browser as long as a draft or a letter has it. One text of all keys does not change while somebody types.
+// A picture is stored while a draft or pending post uses it. The keys are joined so that the signal does not change on every keystroke.
 const attached = computed(() => [...Object.values(drafts.value), ...pendingPosts.value].flatMap(keysOf).join());
 attached.subscribe(() => keepOnlyUploads((key) => attached.peek().includes(key)));

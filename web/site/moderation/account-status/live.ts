@@ -20,7 +20,7 @@ async function loadCounters(): Promise<void> {
     if (requestToken !== token.peek()) return;
     [role.value, unreadStanding.value, waiting.value] = [news.viewerRole, news.unreadStanding, desk?.moderation.waiting ?? 0];
   } catch {
-    // The next look brings them.
+    // The next poll tries again.
   }
 }
 

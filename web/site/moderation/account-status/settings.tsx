@@ -2,7 +2,7 @@ import { to } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { role } from '../../identity/roles/role.ts';
 
-/** A part of the settings. */
+/** A section of the settings page. */
 export function ModerationLinks() {
   return (
     <section>

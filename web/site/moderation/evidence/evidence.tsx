@@ -21,7 +21,7 @@ export function UserSummary({ person }: { readonly person: ModeratedUser }) {
   );
 }
 
-/** Plain text, since links in it may be what is wrong. Pictures wait until one wants to see them. */
+/** The text is not linked and the pictures are collapsed, because either may be harmful. */
 export function PostEvidence({ post }: { readonly post: Evidence }) {
   return (
     <blockquote class="mod-quote">

@@ -7,16 +7,16 @@ import { viewer } from '../../../model/viewer.ts';
 import { go } from '../../../navigation/router.ts';
 
 interface Writing {
-  /** The id of the post that is answered. */
+  /** The id of the post being replied to. */
   readonly to?: string | undefined;
-  /** Whose draft it is, if not that of the answer or of a new post. */
+  /** The key of the draft, if it is not the default for a reply or a new post. */
   readonly about?: string | undefined;
 }
 
-/** What is written in the dialog. */
+/** The state of the composer dialog, or null while it is closed. */
 export const writing = signal<Writing | null>(null);
 
-/** Opens the dialog to write in. Whoever is signed out is asked to come in first. */
+/** Opens the composer dialog. Signed-out visitors are sent to the sign-up page. */
 export function write(to?: string): void {
   if (viewer.peek()) writing.value = { to };
   else go('/join');
@@ -29,13 +29,13 @@ export function writeQuote(quote: string): void {
   writing.value = { about };
 }
 
-/** Opens it with what was refused. */
+/** Opens the composer with a post that the server rejected. */
 export function writeAgain(pending: PendingPost): void {
   restoreDraft(pending);
   writing.value = { to: pending.input.inReplyTo ?? undefined, about: pending.commandId };
 }
 
-/** Opens it with the draft of an answer, for a post that answers nothing. */
+/** Opens the composer to turn the draft of a reply into a standalone post. */
 export function writeApart(about: string): void {
   writing.value = { about };
 }
