@@ -119,6 +119,15 @@ describe.skipIf(chromium === undefined)('the way back, below a path of a proxy (
     expect(undo.subject).toContain('تغيّر عنوان بريدك');
     await desk.goto(undo.links[0]!);
     await sees(desk, 'تراجع عن التغيير');
+    // Undoing ends the session. While the next step loads, the site must forget it instead of asking for the old password.
+    await desk.route('**/graphql', async (route) => {
+      const request = route.request();
+      if (request.postData()?.includes('accountLink') && !request.headers()['authorization'])
+        await desk.waitForFunction(() =>
+          Object.entries(Reflect.get(globalThis, 'localStorage')).some(([key, value]) => key.endsWith(':viewer') && value === 'null'),
+        );
+      await route.continue();
+    });
     await press(desk, 'تراجع عن التغيير');
     await type(desk, 'password', 'mine alone again');
     await desk.waitForURL('**/settings');

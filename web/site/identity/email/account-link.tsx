@@ -10,7 +10,7 @@ import { showToast } from '../../../ui/toast.tsx';
 import { send } from '../../model/mutate.ts';
 import { logOut } from '../accounts/session.ts';
 import { go, route } from '../../navigation/router.ts';
-import { StepPage } from './step-page.tsx';
+import { StepPage, useForgetEndedSession } from './step-page.tsx';
 import type { AccountLinkQuery } from './operations.generated.ts';
 import type { FormValues } from '../../../ui/form.tsx';
 import { undoEmailChangeMutation, confirmEmailMutation, accountLinkQuery } from './operations.generated.ts';
@@ -27,6 +27,7 @@ interface StepProps extends Omit<Link, 'purpose'> {
 
 /** Where the links of mails lead. Opening one changes nothing, since scanners do that too: only its button does. */
 export function AccountLink() {
+  useForgetEndedSession();
   return <Opened key={route.value.key} token={location.hash.slice(1)} />;
 }
 

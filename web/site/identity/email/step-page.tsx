@@ -21,11 +21,7 @@ export function StepPage({
   useLayoutEffect(() => {
     (page.current!.querySelector<HTMLElement>('input:not([readonly])') ?? page.current!.querySelector('h1'))!.focus();
   }, [title]);
-  // The dialog of an ended session would ask for the very password that is lost.
-  const hasEnded = formerViewer.value !== undefined;
-  useLayoutEffect(() => {
-    if (hasEnded) forgetViewer();
-  }, [hasEnded]);
+
   return (
     <div class="enter way-back" ref={page}>
       <div>
@@ -35,4 +31,12 @@ export function StepPage({
       </div>
     </div>
   );
+}
+
+/** Suppresses the dialog for an ended session, which would take the focus and ask for the password that was lost. */
+export function useForgetEndedSession(): void {
+  const hasEnded = formerViewer.value !== undefined;
+  useLayoutEffect(() => {
+    if (hasEnded) forgetViewer();
+  }, [hasEnded]);
 }

@@ -5,11 +5,12 @@ import { rich, t } from '../../../base/texts.ts';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { send } from '../../model/mutate.ts';
-import { StepPage } from '../email/step-page.tsx';
+import { StepPage, useForgetEndedSession } from '../email/step-page.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
 import { sendsMailQuery, requestPasswordResetMutation } from './operations.generated.ts';
 
 export function Forgot() {
+  useForgetEndedSession();
   const [sendsMail, setSendsMail] = useState<boolean>();
   const [asked, setAsked] = useState('');
   useEffect(() => {
