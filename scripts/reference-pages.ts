@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { commands } from '../src/cli/command-line.ts';
 import type { CommandSpec } from '../src/cli/terminal/arguments.ts';
 import { limits } from '../src/config/limits.ts';
-import { allStateTables } from '../src/network/state-tables.ts';
+import { stateTables } from '../src/network/state-tables.ts';
 import { settings } from '../src/config/settings.ts';
 import type { Setting } from '../src/config/settings.ts';
 
@@ -179,7 +179,7 @@ function limitsPage(): string {
 }
 
 function dataPage(): string {
-  const rows = allStateTables.map(({ name, description, backup }) => [
+  const rows = stateTables.map(({ name, description, backup }) => [
     description,
     code(name),
     typeof backup === 'string' ? { all: 'yes', none: 'no' }[backup] : backup.description,

@@ -3,7 +3,7 @@ import { repeat } from '../platform/repeat.ts';
 import { live } from './model/live-schema.ts';
 import { deleteIdleApps } from './identity/oauth/idle-apps.ts';
 import { mailsState } from './instance/mail/feature.ts';
-import { allStateTables } from './state-tables.ts';
+import { stateTables } from './state-tables.ts';
 import type { StateTable } from './model/state-table.ts';
 
 // No event reaches the tables that are kept beside the log. So what has expired in them, or belongs to a deleted account, is deleted here.
@@ -18,7 +18,7 @@ export function startRetention(ports: Ports): () => Promise<void> {
 
 export async function applyRetention(ports: Ports): Promise<void> {
   const { database, logger, metrics } = ports;
-  for (const table of allStateTables) {
+  for (const table of stateTables) {
     const count = await deleteExpired(ports, table);
     if (table !== mailsState) continue;
     metrics.mails.inc({ outcome: 'expired' }, count);
@@ -28,7 +28,7 @@ export async function applyRetention(ports: Ports): Promise<void> {
 
   // A backup may come before the read model is made.
   if ((await database.query({ text: `select where to_regclass('${live}.absences') is null` })).length > 0) return;
-  for (const { name, onAccountDeletion } of allStateTables) {
+  for (const { name, onAccountDeletion } of stateTables) {
     if (typeof onAccountDeletion === 'string') continue;
     await database.query({
       text: `delete from ${name} where ${onAccountDeletion.deleteBy} in (select user_id from ${live}.absences where state <> 'suspended')`,

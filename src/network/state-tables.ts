@@ -13,7 +13,7 @@ export const sessionsState: StateTable = {
 };
 
 /** The tables that cannot be rebuilt from the log, in the order in which they are restored. Backups, `log copy`, retention and docs/data.md use it. */
-export const allStateTables: readonly StateTable[] = [
+export const stateTables: readonly StateTable[] = [
   sessionsState,
   {
     name: 'starling.log_in_attempts',
@@ -38,6 +38,6 @@ export const bookkeepingTables: readonly string[] = [
 ];
 
 /** Lists the contents of tables for a message. By default, these are the tables that are worth restoring from a backup. */
-export function describeState(tables: readonly StateTable[] = allStateTables.filter(({ backup }) => backup !== 'none')): string {
+export function describeState(tables: readonly StateTable[] = stateTables.filter(({ backup }) => backup !== 'none')): string {
   return tables.map(({ description }) => description).join('; ');
 }

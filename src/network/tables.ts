@@ -28,4 +28,4 @@ export const projections: NonEmpty<Projection> = [networkProjection, statisticsP
 export const projectionNames = projections.map(({ name }) => name);
 
 /** The SQL that creates the tables outside the log. */
-export const stateTables: readonly StateTableSql[] = [stateOriginTable, ...features.flatMap(({ state }) => state?.migrations ?? [])];
+export const stateMigrations: readonly StateTableSql[] = [stateOriginTable, ...features.flatMap(({ state }) => state?.migrations ?? [])];

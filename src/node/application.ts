@@ -26,7 +26,7 @@ export interface Application {
   readonly decider: Decider;
   /** Its read models. Nodes tell each other the version of the first. */
   readonly projections: NonEmpty<Projection>;
-  readonly stateTables?: readonly StateTableSql[];
+  readonly stateMigrations?: readonly StateTableSql[];
   /** Starts what works beside the projections, on the nodes that have this role. */
   startWorkers?(ports: WorkerPorts, config: Config, stack: ShutdownStack): Promise<void>;
   /** Called only on gateways, while the other parts start: GraphQL takes longest to load. */

@@ -4,14 +4,14 @@ import { eventTypes } from '../network/events.ts';
 import { decider } from '../network/commands.ts';
 import { startTrackerWorker } from '../network/reporting/trackers/worker.ts';
 import type { Application } from './application.ts';
-import { stateTables, projections } from '../network/tables.ts';
+import { stateMigrations, projections } from '../network/tables.ts';
 
 /** The network, as the engine takes it. */
 export const network: Application = {
   eventTypes,
   decider,
   projections,
-  stateTables,
+  stateMigrations,
   async startWorkers(ports, config, stack) {
     stack.push('sweeper of leftovers', startRetention(ports));
     const sourceOf = createSources(config.sources, ports);

@@ -186,7 +186,7 @@ export async function startNode(application: Application, config: Config, option
       ...ports,
       roles: ownRoles,
       ...(options.beforeServing && { beforeServing: options.beforeServing }),
-      stateTables: application.stateTables ?? [],
+      stateMigrations: application.stateMigrations ?? [],
       isAlone: natsUrl === undefined,
       databaseConnections: workers?.plan.connections.main ?? databaseConnections,
       onApplied,

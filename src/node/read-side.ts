@@ -53,7 +53,7 @@ export interface ReadSidePorts {
   readonly nodeId: string;
   readonly log: EventLog;
   readonly projections: readonly Projection[];
-  readonly stateTables?: readonly StateTableSql[];
+  readonly stateMigrations?: readonly StateTableSql[];
   readonly roles: readonly Role[];
   /** The most connections to PostgreSQL. */
   readonly databaseConnections: number;
@@ -77,11 +77,11 @@ export interface ReadSidePorts {
 
 /** Opens the database, brings it up to date, and runs the projections where that is this node's role. @throws {DatabaseUnavailable} with the cure. */
 export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts, stack: ShutdownStack): Promise<ReadSide> {
-  const { log, projections, stateTables = [], roles, clock, logger } = ports;
+  const { log, projections, stateMigrations = [], roles, clock, logger } = ports;
   const share = shareConnections(ports);
   const database = await openDatabase(target, { logger, clock, poolSize: share.requests });
   stack.push('database', () => database.close());
-  await migrate(database, stateTables).catch((cause: unknown) => {
+  await migrate(database, stateMigrations).catch((cause: unknown) => {
     throw 'url' in target ? explainAddress(cause) : cause;
   });
   // A replay is the cure of rows that are ahead, so a node that only runs jobs takes them.
@@ -99,7 +99,7 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
   const running = roles.includes('projections')
     ? await startProjections(target, { ...ports, caughtUp, isAwaited, poolSize: share.projections }, stack)
     : [];
-  const restore = async () => roles.length > 0 && makeMissingTables(database, { projections, stateTables, logId: log.id, logger });
+  const restore = async () => roles.length > 0 && makeMissingTables(database, { projections, stateMigrations, logId: log.id, logger });
   const watch = await watchDatabase({ database, clock, logger, caughtUp, projections: running, restore });
   stack.push('watch of the database', () => watch.stop());
   return { database, positions, caughtUp, projections, running };

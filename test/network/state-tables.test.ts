@@ -3,8 +3,8 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { loadSavedSessions, saveSessions, savedSessionsName } from '../../src/operations/backup/saved-sessions.ts';
 import { openDataDirectory } from '../../src/platform/disk/data-directory.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
-import { bookkeepingTables, allStateTables } from '../../src/network/state-tables.ts';
-import { stateTables } from '../../src/network/tables.ts';
+import { bookkeepingTables, stateTables } from '../../src/network/state-tables.ts';
+import { stateMigrations } from '../../src/network/tables.ts';
 import { migrate } from '../../src/projections/migrate.ts';
 import type { Database } from '../../src/projections/postgres/database.ts';
 import { startTestPostgres } from '../support/postgres.ts';
@@ -14,12 +14,12 @@ import { tempDir } from '../support/temp-dir.ts';
 let postgres: TestPostgres;
 let database: Database;
 const sql = <Row extends object>(text: string) => database.query<Row>({ text });
-const declared = allStateTables.map(({ name }) => name);
+const declared = stateTables.map(({ name }) => name);
 
 beforeAll(async () => {
   postgres = await startTestPostgres();
   ({ database } = await postgres.createDatabase());
-  await migrate(database, stateTables);
+  await migrate(database, stateMigrations);
 });
 afterAll(() => postgres.stop());
 
@@ -35,7 +35,7 @@ test('a table is restored after the tables that it references, and never without
   );
   const wrong = references.filter((names) => {
     const [childIndex, parentIndex] = [declared.indexOf(names.child), declared.indexOf(names.parent)];
-    const [child, parent] = [allStateTables[childIndex]!, allStateTables[parentIndex]!];
+    const [child, parent] = [stateTables[childIndex]!, stateTables[parentIndex]!];
     return (
       childIndex < parentIndex ||
       (parent.onAccountDeletion !== 'keep' && child.parent?.table !== parent.name) ||
@@ -48,7 +48,7 @@ test('a table is restored after the tables that it references, and never without
 });
 
 test('the cleanup policies name columns of the right type', async () => {
-  for (const { name, onAccountDeletion, expiry } of allStateTables) {
+  for (const { name, onAccountDeletion, expiry } of stateTables) {
     const conditions = ['false'];
     if (typeof onAccountDeletion === 'object') conditions.push(`${onAccountDeletion.deleteBy} = gen_random_uuid()`);
     if (typeof expiry === 'object') conditions.push('timestamp' in expiry ? `${expiry.timestamp} = now()` : `${expiry.epochMs} = 0`);

@@ -121,7 +121,7 @@ function bodyOf(inputs: readonly (readonly [string, Input])[]): object {
   const properties = Object.fromEntries(
     inputs.map(([name, { description, example, isList }]) => [
       name,
-      isList ? { type: 'array', items: { type: 'string', example }, description } : { type: 'string', description: description, example },
+      isList ? { type: 'array', items: { type: 'string', example }, description } : { type: 'string', description, example },
     ]),
   );
   const schema = { type: 'object', ...(required.length > 0 && { required }), properties };

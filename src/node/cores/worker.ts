@@ -91,7 +91,7 @@ export async function runWorker(application: Application, role: WorkerRole): Pro
 
 /** What both kinds of workers stand on. */
 async function openPorts(
-  { eventTypes, projections, stateTables = [] }: Application,
+  { eventTypes, projections, stateMigrations = [] }: Application,
   { config, target, connections, nodeId, space, number }: Assignment,
   { role, channel, metrics }: { readonly role: WorkerRole; readonly channel: Channel; readonly metrics: Metrics },
   stack: ShutdownStack,
@@ -114,7 +114,7 @@ async function openPorts(
     {
       ...ports,
       projections,
-      stateTables,
+      stateMigrations,
       throttle,
       roles: [role],
       databaseConnections: connections,

@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import { pauseSweeper } from '../../network/instance/media/uploads.ts';
 import { markStateRestored } from '../../network/state-loss.ts';
-import { sessionsState, allStateTables } from '../../network/state-tables.ts';
+import { sessionsState, stateTables } from '../../network/state-tables.ts';
 import { uploadsState } from '../../network/instance/media/feature.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 
@@ -20,7 +20,7 @@ const rowsPerStatement = 2_000;
 export async function saveTables(session: Session, file: FileHandle): Promise<number> {
   let count = 0;
   // Sessions are saved before these tables, and uploads after the log.
-  for (const { name, backup } of allStateTables.filter((table) => table !== sessionsState && table !== uploadsState))
+  for (const { name, backup } of stateTables.filter((table) => table !== sessionsState && table !== uploadsState))
     if (backup !== 'none') count += await saveTable(session, file, name, backup === 'all' ? 'true' : backup.where);
   return count;
 }
@@ -69,7 +69,7 @@ export async function loadRows(session: Session, rows: AsyncIterable<SavedRow>):
   for await (const { table, json } of rows) {
     if (table !== current || batch.length === rowsPerStatement) await insertRows(session, current, batch.splice(0));
     current = table;
-    if (allStateTables.some(({ name }) => name === table)) batch.push(json);
+    if (stateTables.some(({ name }) => name === table)) batch.push(json);
   }
   await insertRows(session, current, batch);
   await advanceIdentities(session);
@@ -98,7 +98,7 @@ async function insertRows(session: Session, table: string, rows: readonly string
 async function advanceIdentities(session: Session): Promise<void> {
   const identities = await session.query<{ name: string; column: string }>({
     text: `select name, attname as column from unnest($1::text[]) as name join pg_attribute on attrelid = to_regclass(name) where attidentity <> ''`,
-    values: [allStateTables.map(({ name }) => name)],
+    values: [stateTables.map(({ name }) => name)],
   });
   for (const { name, column } of identities)
     await session.query({

@@ -6,7 +6,7 @@ import { pipeline } from 'node:stream/promises';
 import type { DataDirectory } from '../../platform/disk/data-directory.ts';
 import { exists } from '../../platform/disk/exists.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
-import { allStateTables } from '../../network/state-tables.ts';
+import { stateTables } from '../../network/state-tables.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import { lineOf, loadRows, readRows } from '../backup/saved-tables.ts';
 import type { SavedRow } from '../backup/saved-tables.ts';
@@ -39,7 +39,7 @@ export async function loadCopiedTables(directory: DataDirectory, database: Datab
 /** Replaces rather than merges, so that a session or invitation that was revoked since an earlier run stays revoked. */
 export function replaceTables(database: Database, rows: AsyncIterable<SavedRow>): Promise<void> {
   return database.transaction({ unlimited: true }, async (session) => {
-    await session.query({ text: `truncate ${allStateTables.map(({ name }) => name).join(', ')}` });
+    await session.query({ text: `truncate ${stateTables.map(({ name }) => name).join(', ')}` });
     await loadRows(session, rows);
   });
 }

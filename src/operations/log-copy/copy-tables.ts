@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { postgresFolder } from '../../platform/disk/data-directory.ts';
 import { exists } from '../../platform/disk/exists.ts';
-import { describeState, allStateTables } from '../../network/state-tables.ts';
-import { stateTables } from '../../network/tables.ts';
+import { describeState, stateTables } from '../../network/state-tables.ts';
+import { stateMigrations } from '../../network/tables.ts';
 import { migrate } from '../../projections/migrate.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import { readRows } from '../backup/saved-tables.ts';
@@ -27,7 +27,7 @@ export async function copyTables(plan: CopyPlan, snapshot: TableSnapshot | undef
   try {
     const served = await logServedBy(database);
     if (served === undefined) {
-      await migrate(database, stateTables);
+      await migrate(database, stateMigrations);
       return await transfer(plan, snapshot, 'DATABASE_URL', (rows) => replaceTables(database, rows));
     }
     if (served !== plan.sourceLogId) return skipped('DATABASE_URL belongs to another log: set it to an empty database.');
@@ -56,7 +56,7 @@ async function transfer(
   destination: string,
   write: (rows: AsyncIterable<SavedRow>) => Promise<void>,
 ): Promise<PartResult> {
-  const invalid = keepsPositions ? [] : allStateTables.filter(({ dependsOnPositions }) => dependsOnPositions);
+  const invalid = keepsPositions ? [] : stateTables.filter(({ dependsOnPositions }) => dependsOnPositions);
   let count = 0;
   async function* rows(): AsyncIterable<SavedRow> {
     for await (const row of forgotten ? forgetRows(readRows(file), forgotten) : readRows(file)) {

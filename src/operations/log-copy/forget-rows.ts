@@ -1,5 +1,5 @@
 import type { UserId } from '../../events/ids.ts';
-import { allStateTables } from '../../network/state-tables.ts';
+import { stateTables } from '../../network/state-tables.ts';
 import { uploadsState } from '../../network/instance/media/feature.ts';
 import type { SavedRow } from '../backup/saved-tables.ts';
 import type { Forgotten } from './forget.ts';
@@ -8,13 +8,13 @@ type Row = Readonly<Record<string, unknown>>;
 
 /**
  * Leaves out the rows of deleted accounts, which the source may not have cleaned up yet, and the details of deleted pictures.
- * Expects the rows in the order of `allStateTables`.
+ * Expects the rows in the order of `stateTables`.
  */
 export async function* forgetRows(rows: AsyncIterable<SavedRow>, forgotten: Forgotten): AsyncIterable<SavedRow> {
   /** For each table, the keys of the parent rows that were left out. */
-  const missingParents = new Map(allStateTables.map(({ name }) => [name, new Set<unknown>()]));
+  const missingParents = new Map(stateTables.map(({ name }) => [name, new Set<unknown>()]));
   for await (const saved of rows) {
-    const table = allStateTables.find(({ name }) => name === saved.table);
+    const table = stateTables.find(({ name }) => name === saved.table);
     if (table === undefined) continue;
     const row = JSON.parse(saved.json) as Row;
     if (table === uploadsState) {
@@ -27,6 +27,6 @@ export async function* forgetRows(rows: AsyncIterable<SavedRow>, forgotten: Forg
     const owner = typeof onAccountDeletion === 'object' ? onAccountDeletion.deleteBy : table.owner;
     const isDeleted = (owner && forgotten.hasAccount(row[owner] as UserId)) || (parent && missingParents.get(name)!.has(row[parent.by]));
     if (!isDeleted) yield saved;
-    else for (const child of allStateTables) if (child.parent?.table === name) missingParents.get(child.name)!.add(row[child.parent.key]);
+    else for (const child of stateTables) if (child.parent?.table === name) missingParents.get(child.name)!.add(row[child.parent.key]);
   }
 }

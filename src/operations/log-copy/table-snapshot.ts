@@ -4,7 +4,7 @@ import { postgresFolder } from '../../platform/disk/data-directory.ts';
 import { exists } from '../../platform/disk/exists.ts';
 import { openTemporaryDirectory } from '../../platform/disk/temporary-directory.ts';
 import type { LogId } from '../../events/ids.ts';
-import { allStateTables } from '../../network/state-tables.ts';
+import { stateTables } from '../../network/state-tables.ts';
 import { createShutdownStack } from '../../node/shutdown-stack.ts';
 import type { ShutdownStack } from '../../node/shutdown-stack.ts';
 import type { DatabaseTarget } from '../../config/addresses/database.ts';
@@ -71,7 +71,7 @@ async function saveAll(database: Database, path: string): Promise<void> {
   const file = await open(path, 'wx', 0o600);
   try {
     await database.transaction({ isolation: 'repeatable read', readOnly: true, unlimited: true }, async (session) => {
-      for (const { name } of allStateTables) await saveTable(session, file, name);
+      for (const { name } of stateTables) await saveTable(session, file, name);
     });
   } finally {
     await file.close();

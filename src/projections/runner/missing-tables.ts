@@ -11,12 +11,12 @@ export async function makeMissingTables(
   database: Database,
   {
     projections,
-    stateTables = [],
+    stateMigrations = [],
     logId,
     logger,
   }: {
     readonly projections: readonly Projection[];
-    readonly stateTables?: readonly StateTableSql[];
+    readonly stateMigrations?: readonly StateTableSql[];
     readonly logId: LogId;
     readonly logger: Logger;
   },
@@ -25,11 +25,11 @@ export async function makeMissingTables(
     name: 'find missing tables',
     text: `select to_regclass('starling.checkpoints') is null
              or exists (select from unnest($1::text[]) as live (name) where to_regnamespace(name) is null) as missing`,
-    values: [[...projections, ...stateTables].map(({ schema }) => schema)],
+    values: [[...projections, ...stateMigrations].map(({ schema }) => schema)],
   });
   if (!found!.missing) return false;
   logger.warn({}, 'the database has lost its tables: they are made again, and the read models are built from the log');
-  await migrate(database, stateTables);
+  await migrate(database, stateMigrations);
   for (const projection of projections) await ensureLive(database, projection, logId);
   return true;
 }

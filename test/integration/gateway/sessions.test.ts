@@ -12,7 +12,7 @@ import { limits } from '../../../src/config/limits.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
-import { stateTables, networkProjection } from '../../../src/network/tables.ts';
+import { stateMigrations, networkProjection } from '../../../src/network/tables.ts';
 import { ensureLive } from '../../../src/projections/runner/checkpoints.ts';
 import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
 import { systemRandom } from '../../../src/platform/random.ts';
@@ -33,7 +33,7 @@ let template: string;
 beforeAll(async () => {
   postgres = await startTestPostgres();
   const { database, target } = await postgres.createDatabase();
-  await migrate(database, stateTables);
+  await migrate(database, stateMigrations);
   await ensureLive(database, networkProjection, logId);
   await database.close();
   template = target.database;

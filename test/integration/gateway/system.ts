@@ -31,7 +31,7 @@ import { createCaughtUp } from '../../../src/projections/runner/caught-up.ts';
 import type { CaughtUp } from '../../../src/projections/runner/caught-up.ts';
 import type { Database, Statement } from '../../../src/projections/postgres/database.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
-import { stateTables, networkProjection, projections } from '../../../src/network/tables.ts';
+import { stateMigrations, networkProjection, projections } from '../../../src/network/tables.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
 import { statisticsProjection } from '../../../src/projections/statistics/projection.ts';
 import { readProjectionStatuses } from '../../../src/projections/runner/statuses.ts';
@@ -71,7 +71,7 @@ export async function startSystem(
 ) {
   const postgres = await startTestPostgres({ own: options.ownPostgres });
   const { database } = await postgres.createDatabase();
-  await migrate(database, stateTables);
+  await migrate(database, stateMigrations);
   const membership = fixedMembership(systemClock);
   const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: createMetrics(), membership };
   const log = createMemoryLog({ ...ports, eventTypes });

@@ -25,7 +25,7 @@ import { createMetrics } from '../../../src/platform/metrics.ts';
 import { createCaughtUp } from '../../../src/projections/runner/caught-up.ts';
 import { createQueries } from '../../support/queries.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
-import { stateTables, networkProjection } from '../../../src/network/tables.ts';
+import { stateMigrations, networkProjection } from '../../../src/network/tables.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
 import { systemRandom } from '../../../src/platform/random.ts';
 import { createLocalTransport } from '../../../src/transport/local-transport.ts';
@@ -48,7 +48,7 @@ export type PushingGateway = Awaited<ReturnType<PushingSystem['startGateway']>>;
  */
 export async function startPushingSystem(postgres: TestPostgres) {
   const { database } = await postgres.createDatabase();
-  await migrate(database, stateTables);
+  await migrate(database, stateMigrations);
   const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: createMetrics() };
   const log = createMemoryLog({ ...ports, eventTypes });
   const transport = createLocalTransport(ports);

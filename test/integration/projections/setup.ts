@@ -9,7 +9,7 @@ import { createCaughtUp } from '../../../src/projections/runner/caught-up.ts';
 import { createQueries } from '../../support/queries.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
-import { stateTables, networkProjection } from '../../../src/network/tables.ts';
+import { stateMigrations, networkProjection } from '../../../src/network/tables.ts';
 import type { Projection } from '../../../src/projections/projection.ts';
 import type { Queries } from '../../support/queries.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
@@ -35,7 +35,7 @@ export function usePostgres({ own = false } = {}) {
   const createDatabaseAt = async () => {
     const created = await postgres.createDatabase();
     cleanUps.push(() => created.database.close());
-    await migrate(created.database, stateTables);
+    await migrate(created.database, stateMigrations);
     return created;
   };
   const createDatabase = async () => (await createDatabaseAt()).database;
@@ -72,7 +72,7 @@ export function usePostgres({ own = false } = {}) {
     const make = async () => {
       const log = await write();
       const { database, target } = await postgres.createDatabase();
-      await migrate(database, stateTables);
+      await migrate(database, stateMigrations);
       const { reach, running } = await used.project(log, bothProjections, database);
       await reach((await log.tail())!.position);
       for (const each of running) await each.stop();

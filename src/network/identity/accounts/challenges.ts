@@ -36,14 +36,14 @@ export function challengesOf<Content extends object>(kind: string, lifeMs: numbe
     async make(context: GatewayContext, content: Content): Promise<string> {
       const secret = newSecret(context);
       const { client, max } = quotaOf(context, kind);
-      const clientInfo = hash('sha256', client, 'buffer');
+      const clientHash = hash('sha256', client, 'buffer');
       const made = await context.services.database.query({
         text: `with swept as (delete from starling.challenges where key in (
             select key from starling.challenges where expires_at <= now() for update skip locked))
           insert into starling.challenges select $1, $2, now() + interval '${lifeMs} milliseconds', $3
           where (select count(*) from starling.challenges where asker = $2 and expires_at > now()) < ${max}
           returning 1`,
-        values: [keyOf(secret), clientInfo, JSON.stringify(content)],
+        values: [keyOf(secret), clientHash, JSON.stringify(content)],
       });
       if (made.length === 0) throw apiError('RATE_LIMITED', undefined, { retryAfterMs: limits.challengeMs });
       return secret;

@@ -44,7 +44,7 @@ export interface TrackerStore {
   /** Null when too many of the user's run. Launched again with the same `commandId` it is the same tracker. `now`: the cursor of a source that nobody has followed for a while. */
   launch(
     owner: UserId,
-    fingerprintFields: { commandId: string; track: readonly string[]; source: SourceName; now: () => Promise<string> },
+    input: { commandId: string; track: readonly string[]; source: SourceName; now: () => Promise<string> },
   ): Promise<TrackerRow | null>;
   stop(owner: UserId, id: string): Promise<TrackerRow | null>;
   find(owner: UserId, id: string): Promise<TrackerRow | null>;

@@ -21,7 +21,7 @@ import type { TestPostgres } from '../../../support/postgres.ts';
 import { makeTempDir, tempDir } from '../../../support/temp-dir.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { migrate } from '../../../../src/projections/migrate.ts';
-import { stateTables } from '../../../../src/network/tables.ts';
+import { stateMigrations } from '../../../../src/network/tables.ts';
 
 const owner = '00000000-0000-5000-8000-000000000001' as UserId;
 
@@ -33,7 +33,7 @@ beforeAll(async () => {
 });
 beforeEach(async () => {
   ({ database } = await postgres.createDatabase());
-  await migrate(database, stateTables);
+  await migrate(database, stateMigrations);
   store = createTrackerStore(database);
 });
 afterAll(() => postgres?.stop());
