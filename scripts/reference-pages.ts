@@ -1,4 +1,4 @@
-// Writes the pages for look-up out of the code that they describe: `npx tsx scripts/reference-pages.ts`. A test compares them.
+// Writes the pages for look-up out of the code that they describe: `npm run generate`. A test compares them.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';

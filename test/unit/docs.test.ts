@@ -7,12 +7,9 @@ import { readPage } from '../support/page-links.ts';
 
 // The pages say what the code says.
 
-test.each(Object.entries(referencePages))(
-  '%s says what the code says (after a change: npx tsx scripts/reference-pages.ts)',
-  async (path, write) => {
-    expect(readPage(path)).toBe(await write());
-  },
-);
+test.each(Object.entries(referencePages))('%s says what the code says (after a change: npm run generate)', async (path, write) => {
+  expect(readPage(path)).toBe(await write());
+});
 
 test('the table of the bench shows its newest results', () => {
   const run = JSON.parse(readPage('bench/results/results.json')) as Run;
