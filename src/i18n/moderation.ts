@@ -38,15 +38,18 @@ export const outcomeSentences = {
   CLOSED: 'Your report was read and closed.',
 } as const;
 
-export interface Happened {
+export interface ModerationNotice {
   readonly kind: keyof typeof kindSentences;
   readonly measures?: readonly (keyof typeof measureSentences)[];
 }
 
 type About = { readonly post?: { readonly isMessage?: boolean } | null | undefined };
-type Sentence = 'Message deleted' | (typeof kindSentences)[Happened['kind']] | (typeof measureSentences)[keyof typeof measureSentences];
+type Sentence =
+  | 'Message deleted'
+  | (typeof kindSentences)[ModerationNotice['kind']]
+  | (typeof measureSentences)[keyof typeof measureSentences];
 
-export function headlineOf({ kind, measures = [], post }: Happened & About, t: (text: Sentence) => string): string {
+export function headlineOf({ kind, measures = [], post }: ModerationNotice & About, t: (text: Sentence) => string): string {
   const sentences = post?.isMessage ? ({ ...measureSentences, DELETE: 'Message deleted' } as const) : measureSentences;
   return measures.map((measure) => t(sentences[measure])).join(' · ') || t(kindSentences[kind]);
 }

@@ -13,7 +13,7 @@ export const network: Application = {
   projections,
   stateMigrations,
   async startWorkers(ports, config, stack) {
-    stack.push('sweeper of leftovers', startRetention(ports));
+    stack.push('retention', startRetention(ports));
     const sourceOf = createSources(config.sources, ports);
     const trackers = startTrackerWorker({ ...ports, node: ports.nodeId, sourceOf, keepDays: config.keepDays });
     stack.push('trackers', () => trackers.stop());

@@ -93,11 +93,11 @@ async function policyOf(context: Context) {
 }
 
 async function changePolicy({ params, context }: Call) {
-  const wish = params.text('for_not_following');
+  const policy = params.text('for_not_following');
   const asksForMore = Object.entries(fixedPolicy).some(([name, value]) => (params.text(name) ?? value) !== value);
-  if (asksForMore || !['accept', 'filter', undefined].includes(wish))
+  if (asksForMore || !['accept', 'filter', undefined].includes(policy))
     throw lacking('policy for notifications but to filter those of people whom you do not follow');
-  const choices = { strangersApart: wish === 'filter' };
-  if (wish) await commit(context, changePrivacySettings(context, choices));
+  const choices = { strangersApart: policy === 'filter' };
+  if (policy) await commit(context, changePrivacySettings(context, choices));
   return policyOf(context);
 }

@@ -29,8 +29,8 @@ function* transitionsOf(schema: SchemaName, commits: readonly RecordedCommit[]):
   if (admitting.size > 0) yield statement('let in', promoteRequests, plainArray([...admitting]));
 }
 
-const isPending = `(exists (select from schema.locks where user_id = wish.followee and locks.place < wish.place and ended is null)
-  and not exists (select from schema.acceptances yes where (yes.followee, yes.follower) = (wish.followee, wish.follower) and yes.place > wish.place))`;
+const isPending = `(exists (select from schema.locks where user_id = wanted.followee and locks.place < wanted.place and ended is null)
+  and not exists (select from schema.acceptances yes where (yes.followee, yes.follower) = (wanted.followee, wanted.follower) and yes.place > wanted.place))`;
 
 /** `change` changes `follows` by the rows of `moved`, and the counts of users follow. */
 function withCounts(moved: string, change: string, sign: '+' | '-'): string {
@@ -39,7 +39,7 @@ function withCounts(moved: string, change: string, sign: '+' | '-'): string {
 
 const demoteFollows = (which: string) =>
   withCounts(
-    `moved as (select * from schema.follows wish where ${which} and ${isPending}),
+    `moved as (select * from schema.follows wanted where ${which} and ${isPending}),
       kept as (insert into schema.follow_requests select * from moved on conflict do nothing)`,
     'delete from schema.follows using moved where (follows.follower, follows.followee) = (moved.follower, moved.followee)',
     '-',
@@ -48,7 +48,7 @@ const demoteFollows = (which: string) =>
 const demoteNewFollows = demoteFollows('followee = any($1::uuid[]) and place >= $2');
 
 const promoteRequests = withCounts(
-  `moved as (delete from schema.follow_requests wish where followee = any($1::uuid[]) and not ${isPending} returning *)`,
+  `moved as (delete from schema.follow_requests wanted where followee = any($1::uuid[]) and not ${isPending} returning *)`,
   'insert into schema.follows select * from moved on conflict do nothing',
   '+',
 );

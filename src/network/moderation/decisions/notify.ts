@@ -5,7 +5,7 @@ import { outcomeOf } from './events.ts';
 import type { Measure } from './events.ts';
 import { staffOf } from '../../identity/roles/roles.ts';
 import { headlineOf, outcomeSentences } from '../../../i18n/moderation.ts';
-import type { Happened } from '../../../i18n/moderation.ts';
+import type { ModerationNotice } from '../../../i18n/moderation.ts';
 
 // Emails and Web Push notifications only link to a page that is built from the log, so a failed delivery loses nothing.
 
@@ -17,7 +17,7 @@ export interface NotificationServices extends Pick<NetworkServices, 'logger' | '
 export async function notifyUser(
   services: NotificationServices,
   user: UserId,
-  notice: Happened & { rule?: string; words?: string; post?: { readonly isMessage?: boolean } | undefined },
+  notice: ModerationNotice & { rule?: string; words?: string; post?: { readonly isMessage?: boolean } | undefined },
 ): Promise<void> {
   const { kind, measures, rule, words } = notice;
   if (kind === 'DECISION' && measures?.length === 0) return;
