@@ -247,7 +247,12 @@ test(`what somebody does in private changes no answer to others ${again}`, async
     for (const [at, { query, variables }] of asked.entries()) {
       const answer = await gqlAnswer(url, query, variables, at % 2 === 0 ? friend.token : undefined);
       for (const id of ownIds) expect(JSON.stringify(answer), query).not.toContain(id);
-      all.push({ query, variables, answer: JSON.stringify(answer, (name, value: unknown) => (/position/i.test(name) ? null : value)) });
+      // If several items of a list fail, the error's path names whichever failed first.
+      all.push({
+        query,
+        variables,
+        answer: JSON.stringify(answer, (name, value: unknown) => (/position|^path$/i.test(name) ? null : value)),
+      });
     }
     return all;
   };
