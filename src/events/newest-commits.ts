@@ -6,8 +6,6 @@ import type { SizedCommit } from './batches.ts';
 const newestCommitsMax = 2_048;
 const newestCommitsBytesMax = 4 * 1024 * 1024;
 
-export type NewestCommits = ReturnType<typeof createNewestCommits>;
-
 /** The newest commits of a log, decoded, bounded in number and bytes. */
 export function createNewestCommits() {
   // A ring: a commit stands at its number modulo the length. A `Map` or a shifted array would keep dropped commits alive until a full garbage collection.

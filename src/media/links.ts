@@ -3,8 +3,6 @@ import type { Clock } from '../platform/clock.ts';
 
 const dayMs = 24 * 3_600_000;
 
-export type Signatures = ReturnType<typeof createSignatures>;
-
 /** For links to what not everybody may see. A signature holds until tomorrow ends, and is the same all day: so caches and shared pushes work. */
 export function createSignatures(secret: string, clock: Clock) {
   const signatureOf = (id: string, lastDay: number) =>

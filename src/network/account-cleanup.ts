@@ -7,7 +7,7 @@ import type { CleanUp } from '../projections/projection.ts';
 import { takeAway } from '../projections/tables/row-fold.ts';
 import type { Table } from '../projections/tables/table.ts';
 
-// Everybody stops seeing a deleted account at once (absences.ts). Its rows, which may be many, go in steps between the batches of the log: each step
+// Everybody stops seeing a deleted account at once (identity/accounts/inactive-accounts.ts). Its rows, which may be many, go in steps between the batches of the log: each step
 // does what events would that take back a part of what the user did, and of what others did to the user.
 
 /** Rows of one step: others wait for their events for so long. */

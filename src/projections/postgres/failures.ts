@@ -85,7 +85,7 @@ export function mostTelling(failures: readonly unknown[]): unknown {
 }
 
 /** What to do about a server that refuses, by what it says. */
-const cures: readonly (readonly [description: RegExp, cure: string])[] = [
+const cures: readonly (readonly [pattern: RegExp, cure: string])[] = [
   [/no encryption/, 'the server wants TLS: write sslmode=require into the address'],
   [/does not support SSL/, 'that server speaks no TLS: write sslmode=prefer or sslmode=disable into the address'],
   [
@@ -110,7 +110,7 @@ export function explainAddress(cause: unknown): unknown {
   const isRefusal = /^(28...|3D000|42501)$/.test(code);
   if (!(cause instanceof DatabaseUnavailable) && !isRefusal) return new Error(`DATABASE_URL: ${message}`, { cause });
   const cure =
-    cures.find(([description]) => description.test(message) || description.test(code))?.[1] ??
+    cures.find(([pattern]) => pattern.test(message) || pattern.test(code))?.[1] ??
     (isRefusal
       ? 'correct the address, or let that role create schemas in that database (grant create on database NAME to ROLE)'
       : 'start that server, correct the address, or leave DATABASE_URL away to run the embedded one');

@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { readModelTable } from '../../model/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 
-/** Who follows whom. A block ends the follows between the two, and while it lasts no other begins. What has to wait stands in `locks/tables.ts`. */
+/** Who follows whom. A block ends the follows between the two, and while it lasts no other begins. What has to wait stands in `follow-requests/transitions.ts`. */
 export const follows = readModelTable({
   name: 'follows',
   columns: {

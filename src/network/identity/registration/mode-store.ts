@@ -9,7 +9,7 @@ import { registrationEvents, registrationStream } from './events.ts';
 import { readCachedMode, writeCachedMode } from './mode-cache.ts';
 import type { RegistrationMode } from './mode-cache.ts';
 
-// The registration mode is the last event of its stream, and the row of `ways.ts` caches it. As long as the stream is empty, the row decides: earlier
+// The registration mode is the last event of its stream, and the row of `mode-cache.ts` caches it. As long as the stream is empty, the row decides: earlier
 // versions know only the row, so the first event is appended when the last of their nodes has left.
 
 export interface RegistrationModeStore {
