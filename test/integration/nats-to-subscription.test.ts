@@ -5,6 +5,7 @@ import { silentLogger } from '../../src/platform/logger.ts';
 import { natsMissing, startNatsServer } from '../support/nats-server.ts';
 import { signUp } from '../support/people-online.ts';
 import { startTestPostgres } from '../support/postgres.ts';
+import { tempDir } from '../support/temp-dir.ts';
 
 test('a command travels over NATS to its actor, and its event through JetStream and PostgreSQL to a subscriber', async ({ skip }) => {
   skip(natsMissing !== undefined, natsMissing);
@@ -17,7 +18,7 @@ test('a command travels over NATS to its actor, and its event through JetStream 
 
   // Each node has one role, so no step can take a shortcut within a node.
   async function start(roles: string) {
-    const config = readConfig({ roles, port: '0' }, environment, false);
+    const config = readConfig({ roles, port: '0', data: await tempDir(roles) }, environment, false);
     const { node, stop } = await runNode(config, config.roles, silentLogger);
     onTestFinished(() => stop());
     return node;
@@ -29,7 +30,7 @@ test('a command travels over NATS to its actor, and its event through JetStream 
   const [ada, ben] = await signUp(gateway.url!, 'ada', 'ben');
   expect(await ben.ask('{ cluster { transport eventLog } }')).toEqual({ cluster: { transport: 'nats', eventLog: 'jetstream' } });
   const { follow } = await ben.ask('mutation { follow(input: { handle: "ada" }) { position } }');
-  const home = await ben.listen(`homeTimeline(since: "${follow.position}") { node { id text } }`);
+  const home = ben.listen(`homeTimeline(since: "${follow.position}") { node { id text } }`);
   const { id } = await ada.post('Hello over NATS');
 
   const edges = [{ node: { id, text: 'Hello over NATS' } }];
