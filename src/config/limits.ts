@@ -18,6 +18,11 @@ export const limits = {
   filterKeywordsMax: 400,
   /** Hashtags that a user may follow. */
   followedTagsMax: 100,
+  /** Private notes that a user can keep about other users. */
+  privateNotesMax: 10_000,
+  /** Graphemes of a private note, and its bytes as UTF-8: the length is Mastodon's, and one grapheme can have any number of bytes. */
+  privateNoteGraphemesMax: 2_000,
+  privateNoteBytesMax: 32 * 1024,
   /** Lists of a user. */
   listsMax: 50,
   /** People in a list. */

@@ -18,6 +18,7 @@ import { notificationsTexts } from './catalogue/notifications.ts';
 import { oauthTexts } from './catalogue/oauth.ts';
 import { pollsTexts } from './catalogue/polls.ts';
 import { postsTexts } from './catalogue/posts.ts';
+import { privateNotesTexts } from './catalogue/private-notes.ts';
 import { quotesTexts } from './catalogue/quotes.ts';
 import { rateLimitsTexts } from './catalogue/rate-limits.ts';
 import { registrationTexts } from './catalogue/registration.ts';
@@ -50,6 +51,7 @@ export const catalogue = {
   ...oauthTexts,
   ...pollsTexts,
   ...postsTexts,
+  ...privateNotesTexts,
   ...quotesTexts,
   ...rateLimitsTexts,
   ...registrationTexts,

@@ -22,6 +22,7 @@ export { filtersFeature } from './graph/filters/feature.ts';
 export { followRequestsFeature } from './graph/follow-requests/feature.ts';
 export { followedTagsFeature } from './graph/followed-tags/feature.ts';
 export { followsFeature } from './graph/follows/feature.ts';
+export { privateNotesFeature } from './graph/private-notes/feature.ts';
 export { relationshipsFeature } from './graph/relationships/feature.ts';
 
 export { editsFeature } from './content/edits/feature.ts';

@@ -42,6 +42,7 @@ test('a system that has used everything stays sound through a backup, a restore,
   expect(Object.entries(eventTypes).flatMap(([type, { generation }]) => (generation >= 4 && !used.has(type) ? type : []))).toEqual([]);
   const before = await look(system, token);
   expect(before.faults).toEqual([]);
+  expect(before.seen.user.privateNote).toBe('private_june_moves');
   await system.runJob({ job: 'backup', arguments: { file } }, quiet);
   await stop();
 
@@ -73,6 +74,7 @@ async function look(system: WholeSystem, token: string | undefined) {
   const { faults, looked } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 10, seed: 1 } }, quiet);
   expect(looked).toHaveProperty('read models');
   const query = `{ about { name } email { address } mutedWords { word } filters { title keywords { keyword } } followedTags lists { title } standing { history { kind words } }
+    user(handle: "${friend}") { privateNote }
     homeTimeline { edges { node { text visibility } } } notifications { edges { node { kind } } } }`;
   return { faults: faults.flatMap(({ examples }) => examples), seen: await gql(system.urls[1], query, {}, token) };
 }
@@ -101,6 +103,7 @@ async function doEverything({ node }: WholeSystem, person: (typeof people)[numbe
   const term = { seconds: 3_600, until: later };
   for (const type of ['MuteWord', 'UnmuteWord', 'MuteWord'] as const) await does(type, { word: secret });
   for (const type of ['FollowTag', 'UnfollowTag', 'FollowTag'] as const) await does(type, { tag: secret });
+  for (const text of [secret, '', secret]) await does('SetPrivateNote', { otherId: other, text });
   for (const filterId of ['100000000000000001', '100000000000000002']) {
     const keywords = ['100000000000000003', '100000000000000004'].map((id) => ({ id, keyword: secret, wholeWord: true }));
     const filter = { id: filterId, title: secret, action: 'warn', contexts: ['home'], expiresAt: null, keywords };

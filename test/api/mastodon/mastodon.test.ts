@@ -485,6 +485,7 @@ describe('the whole surface', () => {
     for (const path of ['suggestions', '/api/v2/suggestions', `accounts?id[]=${amy.id}`, `accounts/familiar_followers?id=${amy.id}`])
       expect(await ada.get(path)).not.toEqual([]);
     await ada.get('/api/v2/notifications/policy');
+    await ada.post(`accounts/${amy.id}/note`, { comment: 'Met at the harbour' });
     const lines = routes.filter(({ scope }) => scope).map(({ method, path }) => `${method} ${path}`);
     const walked = new Set(asked.filter(({ status }) => status === 200).map(({ line }) => templateOf(line, lines)));
     expect(lines.filter((line) => !walked.has(line))).toEqual([]);

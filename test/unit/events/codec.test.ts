@@ -209,6 +209,14 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PollEnded",1,"${postId}"]]]`,
     recordedOf({ type: 'PollEnded', postId }),
   ],
+  PrivateNoteSaved: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PrivateNoteSaved",1,"you","hi"]]]`,
+    recordedOf({ type: 'PrivateNoteSaved', otherId: 'you' as never, text: 'hi' }),
+  ],
+  PrivateNoteCleared: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PrivateNoteCleared",1,"you"]]]`,
+    recordedOf({ type: 'PrivateNoteCleared', otherId: 'you' as never }),
+  ],
   PostPinned: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PostPinned",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
     recordedOf({ type: 'PostPinned', postId }),
@@ -604,6 +612,8 @@ describe('the codec', () => {
       ListMemberAdded: [],
       ListMemberRemoved: [],
       BookmarkRemoved: [],
+      PrivateNoteSaved: ['text'],
+      PrivateNoteCleared: [],
       PostPinned: [],
       PostUnpinned: [],
       CommandNoted: [],

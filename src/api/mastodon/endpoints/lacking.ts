@@ -24,7 +24,6 @@ const emptyLists = [
 
 /** By what "this server has no". */
 const refused: Readonly<Record<string, readonly Parameters<typeof route>[0][]>> = {
-  'notes about people': ['POST accounts/:id/note'],
   'featured profiles': ['POST accounts/:id/pin', 'POST accounts/:id/unpin', 'POST accounts/:id/endorse', 'POST accounts/:id/unendorse'],
   'featured hashtags': ['POST featured_tags', 'DELETE featured_tags/:id', 'POST tags/:name/feature', 'POST tags/:name/unfeature'],
   'ties to other servers, so there is no domain to block': ['POST domain_blocks', 'DELETE domain_blocks'],

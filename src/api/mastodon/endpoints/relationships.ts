@@ -1,6 +1,7 @@
 import { blockUser, muteUser, unblockUser, unmuteUser } from '../../../network/graph/blocks/service.ts';
 import { acceptFollower, removeFollower } from '../../../network/graph/follow-requests/service.ts';
 import { followUser, unfollowUser } from '../../../network/graph/follows/service.ts';
+import { setPrivateNote } from '../../../network/graph/private-notes/service.ts';
 import type { ChangeRelationship } from '../../../network/graph/relationships/service.ts';
 import { accountOf } from '../entities/account.ts';
 import { relationshipOf } from '../entities/relationship.ts';
@@ -20,6 +21,7 @@ export const relationshipRoutes = [
   route('POST accounts/:id/unblock', 'write:blocks', change(unblockUser, { blocking: false })),
   route('POST accounts/:id/mute', 'write:mutes', mute),
   route('POST accounts/:id/unmute', 'write:mutes', change(unmuteUser, { muting: false })),
+  route('POST accounts/:id/note', 'write:accounts', setNote),
   route('POST accounts/:id/remove_from_followers', 'write:follows', change(removeFollower, notFollowed)),
   route('POST follow_requests/:id/authorize', 'write:follows', change(acceptFollower, { ...notFollowed, followed_by: true })),
   route('POST follow_requests/:id/reject', 'write:follows', change(removeFollower, notFollowed)),
@@ -42,6 +44,12 @@ async function follow(call: Call) {
   if (relation.follows && (params.flag('reblogs') === false || params.flag('notify') || params.has('languages')))
     throw lacking('settings for a follow: it brings all posts and boosts, without notifications');
   return change(followUser, locked && !relation.follows ? { requested: true } : { following: true })(call);
+}
+
+async function setNote({ params, context }: Call) {
+  const user = found(await anyUserAt(params.required('id'), context));
+  const { text } = await commit(context, setPrivateNote(context, { handle: user.handle, text: params.text('comment') ?? '' }));
+  return { ...(await relationshipOf(user, context)), note: text };
 }
 
 function mute(call: Call) {

@@ -1,14 +1,19 @@
 import { getMuteExpiry } from '../../../network/graph/blocks/service.ts';
+import { getPrivateNote } from '../../../network/graph/private-notes/service.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
+import { allows } from '../transport/access.ts';
 import { accountOf } from './account.ts';
 import { timeOrNull } from './time.ts';
 
 export async function relationshipOf(user: UserRow, context: Context) {
-  const [{ id }, relation, mutedUntil] = await Promise.all([
+  // Writes also respond with a relationship, which must not reveal the note to a write-only token.
+  const mayReadNote = context.session !== null && allows(context.session, 'read:follows');
+  const [{ id }, relation, mutedUntil, note] = await Promise.all([
     accountOf(user, context),
     context.loaders.relations.load(user.id),
     getMuteExpiry(context, user.id),
+    mayReadNote ? getPrivateNote(context, user.id) : null,
   ]);
   return {
     id,
@@ -27,6 +32,6 @@ export async function relationshipOf(user: UserRow, context: Context) {
     requested_by: relation.requestedBy,
     domain_blocking: false,
     endorsed: false,
-    note: '',
+    note: note ?? '',
   };
 }

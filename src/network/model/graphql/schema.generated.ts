@@ -422,6 +422,12 @@ export interface SetModeratorInput {
   readonly commandId?: string | null;
 }
 
+export interface SetPrivateNoteInput {
+  readonly handle: string;
+  readonly text: string;
+  readonly commandId?: string | null;
+}
+
 export interface StopTrackerInput {
   readonly id: string;
   readonly commandId?: string | null;
@@ -959,6 +965,7 @@ export interface ObjectTypes {
     readonly setJoining: Source<'JoiningPayload'>;
     readonly setListReplyPolicy: Source<'ListPayload'>;
     readonly setModerator: Source<'ModerationPayload'>;
+    readonly setPrivateNote: Source<'PrivateNotePayload'>;
     readonly setWhoMayAnswer: Source<'PostPayload'>;
     readonly stopTracker: Source<'TrackerPayload'>;
     readonly subscribeWebPush: Source<'LogoutPayload'>;
@@ -1155,6 +1162,12 @@ export interface ObjectTypes {
     readonly hidesReadMarks: boolean;
     readonly notSuggested: boolean;
     readonly strangersApart: boolean;
+  };
+  PrivateNotePayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly user?: Source<'User'> | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
   ProjectionStatus: {
     readonly eventsPerSecond: number;
@@ -1378,6 +1391,7 @@ export interface ObjectTypes {
     readonly followsViewer: boolean;
     readonly handle: string;
     readonly id: string;
+    readonly privateNote?: string | null;
     readonly requestedViewer: boolean;
     readonly viewerBlocks: boolean;
     readonly viewerFollows: boolean;
@@ -1474,6 +1488,7 @@ export interface ObjectTypes {
     readonly pinnedPosts: ReadonlyArray<Source<'Post'>>;
     readonly postCount: number;
     readonly posts: Source<'PostConnection'>;
+    readonly privateNote?: string | null;
     readonly requestedViewer: boolean;
     readonly url: string;
     readonly viewerBlocks: boolean;
@@ -1792,6 +1807,9 @@ export interface FieldArguments {
   };
   'Mutation.setModerator': {
     readonly input: SetModeratorInput;
+  };
+  'Mutation.setPrivateNote': {
+    readonly input: SetPrivateNoteInput;
   };
   'Mutation.setWhoMayAnswer': {
     readonly input: WhoMayAnswerInput;

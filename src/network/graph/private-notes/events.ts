@@ -1,0 +1,18 @@
+import { defineEvent, eventAbout, isId, isText } from '../../../events/event-types.ts';
+import type { UserId } from '../../../events/ids.ts';
+
+/** Replaces any earlier note about the same user. */
+export type PrivateNoteSaved = { readonly type: 'PrivateNoteSaved'; readonly otherId: UserId; readonly text: string };
+export type PrivateNoteCleared = { readonly type: 'PrivateNoteCleared'; readonly otherId: UserId };
+
+export const privateNoteEvents = {
+  PrivateNoteSaved: defineEvent<PrivateNoteSaved, [UserId, string]>({
+    version: 1,
+    generation: 5,
+    personal: ['text'],
+    toFields: ({ otherId, text }) => [otherId, text],
+    fits: (fields) => fields.length === 2 && isId(fields[0]) && isText(fields[1]),
+    fromFields: ([otherId, text]) => ({ type: 'PrivateNoteSaved', otherId, text }),
+  }),
+  PrivateNoteCleared: eventAbout<PrivateNoteCleared>('PrivateNoteCleared', 'otherId', 5),
+};
