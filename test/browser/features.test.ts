@@ -9,6 +9,7 @@ import { messages } from './features/direct-messages.ts';
 import { moderation } from './features/moderation.ts';
 import { peace } from './features/mutes.ts';
 import { privateAccounts } from './features/follow-requests.ts';
+import { privateNotes } from './features/private-notes.ts';
 import { threads } from './features/threads.ts';
 import { writing } from './features/posts.ts';
 import type { Stage } from './features/stage.ts';
@@ -23,6 +24,7 @@ const subjects = {
   'being left in peace, in a browser': peace,
   'filters on the site': filters,
   'private accounts': privateAccounts,
+  'private notes on a phone': privateNotes,
   'a talk of three, on phones and a screen': threads,
 };
 

@@ -29,6 +29,7 @@ import { userTimelineQuery } from '../feeds/timelines/operations.generated.ts';
 import './profile.css';
 
 const ListsDialog = lazy(async () => (await import('../feeds/lists/members.tsx')).ListsDialog, { isQuiet: true });
+const PrivateNote = lazy(async () => (await import('../graph/private-notes/private-note.tsx')).PrivateNote, { isQuiet: true });
 const SuspendedProfile = lazy(async () => (await import('../graph/blocks/suspended.tsx')).SuspendedProfile);
 const EditProfile = lazy(async () => (await import('../identity/accounts/edit-profile.tsx')).EditProfile, { isQuiet: true });
 
@@ -137,6 +138,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
         <span>{rich('{number} Post|{number} Posts::{count}', counted(postCount))}</span>
         <span>{rich('Here since {month}', { month: <bdi>{since.format(new Date(createdAt))}</bdi> })}</span>
       </p>
+      {!isOwn && viewer.value && <PrivateNote handle={handle} />}
       {isOwn && (
         <nav class="profile-own" aria-label={t('Yours alone')}>
           <a class="button small" href={to('/bookmarks')}>
