@@ -332,8 +332,8 @@ describe('trouble of the LMDB log', () => {
     const source = `
       import { openLmdbLog } from './src/events/lmdb/log.ts';
       import { eventTypes } from './src/network/events.ts';
-      import { silentLogger } from './src/logger.ts';
-      import { systemRandom } from './src/random.ts';
+      import { silentLogger } from './src/platform/logger.ts';
+      import { systemRandom } from './src/platform/random.ts';
       if (process.getuid() === 0) process.setuid(65534);
       await openLmdbLog({ eventTypes, directory: ${JSON.stringify(directory)}, random: systemRandom, logger: silentLogger })
         .then(() => console.log('opened'), (error) => console.log(error.code, error.message));`;
