@@ -75,7 +75,7 @@ function run(command: string, args: string[], cwd?: string): string {
   try {
     return execFileSync(command, args, { cwd, encoding: 'utf8', timeout: 180_000, stdio: ['ignore', 'pipe', 'pipe'] });
   } catch (cause) {
-    const said = cause instanceof Error && 'stderr' in cause ? String((cause.stderr as string | null) ?? '').trim() : '';
+    const said = cause instanceof Error && 'stderr' in cause ? ((cause.stderr as string | null) ?? '').trim() : '';
     throw new Error(`${command} failed: ${said || String(cause)}`, { cause });
   }
 }

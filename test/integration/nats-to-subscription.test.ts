@@ -18,7 +18,7 @@ test('a command travels over NATS to its actor, and its event through JetStream 
 
   // Each node has one role, so no step can take a shortcut within a node.
   async function start(roles: string) {
-    const config = readConfig({ roles, port: '0', data: await tempDir(roles) }, environment, false);
+    const config = readConfig({ roles, log: 'jetstream', port: '0', data: await tempDir(roles) }, environment, false);
     const { node, stop } = await runNode(config, config.roles, silentLogger);
     onTestFinished(() => stop());
     return node;

@@ -1,4 +1,4 @@
-import DataLoader from 'dataloader';
+import type DataLoader from 'dataloader';
 import { limits } from '../../config/limits.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
