@@ -41,7 +41,7 @@ const project = (name: string, include: string | string[], testTimeout: number, 
 /** These projects depend on leases and heartbeats, so nothing else may compete for the CPU. */
 const alone = (groupOrder: number): ProjectOptions => ({ maxWorkers: 1, sequence: { groupOrder } });
 
-// docs/testing.md describes the suites. Most tests wait for real servers much of the time, so there are more workers than cores.
+// docs/contributing/testing.md describes the suites. Most tests wait for real servers much of the time, so there are more workers than cores.
 export default defineConfig({
   test: {
     maxWorkers: 3,

@@ -1,4 +1,4 @@
-/** Settings as in docs/settings.md. The environment is not read. */
+/** Settings as in docs/reference/settings.md. The environment is not read. */
 export interface StarlingSettings {
   /** The data directory: `./data` unless it is given. */
   readonly data?: string;

@@ -35,7 +35,7 @@ groups:
       - alert: StarlingPicturesSpared
         expr: max(starling_media_spared) > 0
         annotations:
-          summary: 'Many pictures are for posts that the read model lacks: see docs/pictures.md'
+          summary: 'Many pictures are for posts that the read model lacks: see docs/running/media.md'
       - alert: StarlingDependencyFailing
         expr: max by (dependency) (starling_dependency_failing) > 0
         for: 5m
@@ -44,7 +44,7 @@ groups:
       - alert: StarlingMailLost
         expr: sum(increase(starling_mails_total{outcome="expired"}[1h])) > 0
         annotations:
-          summary: 'Emails expired before the mail server accepted them: see docs/mail.md'
+          summary: 'Emails expired before the mail server accepted them: see docs/running/email.md'
       - alert: StarlingBug
         expr: sum by (instance) (increase(starling_graphql_errors_total{code="INTERNAL"}[10m])) > 0
         annotations:

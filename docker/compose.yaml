@@ -1,5 +1,5 @@
 # A Starling cluster on one machine: three NATS servers with JetStream, PostgreSQL, gateways behind a balancer, actor and projection nodes.
-# How to run, scale, watch and back it up: docs/docker.md.
+# How to run, scale, watch and back it up: docs/running/docker.md.
 name: starling
 
 x-every: &every

@@ -62,7 +62,7 @@ npm run lab -- pages [PAGE...]          makes the pages in docs/lab again, or th
 ${Object.entries(labScenarios)
   .map(([name, { says }]) => `  ${name.padEnd(20)} ${says}`)
   .join('\n')}
-  ./FILE.ts            a scenario of your own, as docs/load.md shows
+  ./FILE.ts            a scenario of your own, as docs/lab/load-testing.md shows
 
   --topology NAME      tree (default) or two-sites
   --clients NUMBER     users (default 100), on --hosts hosts (default 100, or as many as users)

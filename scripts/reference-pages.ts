@@ -13,10 +13,10 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 
 /** By path. */
 export const referencePages: Readonly<Record<string, () => string | Promise<string>>> = {
-  'docs/commands.md': commandsPage,
-  'docs/settings.md': settingsPage,
-  'docs/limits.md': limitsPage,
-  'docs/data.md': dataPage,
+  'docs/reference/commands.md': commandsPage,
+  'docs/reference/settings.md': settingsPage,
+  'docs/reference/limits.md': limitsPage,
+  'docs/reference/data.md': dataPage,
 };
 
 async function commandsPage(): Promise<string> {
@@ -67,7 +67,7 @@ function settingsPage(): string {
         ['`STARLING_NATS_SERVER`', 'the `nats-server` program that `starling cluster` and the tests start; otherwise the one on `PATH`'],
         [
           '`STARLING_POSTGRES_BIN`',
-          'the folder with `postgres` and `initdb` for the [embedded PostgreSQL](postgresql.md#the-embedded-postgresql)',
+          'the folder with `postgres` and `initdb` for the [embedded PostgreSQL](../running/postgresql.md#the-embedded-postgresql)',
         ],
         ['`NO_COLOR`, `TERM=dumb`', 'no colours'],
         ['`CI`, `TERM=dumb`', 'progress comes as plain lines'],
@@ -173,7 +173,7 @@ function limitsPage(): string {
   endTable();
   return page(
     '# Limits',
-    'What is refused, and from where on? These are no settings. [`src/config/limits.ts`](../src/config/limits.ts) has their reasons, and the rest.',
+    'What is refused, and from where on? These are no settings. [`src/config/limits.ts`](../../src/config/limits.ts) has their reasons, and the rest.',
     ...parts,
   );
 }
@@ -186,7 +186,7 @@ function dataPage(): string {
   ]);
   return page(
     '# Data outside the log',
-    'This page tells you what you lose with the PostgreSQL database, and what a [backup](operating.md#back-up) restores. Starling rebuilds accounts, posts, follows, direct messages and all other read models from the event log. It cannot rebuild the tables below, or the files of [pictures](pictures.md). `starling replay` leaves both unchanged.',
+    'This page tells you what you lose with the PostgreSQL database, and what a [backup](../running/installation.md#back-up) restores. Starling rebuilds accounts, posts, follows, direct messages and all other read models from the event log. It cannot rebuild the tables below, or the files of [pictures](../running/media.md). `starling replay` leaves both unchanged.',
     table(['data', 'table', 'in a backup'], rows),
     'Backups leave out short-lived rows, so that a restore neither sends old mail again nor revives a link that was already used. `starling log copy` copies those rows too, because a copy takes over from its source.',
     '## After losing the database',

@@ -1,4 +1,4 @@
-/** The limits that users and operators meet, with units and reasons. docs/limits.md is made of them. Tuning constants are in the files that use them. */
+/** The limits that users and operators meet, with units and reasons. docs/reference/limits.md is made of them. Tuning constants are in the files that use them. */
 export const limits = {
   // ---- what users write
   /** Characters of a handle: fits every client and a subject of NATS. */

@@ -17,7 +17,7 @@ export interface Setting {
   readonly description: string;
 }
 
-/** Every setting. A flag wins over the environment. `--help` and docs/settings.md list them. */
+/** Every setting. A flag wins over the environment. `--help` and docs/reference/settings.md list them. */
 export const settings = {
   data: { environment: 'STARLING_DATA', flag: 'data', placeholder: 'DIR', description: 'data directory (default ./data)' },
   port: {

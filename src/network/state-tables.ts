@@ -12,7 +12,7 @@ export const sessionsState: StateTable = {
   dependsOnPositions: true,
 };
 
-/** The tables that cannot be rebuilt from the log, in the order in which they are restored. Backups, `log copy`, retention and docs/data.md use it. */
+/** The tables that cannot be rebuilt from the log, in the order in which they are restored. Backups, `log copy`, retention and docs/reference/data.md use it. */
 export const stateTables: readonly StateTable[] = [
   sessionsState,
   {

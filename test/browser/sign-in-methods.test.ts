@@ -37,7 +37,7 @@ async function isUsable(window: Window, part: string): Promise<void> {
   expect(await window.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
 }
 
-describe.skipIf(chromium === undefined)('ways in, set up as docs/logging-in.md says (skipped without Chromium)', () => {
+describe.skipIf(chromium === undefined)('ways in, set up as docs/running/authentication.md says (skipped without Chromium)', () => {
   let directory: TempDir;
   let proxy: Awaited<ReturnType<typeof startPathProxy>>;
   let provider: TestProvider;
@@ -58,7 +58,7 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/logging-in.md s
     await new Promise<void>((resolve) => product.listen(0, '127.0.0.1', resolve));
     site = proxy.url.replace('127.0.0.1', 'localhost');
     app = `http://127.0.0.1:${(product.address() as AddressInfo).port}`;
-    manual = (await readFile(new URL('../../docs/logging-in.md', import.meta.url), 'utf8'))
+    manual = (await readFile(new URL('../../docs/running/authentication.md', import.meta.url), 'utf8'))
       .replaceAll('https://social.example.org', site)
       .replaceAll('https://app.example.org', app)
       .replace('https://starling:SECRET@id.example.org', provider.address);

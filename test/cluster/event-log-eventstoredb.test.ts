@@ -43,6 +43,6 @@ eventLogContract(
 const url = process.env['EVENTSTOREDB_URL'];
 // A server cannot be emptied: each case has a name space of its own.
 const onServer = () => logAt(url ?? '', `test_${Buffer.from(systemRandom.bytes(12)).toString('hex')}`, async () => {});
-describe.skipIf(url === undefined)('with EVENTSTOREDB_URL, which names a real server (see docs/eventstoredb.md)', () => {
+describe.skipIf(url === undefined)('with EVENTSTOREDB_URL, which names a real server (see docs/running/eventstoredb.md)', () => {
   eventLogContract('EventStoreDbLog', onServer, { raceAppends: 10_000, longStream: 1_000, manyStreams: 2_000 });
 });

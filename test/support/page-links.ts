@@ -10,7 +10,7 @@ export const readPage = (path: string) => readFileSync(join(root, path), 'utf8')
 export const pages = [
   'README.md',
   'bench/README.md',
-  ...readdirSync(join(root, 'docs'))
+  ...readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.md'))
     .map((name) => `docs/${name}`),
 ];

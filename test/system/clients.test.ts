@@ -14,7 +14,7 @@ import { makeTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
-// What docs/clients.md tells client developers, tried as they would.
+// What docs/building/graphql.md tells client developers, tried as they would.
 
 let directory: TempDir;
 let starling: StarlingProcess;

@@ -68,8 +68,8 @@ describe('a scenario of one’s own', () => {
     return load('--json', '--seed', '2', '--scenario', inFolder(name), ...given);
   };
 
-  test('runs, as docs/load.md shows one, and people answer others', async () => {
-    const [, text] = /```ts\n([\s\S]+?)```/.exec(readPage('docs/load.md'))!;
+  test('runs, as docs/lab/load-testing.md shows one, and people answer others', async () => {
+    const [, text] = /```ts\n([\s\S]+?)```/.exec(readPage('docs/lab/load-testing.md'))!;
     const { exitCode, output } = await runFile('mine.ts', text!, '--rate', '50');
     expect(exitCode, output).toBe(0);
     const { publicTimeline } = await gql<{ publicTimeline: { edges: { node: { text: string; author: { handle: string } } }[] } }>(

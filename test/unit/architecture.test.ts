@@ -7,7 +7,7 @@ const files = sourceFiles('src');
 
 describe('the import order', () => {
   it('holds', () => {
-    expect(importOrderViolations(files), 'See "Layers" in docs/architecture.md.').toEqual([]);
+    expect(importOrderViolations(files), 'See "Layers" in docs/contributing/architecture.md.').toEqual([]);
   });
 
   it.for([

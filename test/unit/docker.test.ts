@@ -13,7 +13,7 @@ import type { Config } from '../../src/config/config.ts';
 import { limits } from '../../src/config/limits.ts';
 import { settings } from '../../src/config/settings.ts';
 
-// What can be said about the files of docker/ without an engine: docs/docker.md tells what was tried besides.
+// What can be said about the files of docker/ without an engine: docs/running/docker.md tells what was tried besides.
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const folder = join(root, 'docker');

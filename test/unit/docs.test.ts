@@ -16,8 +16,11 @@ test('the table of the bench shows its newest results', () => {
   expect(readPage('bench/results/results.md')).toBe(allResults(run));
 });
 
-test('docs/clients.md has error codes as the gateway knows them', () => {
-  const rows = [...readPage('docs/clients.md').matchAll(/^\| `([A-Z_]+)` \| (\d+) \|/gm)].map(([, code, status]) => [code, Number(status)]);
+test('docs/building/graphql.md has error codes as the gateway knows them', () => {
+  const rows = [...readPage('docs/building/graphql.md').matchAll(/^\| `([A-Z_]+)` \| (\d+) \|/gm)].map(([, code, status]) => [
+    code,
+    Number(status),
+  ]);
   expect(rows.length).toBeGreaterThan(5);
   expect(rows.filter(([code]) => !isErrorCode(code))).toEqual([]);
   expect(rows).toEqual(rows.map(([code]) => [code, statusOf(code)]));

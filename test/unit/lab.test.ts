@@ -15,7 +15,7 @@ describe.each(Object.entries(labPages))('the page %s of the lab', (name, { title
     for (const { argv } of variantsOf(command.split(' '))) expect(readOptions(argv)).toBeDefined();
   });
 
-  test('can be found', () => expect(readPage('docs/lab.md')).toContain(`| [${title}](lab/${name}.md) |`));
+  test('can be found', () => expect(readPage('docs/lab/README.md')).toContain(`| [${title}](${name}.md) |`));
 });
 
 test('faults come one after the other, each with time to recover from it', () => {

@@ -18,9 +18,9 @@ export const spec: CommandSpec = {
     media: 'where the pictures are, if not in the data directory; needed while nothing runs',
   },
   notes: [
-    'The first start after a restore rebuilds the read models from the log. docs/data.md lists the tables that a backup includes.',
+    'The first start after a restore rebuilds the read models from the log. docs/reference/data.md lists the tables that a backup includes.',
     'The command refuses to begin if the backup would not fit, or would nearly fill the disk of the data directory.',
-    'A log on servers is backed up with the tools of its servers: docs/operating.md shows how.',
+    'A log on servers is backed up with the tools of its servers: docs/running/installation.md shows how.',
   ],
 };
 

@@ -55,7 +55,7 @@ export const spec: CommandSpec = {
   environment: [...serverSettings, 'media'],
   notes: [
     `A ZIP may have up to ${limits.importZipBytesMax / 1024 ** 3} GiB. Tweets become public unless the archive shows that the account was protected or you add --followers-only.`,
-    'Files come as spreadsheets, editors and programs save them (CSV, tabs, JSON, UTF-8 or UTF-16), plain or gzip. docs/import.md shows the forms.',
+    'Files come as spreadsheets, editors and programs save them (CSV, tabs, JSON, UTF-8 or UTF-16), plain or gzip. docs/running/import.md shows the forms.',
     'Number 1117 becomes the user u1117. Posts without an author get one at random, more often someone with many followers.',
     'Pictures go where the running Starling keeps them. If none runs, set STARLING_MEDIA as for its start.',
     'All files are checked to the end first: a wrong line is named, and nothing is imported. An import that was interrupted goes on where it was when it is run again with the same files and seed, and nothing is doubled. Other follows, or another seed, draw other authors: posts of an earlier import come once more, from them.',

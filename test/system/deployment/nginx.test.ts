@@ -50,7 +50,7 @@ async function startNginx(site: string, upstreamPort = Number(new URL(system.url
 }
 
 function withPathFromManual(): string {
-  const hunks = /```diff\n(.*?)\n```/s.exec(readPage('docs/operating.md'))![1]!.split('\n\n');
+  const hunks = /```diff\n(.*?)\n```/s.exec(readPage('docs/running/installation.md'))![1]!.split('\n\n');
   return hunks.reduce((site, hunk) => {
     const [removed, added] = [/(?<=^-).*/gm, /(?<=^\+).*/gm].map((lines) => hunk.match(lines)!.join('\n'));
     return site.replace(removed!, () => added!);
