@@ -10,7 +10,7 @@ import { findRelations } from './graph/relationships/queries.ts';
 import { findUsersById } from './identity/accounts/queries.ts';
 import { projections } from './tables.ts';
 import { positionsOf } from '../projections/runner/checkpoints.ts';
-import type { WantedPost } from './model/viewer-state.ts';
+import type { PostLookup } from './model/viewer-state.ts';
 import type { ReadModel } from './model/read-model.ts';
 
 /** Implements the model's shared reads with the queries of the features that own the tables. */
@@ -20,14 +20,14 @@ export function createReadModel(database: Database, logId: LogId): ReadModel {
     usersById: findUsersById.bind(null, database),
     postsById: findPosts.bind(null, database, logId),
     relations: findRelations.bind(null, database),
-    marks: findMarks.bind(null, database),
+    reactions: findMarks.bind(null, database),
   };
 }
 
 /** Batches the lookups of all requests in one turn of the event loop. Under load, a statement for each would double the cost of a like. */
 export function shareReads(readModel: ReadModel): ReadModel {
   const users = new DataLoader<UserId, UserRow | null>((ids) => readModel.usersById(ids), sharedByRequests);
-  const posts = new DataLoader<WantedPost, PostRow | null>((wanted) => readModel.postsById(wanted), sharedByRequests);
+  const posts = new DataLoader<PostLookup, PostRow | null>((wanted) => readModel.postsById(wanted), sharedByRequests);
   return {
     ...readModel,
     usersById: (ids) => Promise.all(ids.map((id) => users.load(id))),

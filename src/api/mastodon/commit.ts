@@ -29,7 +29,7 @@ export async function commit<Value extends Success>(
   if (!result.ok) throw refusalFor(result.error);
   const { position } = result;
   const isLate = position !== undefined && !(await context.services.caughtUp.waitFor(['network'], position, limits.caughtUpTimeoutMs));
-  if (position && !isLate) context.loaders.reached(position);
+  if (position && !isLate) context.loaders.advanceTo(position);
   return { ...result, isLate };
 }
 

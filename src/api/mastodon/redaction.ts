@@ -9,7 +9,7 @@ import { Refusal } from './transport/refusal.ts';
 // write-only bots do, but it must not learn the content that way.
 
 export function isOutsideScopes(post: PostRow, { session }: Context): boolean {
-  return post.closed === true && session !== null && !allows(session, 'read:statuses');
+  return post.followersOnly === true && session !== null && !allows(session, 'read:statuses');
 }
 
 /** Removes the content from the response to a write, if the token may not read the post. */

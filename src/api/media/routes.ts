@@ -12,8 +12,8 @@ import { createFileServer } from '../../media/serve.ts';
 import { isMediaKey, MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { createRarely } from '../../platform/rarely.ts';
 import { parseCaption } from '../../network/instance/media/caption.ts';
-import { crops } from '../../network/model/picture.ts';
-import type { Purpose } from '../../network/model/picture.ts';
+import { crops } from '../../network/model/image.ts';
+import type { Purpose } from '../../network/model/image.ts';
 import { uploadPicture } from '../../network/instance/media/service/uploads.ts';
 import { createDownloadAuthorizer } from '../../network/instance/media/service/download.ts';
 

@@ -4,7 +4,7 @@ import { getSuspendedAccount } from '../../network/graph/blocks/service.ts';
 import { getUser, getViewer } from '../../network/identity/accounts/service/profile.ts';
 import { pictureUrl } from '../../network/instance/media/urls.ts';
 import type { Context } from '../../network/model/context.ts';
-import { readHandle } from '../../network/model/lookups.ts';
+import { parseHandleInput } from '../../network/model/lookups.ts';
 import type { UserRow } from '../../network/model/user-row.ts';
 import { RestError, fromUserError } from './errors.ts';
 
@@ -35,6 +35,6 @@ export async function requireAccount(context: Context, idOrHandle: string): Prom
 export async function requireSelf(context: Context, idOrHandle: string): Promise<void> {
   const viewer = await getViewer(context);
   if (viewer === null) throw apiError('UNAUTHENTICATED');
-  if (idOrHandle !== viewer.id && readHandle(idOrHandle) !== viewer.handle)
+  if (idOrHandle !== viewer.id && parseHandleInput(idOrHandle) !== viewer.handle)
     throw new RestError(403, 'FORBIDDEN', `This works for yourself alone, and you are signed in as ${viewer.handle}.`);
 }

@@ -7,10 +7,10 @@ import type { LiveUpdates } from './live/watchers.ts';
 import type { Loaders } from './loaders.ts';
 import type { PushNotifier } from './push-notifier.ts';
 
-/** What use cases share for as long as the gateway runs. Features add their own services with `declare module`. */
+/** The long-lived services that all use cases share. Features add their own with `declare module`. */
 export interface NetworkServices extends GatewayServices {
   readonly readModel: ReadModel;
-  /** Has what was reported, also after it was changed or deleted. */
+  /** Read access to the event log, which still has the original text of edited and deleted content, such as a reported post. */
   readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt' | 'read'>;
   /** Undefined in a cluster without STARLING_SITE_KEY. */
   readonly siteKey?: SiteKey | undefined;

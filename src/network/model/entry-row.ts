@@ -11,19 +11,22 @@ export interface EntryColumns extends PostColumns {
   readonly reposted_by: UserId | null;
 }
 
-/** Entries (place, post_id, reposted_by) as posts with their authors. */
+/** Joins list entries (place, post_id, reposted_by) to their posts and authors. */
 export const entryRows: Rows<EntryColumns, PostRow> = {
   columns: `entry.place, entry.reposted_by, ${postColumns}`,
   from: `entry join ${live}.posts post on post.id = entry.post_id join ${live}.users on users.id = post.author_id`,
   toRow(logId, found) {
     const post = postRow(logId, found);
-    // The places differ for a repost, like or bookmark.
+    // The positions differ if the entry is a repost, like or bookmark.
     if (found.place === found.post_place) return post;
     return asEntry(post, positionOf(logId, found.place), found.reposted_by);
   },
 };
 
-/** Not `{ ...post, entry }`: V8 gives each object that begins with a spread and then grows a class of its own, which slows all who read it. */
+/**
+ * Avoids `{ ...post, entry }`: V8 gives each object that is spread and then extended its own hidden class, which slows down property
+ * access.
+ */
 export function asEntry(post: PostRow, position: Position, repostedBy: UserId | null): PostRow {
   return Object.assign({}, post, { entry: { position, repostedBy } });
 }

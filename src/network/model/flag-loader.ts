@@ -1,6 +1,6 @@
 import DataLoader from 'dataloader';
 
-/** For rows of flags, each of which is a field of its own. A page asks for hundreds of them. */
+/** A DataLoader for rows of booleans, where each boolean is a separate GraphQL field. A page resolves hundreds of such fields. */
 export class FlagLoader<Id, Flags> extends DataLoader<Id, Flags> {
   readonly #rows: Map<Id, Promise<Flags>>;
 
@@ -10,7 +10,9 @@ export class FlagLoader<Id, Flags> extends DataLoader<Id, Flags> {
     this.#rows = rows;
   }
 
-  /** Makes one promise. `load` makes more for a row that it knows, to keep in step what is read below it; below a flag nothing is. */
+  /**
+   * Allocates only one promise on a cache hit. `load` allocates more so that nested loads stay batched, but a boolean has no nested fields.
+   */
   flag<Name extends keyof Flags>(id: Id, name: Name): Promise<Flags[Name]> {
     return (this.#rows.get(id) ?? this.load(id)).then((flags) => flags[name]);
   }

@@ -4,7 +4,7 @@ import type { MaybePromise } from '../../platform/maybe-promise.ts';
 import type { PostId } from './post-id.ts';
 import type { PostRow } from './post-row.ts';
 import type { UserRow } from './user-row.ts';
-import type { Marks, Relation } from './viewer-state.ts';
+import type { ViewerReactions, Relation } from './viewer-state.ts';
 import type { ResolvedPost } from './resolved-post.ts';
 
 /**
@@ -17,23 +17,23 @@ export interface HydrationCache {
   /** Null if the post does not exist or the viewer may not see it. */
   post(viewer: UserId | null, id: PostId): MaybePromise<PostRow | null>;
   /** The post with its current counts and author. Null if it was deleted. */
-  counted(row: PostRow): MaybePromise<PostRow | null>;
+  withCounts(row: PostRow): MaybePromise<PostRow | null>;
   /** Does not check visibility. */
   uncheckedPost(id: PostId): MaybePromise<CachedPost | null>;
   /** Whether a feed may show the post as the ancestor of a reply. */
   showsAsAncestor(viewer: UserId | null, post: CachedPost): boolean;
   /** `id` is the quoting post. */
   quoteState(viewer: UserId | null, id: PostId): MaybePromise<'SHOWN' | 'REVOKED' | 'UNAVAILABLE'>;
-  /** Undefined if only the database knows. */
-  mark(viewer: UserId, post: PostRow, name: keyof Marks): MaybePromise<boolean | undefined>;
-  /** Undefined if only the database knows. */
+  /** Undefined if the caller has to query the database. */
+  reaction(viewer: UserId, post: PostRow, name: keyof ViewerReactions): MaybePromise<boolean | undefined>;
+  /** Undefined if the caller has to query the database. */
   relation(viewer: UserId | null, other: UserId, name: keyof Relation): MaybePromise<boolean | undefined>;
 }
 
 /** The row's counts and its author's profile may be stale. */
 export interface CachedPost extends ResolvedPost {
   readonly isHiddenReply: boolean;
-  /** Null also when the quote is revoked. */
+  /** Null if the post has no quote, or the quote was revoked. */
   readonly quotedAuthorId: UserId | null;
 }
 

@@ -1,5 +1,5 @@
-/** Rises with each release that changes a table or its meaning. Nodes then build the read models again, beside the old ones. */
+/** Increment this in any release that changes a table or its meaning. Nodes then rebuild the read models alongside the old ones. */
 export const tablesVersion = 5;
 
-/** The schema of PostgreSQL that queries read. */
+/** The PostgreSQL schema that queries read. */
 export const live = `network${tablesVersion}`;

@@ -4,7 +4,7 @@ import type { UserId } from '../../events/ids.ts';
 import { comparePositions } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import { FlagLoader } from './flag-loader.ts';
-import type { Marks, Relation } from './viewer-state.ts';
+import type { ViewerReactions, Relation } from './viewer-state.ts';
 import type { PostRow } from './post-row.ts';
 import type { UserRow } from './user-row.ts';
 import { when } from '../../platform/maybe-promise.ts';
@@ -20,8 +20,8 @@ import type { ReadModel } from './read-model.ts';
 export class Loaders {
   readonly #readModel: ReadModel;
   readonly #viewerId: UserId | null;
-  #made: Map<string, unknown> | undefined;
-  #madeAt: Position | undefined;
+  #loaders: Map<string, unknown> | undefined;
+  #minPosition: Position | undefined;
   #cache: HydrationCache | undefined;
 
   constructor({ readModel }: { readonly readModel: ReadModel }, viewerId: UserId | null) {
@@ -36,7 +36,7 @@ export class Loaders {
 
   /** Ignores a cache that is older than a position this request has waited for. */
   useCache(cache: HydrationCache, position: Position): void {
-    if (this.#madeAt === undefined || comparePositions(position, this.#madeAt) >= 0) this.#cache = cache;
+    if (this.#minPosition === undefined || comparePositions(position, this.#minPosition) >= 0) this.#cache = cache;
   }
 
   shownUser(id: UserId): MaybePromise<UserRow | null> {
@@ -48,11 +48,11 @@ export class Loaders {
   }
 
   shownRelation(other: UserId, name: keyof Relation): MaybePromise<boolean> {
-    return when(this.#cache?.relation(this.#viewerId, other, name), (known) => known ?? this.relations.flag(other, name));
+    return when(this.#cache?.relation(this.#viewerId, other, name), (cached) => cached ?? this.relations.flag(other, name));
   }
 
-  shownMark(post: PostRow, name: keyof Marks): MaybePromise<boolean> {
-    return when(this.#cache?.mark(this.#viewer(), post, name), (known) => known ?? this.marks.flag(post.id, name));
+  shownReaction(post: PostRow, name: keyof ViewerReactions): MaybePromise<boolean> {
+    return when(this.#cache?.reaction(this.#viewer(), post, name), (cached) => cached ?? this.reactions.flag(post.id, name));
   }
 
   get users(): DataLoader<UserId, UserRow | null> {
@@ -63,39 +63,39 @@ export class Loaders {
     return this.once('posts', () => new DataLoader((ids) => this.#readModel.postsById(ids.map((id) => ({ id, viewer: this.#viewerId })))));
   }
 
-  /** Between the viewer and another user. */
+  /** The viewer's relationship with another user. */
   get relations(): FlagLoader<UserId, Relation> {
     return this.once('relations', () => new FlagLoader((others) => this.#readModel.relations(this.#viewerId, others)));
   }
 
-  /** The viewer's reactions to a post. Requires a signed-in viewer. */
-  get marks(): FlagLoader<PostId, Marks> {
-    return this.once('marks', () => new FlagLoader((posts) => this.#readModel.marks(this.#viewer(), posts)));
+  /** The viewer's reactions to a post. Requires a logged-in viewer. */
+  get reactions(): FlagLoader<PostId, ViewerReactions> {
+    return this.once('marks', () => new FlagLoader((posts) => this.#readModel.reactions(this.#viewer(), posts)));
   }
 
-  /** The read model has reached a position that a field needs. Discards earlier results, which may be older. */
-  reached(position: Position): void {
-    // Once for each position, so that fields which ask for the same one share their statements.
-    if (this.#madeAt !== undefined && comparePositions(position, this.#madeAt) <= 0) return;
-    this.#made = undefined;
+  /** Call this after waiting for the read model to reach `position`. It discards results loaded earlier, which may be stale. */
+  advanceTo(position: Position): void {
+    // Reset only once per position, so that fields which wait for the same position still share their queries.
+    if (this.#minPosition !== undefined && comparePositions(position, this.#minPosition) <= 0) return;
+    this.#loaders = undefined;
     this.#cache = undefined;
-    this.#madeAt = position;
+    this.#minPosition = position;
   }
 
-  /** The latest position that a field has needed. */
-  get reachedAt(): Position | undefined {
-    return this.#madeAt;
+  /** The latest position that this request has waited for. */
+  get minPosition(): Position | undefined {
+    return this.#minPosition;
   }
 
   /** Returns a feature's own loader for this request, creating it on first use. */
-  once<Loader>(name: string, make: () => Loader): Loader {
-    this.#made ??= new Map();
-    if (!this.#made.has(name)) this.#made.set(name, make());
-    return this.#made.get(name) as Loader;
+  once<Loader>(name: string, create: () => Loader): Loader {
+    this.#loaders ??= new Map();
+    if (!this.#loaders.has(name)) this.#loaders.set(name, create());
+    return this.#loaders.get(name) as Loader;
   }
 
   #viewer(): UserId {
-    if (this.#viewerId === null) throw new Error('without a session there is no viewer to relate to');
+    if (this.#viewerId === null) throw new Error('this loader requires a logged-in viewer');
     return this.#viewerId;
   }
 }

@@ -7,21 +7,21 @@ import type { PostRow } from './post-row.ts';
 import type { Context } from './context.ts';
 import { loadOrWait } from './read-your-writes.ts';
 
-/** A handle as people type and paste it. */
-export function readHandle(typed: string): Handle | undefined {
-  return handleMeantBy(typed) as Handle | undefined;
+/** Parses a handle leniently, in the forms that users type or paste. */
+export function parseHandleInput(input: string): Handle | undefined {
+  return handleMeantBy(input) as Handle | undefined;
 }
 
-// What a command is about is looked up before it is sent: actors know nothing of other users.
+// An actor has no data about other users, so the gateway looks up a command's target before sending the command.
 
-/** The user with a handle, as somebody typed it; undefined when there is none. */
-export async function findOther(typed: string, context: Context): Promise<UserId | undefined> {
-  const handle = readHandle(typed);
+/** Returns undefined if no active account has the handle. */
+export async function findUserId(input: string, context: Context): Promise<UserId | undefined> {
+  const handle = parseHandleInput(input);
   const userId = handle && userIdOf(handle, context.services.namespace);
   return userId && (await loadOrWait(context, context.loaders.users, userId))?.id;
 }
 
-/** The post with an id; undefined when there is none, or none that the viewer may see. */
+/** Returns undefined if the post does not exist or the viewer may not see it. */
 export async function findPost(id: string, context: Context): Promise<PostRow | undefined> {
   const postId = parsePostId(id);
   return (postId && (await loadOrWait(context, context.loaders.posts, postId))) ?? undefined;

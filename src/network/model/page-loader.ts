@@ -2,7 +2,7 @@ import DataLoader from 'dataloader';
 import { placeOf } from '../../events/position.ts';
 import type { PageRange } from '../../projections/pages.ts';
 
-/** Pages of a list that each user, or each post, has. The same range of many lists is read in one statement. */
+/** Loads pages of per-user or per-post lists. Requests for the same range of different lists are batched into one query. */
 export interface PageLoader<Owner, Found> {
   load(owner: Owner, range: PageRange): Promise<Found>;
 }

@@ -2,16 +2,16 @@ import { isStorable } from '../../actors/decider.ts';
 import { limits } from '../../config/limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../text/visible-text.ts';
 
-/** A poll as commands, events and rows have it. An edit can change the wording of its options and its end. */
+/** A poll, as stored in commands, events and rows. An edit can reword its options and change its end time. */
 export interface Poll {
   readonly options: readonly string[];
   /** Milliseconds since the epoch. */
   readonly endsAt: number;
-  /** What its author asked for. An imported one has none. */
+  /** The duration that the author chose. Absent for imported polls. */
   readonly seconds?: number;
   readonly multiple?: true;
   readonly hidesTotals?: true;
-  /** What it had got in the network that it was imported from. */
+  /** The votes that the poll received on the network it was imported from. */
   readonly imported?: { readonly votes: readonly number[]; readonly voters: number };
 }
 
@@ -21,8 +21,8 @@ export const pollSecondsMax = 31 * 86_400;
 const optionLengthMax = 1_000;
 const importedVotesMax = 1e9;
 
-/** Limits hold for commands alone: stored events stay readable when a limit changes. */
-export function isFitPoll({ options, imported }: Pick<Poll, 'options' | 'imported'>): boolean {
+/** Only commands are checked against limits, so that stored events stay readable when a limit changes. */
+export function isValidPoll({ options, imported }: Pick<Poll, 'options' | 'imported'>): boolean {
   const isOption = (text: string) =>
     text.length <= optionLengthMax && isStorable(text) && isVisible(text) && !hasMoreGraphemes(text, limits.pollOptionGraphemesMax);
   const counts = imported ? [imported.voters, imported.votes].flat() : [];
@@ -35,7 +35,7 @@ export function isFitPoll({ options, imported }: Pick<Poll, 'options' | 'importe
   );
 }
 
-/** Without its end, which is a later one at each try. */
+/** Omits `endsAt`, which differs between retries of the same command. */
 export const fingerprintFieldsOfPoll = ({ options, seconds = 0, multiple, hidesTotals }: Poll) => [
   options,
   seconds,

@@ -1,7 +1,7 @@
 import type { LogId, UserId } from '../../events/ids.ts';
 import type { PostId } from './post-id.ts';
 import { positionOf } from '../../events/position.ts';
-import type { Picture } from './picture.ts';
+import type { Image } from './image.ts';
 import type { Poll } from './poll.ts';
 import type { Position } from '../../events/position.ts';
 import { userColumns, userRow } from './user-row.ts';
@@ -24,16 +24,16 @@ export interface PostRow extends PostCounts {
   /** BCP 47. */
   readonly language: string | null;
   readonly unlisted: boolean;
-  /** The post is followers-only. Such a post is also `unlisted`. */
-  readonly closed?: true;
-  /** It was imported from a personal archive. */
+  /** A followers-only post is always `unlisted` too. The SQL column is named `closed`. */
+  readonly followersOnly?: true;
+  /** Set if the post was imported from a personal archive. */
   readonly history?: Pick<PostHistory, 'parentUnavailable'>;
-  readonly media?: readonly Picture[];
+  readonly media?: readonly Image[];
   readonly edited?: { readonly at: number; readonly count: number };
   /** Set even if the quote was revoked. */
   readonly quotedId?: PostId;
   readonly poll?: Poll;
-  /** Its author is limited. Set only in rows that are read for subscriptions. */
+  /** The author's account is limited. Set only in rows that are read for subscriptions. */
   readonly limited?: true;
   /** The repost, like or bookmark that put the post into the list that was read. */
   readonly entry?: { readonly position: Position; readonly repostedBy: UserId | null };
@@ -107,20 +107,20 @@ export function postRow(logId: LogId, found: PostColumns): PostRow {
     sensitive: found.sensitive,
     language: found.language,
     unlisted: found.unlisted,
-    ...(found.closed && { closed: true }),
+    ...(found.closed && { followersOnly: true }),
     ...(found.history && { history: found.parent_unavailable ? { parentUnavailable: true } : {} }),
     ...postCounts(found),
     ...(found.edit_count !== null && { edited: { at: Number(found.edited_at), count: found.edit_count } }),
     ...(found.quoted_id !== null && { quotedId: found.quoted_id }),
     ...(found.poll !== null && { poll: JSON.parse(found.poll) as Poll }),
-    ...(found.media !== null && { media: JSON.parse(found.media) as Picture[] }),
+    ...(found.media !== null && { media: JSON.parse(found.media) as Image[] }),
   } satisfies PostRow;
   return row satisfies Complete<typeof row, Omit<PostRow, 'limited' | 'entry'>>;
 }
 
 /** Copies field by field, so that all rows of a page have the same hidden class in V8. */
-export function countedRow(row: PostRow, { replyCount, repostCount, likeCount }: PostCounts, author: UserRow): PostRow {
-  const counted: Record<keyof PostRow, unknown> = {
+export function rowWithCounts(row: PostRow, { replyCount, repostCount, likeCount }: PostCounts, author: UserRow): PostRow {
+  const copy: Record<keyof PostRow, unknown> = {
     id: row.id,
     text: row.text,
     createdAt: row.createdAt,
@@ -132,7 +132,7 @@ export function countedRow(row: PostRow, { replyCount, repostCount, likeCount }:
     sensitive: row.sensitive,
     language: row.language,
     unlisted: row.unlisted,
-    closed: row.closed,
+    followersOnly: row.followersOnly,
     history: row.history,
     media: row.media,
     edited: row.edited,
@@ -144,7 +144,7 @@ export function countedRow(row: PostRow, { replyCount, repostCount, likeCount }:
     repostCount,
     likeCount,
   };
-  return counted as PostRow;
+  return copy as PostRow;
 }
 
 /**

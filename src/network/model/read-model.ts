@@ -1,6 +1,6 @@
 import type { PostId } from './post-id.ts';
 import type { UserId } from '../../events/ids.ts';
-import type { Marks, Relation, WantedPost } from './viewer-state.ts';
+import type { ViewerReactions, Relation, PostLookup } from './viewer-state.ts';
 import type { PostRow } from './post-row.ts';
 import type { UserRow } from './user-row.ts';
 import type { Positions } from '../../projections/runner/checkpoints.ts';
@@ -10,7 +10,7 @@ export interface ReadModel extends Positions {
   /** Null for a missing or inactive account. */
   readonly usersById: (ids: readonly UserId[]) => Promise<(UserRow | null)[]>;
   /** Null for a post that is missing, or that its viewer may not see. */
-  readonly postsById: (wanted: readonly WantedPost[]) => Promise<(PostRow | null)[]>;
+  readonly postsById: (lookups: readonly PostLookup[]) => Promise<(PostRow | null)[]>;
   readonly relations: (viewer: UserId | null, others: readonly UserId[]) => Promise<Relation[]>;
-  readonly marks: (viewer: UserId, posts: readonly PostId[]) => Promise<Marks[]>;
+  readonly reactions: (viewer: UserId, posts: readonly PostId[]) => Promise<ViewerReactions[]>;
 }

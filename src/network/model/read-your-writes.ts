@@ -7,24 +7,25 @@ import type { ProjectionName } from '../../projections/projection.ts';
 import type { NetworkServices, Context } from './context.ts';
 import type { UserRow } from './user-row.ts';
 
-// A read model follows the log, some milliseconds behind. A user must find what was written a moment ago:
+// Read models lag a few milliseconds behind the log. Two mechanisms let users read their own writes:
 //
-// - The fields of a mutation's payload wait for its position, and queries for the one that they name as `atLeast`: `waitForAtLeast`.
-// - Before a row counts as missing, the read model catches up with the log: `loadOrWait`.
+// - `waitForAtLeast`: a mutation's payload fields wait for the mutation's position, and a query waits for its `atLeast` argument.
+// - `loadOrWait`: a row is only reported missing after the read model has caught up with the log.
 
-/** The argument of most queries. */
+/** An argument that most queries accept. */
 export interface AtLeast {
   readonly atLeast?: Position | null;
 }
 
-type Waits = Pick<NetworkServices, 'logId' | 'logTail' | 'caughtUp'>;
+type WaitServices = Pick<NetworkServices, 'logId' | 'logTail' | 'caughtUp'>;
 
 /**
- * Returns once `projections` have applied everything up to `position`. @throws NOT_CAUGHT_UP after `limits.caughtUpTimeoutMs`, also for a position of
- * the future. @throws CURSOR_INVALID for a position of another log.
+ * Resolves once `projections` have applied everything up to `position`.
+ * @throws NOT_CAUGHT_UP after `limits.caughtUpTimeoutMs`, which includes positions beyond the end of the log.
+ * @throws CURSOR_INVALID if the position belongs to another log.
  */
 export async function waitForPosition(
-  { logId, caughtUp }: Waits,
+  { logId, caughtUp }: WaitServices,
   projections: readonly ProjectionName[],
   position: Position | null | undefined,
 ): Promise<void> {
@@ -34,23 +35,23 @@ export async function waitForPosition(
   if (!(await caughtUp.waitFor(projections, position, limits.caughtUpTimeoutMs))) throw apiError('NOT_CAUGHT_UP');
 }
 
-/** For the `atLeast` of a field. Rows that other fields of the operation have read before are read again. */
+/** Waits for a field's `atLeast` position, and discards the rows that the request's loaders cached before it. */
 export async function waitForAtLeast(
   { services, loaders }: Pick<Context, 'services' | 'loaders'>,
   projections: readonly ProjectionName[],
   atLeast: Position | null | undefined,
 ): Promise<void> {
   await waitForPosition(services, projections, atLeast);
-  // All rows of the loaders come from this projection.
-  if (atLeast && projections.includes('network')) loaders.reached(atLeast);
+  // The loaders only read tables of the `network` projection.
+  if (atLeast && projections.includes('network')) loaders.advanceTo(atLeast);
 }
 
-/** Waits until the read model shows all that the log held when this call began. */
-export async function waitForLogTail(services: Waits): Promise<void> {
+/** Waits until the read model has applied every event that was in the log at the time of the call. */
+export async function waitForLogTail(services: WaitServices): Promise<void> {
   await waitForPosition(services, ['network'], await services.logTail());
 }
 
-/** Loads a row that may be a moment old. Null only when the read model has caught up and there is none. */
+/** Loads a row that may have just been created. Returns null only if it is still missing after the read model has caught up. */
 export async function loadOrWait<Id, Row>(context: Context, loader: DataLoader<Id, Row | null>, id: Id): Promise<Row | null> {
   const row = await loader.load(id);
   if (row !== null) return row;

@@ -3,7 +3,7 @@ import type { Clock } from '../../platform/clock.ts';
 import type { Random } from '../../platform/random.ts';
 import { isTimedId, newTimedId } from '../../events/ids.ts';
 
-/** UUIDv7: operators name a report by it. */
+/** A UUIDv7. Operators use it to refer to a report. */
 export type ReportId = Branded<string, 'ReportId'>;
 
 export function parseReportId(text: string): ReportId | undefined {

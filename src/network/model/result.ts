@@ -4,8 +4,8 @@ import type { CommandResult } from '../../gateway/context.ts';
 import type { UserError, UserErrorCode } from './user-errors.ts';
 
 /**
- * What a use case that changes something returns. A refusal that the user can act on is a value. Everything else, such as a missing login, an
- * exceeded rate limit or a timeout, is thrown as an `apiError`.
+ * The return value of a use case that changes state. A rejection that the user can act on is returned as a `Failure`. Any other error, such
+ * as a missing login, an exceeded rate limit or a timeout, is thrown as an `apiError`.
  */
 export type Result<Value = object> = (Success & Value) | Failure;
 

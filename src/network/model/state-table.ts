@@ -5,7 +5,7 @@ export interface StateTable {
   /** A noun phrase that tells an operator what is lost with the table. */
   readonly description: string;
   /**
-   * The rows that a backup includes; `where` is an SQL condition. Leave out what must not take effect twice, such as queued mail and single-use
+   * The rows that a backup includes; `where` is an SQL condition. Leave out what must not take effect twice, such as queued email and single-use
    * links. `log copy` carries all rows regardless, because a copy continues where its source stopped.
    */
   readonly backup: 'all' | 'none' | { readonly where: string; readonly description: string };

@@ -2,7 +2,7 @@ import { badUserInput } from '../../gateway/errors.ts';
 import { isStorable } from '../../actors/decider.ts';
 
 /**
- * Refuses the character NUL and halves of surrogate pairs. PostgreSQL cannot store them, and they would be changed in silence.
+ * Rejects NUL and unpaired surrogates. PostgreSQL cannot store them, so the text would be altered silently.
  * @throws BAD_USER_INPUT
  */
 export function checkStorable(text: string, what: string): void {

@@ -1,6 +1,6 @@
 import type { Handle } from '../../platform/handle.ts';
 import type { UserId } from '../../events/ids.ts';
-import type { Picture } from './picture.ts';
+import type { Image } from './image.ts';
 import { column, selectList } from './selection.ts';
 import type { Complete, Selected } from './selection.ts';
 
@@ -9,8 +9,8 @@ export interface UserRow extends UserCounts {
   readonly handle: Handle;
   readonly name: string;
   readonly bio: string;
-  readonly avatar?: Picture | null;
-  readonly header?: Picture | null;
+  readonly avatar?: Image | null;
+  readonly header?: Image | null;
   readonly createdAt: number;
 }
 
@@ -59,8 +59,8 @@ export function userRow(found: UserColumns): UserRow {
     bio: found.bio,
     createdAt: Number(found.user_created_at),
     ...userCounts(found),
-    ...(found.avatar !== null && { avatar: JSON.parse(found.avatar) as Picture }),
-    ...(found.header !== null && { header: JSON.parse(found.header) as Picture }),
+    ...(found.avatar !== null && { avatar: JSON.parse(found.avatar) as Image }),
+    ...(found.header !== null && { header: JSON.parse(found.header) as Image }),
   };
   return row satisfies Complete<typeof row, UserRow>;
 }

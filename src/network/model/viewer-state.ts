@@ -1,7 +1,7 @@
 import type { PostId } from './post-id.ts';
 import type { UserId } from '../../events/ids.ts';
 
-/** How one user stands to another. */
+/** The viewer's relationship with another user. */
 export interface Relation {
   readonly follows: boolean;
   readonly followedBy: boolean;
@@ -10,19 +10,18 @@ export interface Relation {
   readonly mutes: boolean;
   readonly requested: boolean;
   readonly requestedBy: boolean;
-  /** The other one has to be asked, by whoever wants to follow. */
+  /** The other user has a private account, so following them requires approval. */
   readonly locked: boolean;
 }
 
-/** What a user did with a post. */
-export interface Marks {
+export interface ViewerReactions {
   readonly liked: boolean;
   readonly reposted: boolean;
   readonly bookmarked: boolean;
 }
 
-/** `viewer`: who looks, null for nobody. */
-export interface WantedPost {
+/** `viewer` is null for an anonymous viewer. */
+export interface PostLookup {
   readonly id: PostId;
   readonly viewer: UserId | null;
 }

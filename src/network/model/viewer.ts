@@ -6,34 +6,35 @@ import { limits } from '../../config/limits.ts';
 import { apiError } from '../../gateway/errors.ts';
 import type { Context } from './context.ts';
 
-// A session begins at a place of the log. Before the read model has reached it, nobody can say that its user is gone. The end of the log says less: it may
-// come from a server that is behind.
+// Each session records the log position at which it was created. A missing user row only means that the account is gone once the read model
+// has reached that position. Waiting for the end of the log is not enough, because a lagging server may report an old end.
 
-/** The viewer, or null when there is no such account any more. @throws NOT_CAUGHT_UP */
+/** Returns null if the viewer's account no longer exists. @throws NOT_CAUGHT_UP */
 export async function loadViewer(context: SignedInContext): Promise<UserRow | null> {
   const { services, viewerId } = context;
   const { users } = context.loaders;
   const row = await users.load(viewerId);
   if (row !== null) return row;
-  const opened = openedAt(context);
-  if (!(await services.caughtUp.waitFor(['network'], opened, limits.caughtUpTimeoutMs))) {
+  const position = sessionPosition(context);
+  if (!(await services.caughtUp.waitFor(['network'], position, limits.caughtUpTimeoutMs))) {
     const tail = await services.logTail();
-    // Otherwise an older log was restored, and the account is lost.
-    if (tail === undefined || comparePositions(tail, opened) >= 0) throw apiError('NOT_CAUGHT_UP');
+    // If the log ends before the session's position, it was restored from an older backup and the account is lost.
+    if (tail === undefined || comparePositions(tail, position) >= 0) throw apiError('NOT_CAUGHT_UP');
   }
   return users.clear(viewerId).load(viewerId);
 }
 
-/** Does the read model know already that the viewer's account is gone? */
+/** Whether the read model already shows that the viewer's account is gone. Does not wait for it to catch up. */
 export async function isViewerGone(context: SignedInContext): Promise<boolean> {
   const { services, loaders, viewerId } = context;
   return (
-    (await services.caughtUp.waitFor(['network'], openedAt(context), 0)) && (await loaders.users.clear(viewerId).load(viewerId)) === null
+    (await services.caughtUp.waitFor(['network'], sessionPosition(context), 0)) &&
+    (await loaders.users.clear(viewerId).load(viewerId)) === null
   );
 }
 
 type SignedInContext = Pick<Context, 'services' | 'loaders' | 'session'> & { readonly viewerId: UserId };
 
-function openedAt({ services, session }: SignedInContext): Position {
+function sessionPosition({ services, session }: SignedInContext): Position {
   return positionOf(services.logId, session?.place ?? '0');
 }

@@ -8,9 +8,9 @@ import type { AccountState, Viewer } from './accounts-policy.ts';
 //
 // These functions run for every entry of a timeline page, so they do not allocate.
 
-/** The part of a `ResolvedPost` that visibility depends on. `closed` means followers-only. */
+/** The part of a `ResolvedPost` that visibility depends on. */
 export interface PostAccess {
-  readonly row: Pick<PostRow, 'parentAuthorId' | 'closed' | 'unlisted'> & { readonly author: { readonly id: UserId } };
+  readonly row: Pick<PostRow, 'parentAuthorId' | 'followersOnly' | 'unlisted'> & { readonly author: { readonly id: UserId } };
   readonly mentionedIds: readonly UserId[];
 }
 
@@ -39,7 +39,7 @@ export function isInAudience(viewer: Viewer, post: PostAccess): boolean {
  * user it replies to and the author's current followers. For other posts it is everyone.
  */
 export function isInBaseAudience({ viewerId, followees }: Viewer, { row }: PostAccess): boolean {
-  if (!row.closed) return true;
+  if (!row.followersOnly) return true;
   return viewerId !== null && (viewerId === row.author.id || viewerId === row.parentAuthorId || followees.has(row.author.id));
 }
 

@@ -1,7 +1,7 @@
 import type { Handle } from '../../platform/handle.ts';
 import type { UserId } from '../../events/ids.ts';
 import { parseHandle, userIdOf } from '../../events/ids.ts';
-import { readHandle } from '../../network/model/lookups.ts';
+import { parseHandleInput } from '../../network/model/lookups.ts';
 import { isMissing } from './text/missing.ts';
 
 /** A user as the files name them. Numbers of up to 15 digits stay numbers, which take little memory; all others are handles. */
@@ -27,7 +27,7 @@ export function parseUser(cell: string | undefined, naming: Naming): FileUser | 
   if (cell === undefined) return undefined;
   if (naming === 'numbers' && shortNumber.test(cell)) return Number(cell);
   if (isMissing(cell)) return undefined;
-  if (naming === 'handles') return copy(readHandle(cell));
+  if (naming === 'handles') return copy(parseHandleInput(cell));
   const name = cell.trim();
   const whole = plainNumber(name);
   if (shortNumber.test(whole)) return Number(whole);

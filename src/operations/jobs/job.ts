@@ -1,6 +1,6 @@
 import type { Handle } from '../../platform/handle.ts';
 import { limits } from '../../config/limits.ts';
-import { readHandle } from '../../network/model/lookups.ts';
+import { parseHandleInput } from '../../network/model/lookups.ts';
 import type { Node } from '../../node/node.ts';
 import type { ReadSide } from '../../node/read-side.ts';
 import { JobFailed } from './job-failed.ts';
@@ -47,7 +47,7 @@ export function aPath(value: unknown, name: string): string {
 
 /** As people type it. */
 export function aHandle(value: unknown, name: string): Handle {
-  const handle = readHandle(aText(value, name));
+  const handle = parseHandleInput(aText(value, name));
   if (handle !== undefined) return handle;
   throw new JobFailed(
     'HANDLE_INVALID',

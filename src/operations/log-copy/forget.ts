@@ -9,7 +9,7 @@ import { userStreamOf } from '../../events/ids.ts';
 import { isOpen } from '../../network/content/posts/details.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import type { StreamName, UserId } from '../../events/ids.ts';
-import type { Picture } from '../../network/model/picture.ts';
+import type { Image } from '../../network/model/image.ts';
 import { picturesInEvent } from '../../network/instance/media/pictures-in-event.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { readCommits } from './read-commits.ts';
@@ -153,13 +153,13 @@ function without(event: DomainEvent, forgotten: readonly string[]): DomainEvent 
     if (name === 'media' && event.type === 'MessageSent') return [[name, event.media?.map(placeholderFor)]];
     // Null records that the picture was removed.
     if (event.type === 'ProfileChanged' && profileImageKinds.some((face) => face === name))
-      return [[name, value && placeholderFor(value as Picture)]];
+      return [[name, value && placeholderFor(value as Image)]];
     return typeof value === 'string' ? [[name, '']] : [];
   });
   return Object.fromEntries(fields) as DomainEvent;
 }
 
 /** Keeps the random id, so that the copy gives the same rows in `picture_uses`, from which the sweeper learns which files to delete. */
-const placeholderFor = ({ id }: Picture): Picture => ({ id, width: 1, height: 1, animated: false, blurhash: '' });
+const placeholderFor = ({ id }: Image): Image => ({ id, width: 1, height: 1, animated: false, blurhash: '' });
 
-const isPlaceholder = ({ blurhash }: Picture): boolean => blurhash === '';
+const isPlaceholder = ({ blurhash }: Image): boolean => blurhash === '';

@@ -101,5 +101,5 @@ function startGateway({ database, caughtUp }: Projected, bytesMax: number) {
   const subscriber = new LogSubscriber(ports);
   const feed = new LiveFeed(ports, subscriber);
   postgres.cleanUp(() => feed.close());
-  return { feed, memory: subscriber.memory };
+  return { feed, memory: subscriber.indexUpdater };
 }

@@ -6,12 +6,12 @@ import { Loaders } from '../../../src/network/model/loaders.ts';
 import { shareReads } from '../../../src/network/read-model.ts';
 import type { PostRow } from '../../../src/network/model/post-row.ts';
 import type { ReadModel } from '../../../src/network/model/read-model.ts';
-import type { WantedPost } from '../../../src/network/model/viewer-state.ts';
+import type { PostLookup } from '../../../src/network/model/viewer-state.ts';
 
 test('requests of one turn look for posts in one statement, each with its own viewer, and later ones read again', async () => {
-  const reads: (readonly WantedPost[])[] = [];
+  const reads: (readonly PostLookup[])[] = [];
   const readModel = shareReads({
-    postsById(wanted: readonly WantedPost[]) {
+    postsById(wanted: readonly PostLookup[]) {
       reads.push(wanted);
       return Promise.resolve(wanted.map(({ id, viewer }) => ({ id, text: `for ${viewer}` }) as PostRow));
     },

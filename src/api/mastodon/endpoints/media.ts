@@ -5,8 +5,8 @@ import { MediaRefused } from '../../../media/picture.ts';
 import { diskFailure } from '../../../media/store/in-files.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { MediaInput } from '../../../network/instance/media/service/claim.ts';
-import { isPictureId } from '../../../network/model/picture.ts';
-import type { Picture, Purpose } from '../../../network/model/picture.ts';
+import { isImageId } from '../../../network/model/image.ts';
+import type { Image, Purpose } from '../../../network/model/image.ts';
 import { uploadPicture, deleteUpload, describeUpload, getUpload, keepForRedraft } from '../../../network/instance/media/service/uploads.ts';
 import { attachmentOf, redraftAttachmentOf } from '../entities/attachment.ts';
 import { hexOfNumber, numberOfHex } from '../../../network/model/numeric-ids.ts';
@@ -47,7 +47,7 @@ export function takePictures(purposes: Readonly<Record<string, Purpose>>): NonNu
 }
 
 /** The pictures that `media_ids` names. `attached` are those of the post that is being edited. @throws {Refusal} */
-export function mediaIn(call: Call, attached: readonly Picture[] = []): Promise<MediaInput[]> {
+export function mediaIn(call: Call, attached: readonly Image[] = []): Promise<MediaInput[]> {
   const captions = call.params.records('media_attributes');
   return Promise.all(
     idsIn(call, limits.mediaPerPostMax, 'media_ids').map(async (number) => {
@@ -61,7 +61,7 @@ export function mediaIn(call: Call, attached: readonly Picture[] = []): Promise<
 
 async function upload(call: Call) {
   const id = call.params.text('file') ?? '';
-  if (!isPictureId(id)) throw new MediaRefused('media-file-missing');
+  if (!isImageId(id)) throw new MediaRefused('media-file-missing');
   return describe(found(await uploadAt(numberOfHex(id), call.context)), call);
 }
 
@@ -70,7 +70,7 @@ async function describe(before: Upload, { params, context }: Call) {
 }
 
 /** The attachments of a deleted status, ready to be posted again. */
-export async function attachmentsForRedraft(pictures: readonly Picture[], context: Context): Promise<object[]> {
+export async function attachmentsForRedraft(pictures: readonly Image[], context: Context): Promise<object[]> {
   await keepForRedraft(context, pictures);
   return pictures.map((picture) => redraftAttachmentOf(picture, context));
 }
@@ -79,7 +79,7 @@ function showUpload({ picture, isShown, wasShown }: Upload, context: Context): o
   return wasShown && !isShown ? redraftAttachmentOf(picture, context) : attachmentOf({ ...picture, signed: true }, context);
 }
 
-function captionIn(params: Params, before: Picture) {
+function captionIn(params: Params, before: Image) {
   const [x, y = NaN] = params.text('focus')?.split(',').map(Number) ?? [];
   return { description: params.raw('description') ?? before.description, focus: x === undefined ? before.focus : { x, y } };
 }

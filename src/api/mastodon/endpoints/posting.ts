@@ -95,7 +95,7 @@ function pollIn(params: Params) {
 /** Null leaves the default to `createPost`. */
 async function visibilityOf(named: string | undefined, parent: PostRow | undefined, context: Context) {
   if (named !== undefined && !visibilities.has(named)) throw invalid('A visibility is public, unlisted, private or direct.');
-  if (named !== undefined || parent?.closed) return visibilities.get(named) ?? null;
+  if (named !== undefined || parent?.followersOnly) return visibilities.get(named) ?? null;
   const { privacy } = await defaultsOf(context);
   return privacy === 'public' ? null : visibilities.get(privacy)!;
 }

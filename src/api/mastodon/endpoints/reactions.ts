@@ -52,7 +52,7 @@ async function revoke(call: Call) {
   if (await postAt(params.required('id'), context)) return react(revokeQuote, { quote: { state: 'revoked' } })(call);
   const quoted = await postAt(params.required('quoted'), context);
   // Followers-only posts cannot be quoted, and a write scope must not reveal them.
-  const status = await originalOf(found(quoted?.closed ? null : quoted), context);
+  const status = await originalOf(found(quoted?.followersOnly ? null : quoted), context);
   const position = found(positionOfNumber(context.services.logId, params.required('id')));
   await commit(context, revokeQuoteAt(context, position));
   return status;

@@ -6,7 +6,7 @@ import { searchCursorKind, searchForHashtags, searchForPosts, searchForUsers } f
 import type { SearchInput } from '../../../network/feeds/search/service.ts';
 import { getUser } from '../../../network/identity/accounts/service/profile.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { readHandle } from '../../../network/model/lookups.ts';
+import { parseHandleInput } from '../../../network/model/lookups.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
 import { accountOf } from '../entities/account.ts';
@@ -65,7 +65,7 @@ async function findPeople(text: string, { params, context }: Call): Promise<read
   }
   const name = withoutHost(text, context);
   // Apps look a user up this way before they unblock or unmute them, with or without the @.
-  const query = readHandle(name) ? `@${readHandle(name)}` : name;
+  const query = parseHandleInput(name) ? `@${parseHandleInput(name)}` : name;
   // A namesake here must not be taken for somebody of another server.
   const people = /\w@\w/.test(name) ? [] : await best(searchForUsers, query, context);
   if (!params.flag('following') || context.viewerId === null) return people;

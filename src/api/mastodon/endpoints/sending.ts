@@ -5,7 +5,7 @@ import { loadConversationOf } from '../../../network/messaging/direct-messages/s
 import { loadMessage, loadOwnMessageFromLog } from '../../../network/messaging/direct-messages/service/read.ts';
 import { sendMessage } from '../../../network/messaging/direct-messages/service/write.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { findOther } from '../../../network/model/lookups.ts';
+import { findUserId } from '../../../network/model/lookups.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 import { entitiesOf } from '../../../text/entities.ts';
 import { directStatusOf } from '../entities/direct.ts';
@@ -42,7 +42,7 @@ export async function sendDirect(call: Call, typed: string, parent: PostRow | Me
 
 async function mentioned(handles: readonly string[], context: Context) {
   if (handles.length === 0) throw invalid('Mention who shall get this direct message.');
-  for (const handle of handles) if (!(await findOther(handle, context))) throw invalid(`There is no @${handle} on this server.`);
+  for (const handle of handles) if (!(await findUserId(handle, context))) throw invalid(`There is no @${handle} on this server.`);
   return { to: [...handles] };
 }
 

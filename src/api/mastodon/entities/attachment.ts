@@ -1,6 +1,6 @@
 import type { Context } from '../../../network/model/context.ts';
 import { forRedraft, pictureUrl } from '../../../network/instance/media/urls.ts';
-import type { Picture } from '../../../network/model/picture.ts';
+import type { Image } from '../../../network/model/image.ts';
 import { numberOfHex } from '../../../network/model/numeric-ids.ts';
 import type { Attachment } from '../../../network/instance/media/urls.ts';
 
@@ -24,7 +24,7 @@ export function attachmentOf(picture: Attachment, context: Context) {
 }
 
 /** For the owner of a picture whose post was deleted. Every link that readers were given has stopped working by then. */
-export function redraftAttachmentOf(picture: Picture, context: Context) {
+export function redraftAttachmentOf(picture: Image, context: Context) {
   const attachment = attachmentOf(picture, context);
   const query = `?signature=${context.services.pictures.signatures.sign(forRedraft(picture.id))}`;
   return { ...attachment, url: attachment.url + query, preview_url: attachment.preview_url + query };

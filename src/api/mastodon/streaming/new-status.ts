@@ -13,7 +13,8 @@ const untouched = { favourited: false, reblogged: false, bookmarked: false, mute
 /** Renders a new post. If it looks the same to every viewer, it is rendered once and needs no query per viewer. */
 export async function newStatusOf(post: PostRow, context: Context): Promise<object | null> {
   const { services, clientInfo, viewerId } = context;
-  const differsByReader = post.entry?.repostedBy || post.inReplyTo || post.closed || post.quotedId || post.poll || /[@＠]/.test(post.text);
+  const differsByReader =
+    post.entry?.repostedBy || post.inReplyTo || post.followersOnly || post.quotedId || post.poll || /[@＠]/.test(post.text);
   if (differsByReader || post.author.id === viewerId) return statusOf(post, context);
   if (made.get(post)?.root !== clientInfo.publicUrl)
     made.set(post, { root: clientInfo.publicUrl, status: statusOf(post, createNetworkContext(services, null, clientInfo)) });

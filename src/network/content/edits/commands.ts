@@ -11,7 +11,8 @@ import type { PostId } from '../../model/post-id.ts';
 import type { PostEdited } from './events.ts';
 import { chargesOfPost } from '../posts/charges.ts';
 
-// An actor knows no texts. So the gateway makes the new version of the last one, and the actor checks by its number that this was the last.
+// Actors do not store the text of posts. The gateway builds the new version from the latest one, and the actor uses the edit number to
+// check that no other edit came in between.
 
 interface EditsState {
   editCounts: Record<PostId, number> | null;
@@ -20,12 +21,15 @@ interface EditsState {
 export type EditPost = Omit<Required<PostEdited>, 'type' | 'history'> &
   Pick<PostEdited, 'history'> & {
     readonly type: 'EditPost';
-    /** A hash of what the author asked for. The rest depends on the version before. */
+    /**
+     * A hash of the author's input, used as the fingerprint. The other fields depend on the previous version, so they can differ on a
+     * retry.
+     */
     readonly asked: string;
     readonly changesNothing: boolean;
-    /** The text stays as it is, so it may be as long as an import made it. */
+    /** The text is unchanged, so the higher length limit for imported posts applies. */
     readonly keepsText?: true;
-    /** The poll's time is up by the gateway's clock, even if its end has not been recorded yet. */
+    /** The poll has expired by the gateway's clock, even if `PollEnded` has not been recorded yet. */
     readonly isPollOver?: true;
   };
 

@@ -10,16 +10,16 @@ import type { PostDetails } from '../posts/details.ts';
 import type { PostHistory, PostRow } from '../../model/post-row.ts';
 import type { PostId } from '../../model/post-id.ts';
 
-/** The whole new content. */
+/** Contains the complete new content, not a diff. */
 export type PostEdited = {
   readonly type: 'PostEdited';
   readonly postId: PostId;
   /** 1 for the first edit of a post. */
   readonly number: number;
   readonly text: string;
-  /** `visibility` never changes. It is said again, so that no reader has to look it up. `poll` is present only if this edit changes it. */
+  /** `visibility` never changes, but is repeated to save consumers a lookup. `poll` is present only if this edit changes it. */
   readonly details?: Pick<PostDetails, 'contentWarning' | 'sensitive' | 'language' | 'media' | 'visibility' | 'poll'>;
-  /** Whom the text before it mentioned: they are not told again. */
+  /** The handles that the previous version mentioned. These users are not notified again. */
   readonly formerHandles?: readonly string[];
   /** The edit was imported from a personal archive, and notifies nobody. */
   readonly history?: Pick<PostHistory, 'editedAt'>;
@@ -57,7 +57,7 @@ export const editEvents = {
 
 type Texts = Pick<PostEdited, 'text' | 'formerHandles' | 'history'>;
 
-/** Those that come into the text, and those that leave it. */
+/** The handles that the edit adds or removes. */
 export function changedHandles({ text, formerHandles = [] }: Texts): string[] {
   const { handles } = entitiesOf(text);
   return [...handles.filter((each) => !formerHandles.includes(each)), ...formerHandles.filter((each) => !handles.includes(each))];
@@ -68,7 +68,7 @@ export function newlyMentioned({ text, formerHandles = [], history }: Texts, nam
   return entitiesOf(text).handles.flatMap((handle) => (formerHandles.includes(handle) ? [] : userIdOf(handle as Handle, namespace)));
 }
 
-/** As the read model has it. */
+/** Applies an edit to a row in memory, with the same result as the projection. */
 export function rowAfterEdit(before: PostRow, { text, details, number, history }: PostEdited, time: number): PostRow {
   const { media: _, ...row } = before;
   const { contentWarning = null, sensitive = false, language = null, media, poll } = details ?? {};
@@ -84,5 +84,5 @@ export function rowAfterEdit(before: PostRow, { text, details, number, history }
   };
 }
 
-/** After these, clients read a post again. */
+/** The events after which clients need to reload a post. */
 export const changesPost: readonly EventType[] = ['PostEdited', 'QuoteRevoked', 'PollEnded'];

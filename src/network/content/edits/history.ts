@@ -15,7 +15,7 @@ export async function readHistory(post: PostRow, count: number, context: Context
   return withPolls(await readVersions(context.services, post.id, post.poll ? null : readable)).slice(0, readable);
 }
 
-/** Of a post that was edited before its import, only the last version is known. */
+/** If a post was edited before it was imported, only its last version is known. */
 function importedVersion({ text, contentWarning, sensitive, language, poll, media = [] }: PostRow, createdAt: number): Version {
   return {
     text,
@@ -30,7 +30,7 @@ function importedVersion({ text, contentWarning, sensitive, language, poll, medi
 
 /** Someone who can see a followers-only post only because it mentions them may read it from the version that added the mention. */
 async function countReadableVersions(post: PostRow, { services, viewerId }: Context): Promise<number> {
-  if (!post.closed) return Infinity;
+  if (!post.followersOnly) return Infinity;
   const [found] = await services.database.query<{ readsAll: boolean | null; sinceMention: number }>({
     name: 'readable versions',
     text: `select ${isInBaseAudience('$2', 'posts')} or mentions.place = posts.place as "readsAll",

@@ -5,7 +5,7 @@ import { doesFollow, isHidden } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
 
-/** The posts of the last edits, the oldest first. */
+/** The post ids of the last `count` edits, oldest first. */
 export async function findLastEdited(session: Session, count: number): Promise<PostId[]> {
   const found = await session.query<{ id: PostId }>({
     text: `select post_id as id from ${live}.post_edits order by place desc limit $1`,
@@ -14,7 +14,7 @@ export async function findLastEdited(session: Session, count: number): Promise<P
   return found.map(({ id }) => id).toReversed();
 }
 
-/** Those viewers who wrote or reposted the post, or follow somebody who did. */
+/** Returns the `viewers` who have the post in their home timeline: they, or someone they follow, wrote or reposted it. */
 export async function findHomesWith(session: Session, post: PostId, viewers: readonly UserId[]): Promise<UserId[]> {
   const found = await session.query<{ id: UserId }>({
     name: 'homes-with',

@@ -1,6 +1,6 @@
 import { readModelTable } from '../../model/table.ts';
 
-/** Where the versions of posts stand in the log. It has no texts, and stays when a post goes: a report may need it. */
+/** The log position of each edit. The rows contain no text, and outlive a deleted post because a report may need its versions. */
 export const postEdits = readModelTable({
   name: 'post_edits',
   columns: {

@@ -8,7 +8,7 @@ import type { PostId } from '../../model/post-id.ts';
 import type { Attachment } from '../../instance/media/urls.ts';
 import type { PostRow } from '../../model/post-row.ts';
 
-// Former texts stand in the log alone. So nothing is stored twice, and a copy that forgets a post forgets them all.
+// Earlier versions of a post exist only in the log. Nothing is stored twice, and `log copy --forget` erases them along with the post.
 
 interface Sources {
   readonly database: Session;
@@ -20,7 +20,7 @@ export interface Version extends PostDetails {
   readonly createdAt: number;
 }
 
-/** The newest first, also of a deleted post. None if it was never edited. */
+/** Returns a post's versions, newest first, even if the post was deleted. Empty if it was never edited. */
 export async function readVersions(
   sources: Sources,
   post: PostId,
@@ -65,14 +65,17 @@ export interface PostVersion extends Omit<Version, 'sensitive' | 'media'> {
   readonly removedMediaCount: number;
 }
 
-/** Leaves out the pictures that the `current` post no longer has, because their files are no longer served. */
-export function toPostVersion({ media = [], sensitive, ...version }: Version, current: Pick<PostRow, 'media' | 'closed'>): PostVersion {
-  const kept = media.filter(({ id }) => current.media?.some((each) => each.id === id));
+/** Omits the images that the `current` post no longer has, because their files are no longer served. */
+export function toPostVersion(
+  { media = [], sensitive, ...version }: Version,
+  current: Pick<PostRow, 'media' | 'followersOnly'>,
+): PostVersion {
+  const remaining = media.filter(({ id }) => current.media?.some((each) => each.id === id));
   return {
     ...version,
     sensitive: sensitive ?? false,
     pollOptions: version.poll?.options ?? [],
-    media: kept.map((picture) => ({ ...picture, signed: current.closed })),
-    removedMediaCount: media.length - kept.length,
+    media: remaining.map((image) => ({ ...image, signed: current.followersOnly })),
+    removedMediaCount: media.length - remaining.length,
   };
 }

@@ -4,25 +4,25 @@ import type { Metrics } from '../../../platform/metrics.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { SetsByKey } from '../../../platform/collections/large-collections.ts';
-import type { WantedPost } from '../../model/viewer-state.ts';
+import type { PostLookup } from '../../model/viewer-state.ts';
 
 // A queued event holds only a post id. The post is read for each viewer at send time, so its text and visibility are current.
 
-/** How many changed posts are remembered for later subscribers. Subscribing to other posts needs no query. */
+/** How many recently changed post ids are tracked for new subscribers. Subscribing to any other post needs no query. */
 const recentMax = 10_000;
 
 export interface PostChange {
   readonly postId: PostId;
   loaded: boolean;
   gone: boolean;
-  /** Field of the Subscription type. */
+  /** The value of the Subscription field with this name. */
   postChanges?: PostRow;
 }
 
 type Stream = LiveStream<PostChange>;
 
 interface PostReader {
-  postsById(wanted: readonly WantedPost[]): Promise<readonly (PostRow | null)[]>;
+  postsById(wanted: readonly PostLookup[]): Promise<readonly (PostRow | null)[]>;
 }
 
 interface Ports {
@@ -33,13 +33,13 @@ interface Ports {
   readonly metrics: Metrics;
 }
 
-/** The subscriptions to changes of posts, of one gateway. */
+/** A gateway's `postChanges` subscriptions. */
 export class PostWatchers {
   readonly streams = new Set<Stream>();
   readonly #ports: Ports;
   readonly #byPost = new SetsByKey<PostId, Stream>();
   readonly #homes = new Map<Stream, UserId>();
-  /** The oldest first. */
+  /** Oldest first. */
   #recent = new Set<PostId>();
   #loadingRecent: Promise<void> | undefined;
 
@@ -47,15 +47,15 @@ export class PostWatchers {
     this.#ports = ports;
   }
 
-  /** Without `ids`: the posts of the viewer's home. `reads`: gathers what many viewers ask at once. */
-  async watch(viewer: UserId | null, ids: readonly PostId[] | undefined, reads: PostReader): Promise<Stream> {
+  /** Without `ids`, watches the posts in the viewer's home timeline. `reader` should batch concurrent lookups across viewers. */
+  async watch(viewer: UserId | null, ids: readonly PostId[] | undefined, reader: PostReader): Promise<Stream> {
     if (ids) await (this.#loadingRecent ??= this.#loadRecent());
     const { subscribers } = this.#ports.metrics;
     const watched = [...new Set(ids)];
     const stream: Stream = new LiveStream<PostChange>({
-      // Only the next one: what waits for a slow client may be hidden before its turn.
+      // Load only the next item. A post queued for a slow client may become hidden before it is sent.
       async load([next]) {
-        const [row] = await reads.postsById([{ id: next!.postId, viewer }]);
+        const [row] = await reader.postsById([{ id: next!.postId, viewer }]);
         Object.assign(next!, { loaded: true, gone: !row, postChanges: row });
       },
       onEnd: () => {
@@ -73,8 +73,8 @@ export class PostWatchers {
     return stream;
   }
 
-  /** The read model has applied their changes. It does no harm when they come again. */
-  async push(changed: readonly PostId[]): Promise<void> {
+  /** Call this after the read model has applied the changes. It is safe to publish a change twice. */
+  async publish(changed: readonly PostId[]): Promise<void> {
     for (const postId of new Set(changed)) {
       this.#recent.delete(postId);
       if (this.#recent.add(postId).size > recentMax) this.#recent.delete(this.#recent.values().next().value!);

@@ -10,7 +10,7 @@ interface PinsState {
   pins: IdSet | undefined;
 }
 
-// That everybody may read the post was looked up by the gateway.
+// The gateway has already checked that the post exists and is visible to the user.
 type Pin<Type> = { readonly type: Type; readonly postId: PostId };
 
 const rejections = ['cannot-pin-others', 'too-many-pins', 'post-not-found'] as const;
@@ -25,7 +25,7 @@ function entry<const Type extends string>(type: Type, decide: Entry<Type>['decid
       return postId && { type, postId };
     },
     fingerprintFields: ({ postId }) => [postId],
-    // Each changes how many more there may be.
+    // These commands conflict even for different posts, because they share the limit on pins.
     conflictKey: () => undefined,
     decide,
   };

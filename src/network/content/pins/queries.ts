@@ -4,7 +4,7 @@ import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 
-/** For each user what is pinned, the last one first. */
+/** Each user's pinned posts, most recently pinned first. */
 export async function findPins(session: Session, users: readonly UserId[]): Promise<PostId[][]> {
   const found = await session.query<{ posts: PostId[] }>({
     name: 'pins',

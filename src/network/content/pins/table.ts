@@ -1,6 +1,6 @@
 import { readModelTable } from '../../model/table.ts';
 
-/** The posts that people show at the top of their profiles. */
+/** The posts that users have pinned to their profiles. */
 export const pins = readModelTable({
   name: 'pins',
   columns: { user_id: 'uuid not null', post_id: 'uuid not null', place: 'bigint not null' },

@@ -11,7 +11,7 @@ export interface PollsState {
   votedIn: IdSet | undefined;
 }
 
-/** `isLate`: by the clock of the gateway. Then only a command that is a repeated one is accepted. */
+/** `isLate` means that the poll has expired by the gateway's clock. Only a retry of an accepted vote can then succeed. */
 type Vote = { readonly type: 'Vote'; readonly postId: PostId; readonly choices: readonly number[]; readonly isLate: boolean };
 type EndPoll = { readonly type: 'EndPoll'; readonly postId: PostId };
 

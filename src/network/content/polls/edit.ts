@@ -28,8 +28,8 @@ export function editPoll(poll: Poll, { options, seconds, repeatsDuration }: Poll
 }
 
 /** Votes refer to options by position, so options cannot be added, removed or moved. */
-function reword(before: readonly string[], typed: readonly string[]): string[] {
-  const options = parseOptions(typed);
+function reword(before: readonly string[], input: readonly string[]): string[] {
+  const options = parseOptions(input);
   if (options.length === before.length && options.every((text, at) => text === before[at] || !before.includes(text))) return options;
   throw badUserInput('You can reword the options of a poll, but not add, remove or reorder them.');
 }

@@ -1,9 +1,9 @@
 import { defineEvent, eventAbout, isId } from '../../../events/event-types.ts';
 import type { PostId } from '../../model/post-id.ts';
 
-/** In the stream of the voter. `choices`: numbers of options, from 0; absent where a copy of the log has forgotten them. */
+/** Appended to the voter's stream. `choices` has zero-based option indexes, and is absent if `log copy --forget` erased it. */
 export type PollVoted = { readonly type: 'PollVoted'; readonly postId: PostId; readonly choices?: readonly number[] };
-/** In the stream of the author, once the time is up. */
+/** Appended to the author's stream when the poll expires. */
 export type PollEnded = { readonly type: 'PollEnded'; readonly postId: PostId };
 
 export const pollEvents = {

@@ -11,14 +11,17 @@ const pauseMs = 1_000;
 
 type Ports = Pick<GatewayServices, 'database' | 'commands' | 'clock' | 'logger'>;
 
-/** Every gateway ends polls whose time is up, and the author's actor records the first who comes. Returns what stops it. */
+/**
+ * Starts the job that ends expired polls, and returns a function that stops it. Every gateway runs it; the author's actor ignores
+ * duplicates.
+ */
 export function startEndingPolls(ports: Ports): () => Promise<void> {
-  const failure = 'polls whose time is up could not be ended: it is tried every minute';
-  // No poll that begins between two looks ends before the second.
+  const failure = 'could not end expired polls; retrying every minute';
+  // The interval is the minimum poll duration, so a poll created between two checks cannot expire before the second.
   return repeat(ports, { firstMs: firstCheckMs, everyMs: pollSecondsMin * 1_000, failure }, (signal) => endDuePolls(ports, signal));
 }
 
-/** Returns in how many milliseconds there is more to do. Actors of suspended accounts decide nothing. */
+/** Returns the milliseconds until the next run is due. Skips inactive authors, whose actors would reject the command. */
 export async function endDuePolls({ database, commands, clock }: Omit<Ports, 'logger'>, signal: AbortSignal): Promise<number> {
   const open = await database.query<{ author: UserId; postId: PostId; due: number }>({
     text: `select author_id as author, post_id as "postId", ends_at::float8 as due from ${live}.polls

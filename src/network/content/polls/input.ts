@@ -1,14 +1,14 @@
 import type { Clock } from '../../../platform/clock.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
-import { isFitPoll, pollSecondsMax, pollSecondsMin } from '../../model/poll.ts';
+import { isValidPoll, pollSecondsMax, pollSecondsMin } from '../../model/poll.ts';
 import type { Poll } from '../../model/poll.ts';
 
 /** @throws BAD_USER_INPUT */
-export function parseOptions(typed: readonly string[]): string[] {
-  // Normalizing takes quadratic time in a run of combining marks. An option that is cut here is still too long.
-  const options = typed.map((text) => text.trim().replace(/\s+/g, ' ').slice(0, limits.postBytesMax).normalize());
-  if (isFitPoll({ options })) return options;
+export function parseOptions(input: readonly string[]): string[] {
+  // Truncate first, because normalizing a run of combining marks takes quadratic time. A truncated option still fails validation.
+  const options = input.map((text) => text.trim().replace(/\s+/g, ' ').slice(0, limits.postBytesMax).normalize());
+  if (isValidPoll({ options })) return options;
   throw badUserInput(
     `A poll has 2 to ${limits.pollOptionsMax} different options, each of 1 to ${limits.pollOptionGraphemesMax} characters.`,
   );
@@ -28,13 +28,13 @@ export interface PollInput {
   readonly hidesTotals?: boolean | null;
 }
 
-export function parseChoices(typed: readonly number[], { options, multiple }: Poll): number[] {
-  const choices = [...options.keys()].filter((at) => typed.includes(at));
-  if (choices.length === typed.length && (multiple ? choices.length > 0 : choices.length === 1)) return choices;
+export function parseChoices(input: readonly number[], { options, multiple }: Poll): number[] {
+  const choices = [...options.keys()].filter((at) => input.includes(at));
+  if (choices.length === input.length && (multiple ? choices.length > 0 : choices.length === 1)) return choices;
   throw badUserInput(`"choices" takes ${multiple ? 'one or more different numbers' : 'one number'} from 0 to ${options.length - 1}.`);
 }
 
-/** Of a new post. @throws BAD_USER_INPUT */
+/** Validates the poll of a new post. @throws BAD_USER_INPUT */
 export function parsePoll({ options, seconds, multiple, hidesTotals }: PollInput, clock: Clock): Poll {
   const end = parseDuration(seconds, clock.now());
   return { options: parseOptions(options), ...end, ...(multiple && { multiple }), ...(hidesTotals && { hidesTotals }) };

@@ -7,7 +7,7 @@ import { rewordingsOf } from './versions.ts';
 
 /** `choices` and `own` have one bit for each option. */
 export interface Tally {
-  /** Does the log say so? */
+  /** Whether `PollEnded` has been recorded. */
   readonly ended: boolean;
   readonly ballots: readonly { readonly choices: number; readonly count: number }[] | null;
   readonly own: number | null;
@@ -15,7 +15,7 @@ export interface Tally {
   readonly hasEarlierVotes: boolean | null;
 }
 
-/** SQL of a `Tally`; null for a post without a poll. */
+/** An SQL expression that returns a `Tally`, or null for a post without a poll. */
 export const tallyOf = (post: string, viewer: string): string => `(
   select json_build_object('ended', polls.ended is not null,
     'ballots', (select json_agg(alike) from (select choices, count(*) from ${live}.votes where post_id = polls.post_id group by choices) alike),

@@ -6,16 +6,16 @@ import type { PostDetails } from './details.ts';
 import type { PostHistory } from '../../model/post-row.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
-import type { Operated } from '../../model/operated.ts';
+import type { OperatorFlag } from '../../model/operator-flag.ts';
 import { limits } from '../../../config/limits.ts';
 import { accept, isStorable, parsed, reject, storableText } from '../../../actors/decider.ts';
 import type { Changes, CommandEntry } from '../../../actors/decider.ts';
 import { isRecord } from '../../../platform/json.ts';
-import { formatOfOperators, parseOperated } from '../../model/operated.ts';
-import { isFitPoll, fingerprintFieldsOfPoll } from '../../model/poll.ts';
+import { operatorFlagFormat, parseOperatorFlag } from '../../model/operator-flag.ts';
+import { isValidPoll, fingerprintFieldsOfPoll } from '../../model/poll.ts';
 import type { LockState } from '../../graph/follow-requests/commands.ts';
 import { IdSet } from '../../../actors/id-set.ts';
-import { fitIntoPost } from '../../model/picture.ts';
+import { isWithinMediaLimits } from '../../model/image.ts';
 import { chargesOfPost, withoutBystanders } from './charges.ts';
 import { rejectionOfPostText, rejectionOfHistoryText } from './text-rules.ts';
 
@@ -43,7 +43,7 @@ export type CreatePost = {
 };
 /** Creates a post from a personal archive: see `PostHistory`. */
 export type ImportPost = Omit<CreatePost, 'type'> & { readonly type: 'ImportPost'; readonly history: PostHistory };
-export type DeletePost = { readonly type: 'DeletePost'; readonly postId: PostId; readonly authorId: UserId } & Operated;
+export type DeletePost = { readonly type: 'DeletePost'; readonly postId: PostId; readonly authorId: UserId } & OperatorFlag;
 
 const rejections = ['post-not-found', 'not-the-author', 'post-empty', 'post-too-long'] as const;
 type Entry<Command extends { readonly type: string }> = CommandEntry<
@@ -134,11 +134,11 @@ const deletePost: Entry<DeletePost> = {
   type: 'DeletePost',
   rateLimit: 'unlimited',
   format: 3,
-  newerFormat: formatOfOperators,
+  newerFormat: operatorFlagFormat,
   parse(body) {
     const postId = parsed(body['postId'], parsePostId);
     const authorId = parsed(body['authorId'], parseUserId);
-    return postId && authorId && { type: 'DeletePost', postId, authorId, ...parseOperated(body) };
+    return postId && authorId && { type: 'DeletePost', postId, authorId, ...parseOperatorFlag(body) };
   },
   fingerprintFields: ({ postId }) => [postId],
   conflictKey: ({ postId }) => postId,
@@ -160,10 +160,10 @@ function parseParent(body: unknown): CreatePost['inReplyTo'] {
 export function parseDetails(details: unknown): PostDetails | undefined {
   if (!areDetails(details) || !isSupported(details)) return undefined;
   const { contentWarning = '', language = '', media, to = [], quote, poll } = details;
-  if ((quote && !parseParent(quote)) || (poll && !isFitPoll(poll))) return undefined;
+  if ((quote && !parseParent(quote)) || (poll && !isValidPoll(poll))) return undefined;
   if (to.length > limits.addresseesMax || !to.every((id) => parseUserId(id))) return undefined;
   if (contentWarning.length > limits.postBytesMax || language.length > languageLengthMax) return undefined;
-  return isStorable(contentWarning) && isStorable(language) && (!media || fitIntoPost(media)) ? details : undefined;
+  return isStorable(contentWarning) && isStorable(language) && (!media || isWithinMediaLimits(media)) ? details : undefined;
 }
 
 /** Rejects a visibility that this version does not implement, because ignoring it could make a restricted post public. */

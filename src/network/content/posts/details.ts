@@ -1,8 +1,8 @@
 import { isId, isText } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { isRecord } from '../../../platform/json.ts';
-import { isPicture } from '../../model/picture.ts';
-import type { Picture } from '../../model/picture.ts';
+import { isImage } from '../../model/image.ts';
+import type { Image } from '../../model/image.ts';
 import type { Poll } from '../../model/poll.ts';
 import type { PostId } from '../../model/post-id.ts';
 
@@ -14,7 +14,7 @@ export interface PostDetails {
   readonly language?: string;
   /** Use `isPublic` or `isOpen`, which treat an unknown value as followers-only. */
   readonly visibility?: 'unlisted' | 'followers';
-  readonly media?: readonly Picture[];
+  readonly media?: readonly Image[];
   readonly quote?: { readonly postId: PostId; readonly authorId: UserId };
   readonly poll?: Poll;
   /** Participants of the thread who are notified although the text does not mention them. */
@@ -35,7 +35,7 @@ const detailChecks: { readonly [Name in keyof PostDetails]-?: (value: unknown) =
   sensitive: (sensitive) => typeof sensitive === 'boolean',
   language: isText,
   visibility: isText,
-  media: (media) => isListOf(media, isPicture),
+  media: (media) => isListOf(media, isImage),
   quote: (quote) => isRecord(quote) && isId(quote['postId']) && isId(quote['authorId']),
   poll: (poll) => isRecord(poll) && isListOf(poll['options'], isText) && Number.isSafeInteger(poll['endsAt']),
   to: (to) => isListOf(to, isId),

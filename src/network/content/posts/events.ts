@@ -1,6 +1,6 @@
 import { defineEvent, isId, isText } from '../../../events/event-types.ts';
-import { isOperatorField, operatorField } from '../../model/operated.ts';
-import type { Operated } from '../../model/operated.ts';
+import { isOperatorField, operatorField } from '../../model/operator-flag.ts';
+import type { OperatorFlag } from '../../model/operator-flag.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { PostHistory } from '../../model/post-row.ts';
@@ -21,7 +21,7 @@ export type PostCreated = {
 /** The fields that a new post and an edit have in common. */
 export type PostContent = Pick<PostCreated, 'postId' | 'text' | 'details' | 'history'>;
 
-export type PostDeleted = { readonly type: 'PostDeleted'; readonly postId: PostId } & Operated;
+export type PostDeleted = { readonly type: 'PostDeleted'; readonly postId: PostId } & OperatorFlag;
 
 type PostCreatedFields =
   | [PostId, string, PostId?, UserId?]

@@ -1,6 +1,6 @@
 import { textParts } from '../../../text/text-parts.ts';
 import { live } from '../../model/live-schema.ts';
-import type { Picture } from '../../model/picture.ts';
+import type { Image } from '../../model/image.ts';
 import { timeOfPost } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Poll } from '../../model/poll.ts';
@@ -11,7 +11,7 @@ import { questionOf } from '../polls/question.ts';
 import { html } from '../../../platform/html.ts';
 import type { Content } from '../../../platform/html.ts';
 import { hrefOf, linkedText } from '../../model/linked-text.ts';
-import { pagesOf, datesOf } from '../../model/export/pages.ts';
+import { renderPages, dateFormatOf } from '../../model/export/pages.ts';
 import { batchesOf } from '../../model/export/batches.ts';
 import { collectionOf } from '../../model/export/activity-streams.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
@@ -27,7 +27,7 @@ interface Post extends ExportedAction {
   readonly language: string | null;
   readonly unlisted: boolean;
   readonly closed: boolean;
-  readonly media: Picture[] | null;
+  readonly media: Image[] | null;
   readonly edited_at: number | null;
   readonly is_reply: boolean;
   readonly reply_rule: string | null;
@@ -48,8 +48,8 @@ const ownPosts = `select post.id, post.place, post.created_at::float8 as time, $
 const everybody = 'https://www.w3.org/ns/activitystreams#Public';
 
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
-  const dates = datesOf(source);
-  yield* pagesOf(source, 'posts', source.t('Posts'), postsOf(source), (post) => shown(source, post, dates));
+  const dates = dateFormatOf(source);
+  yield* renderPages(source, 'posts', source.t('Posts'), postsOf(source), (post) => shown(source, post, dates));
   async function* activities(): AsyncGenerator<(Post | ExportedAction)[]> {
     yield* postsOf(source);
     yield* batchesOf<ExportedAction>(source, actionsIn('reposts'));
@@ -57,9 +57,9 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
   yield collectionOf('outbox.json', activities(), (entry) => activityOf(source, entry));
 }
 
-export async function* pictures(source: ExportSource): AsyncGenerator<Picture> {
+export async function* pictures(source: ExportSource): AsyncGenerator<Image> {
   const withMedia = `select place, media::json from ${live}.posts where author_id = $1 and media is not null`;
-  for await (const rows of batchesOf<{ media: Picture[] }>(source, withMedia)) yield* rows.flatMap(({ media }) => media);
+  for await (const rows of batchesOf<{ media: Image[] }>(source, withMedia)) yield* rows.flatMap(({ media }) => media);
 }
 
 /** Those that were imported keep the time when they were written. */

@@ -2,7 +2,7 @@ import { isRecord } from '../../../platform/json.ts';
 import { timeOfUndatedPosts } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { PostHistory } from '../../model/post-row.ts';
-import { timeIn } from '../../model/post-id.ts';
+import { timestampOfId } from '../../model/post-id.ts';
 
 export function isPostHistory(history: unknown): history is PostHistory {
   if (!isRecord(history)) return false;
@@ -13,5 +13,5 @@ export function isPostHistory(history: unknown): history is PostHistory {
 
 /** The time that read models keep for a new post: when it was recorded, or for history when it was written. */
 export function createdAtOf(postId: PostId, history: PostHistory | undefined, recorded: number): number {
-  return history && timeIn(postId) !== timeOfUndatedPosts ? Math.min(timeIn(postId), recorded) : recorded;
+  return history && timestampOfId(postId) !== timeOfUndatedPosts ? Math.min(timestampOfId(postId), recorded) : recorded;
 }

@@ -27,7 +27,7 @@ export function rowOfNewPost(
     replyCount: 0,
     repostCount: 0,
     likeCount: 0,
-    ...(!isOpen(details) && { closed: true }),
+    ...(!isOpen(details) && { followersOnly: true }),
     ...(details?.media && { media: details.media }),
     ...(details?.quote && { quotedId: details.quote.postId }),
     ...(details?.poll && { poll: details.poll }),

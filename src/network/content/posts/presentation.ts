@@ -8,10 +8,10 @@ export function postUrl({ clientInfo }: Context, { author, position }: PostRow):
   return `${clientInfo.publicUrl}/@${author.handle}/${numberOf(position)}`;
 }
 
-export function visibilityOf({ closed, unlisted }: PostRow): PostVisibility {
-  return closed ? 'FOLLOWERS' : unlisted ? 'UNLISTED' : 'PUBLIC';
+export function visibilityOf({ followersOnly, unlisted }: PostRow): PostVisibility {
+  return followersOnly ? 'FOLLOWERS' : unlisted ? 'UNLISTED' : 'PUBLIC';
 }
 
-export function attachmentsOf({ media = [], closed }: PostRow): readonly Attachment[] {
-  return closed ? media.map((picture) => ({ ...picture, signed: true })) : media;
+export function attachmentsOf({ media = [], followersOnly }: PostRow): readonly Attachment[] {
+  return followersOnly ? media.map((picture) => ({ ...picture, signed: true })) : media;
 }

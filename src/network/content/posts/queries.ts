@@ -10,10 +10,10 @@ import { userColumns, userCountColumns, userCounts, userRow } from '../../model/
 import { live } from '../../model/live-schema.ts';
 import { canViewPost } from '../../visibility/sql.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
-import type { WantedPost } from '../../model/viewer-state.ts';
+import type { PostLookup } from '../../model/viewer-state.ts';
 
 /** In the order of `wanted`, with null for a post that does not exist or that its viewer may not see. */
-export async function findPosts(session: Session, logId: LogId, wanted: readonly WantedPost[]): Promise<(PostRow | null)[]> {
+export async function findPosts(session: Session, logId: LogId, wanted: readonly PostLookup[]): Promise<(PostRow | null)[]> {
   const found = await session.query<PostColumns & { number: string }>({
     name: 'posts',
     text: visiblePostsSql,

@@ -3,12 +3,12 @@ import { canViewPost } from '../../visibility/sql.ts';
 import { threadOf } from '../threads/rules.ts';
 import { createPostLoader } from '../../model/post-loader.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
-import type { Marks } from '../../model/viewer-state.ts';
+import type { ViewerReactions } from '../../model/viewer-state.ts';
 
 const has = (table: string) => `exists (select from ${live}.${table} where user_id = asked.viewer and post_id = wanted.id)`;
 
 /** What the viewer has done with a post, and how often it was quoted. */
-export interface PostSummary extends Marks {
+export interface PostSummary extends ViewerReactions {
   readonly pinned: boolean;
   /** The viewer has left its thread. */
   readonly muted: boolean;

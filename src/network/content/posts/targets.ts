@@ -53,7 +53,7 @@ export async function resolveReplyTarget(
   return {
     ok: true,
     reference: { postId, authorId: parent.author.id },
-    followersOnly: parent.closed,
+    followersOnly: parent.followersOnly,
     ...(addressees.length > 0 && { addressees }),
   };
 }
@@ -68,5 +68,5 @@ export async function resolveQuoteTarget(context: Context, id: string | null | u
   // The command needs some author, but this one is never recorded.
   if (post === null)
     return { ok: true, reference: { postId, authorId: viewerOf(context) }, failureUnlessRetry: fail('post-not-found', 'quote') };
-  return post.closed ? fail('post-closed', 'quote') : { ok: true, reference: { postId, authorId: post.author.id } };
+  return post.followersOnly ? fail('post-closed', 'quote') : { ok: true, reference: { postId, authorId: post.author.id } };
 }

@@ -88,5 +88,5 @@ async function loadQuote({ loaders, services, viewerId }: Context, id: PostId, q
   );
   const [state, post] = await Promise.all([loaders.cache?.quoteState(viewerId, id) ?? states.load(id), loaders.shownPost(quotedId)]);
   if (state !== 'SHOWN') return { state };
-  return post && !post.closed ? { state, post } : { state: 'UNAVAILABLE' };
+  return post && !post.followersOnly ? { state, post } : { state: 'UNAVAILABLE' };
 }

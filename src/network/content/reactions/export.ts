@@ -1,5 +1,5 @@
 import { html } from '../../../platform/html.ts';
-import { pagesOf, datesOf } from '../../model/export/pages.ts';
+import { renderPages, dateFormatOf } from '../../model/export/pages.ts';
 import { batchesOf, linesOf } from '../../model/export/batches.ts';
 import { collectionOf } from '../../model/export/activity-streams.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
@@ -9,13 +9,13 @@ import type { ExportedAction } from '../posts/export-links.ts';
 /** Only URLs are exported, so that other people can still delete what they wrote. */
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
   const { t } = source;
-  const dates = datesOf(source);
+  const dates = dateFormatOf(source);
   const read = (table: string) => batchesOf<ExportedAction>(source, actionsIn(table));
   const link = (entry: ExportedAction) => otherUrlOf(source, entry)!;
   const show = (entry: ExportedAction) =>
     html`<a href="${link(entry)}"><bdi>@${entry.other_handle}</bdi> · ${dates.format(entry.time)}</a>`;
   for (const [table, title] of Object.entries({ reposts: t('Reposts'), likes: t('Likes'), bookmarks: t('Bookmarks') }))
-    yield* pagesOf(source, table, title, read(table), show);
+    yield* renderPages(source, table, title, read(table), show);
   yield collectionOf('likes.json', read('likes'), link);
   yield collectionOf('bookmarks.json', read('bookmarks'), link);
   yield { name: 'bookmarks.csv', content: linesOf(read('bookmarks'), link) };

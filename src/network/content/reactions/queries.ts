@@ -11,16 +11,16 @@ import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
-import type { Marks } from '../../model/viewer-state.ts';
+import type { ViewerReactions } from '../../model/viewer-state.ts';
 
 /** For each of the posts, in their order: has the user liked, reposted, bookmarked it? */
-export function findMarks(session: Session, user: UserId, posts: readonly PostId[]): Promise<Marks[]> {
+export function findMarks(session: Session, user: UserId, posts: readonly PostId[]): Promise<ViewerReactions[]> {
   return readMarks(session, { viewer: user, posts });
 }
 
 const has = (table: string) => `exists (select from ${live}.${table} where user_id = asked.viewer and post_id = post.id)`;
 
-const readMarks = sharedStatement<Marks, 'posts'>(
+const readMarks = sharedStatement<ViewerReactions, 'posts'>(
   'marks',
   ['posts'],
   `select ${has('likes')} as liked, ${has('reposts')} as reposted, ${has('bookmarks')} as bookmarked

@@ -14,7 +14,7 @@ import type { AtLeast } from '../../model/read-your-writes.ts';
 import { fail, resultOf } from '../../model/result.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { UserRow } from '../../model/user-row.ts';
-import type { Marks } from '../../model/viewer-state.ts';
+import type { ViewerReactions } from '../../model/viewer-state.ts';
 import type { PostActionInput } from '../posts/input.ts';
 import type { PostResult } from '../posts/result.ts';
 import type { ReactionType } from './commands.ts';
@@ -62,8 +62,8 @@ export function listReposters(context: Context, postId: PostId, args: PageArgume
   return userConnection(context, 'repostedBy', postId, args);
 }
 
-export function hasReacted({ viewerId, loaders }: Context, post: PostRow, reaction: keyof Marks): MaybePromise<boolean> {
-  return viewerId !== null && loaders.shownMark(post, reaction);
+export function hasReacted({ viewerId, loaders }: Context, post: PostRow, reaction: keyof ViewerReactions): MaybePromise<boolean> {
+  return viewerId !== null && loaders.shownReaction(post, reaction);
 }
 
 /** Returns undefined if the viewer has not reposted the post. */
@@ -82,7 +82,7 @@ async function react(context: Context, type: ReactionType, { id, commandId }: Po
   viewerOf(context);
   const post = await findPost(id, context);
   if (post === undefined) return fail('post-not-found', 'id');
-  if (type === 'Repost' && post.closed) return fail('post-closed', 'id');
+  if (type === 'Repost' && post.followersOnly) return fail('post-closed', 'id');
   return resultOf(await sendCommand(context, { type, postId: post.id, authorId: post.author.id }, commandId), 'id', { postId: post.id });
 }
 

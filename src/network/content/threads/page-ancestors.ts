@@ -35,7 +35,7 @@ export async function ancestorsFromCache(replies: readonly PostRow[], cache: Hyd
       if (post === null || !cache.showsAsAncestor(viewer, post)) return;
       if (steps > 0 || post.row.author.id !== below.author.id) steps += 1;
       below = post.row;
-      found.push({ id: below.id, parentId: below.inReplyTo, included: steps <= includedMax ? await cache.counted(below) : null });
+      found.push({ id: below.id, parentId: below.inReplyTo, included: steps <= includedMax ? await cache.withCounts(below) : null });
     }
   };
   await Promise.all(replies.map(climb));

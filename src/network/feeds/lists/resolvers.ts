@@ -1,5 +1,5 @@
 import { Edge, connectionOf, pageRange } from '../../../gateway/connections.ts';
-import { asksForCounts } from '../../model/graphql/asks-for-counts.ts';
+import { selectsCounts } from '../../model/graphql/selects-counts.ts';
 import { fromEnum, toEnum } from '../../model/graphql/enums.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Payload } from '../../model/graphql/payload.ts';
@@ -35,7 +35,7 @@ export const resolvers = {
   },
 
   Subscription: {
-    listTimeline: (_, args, context, info) => watchListTimeline(context, args, asksForCounts(info)),
+    listTimeline: (_, args, context, info) => watchListTimeline(context, args, selectsCounts(info)),
   },
 
   List: {

@@ -14,7 +14,7 @@ import { patternOf } from '../../graph/filters/patterns.ts';
 import { hidesIn, matchRules } from '../../graph/filters/rules.ts';
 import type { Context } from '../../model/context.ts';
 import { postEdge } from '../../model/edges.ts';
-import { readHandle } from '../../model/lookups.ts';
+import { parseHandleInput } from '../../model/lookups.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
@@ -46,7 +46,7 @@ export async function searchForPosts(context: Context, input: SearchInput): Prom
 export async function searchForUsers(context: Context, input: SearchInput): Promise<Connection<UserRow>> {
   const { text, kind, range } = await prepare(context, 'USERS', input);
   const { database, logId, popular } = context.services;
-  const wanted = { words: searchWordsOf(text), handle: readHandle(text) ?? null, isLookup: text.trim().startsWith('@') };
+  const wanted = { words: searchWordsOf(text), handle: parseHandleInput(text) ?? null, isLookup: text.trim().startsWith('@') };
   return rankedConnection(await searchUsers(database, logId, context.viewerId, wanted, popular), kind, range, logId);
 }
 
@@ -72,7 +72,7 @@ async function prepare(context: Context, type: SearchType, args: SearchInput) {
 /** `from:me` is the viewer, and `from:@me` the user of that handle. Null for what cannot be a handle. */
 function authorOf(typed: string, context: Context): UserId | null {
   if (typed.toLowerCase() === 'me') return viewerOf(context);
-  const handle = readHandle(typed);
+  const handle = parseHandleInput(typed);
   return handle === undefined ? null : userIdOf(handle, context.services.namespace);
 }
 

@@ -1,13 +1,13 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Position } from '../../../events/position.ts';
-import { countedRow } from '../../model/post-row.ts';
+import { rowWithCounts } from '../../model/post-row.ts';
 import type { CountsOfPost, PostRow } from '../../model/post-row.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import { entitiesOf } from '../../../text/entities.ts';
 import type { Hashtag } from '../../../text/entities.ts';
-import { postEdge, OnceEdge } from '../../model/edges.ts';
+import { postEdge, MemoizedEdge } from '../../model/edges.ts';
 import type { ResolvedPost } from '../../model/resolved-post.ts';
 
 /** The fields of the user's row that the event changes. */
@@ -17,7 +17,7 @@ export function changesOfProfile(event: Extract<DomainEvent, { type: 'ProfileCha
 }
 
 export function withCounts(row: PostRow, { post, author }: CountsOfPost): PostRow {
-  return countedRow(row, post, { ...row.author, ...author });
+  return rowWithCounts(row, post, { ...row.author, ...author });
 }
 
 /** `at` is in milliseconds since the epoch. */
@@ -36,9 +36,9 @@ export class Entry implements ResolvedPost {
   readonly ownerId: UserId;
   readonly position: Position;
   #hashtags: readonly Hashtag[] | undefined;
-  #home: OnceEdge<PostRow> | undefined;
-  #user: OnceEdge<PostRow> | undefined;
-  #public: OnceEdge<PostRow> | undefined;
+  #home: MemoizedEdge<PostRow> | undefined;
+  #user: MemoizedEdge<PostRow> | undefined;
+  #public: MemoizedEdge<PostRow> | undefined;
 
   constructor(row: PostRow, repost: Repost | null, mentionedIds: readonly UserId[]) {
     this.row = row;
@@ -49,16 +49,16 @@ export class Entry implements ResolvedPost {
     this.position = row.entry?.position ?? row.position;
   }
 
-  get homeEdge(): OnceEdge<PostRow> {
-    return (this.#home ??= new OnceEdge(postEdge('home', this.row)));
+  get homeEdge(): MemoizedEdge<PostRow> {
+    return (this.#home ??= new MemoizedEdge(postEdge('home', this.row)));
   }
 
-  get profileEdge(): OnceEdge<PostRow> {
-    return (this.#user ??= new OnceEdge(postEdge(`user/${this.ownerId}`, this.row)));
+  get profileEdge(): MemoizedEdge<PostRow> {
+    return (this.#user ??= new MemoizedEdge(postEdge(`user/${this.ownerId}`, this.row)));
   }
 
-  get publicEdge(): OnceEdge<PostRow> {
-    return (this.#public ??= new OnceEdge(postEdge('public', this.row)));
+  get publicEdge(): MemoizedEdge<PostRow> {
+    return (this.#public ??= new MemoizedEdge(postEdge('public', this.row)));
   }
 
   get hashtags(): readonly Hashtag[] {

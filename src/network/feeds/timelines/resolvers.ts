@@ -1,4 +1,4 @@
-import { asksForCounts } from '../../model/graphql/asks-for-counts.ts';
+import { selectsCounts } from '../../model/graphql/selects-counts.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import {
   getHashtagTimeline,
@@ -14,20 +14,20 @@ import {
 
 export const resolvers = {
   Query: {
-    homeTimeline: (_, args, context, info) => getHomeTimeline(context, args, { counts: asksForCounts(info) }),
-    publicTimeline: (_, args, context, info) => getPublicTimeline(context, args, { counts: asksForCounts(info) }),
+    homeTimeline: (_, args, context, info) => getHomeTimeline(context, args, { counts: selectsCounts(info) }),
+    publicTimeline: (_, args, context, info) => getPublicTimeline(context, args, { counts: selectsCounts(info) }),
     hashtagTimeline: (_, args, context) => getHashtagTimeline(context, args),
   },
 
   User: {
-    posts: ({ id }, args, context, info) => getUserTimeline(context, id, args, { counts: asksForCounts(info) }),
+    posts: ({ id }, args, context, info) => getUserTimeline(context, id, args, { counts: selectsCounts(info) }),
   },
 
   Subscription: {
-    homeTimeline: (_, args, context, info) => watchHomeTimeline(context, args, { counts: asksForCounts(info) }),
-    homeTimelineChanges: (_, args, context, info) => watchHomeTimelineChanges(context, args, { counts: asksForCounts(info) }),
-    userTimeline: (_, args, context, info) => watchUserTimeline(context, args, { counts: asksForCounts(info) }),
-    publicTimeline: (_, args, context, info) => watchPublicTimeline(context, args, { counts: asksForCounts(info) }),
-    hashtagTimeline: (_, args, context, info) => watchHashtagTimeline(context, args, { counts: asksForCounts(info) }),
+    homeTimeline: (_, args, context, info) => watchHomeTimeline(context, args, { counts: selectsCounts(info) }),
+    homeTimelineChanges: (_, args, context, info) => watchHomeTimelineChanges(context, args, { counts: selectsCounts(info) }),
+    userTimeline: (_, args, context, info) => watchUserTimeline(context, args, { counts: selectsCounts(info) }),
+    publicTimeline: (_, args, context, info) => watchPublicTimeline(context, args, { counts: selectsCounts(info) }),
+    hashtagTimeline: (_, args, context, info) => watchHashtagTimeline(context, args, { counts: selectsCounts(info) }),
   },
 } satisfies Resolvers;

@@ -12,7 +12,7 @@ import { apiError, badUserInput } from '../../../gateway/errors.ts';
 import { isViewerGone, loadViewer } from '../../model/viewer.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { withoutMutedWords } from '../../graph/filters/muted-words.ts';
-import { findOther } from '../../model/lookups.ts';
+import { findUserId } from '../../model/lookups.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { parseHashtag } from '../../../text/entities.ts';
 import type { Hashtag } from '../../../text/entities.ts';
@@ -118,7 +118,7 @@ export async function watchUserTimeline(
   const { services, viewerId } = context;
   // Rejects a deleted viewer, and waits for one who has just registered.
   if (viewerId !== null) await loadViewer({ ...context, viewerId });
-  const authorId = await findOther(input.handle, context);
+  const authorId = await findUserId(input.handle, context);
   if (authorId === undefined) throw badUserInput('There is no user of that handle.');
   return services.liveFeed.userTimeline(viewerId, authorId, startOf(input, `user/${authorId}`, services), counts);
 }

@@ -13,7 +13,7 @@ export interface Timelines {
 /** Starts a gateway's timeline pages and live feed, which share one subscription to the log. */
 export function startTimelines(ports: TimelinePorts & LiveFeedPorts): Timelines {
   const subscriber = new LogSubscriber(ports);
-  const timelinePages = new TimelinePages(ports, subscriber.memory);
+  const timelinePages = new TimelinePages(ports, subscriber.indexUpdater);
   const liveFeed = new LiveFeed({ ...ports, readModel: { ...ports.readModel, ...timelinePages.catchUps } }, subscriber);
   return { timelinePages, liveFeed, close: () => liveFeed.close() };
 }

@@ -1,6 +1,6 @@
 import { linesOf } from '../../model/export/batches.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
-import { pagesOf } from '../../model/export/pages.ts';
+import { renderPages } from '../../model/export/pages.ts';
 import { live } from '../../model/live-schema.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { addressLine, peopleIn, personLink } from '../relationships/export-people.ts';
@@ -9,8 +9,8 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
   const { t } = source;
   const blocked = () => peopleIn(source, 'blocks', 'blocker', 'blocked');
   const muted = () => peopleIn(source, 'mutes', 'muter', 'muted');
-  yield* pagesOf(source, 'blocked', t('Blocked'), blocked(), personLink(source));
-  yield* pagesOf(source, 'muted', t('Muted'), muted(), personLink(source));
+  yield* renderPages(source, 'blocked', t('Blocked'), blocked(), personLink(source));
+  yield* renderPages(source, 'muted', t('Muted'), muted(), personLink(source));
   yield { name: 'blocked_accounts.csv', content: linesOf(blocked(), addressLine(source)) };
   yield { name: 'muted_accounts.csv', content: linesOf(muted(), addressLine(source, ',true'), 'Account address,Hide notifications') };
 }

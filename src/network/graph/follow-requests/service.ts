@@ -1,7 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import type { Context } from '../../model/context.ts';
-import { findOther } from '../../model/lookups.ts';
+import { findUserId } from '../../model/lookups.ts';
 import { resultOf } from '../../model/result.ts';
 import type { Idempotent, Result } from '../../model/result.ts';
 import { changeRelationship } from '../relationships/service.ts';
@@ -18,7 +18,7 @@ export async function setAccountLocked(
 export async function acceptFollower(context: Context, input: OtherUserInput): Promise<RelationshipResult> {
   return onceApplied(
     context,
-    await changeRelationship(context, input, (followerId) => ({ type: 'AcceptFollower', followerId }), findOther),
+    await changeRelationship(context, input, (followerId) => ({ type: 'AcceptFollower', followerId }), findUserId),
   );
 }
 

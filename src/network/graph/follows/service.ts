@@ -3,7 +3,7 @@ import type { Position } from '../../../events/position.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
-import { findOther } from '../../model/lookups.ts';
+import { findUserId } from '../../model/lookups.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { fail, resultOf } from '../../model/result.ts';
 import { changeRelationship } from '../relationships/service.ts';
@@ -12,7 +12,7 @@ import type { OtherUserInput, RelationshipResult } from '../relationships/servic
 /** Following a private account sends a follow request. */
 export async function followUser(context: Context, { handle, commandId }: OtherUserInput): Promise<RelationshipResult> {
   viewerOf(context);
-  const followeeId = await findOther(handle, context);
+  const followeeId = await findUserId(handle, context);
   if (followeeId === undefined) return fail('user-not-found', 'handle');
   if (await hasBlockWith(followeeId, context)) return fail('blocked', 'handle');
   const reply = await sendCommand(context, { type: 'FollowUser', followeeId }, commandId);

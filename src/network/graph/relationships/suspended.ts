@@ -2,7 +2,7 @@ import { userIdOf } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { findOther, readHandle } from '../../model/lookups.ts';
+import { findUserId, parseHandleInput } from '../../model/lookups.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { hasRequested } from '../follow-requests/queries.ts';
@@ -25,13 +25,13 @@ const relations = {
 };
 export type SuspendedRelation = keyof typeof relations;
 
-/** Like `findOther`, for actions that keep someone away, which also apply to suspended accounts. */
+/** Like `findUserId`, for actions that keep someone away, which also apply to suspended accounts. */
 export async function findActiveOrSuspended(typedHandle: string, context: Context): Promise<UserId | undefined> {
-  return (await findOther(typedHandle, context)) ?? (await findSuspendedByHandle(typedHandle, context))?.id;
+  return (await findUserId(typedHandle, context)) ?? (await findSuspendedByHandle(typedHandle, context))?.id;
 }
 
 export async function findSuspendedByHandle(typed: string, { services }: Context): Promise<SuspendedAccount | undefined> {
-  const handle = readHandle(typed);
+  const handle = parseHandleInput(typed);
   return handle && findSuspended(services.database, userIdOf(handle, services.namespace));
 }
 

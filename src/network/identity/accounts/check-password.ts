@@ -3,7 +3,7 @@ import type { Handle } from '../../../platform/handle.ts';
 import type { Attempt } from '../../../gateway/attempts/attempt-limits.ts';
 import { apiError } from '../../../gateway/errors.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
-import { readHandle } from '../../model/lookups.ts';
+import { parseHandleInput } from '../../model/lookups.ts';
 import { findOwners } from '../email/queries.ts';
 import { findCredentials } from './queries.ts';
 import type { Credentials } from './queries.ts';
@@ -24,7 +24,7 @@ export async function checkPassword(
   password: string,
   ready: () => Promise<void>,
 ): Promise<Credentials | null> {
-  const handle = readHandle(typedHandle);
+  const handle = parseHandleInput(typedHandle);
   return attempt(services, [handle ?? typedHandle.toLowerCase(), clientInfo.address], async () => {
     await ready();
     return verifyCredentials(handle ?? nobody, password, services);

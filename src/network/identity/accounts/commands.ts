@@ -1,9 +1,9 @@
 import type { Handle } from '../../../platform/handle.ts';
 import { parseHandle, userIdOf } from '../../../events/ids.ts';
-import type { Operated } from '../../model/operated.ts';
+import type { OperatorFlag } from '../../model/operator-flag.ts';
 import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
 import type { Changes, CommandEntry } from '../../../actors/decider.ts';
-import { formatOfOperators, parseOperated } from '../../model/operated.ts';
+import { operatorFlagFormat, parseOperatorFlag } from '../../model/operator-flag.ts';
 import { areProfileImages } from './events.ts';
 import type { ProfileImages } from './events.ts';
 
@@ -38,12 +38,12 @@ export type ChangePassword = {
   readonly passwordHash: string;
   /** The one that asks, by the hash of its token: all others end. */
   readonly keptSession?: string;
-} & Operated;
+} & OperatorFlag;
 export type EndSessions = { readonly type: 'EndSessions' };
 /** The gateway has demanded a proof. */
-export type DeleteAccount = { readonly type: 'DeleteAccount' } & Operated;
-export type SuspendAccount = { readonly type: 'SuspendAccount' } & Required<Operated>;
-export type RestoreAccount = { readonly type: 'RestoreAccount' } & Required<Operated>;
+export type DeleteAccount = { readonly type: 'DeleteAccount' } & OperatorFlag;
+export type SuspendAccount = { readonly type: 'SuspendAccount' } & Required<OperatorFlag>;
+export type RestoreAccount = { readonly type: 'RestoreAccount' } & Required<OperatorFlag>;
 
 const rejections = ['handle-taken', 'account-suspended'] as const;
 type Entry<Command extends { readonly type: string }> = CommandEntry<Command, AccountState, (typeof rejections)[number]>;
@@ -119,12 +119,12 @@ const changePassword: Entry<ChangePassword> = {
   type: 'ChangePassword',
   rateLimit: 'unlimited',
   format: 4,
-  newerFormat: (command) => (command.keptSession === undefined ? formatOfOperators(command) : 5),
+  newerFormat: (command) => (command.keptSession === undefined ? operatorFlagFormat(command) : 5),
   parse(body) {
     const passwordHash = parsed(body['passwordHash'], parsePasswordHash);
     const keptSession = parsed(body['keptSession'], parseDigest);
     if (!passwordHash || typeof keptSession !== typeof body['keptSession']) return undefined;
-    return { type: 'ChangePassword', passwordHash, ...(keptSession !== undefined && { keptSession }), ...parseOperated(body) };
+    return { type: 'ChangePassword', passwordHash, ...(keptSession !== undefined && { keptSession }), ...parseOperatorFlag(body) };
   },
   fingerprintFields: () => [],
   conflictKey: () => undefined,
@@ -146,7 +146,7 @@ const deleteAccount: Entry<DeleteAccount> = {
   type: 'DeleteAccount',
   rateLimit: 'unlimited',
   format: 5,
-  parse: (body) => ({ type: 'DeleteAccount', ...parseOperated(body) }),
+  parse: (body) => ({ type: 'DeleteAccount', ...parseOperatorFlag(body) }),
   fingerprintFields: () => [],
   conflictKey: () => undefined,
   decide: ({ byOperator }) => accept({ type: 'AccountDeleted', ...(byOperator && { byOperator }) }),
@@ -174,7 +174,7 @@ const restoreAccount: Entry<RestoreAccount> = {
  * Why nothing is decided for this user, or undefined where it is. Who is suspended can do nothing, but operators can go on; who is deleted is as if
  * never there, except that the handle is taken, and that operators still close what the user has reported.
  */
-export function refusalOf(command: { readonly type: string } & Operated, { registered, standing }: AccountState) {
+export function refusalOf(command: { readonly type: string } & OperatorFlag, { registered, standing }: AccountState) {
   if (command.type === 'RegisterUser') return undefined;
   if (!registered || (standing === 'deleted' && command.type !== 'CloseReport')) return 'user-not-found';
   return standing === 'suspended' && !command.byOperator ? 'account-suspended' : undefined;

@@ -1,10 +1,10 @@
 import { bareEvent, defineEvent, isId, isText } from '../../../events/event-types.ts';
-import { isOperatorField, operatorField } from '../../model/operated.ts';
-import type { Operated } from '../../model/operated.ts';
+import { isOperatorField, operatorField } from '../../model/operator-flag.ts';
+import type { OperatorFlag } from '../../model/operator-flag.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { isRecord } from '../../../platform/json.ts';
-import { isPicture } from '../../model/picture.ts';
-import type { Picture } from '../../model/picture.ts';
+import { isImage } from '../../model/image.ts';
+import type { Image } from '../../model/image.ts';
 
 export type UserRegistered = {
   readonly type: 'UserRegistered';
@@ -15,19 +15,19 @@ export type UserRegistered = {
 /** What is absent stays as it was. */
 export type ProfileChanged = { readonly type: 'ProfileChanged'; readonly name?: string; readonly bio?: string } & ProfileImages;
 /** The pictures of a profile. Null takes one away. */
-export type ProfileImages = { [Kind in (typeof profileImageKinds)[number]]?: Picture | null };
+export type ProfileImages = { [Kind in (typeof profileImageKinds)[number]]?: Image | null };
 export const profileImageKinds = ['avatar', 'header'] as const;
 /** It ends the sessions that were open, as do the next three, but for one: `keptSession`, by the hash of its token. */
 export type PasswordChanged = {
   readonly type: 'PasswordChanged';
   readonly passwordHash: string;
   readonly keptSession?: string;
-} & Operated;
+} & OperatorFlag;
 export type SessionsEnded = { readonly type: 'SessionsEnded' };
 /** By an operator: nobody sees the user or what belongs to the user, until the account is restored. */
 export type AccountSuspended = { readonly type: 'AccountSuspended' };
 /** For good. The handle is never given again. */
-export type AccountDeleted = { readonly type: 'AccountDeleted' } & Operated;
+export type AccountDeleted = { readonly type: 'AccountDeleted' } & OperatorFlag;
 export type AccountRestored = { readonly type: 'AccountRestored' };
 /** It replaces the one before. */
 export type RecoveryCodeMade = { readonly type: 'RecoveryCodeMade'; readonly codeHash: string };
@@ -115,7 +115,7 @@ export function profileImagesOf({ avatar, header }: ProfileImages): ProfileImage
 
 export function areProfileImages(value: unknown): value is ProfileImages {
   const fits = ([name, picture]: [string, unknown]) =>
-    profileImageKinds.some((kind) => kind === name) && (picture === null || isPicture(picture));
+    profileImageKinds.some((kind) => kind === name) && (picture === null || isImage(picture));
   return isRecord(value) && Object.entries(value).every(fits);
 }
 

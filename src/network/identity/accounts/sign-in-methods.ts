@@ -1,8 +1,8 @@
 import { accept, parsed, reject } from '../../../actors/decider.ts';
 import type { Changes, CommandEntry, Decision } from '../../../actors/decider.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
-import { parseOperated } from '../../model/operated.ts';
-import type { Operated } from '../../model/operated.ts';
+import { parseOperatorFlag } from '../../model/operator-flag.ts';
+import type { OperatorFlag } from '../../model/operator-flag.ts';
 import { parseDigest, parsePasswordHash } from './commands.ts';
 
 /** Stands in place of a hash. No password fits it. */
@@ -21,7 +21,7 @@ export interface SignInMethodsState {
 type RemovePassword = { readonly type: 'RemovePassword'; readonly keptSession: string };
 type MakeRecoveryCode = { readonly type: 'MakeRecoveryCode'; readonly codeHash: string };
 type RecoverAccount = { readonly type: 'RecoverAccount'; readonly codeHash: string; readonly passwordHash: string };
-type ResetWaysIn = { readonly type: 'ResetWaysIn'; readonly passwordHash: string } & KeptSignInMethods & Operated;
+type ResetWaysIn = { readonly type: 'ResetWaysIn'; readonly passwordHash: string } & KeptSignInMethods & OperatorFlag;
 
 export interface KeptSignInMethods {
   /** Ids of passkeys, and the hash of a recovery code. */
@@ -93,7 +93,7 @@ const resetSignInMethods: SignInMethodEntry<ResetWaysIn> = {
     const passwordHash = parsed(body['passwordHash'], parsePasswordHash);
     if (!passwordHash || typeof keepsIdentity !== 'boolean') return undefined;
     if (!Array.isArray(kept) || !kept.every((id) => parsed(id, parseDigest))) return undefined;
-    return { type: 'ResetWaysIn', passwordHash, kept: kept as string[], keepsIdentity, ...parseOperated(body) };
+    return { type: 'ResetWaysIn', passwordHash, kept: kept as string[], keepsIdentity, ...parseOperatorFlag(body) };
   },
   fingerprintFields: () => [],
   conflictKey: () => undefined,

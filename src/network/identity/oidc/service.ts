@@ -2,7 +2,7 @@ import { placeText } from '../../../events/position.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
-import { readHandle } from '../../model/lookups.ts';
+import { parseHandleInput } from '../../model/lookups.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { fail } from '../../model/result.ts';
 import type { Result } from '../../model/result.ts';
@@ -67,7 +67,7 @@ export async function loginByProvider(context: Context, input: ProviderResponse)
 export async function joinByProvider(context: Context, input: JoinInput): Promise<SessionResult> {
   const identity = (await newcomers.peek(context, input.ticket))?.identity;
   if (identity === undefined) return fail('login-expired');
-  const handle = readHandle(input.handle);
+  const handle = parseHandleInput(input.handle);
   if (handle === undefined) return fail('handle-invalid', 'handle');
   const name = parseName(input.name ?? '') ?? handle;
   const joined = await signUpWithIdentity(context, identity, { ...input, handle, name });

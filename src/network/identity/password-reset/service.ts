@@ -7,7 +7,7 @@ import { badUserInput } from '../../../gateway/errors.ts';
 import { isLongEnough } from '../../../gateway/sessions/passwords.ts';
 import { countMail } from '../../instance/mail/rate-limits.ts';
 import type { Context } from '../../model/context.ts';
-import { readHandle } from '../../model/lookups.ts';
+import { parseHandleInput } from '../../model/lookups.ts';
 import { waitForLogTail, waitForPosition } from '../../model/read-your-writes.ts';
 import { fail } from '../../model/result.ts';
 import type { Result } from '../../model/result.ts';
@@ -27,7 +27,7 @@ import { mailResetLinks } from './by-mail.ts';
 export async function requestPasswordReset({ services, clientInfo }: Context, input: { readonly account: string }): Promise<Result> {
   const { database, mail, namespace } = services;
   const address = readAddress(input.account);
-  const handle = address === undefined ? readHandle(input.account) : undefined;
+  const handle = address === undefined ? parseHandleInput(input.account) : undefined;
   if (!address && !handle) throw badUserInput('Give one handle or one e-mail address.');
   if (!mail.on) return fail('no-mail');
   allowAttempt(await countMail(services, 'requests of client', networkOf(clientInfo.address)));

@@ -1,7 +1,7 @@
 import { accept } from '../../../actors/decider.ts';
 import type { CommandEntry } from '../../../actors/decider.ts';
-import { parseOperated } from '../../model/operated.ts';
-import type { Operated } from '../../model/operated.ts';
+import { parseOperatorFlag } from '../../model/operator-flag.ts';
+import type { OperatorFlag } from '../../model/operator-flag.ts';
 import { isDefaultVisibility, privacyChoices } from './events.ts';
 import type { PrivacyChoice, VisibilityChoice } from './events.ts';
 
@@ -27,7 +27,7 @@ const changePrivacy: CommandEntry<ChangePrivacy, object, never> = {
   decide: (command) => accept(...chosenIn(command).map((chosen) => ({ type: 'PrivacyChosen', ...chosen }) as const)),
 };
 
-type ChooseDefaultVisibility = { readonly type: 'ChooseDefaultVisibility' } & VisibilityChoice & Operated;
+type ChooseDefaultVisibility = { readonly type: 'ChooseDefaultVisibility' } & VisibilityChoice & OperatorFlag;
 
 const chooseDefaultVisibility: CommandEntry<ChooseDefaultVisibility, object, never> = {
   type: 'ChooseDefaultVisibility',
@@ -35,7 +35,7 @@ const chooseDefaultVisibility: CommandEntry<ChooseDefaultVisibility, object, nev
   parse(body) {
     const { visibility, whileLocked } = body;
     if (!isDefaultVisibility(visibility) || typeof whileLocked !== 'boolean') return undefined;
-    return { type: 'ChooseDefaultVisibility', visibility, whileLocked, ...parseOperated(body) };
+    return { type: 'ChooseDefaultVisibility', visibility, whileLocked, ...parseOperatorFlag(body) };
   },
   fingerprintFields: ({ visibility, whileLocked }) => [visibility, whileLocked],
   conflictKey: () => 'privacy',

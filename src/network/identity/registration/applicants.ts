@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
-import { readHandle } from '../../model/lookups.ts';
+import { parseHandleInput } from '../../model/lookups.ts';
 import { noPassword } from '../accounts/sign-in-methods.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
@@ -9,7 +9,7 @@ import type { Application } from './applications.ts';
 
 /** Why a log-in has failed. Applicants learn in this way how things stand, also where there is no mail. */
 export async function loginFailureCode({ services, clientInfo }: Context, typedHandle: string, password: string) {
-  const handle = readHandle(typedHandle);
+  const handle = parseHandleInput(typedHandle);
   const application = handle && (await findApplication(services, handle));
   if (!application || !(await isPasswordOf(services, application, password))) return 'wrong-credentials';
   // Who looks often is not locked out. The handle of a refused one may be somebody else's by now, whose count must stay.

@@ -1,5 +1,5 @@
 import { viewerOf } from '../../../gateway/context.ts';
-import { explainAppendFailure } from '../../model/append-failure.ts';
+import { rethrowAsApiError } from '../../model/append-failure.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
@@ -33,7 +33,7 @@ export const resolvers = {
 
   Mutation: {
     register: (_, { input }, context) => toPayload(register(context, input)),
-    setJoining: (_, { way }, context) => setRegistrationMode(context, way).then(() => done, explainAppendFailure),
+    setJoining: (_, { way }, context) => setRegistrationMode(context, way).then(() => done, rethrowAsApiError),
     createInvitation: async (_, { input }, context) => ({ ...done, invitation: await invite(context, input) }),
     endInvitation: (_, { code }, context) => revokeInvitation(context, code).then(() => done),
     async approveApplication(_, { id }, context) {

@@ -5,7 +5,7 @@ import type { CommandResult } from '../../../gateway/context.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { requireModerator } from './roles.ts';
-import { admitOperator } from '../../model/operators.ts';
+import { requireOperator } from '../../model/operators.ts';
 
 /** The first argument of a staff use case that both the APIs and the command line offer. */
 export type Caller = Context | CommandLine;
@@ -38,7 +38,7 @@ export async function authorizeModerator(caller: Caller): Promise<UserId | null>
 
 /** Returns the id of the operator, or null for the command line. @throws UNAUTHENTICATED @throws FORBIDDEN */
 export function authorizeOperator(caller: Caller): UserId | null {
-  return isCommandLine(caller) ? null : admitOperator(caller);
+  return isCommandLine(caller) ? null : requireOperator(caller);
 }
 
 /** Sends a command to the actor of `userId`. */

@@ -2,9 +2,9 @@ import { limits } from '../../../config/limits.ts';
 import { apiError, badUserInput, retryAfterMs } from '../../../gateway/errors.ts';
 import { languageNames } from '../../../i18n/text.ts';
 import type { Language } from '../../../i18n/text.ts';
-import { explainAppendFailure } from '../../model/append-failure.ts';
+import { rethrowAsApiError } from '../../model/append-failure.ts';
 import type { Context } from '../../model/context.ts';
-import { admitOperator } from '../../model/operators.ts';
+import { requireOperator } from '../../model/operators.ts';
 import { fail } from '../../model/result.ts';
 import type { Result } from '../../model/result.ts';
 import type { About } from './about.ts';
@@ -16,11 +16,11 @@ type DescribeSiteInput = Omit<About, 'language'> & { readonly language: string }
 
 export async function describeSite(context: Context, input: DescribeSiteInput): Promise<Result> {
   const { services } = context;
-  const operator = admitOperator(context);
+  const operator = requireOperator(context);
   const description = parseDescription(input);
   if (!services.cluster.understands?.(aboutEvents.SiteDescribed.generation))
     throw apiError('OVERLOADED', 'A node of an older version could not read this. Upgrade all nodes first.', { retryAfterMs });
-  const isSaved = await services.about.describe(description, input.version, operator).catch(explainAppendFailure);
+  const isSaved = await services.about.describe(description, input.version, operator).catch(rethrowAsApiError);
   return isSaved ? { ok: true } : fail('site-changed', 'version');
 }
 

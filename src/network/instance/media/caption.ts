@@ -2,8 +2,8 @@ import { badUserInput } from '../../../gateway/errors.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { limits } from '../../../config/limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
-import { isFocus } from '../../model/picture.ts';
-import type { Caption } from '../../model/picture.ts';
+import { isFocus } from '../../model/image.ts';
+import type { Caption } from '../../model/image.ts';
 
 export interface CaptionInput {
   readonly description?: string | null | undefined;

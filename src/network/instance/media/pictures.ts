@@ -17,8 +17,8 @@ import type { Database } from '../../../projections/postgres/database.ts';
 import type { Random } from '../../../platform/random.ts';
 import type { DependencyHealth } from '../health/health.ts';
 import { monitorStorage } from '../health/storage.ts';
-import { crops } from '../../model/picture.ts';
-import type { Caption, Picture, Purpose } from '../../model/picture.ts';
+import { crops } from '../../model/image.ts';
+import type { Caption, Image, Purpose } from '../../model/image.ts';
 import { createUploads } from './uploads.ts';
 
 interface PicturePorts {
@@ -62,7 +62,7 @@ export async function startPictures(ports: PicturePorts, { media, mediaUrl }: Pi
     throw new MediaRefused('media-unavailable', 'This network has no place for pictures yet. Its operator names one with STARLING_MEDIA.');
   }
 
-  async function encodeAndStore(folder: string, owner: UserId, sender: Sender): Promise<Picture> {
+  async function encodeAndStore(folder: string, owner: UserId, sender: Sender): Promise<Image> {
     const path = join(folder, 'sent');
     const { purpose, ...caption } = await sender.send(path);
     const measure = metrics.mediaSeconds.startTimer();
@@ -90,7 +90,7 @@ export async function startPictures(ports: PicturePorts, { media, mediaUrl }: Pi
     urlOf: (id: string, variant: Variant, publicUrl: string) => `${mediaUrl ?? publicUrl}/media/${id}/${variant}`,
 
     /** Resolves when its files are stored. @throws {MediaRefused} @throws {MediaStoreUnavailable} */
-    async take(owner: UserId, sender: Sender): Promise<Picture> {
+    async take(owner: UserId, sender: Sender): Promise<Image> {
       const slot = await sending.take(owner);
       if (slot === 'all in use') throw new MediaRefused('media-unavailable');
       if (slot === 'own in use')

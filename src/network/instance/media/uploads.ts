@@ -4,7 +4,7 @@ import type { Encoded } from '../../../media/picture.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Database, Session } from '../../../projections/postgres/database.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
-import type { Picture, Purpose } from '../../model/picture.ts';
+import type { Image, Purpose } from '../../model/image.ts';
 import { live } from '../../model/live-schema.ts';
 import type { StateTableSql } from '../../../projections/migrate.ts';
 
@@ -49,7 +49,7 @@ export const insertMissingUploads = (condition: string): string => `insert into 
 export type Access = 'public' | 'signed' | 'claimed' | 'redraft' | 'none';
 
 export interface Upload {
-  readonly picture: Picture;
+  readonly picture: Image;
   /** A post, direct message or profile shows it now. */
   readonly isShown: boolean;
   readonly wasShown: boolean;
@@ -61,7 +61,7 @@ export function createUploads(database: Database) {
   const query = <Row extends object>(name: string, text: string, ...values: unknown[]) => database.query<Row>({ name, text, values });
 
   return {
-    async add(owner: UserId, purpose: Purpose, picture: Picture, files: Encoded['files']): Promise<void> {
+    async add(owner: UserId, purpose: Purpose, picture: Image, files: Encoded['files']): Promise<void> {
       const insert = `insert into starling.uploads values ($1, $2, $3, 'new', ${newLease}, $4, $5, $6)`;
       const bytes = files.original.bytes + files.small.bytes;
       await query('add-upload', insert, picture.id, owner, purpose, JSON.stringify(picture), JSON.stringify(files), bytes);
@@ -79,7 +79,7 @@ export function createUploads(database: Database) {
       return (await query<Upload>('upload-at', select, idPrefix, owner))[0];
     },
 
-    async saveCaption(owner: UserId, picture: Picture): Promise<void> {
+    async saveCaption(owner: UserId, picture: Image): Promise<void> {
       const update = 'update starling.uploads set picture = $3 where id = $1 and owner = $2';
       await query('describe-upload', update, picture.id, owner, JSON.stringify(picture));
     },
@@ -96,11 +96,11 @@ export function createUploads(database: Database) {
     },
 
     /** Before a command names it: renews the lease, so that the sweeper spares it. Undefined if it has gone, or is somebody else's. */
-    async claim(owner: UserId, id: string): Promise<{ readonly purpose: Purpose; readonly picture: Picture } | undefined> {
+    async claim(owner: UserId, id: string): Promise<{ readonly purpose: Purpose; readonly picture: Image } | undefined> {
       const renew = `update starling.uploads set state = 'claimed', lease_ends = ${newLease}
         where id = $1 and owner = $2 and state <> 'going' and picture is not null returning purpose, picture`;
       const [found] = await query<{ purpose: Purpose; picture: string }>('claim-upload', renew, id, owner);
-      return found && { purpose: found.purpose, picture: JSON.parse(found.picture) as Picture };
+      return found && { purpose: found.purpose, picture: JSON.parse(found.picture) as Image };
     },
 
     /** In the order asked for. Once a picture was used, the read model alone decides. */

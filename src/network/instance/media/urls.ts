@@ -1,8 +1,8 @@
 import type { Variant } from '../../../media/picture.ts';
 import type { Context } from '../../model/context.ts';
-import type { Picture } from '../../model/picture.ts';
+import type { Image } from '../../model/image.ts';
 
-export interface Attachment extends Picture {
+export interface Attachment extends Image {
   /** The picture is not public, so its URLs need a signature. */
   readonly signed?: true | undefined;
 }

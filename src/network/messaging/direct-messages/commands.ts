@@ -8,7 +8,7 @@ import { isLongerThan } from '../../../text/text-length.ts';
 import { isVisible } from '../../../text/visible-text.ts';
 import { chargeOf, directCharge } from '../../instance/rate-limits/charges.ts';
 import type { Charge } from '../../instance/rate-limits/charges.ts';
-import { fitIntoPost, isPicture } from '../../model/picture.ts';
+import { isWithinMediaLimits, isImage } from '../../model/image.ts';
 import { areMessageDetails, detailsOfMessage, parseMessageId } from './events.ts';
 import type { MessageDetails, MessageId, MessageSent } from './events.ts';
 
@@ -47,7 +47,7 @@ const sendMessage: CommandEntry<SendMessage, MessagesState, Refusal> = {
     const text = parsed(body['text'], storableText);
     const standing = standings.find((each) => each === body['standing']);
     if (!messageId || text === undefined || !standing || !areOthers(to)) return undefined;
-    if (!Array.isArray(media) || !media.every(isPicture) || !fitIntoPost(media)) return undefined;
+    if (!Array.isArray(media) || !media.every(isImage) || !isWithinMediaLimits(media)) return undefined;
     const details: unknown = { contentWarning, sensitive, inReplyTo };
     if (!areMessageDetails(details) || !areStorable(details)) return undefined;
     return { type: 'SendMessage', messageId, to, text, standing, ...(media.length > 0 && { media }), ...detailsOfMessage(details) };

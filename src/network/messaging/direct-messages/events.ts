@@ -4,8 +4,8 @@ import { isTimedId } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { isRecord } from '../../../platform/json.ts';
-import { isPicture } from '../../model/picture.ts';
-import type { Picture } from '../../model/picture.ts';
+import { isImage } from '../../model/image.ts';
+import type { Image } from '../../model/image.ts';
 import { timeOfPost } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 
@@ -25,7 +25,7 @@ export type MessageSent = {
   readonly messageId: MessageId;
   readonly to: readonly UserId[];
   readonly text: string;
-  readonly media?: readonly Picture[];
+  readonly media?: readonly Image[];
 } & MessageDetails;
 export type MessageDeleted = { readonly type: 'MessageDeleted'; readonly messageId: MessageId };
 export type MessageLiked = { readonly type: 'MessageLiked'; readonly messageId: MessageId; readonly senderId: UserId };
@@ -33,7 +33,7 @@ export type MessageUnliked = { readonly type: 'MessageUnliked'; readonly message
 
 export const messageEvents = {
   // Version 2 may have details after the pictures.
-  MessageSent: defineEvent<MessageSent, [MessageId, readonly UserId[], string, ...(Picture | MessageDetails)[]]>({
+  MessageSent: defineEvent<MessageSent, [MessageId, readonly UserId[], string, ...(Image | MessageDetails)[]]>({
     version: 2,
     generation: 5,
     personal: ['text', 'media', 'contentWarning'],
@@ -47,9 +47,9 @@ export const messageEvents = {
       Array.isArray(to) &&
       to.every(isId) &&
       isText(text) &&
-      (areMessageDetails(rest.at(-1)) ? rest.slice(0, -1) : rest).every(isPicture),
+      (areMessageDetails(rest.at(-1)) ? rest.slice(0, -1) : rest).every(isImage),
     fromFields([messageId, to, text, ...rest]) {
-      const media = rest.filter(isPicture);
+      const media = rest.filter(isImage);
       return { type: 'MessageSent', messageId, to, text, ...(media.length > 0 && { media }), ...rest.find(areMessageDetails) };
     },
     upcasters: { 1: (fields) => fields },

@@ -1,13 +1,13 @@
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
-import type { Picture } from '../../model/picture.ts';
+import type { Image } from '../../model/image.ts';
 import { timeOfMessage } from './events.ts';
 import type { MessageId } from './events.ts';
 import { isReadable } from './queries/rules.ts';
 import { wasSuspended } from './tables.ts';
 import { html } from '../../../platform/html.ts';
 import { linkedText } from '../../model/linked-text.ts';
-import { datesOf, pagesOf } from '../../model/export/pages.ts';
+import { dateFormatOf, renderPages } from '../../model/export/pages.ts';
 import { batchesOf, linesOf } from '../../model/export/batches.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { imageOf, imageTagOf } from '../../model/export/images.ts';
@@ -19,7 +19,7 @@ interface Message {
   readonly from: string;
   readonly to: readonly string[];
   readonly text: string;
-  readonly media: readonly Picture[];
+  readonly media: readonly Image[];
   readonly contentWarning: string | null;
   readonly sensitive: boolean;
   readonly liked: boolean;
@@ -43,13 +43,13 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
     for await (const rows of batchesOf<Message>(source, select)) yield rows.map((row) => ({ ...row, at: timeOfMessage(row.id, row.at) }));
   }
   if ((await all().next()).done) return;
-  const times = datesOf(source);
+  const times = dateFormatOf(source);
   const show = ({ from, to, at, text, media, contentWarning }: Message) =>
     html`<p><bdi dir="ltr">@${from} → ${to.map((handle) => `@${handle}`).join(', ')}</bdi> · ${times.format(at)}</p>
       ${contentWarning ? html`<p dir="auto"><b>${contentWarning}</b></p>` : []}
       <p dir="auto">${linkedText(text, source.publicUrl)}</p>
       ${media.map((picture) => imageTagOf(source, picture))}`;
-  yield* pagesOf(source, 'messages', source.t('Messages'), all(), show);
+  yield* renderPages(source, 'messages', source.t('Messages'), all(), show);
   const lineOf = ({ conversation, at, from, to, text, media, contentWarning, sensitive, liked }: Message) =>
     JSON.stringify({
       conversation,
@@ -65,7 +65,7 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
   yield { name: 'messages.ndjson', content: linesOf(all(), lineOf) };
 }
 
-export async function* pictures(source: ExportSource): AsyncGenerator<Picture> {
+export async function* pictures(source: ExportSource): AsyncGenerator<Image> {
   const withMedia = `select place, media::json from ${live}.messages where sender = $1 and media <> '[]'`;
-  for await (const rows of batchesOf<{ media: Picture[] }>(source, withMedia)) yield* rows.flatMap(({ media }) => media);
+  for await (const rows of batchesOf<{ media: Image[] }>(source, withMedia)) yield* rows.flatMap(({ media }) => media);
 }

@@ -12,7 +12,7 @@ export const activityStreams = [
   },
 ];
 
-/** An `OrderedCollection` of ActivityStreams. */
+/** Streams the rows as an ActivityStreams `OrderedCollection`. */
 export function collectionOf<Row>(name: string, batches: AsyncIterable<Row[]>, itemOf: (row: Row) => unknown): ExportedFile {
   async function* write() {
     yield `{"@context":${JSON.stringify(activityStreams)},"id":"${name}","type":"OrderedCollection","orderedItems":[`;

@@ -3,8 +3,8 @@ import type { ExportSource } from './exporter.ts';
 export const batchSize = 500;
 
 /**
- * The rows of `select`, the newest first. It has a unique column `place`, and `$1` is the user.
- * No transaction stays open, since a download may take an hour.
+ * Yields the rows of `select` in batches, newest first. The query must return a unique `place` column, and gets the user id as `$1`. No
+ * transaction is held open, because a download may take an hour.
  */
 export async function* batchesOf<Row extends object>({ database, user }: ExportSource, select: string): AsyncGenerator<Row[]> {
   const text = `select * from (${select}) found where place < $2 order by place desc limit ${batchSize}`;
@@ -16,7 +16,6 @@ export async function* batchesOf<Row extends object>({ database, user }: ExportS
   }
 }
 
-/** A line for each row. */
 export async function* linesOf<Row>(batches: AsyncIterable<Row[]>, lineOf: (row: Row) => string, header?: string): AsyncGenerator<string> {
   if (header !== undefined) yield `${header}\n`;
   for await (const rows of batches) yield rows.map((row) => `${lineOf(row)}\n`).join('');

@@ -1,20 +1,17 @@
-import type { Picture } from '../picture.ts';
+import type { Image } from '../image.ts';
 import { html } from '../../../platform/html.ts';
 import type { Content } from '../../../platform/html.ts';
 import type { ExportSource } from './exporter.ts';
 
-/** In ActivityStreams. */
-export function imageOf(source: ExportSource, picture: Picture | null | undefined): object | undefined {
-  const file = picture && source.pictures.get(picture.id);
+/** Returns an ActivityStreams `Image`, or undefined if the archive does not contain the file. */
+export function imageOf(source: ExportSource, image: Image | null | undefined): object | undefined {
+  const file = image && source.pictures.get(image.id);
   if (!file) return undefined;
-  const { description: name, blurhash, width, height, focus } = picture;
+  const { description: name, blurhash, width, height, focus } = image;
   return { type: 'Image', mediaType: file.type, url: file.path, name, blurhash, width, height, focalPoint: focus && [focus.x, focus.y] };
 }
 
-/** In a page. */
-export function imageTagOf(source: ExportSource, picture: Picture | null | undefined): Content {
-  const file = picture && source.pictures.get(picture.id);
-  return (
-    file && html`<img src="${file.path}" width="${picture.width}" height="${picture.height}" alt="${picture.description}" loading="lazy" />`
-  );
+export function imageTagOf(source: ExportSource, image: Image | null | undefined): Content {
+  const file = image && source.pictures.get(image.id);
+  return file && html`<img src="${file.path}" width="${image.width}" height="${image.height}" alt="${image.description}" loading="lazy" />`;
 }

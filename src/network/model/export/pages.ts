@@ -3,8 +3,8 @@ import { html } from '../../../platform/html.ts';
 import type { Content } from '../../../platform/html.ts';
 import type { ExportedFile, ExportSource } from './exporter.ts';
 
-/** It needs neither the site nor scripts. */
-export function pageOf({ language, user, siteName }: ExportSource, title: string, body: Content): string {
+/** Renders an HTML page that works offline and without scripts. */
+export function renderPage({ language, user, siteName }: ExportSource, title: string, body: Content): string {
   return html`<!doctype html>
     <html lang="${language}" dir="${directionOf(language)}">
       <head>
@@ -25,23 +25,26 @@ export function pageOf({ language, user, siteName }: ExportSource, title: string
     </html>`.markup;
 }
 
-/** A page for each batch, so that a browser opens any number of rows: `posts.html`, `posts-2.html` and so on. None for an empty list. */
-export async function* pagesOf<Row>(
+/**
+ * Renders one page per batch (`posts.html`, `posts-2.html` and so on), so that no page is too large for a browser. An empty list has no
+ * pages.
+ */
+export async function* renderPages<Row>(
   source: ExportSource,
-  stem: string,
+  baseName: string,
   title: string,
   batches: AsyncIterator<Row[]>,
-  show: (row: Row) => Content,
+  renderRow: (row: Row) => Content,
 ): AsyncGenerator<ExportedFile> {
   let batch = await batches.next();
   for (let number = 1; !batch.done; number++) {
-    const entries = batch.value.map((row) => html`<article>${show(row)}</article>`);
+    const entries = batch.value.map((row) => html`<article>${renderRow(row)}</article>`);
     batch = await batches.next();
-    const content = pageOf(source, title, [
+    const content = renderPage(source, title, [
       entries,
-      !batch.done && html`<p><a href="${stem}-${number + 1}.html">${source.t('Older entries')}</a></p>`,
+      !batch.done && html`<p><a href="${baseName}-${number + 1}.html">${source.t('Older entries')}</a></p>`,
     ]);
-    yield number === 1 ? { name: `${stem}.html`, title, content } : { name: `${stem}-${number}.html`, content };
+    yield number === 1 ? { name: `${baseName}.html`, title, content } : { name: `${baseName}-${number}.html`, content };
   }
 }
 
@@ -57,5 +60,5 @@ img { display: block; max-width: 100%; height: auto; margin: 0.5rem 0; border-ra
 `,
 };
 
-export const datesOf = ({ language }: ExportSource) =>
+export const dateFormatOf = ({ language }: ExportSource) =>
   new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'long', timeZone: 'UTC' });

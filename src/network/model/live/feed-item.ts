@@ -16,5 +16,5 @@ export interface FeedItem extends Pushed {
   /** The position of the event that caused it. */
   readonly position: Position;
   /** Called while the item is queued for a slow subscriber. */
-  invalidate?(taken: Invalidations): void;
+  invalidate?(changes: Invalidations): void;
 }

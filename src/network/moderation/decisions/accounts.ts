@@ -4,8 +4,8 @@ import type { UserId } from '../../../events/ids.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
-import { readHandle } from '../../model/lookups.ts';
-import type { Picture } from '../../model/picture.ts';
+import { parseHandleInput } from '../../model/lookups.ts';
+import type { Image } from '../../model/image.ts';
 import { isLimited, isDeleted } from '../../visibility/accounts-sql.ts';
 
 /** An account as the staff sees it, even if it is suspended or deleted, or blocks them. */
@@ -13,8 +13,8 @@ export interface ModeratedAccount {
   readonly id: UserId;
   readonly handle: Handle;
   readonly name: string;
-  readonly avatar: Picture | null;
-  readonly header: Picture | null;
+  readonly avatar: Image | null;
+  readonly header: Image | null;
   readonly createdAt: number;
   readonly limited: boolean;
   readonly suspended: boolean;
@@ -37,6 +37,6 @@ export async function findAccountByHandle(
   { database, namespace }: Pick<NetworkServices, 'database' | 'namespace'>,
   text: string,
 ): Promise<ModeratedAccount | undefined> {
-  const handle = readHandle(text);
+  const handle = parseHandleInput(text);
   return handle && findAccount(database, userIdOf(handle, namespace));
 }

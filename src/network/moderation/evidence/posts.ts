@@ -5,7 +5,7 @@ import { positionOf } from '../../../events/position.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { readVersions } from '../../content/edits/versions.ts';
 import { live } from '../../model/live-schema.ts';
-import type { Picture } from '../../model/picture.ts';
+import type { Image } from '../../model/image.ts';
 import { isOpen } from '../../content/posts/details.ts';
 import { timeOfPost } from '../../model/post-id.ts';
 import type { PostDetails } from '../../content/posts/details.ts';
@@ -48,7 +48,7 @@ export interface Evidence {
   readonly createdAt: number;
   readonly text: string;
   readonly contentWarning: string | undefined;
-  readonly pictures: readonly Picture[];
+  readonly pictures: readonly Image[];
   readonly inReplyTo: PostId | undefined;
 }
 
@@ -95,7 +95,7 @@ async function picturesOf(
   id: PostId,
   versions: readonly PostDetails[],
   { shown, history }: Cutoff,
-): Promise<Picture[]> {
+): Promise<Image[]> {
   const later = history === null || history === shown ? [] : (await readVersions(sources, id, null, history)).slice(0, -versions.length);
   const all = [versions[0]!, ...later].flatMap(({ media = [] }) => media);
   return all.filter((picture, index) => all.findIndex((other) => other.id === picture.id) === index);

@@ -1,15 +1,15 @@
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import { live } from '../../model/live-schema.ts';
-import type { Picture } from '../../model/picture.ts';
+import type { Image } from '../../model/image.ts';
 import { eventAt } from './posts.ts';
 import type { EvidenceServices } from './posts.ts';
 
 export interface ReportedProfile {
   name: string;
   bio: string;
-  avatar: Picture | null;
-  header: Picture | null;
+  avatar: Image | null;
+  header: Image | null;
 }
 
 /** The distinct versions of a profile that open reports refer to, oldest first. */

@@ -1,14 +1,14 @@
 import { numberOf, positionOf } from '../../../events/position.ts';
 import { asEvidence } from '../../instance/media/urls.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import type { Picture } from '../../model/picture.ts';
+import type { Image } from '../../model/image.ts';
 import type { Evidence } from './posts.ts';
 import { listEvidenceVersions } from './service.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
     Evidence: Evidence;
-    EvidencePicture: Picture;
+    EvidencePicture: Image;
   }
 }
 

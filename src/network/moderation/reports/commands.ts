@@ -6,7 +6,7 @@ import type { PostId } from '../../model/post-id.ts';
 import type { ReportId } from '../../model/report-id.ts';
 import type { VersionRange } from './events.ts';
 import type { UserId } from '../../../events/ids.ts';
-import type { Operated } from '../../model/operated.ts';
+import type { OperatorFlag } from '../../model/operator-flag.ts';
 import { limits } from '../../../config/limits.ts';
 import { accept, parsed, storableText } from '../../../actors/decider.ts';
 import type { CommandEntry } from '../../../actors/decider.ts';
@@ -23,7 +23,7 @@ export type MakeReport = {
   readonly versions?: VersionRange;
 };
 /** Sent by an operator to the actor of who reported. */
-export type CloseReport = { readonly type: 'CloseReport'; readonly reportId: ReportId } & Required<Operated>;
+export type CloseReport = { readonly type: 'CloseReport'; readonly reportId: ReportId } & Required<OperatorFlag>;
 
 const makeReport: CommandEntry<MakeReport, object, never> = {
   type: 'MakeReport',

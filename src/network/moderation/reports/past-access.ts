@@ -87,7 +87,7 @@ function readerAt({ follow, blocksAuthor, blockedByAuthor }: State, { readerId, 
 
 function postAt({ repliedTo, mention }: State, { readerId, authorId }: AccessQuery): PostAccess {
   return {
-    row: { author: { id: authorId }, parentAuthorId: repliedTo ? readerId : null, closed: true, unlisted: true },
+    row: { author: { id: authorId }, parentAuthorId: repliedTo ? readerId : null, followersOnly: true, unlisted: true },
     mentionedIds: mention === 'resolved' ? [readerId] : [],
   };
 }

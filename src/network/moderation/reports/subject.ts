@@ -3,7 +3,7 @@ import { findActiveOrSuspended } from '../../graph/relationships/suspended.ts';
 import { asReported, parseMessageId } from '../../messaging/direct-messages/events.ts';
 import { findSentMessage } from '../../messaging/direct-messages/queries/messages.ts';
 import type { Context } from '../../model/context.ts';
-import { findPost, readHandle } from '../../model/lookups.ts';
+import { findPost, parseHandleInput } from '../../model/lookups.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { fail } from '../../model/result.ts';
 import type { Failure } from '../../model/result.ts';
@@ -39,11 +39,11 @@ async function findPostSubject(id: string, author: string | null, context: Conte
   const visible = await findPost(id, context);
   if (visible) {
     const subject = { userId: visible.author.id, postId: visible.id };
-    return (visible.closed && visible.edited && (await withReadableVersions(subject, context))) ?? subject;
+    return (visible.followersOnly && visible.edited && (await withReadableVersions(subject, context))) ?? subject;
   }
   const postId = parsePostId(id);
   const post = postId && author && (await findEvidence(context.services, postId));
-  if (!post || post.isMessage || post.handle !== readHandle(author)) return undefined;
+  if (!post || post.isMessage || post.handle !== parseHandleInput(author)) return undefined;
   const subject = { userId: post.authorId, postId };
   return post.closed ? withReadableVersions(subject, context) : subject;
 }

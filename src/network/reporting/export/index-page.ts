@@ -1,6 +1,6 @@
 import { html } from '../../../platform/html.ts';
 import { linkedText } from '../../model/linked-text.ts';
-import { pageOf } from '../../model/export/pages.ts';
+import { renderPage } from '../../model/export/pages.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { imageTagOf } from '../../model/export/images.ts';
 
@@ -18,5 +18,5 @@ export function indexPage(source: ExportSource, titles: ReadonlyMap<string, stri
       ${[...names].map((name) => html`<li><a href="${name}">${titles.get(name)}</a></li>`)}
     </ul>
     <p>${t('The JSON and CSV files in this folder are for other networks.')}</p>`;
-  return { name: 'index.html', content: pageOf(source, user.name, body) };
+  return { name: 'index.html', content: renderPage(source, user.name, body) };
 }

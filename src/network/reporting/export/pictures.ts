@@ -1,4 +1,4 @@
-import type { Picture } from '../../model/picture.ts';
+import type { Image } from '../../model/image.ts';
 import type { ExportedFile, Exporter, ExportSource } from '../../model/export/exporter.ts';
 
 /** A picture whose file is lost is left out. @throws {MediaStoreUnavailable} */
@@ -12,7 +12,7 @@ export async function* pictureFiles(source: ExportSource, exporters: readonly Ex
   }
 }
 
-async function* shownPictures(source: ExportSource, exporters: readonly Exporter[]): AsyncGenerator<Picture> {
+async function* shownPictures(source: ExportSource, exporters: readonly Exporter[]): AsyncGenerator<Image> {
   for (const picture of [source.user.avatar, source.user.header]) if (picture) yield picture;
   for (const exporter of exporters) yield* exporter.pictures?.(source) ?? [];
 }

@@ -1,8 +1,8 @@
 import { isRecord } from '../../../platform/json.ts';
 import { limits } from '../../../config/limits.ts';
 import { parseCaption } from '../../../network/instance/media/caption.ts';
-import { type Caption, isFocus } from '../../../network/model/picture.ts';
-import { isFitPoll, type Poll } from '../../../network/model/poll.ts';
+import { type Caption, isFocus } from '../../../network/model/image.ts';
+import { isValidPoll, type Poll } from '../../../network/model/poll.ts';
 import type { LeftOut } from '../left-out.ts';
 import type { AccountData, Origin } from '../personal/archived-account.ts';
 import type { PicturesOfPost } from '../pictures/columns.ts';
@@ -44,7 +44,7 @@ export function forFollowers(post: ArchivedPost): ArchivedPost {
 /** A poll that exceeds Starling's limits, or has no question, is kept as text. */
 export function withPoll(post: ArchivedPost, poll: Poll | undefined): ArchivedPost {
   if (poll === undefined) return post;
-  if (isFitPoll(poll) && post.text !== '')
+  if (isValidPoll(poll) && post.text !== '')
     return {
       ...post,
       details: { ...post.details, poll },

@@ -1,5 +1,5 @@
 import type { Handle } from '../../../platform/handle.ts';
-import { readHandle } from '../../../network/model/lookups.ts';
+import { parseHandleInput } from '../../../network/model/lookups.ts';
 import type { Reading } from '../archive/reading.ts';
 import { type LeftOut, leftOutItem } from '../left-out.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
@@ -18,7 +18,7 @@ const addressColumn = 'account address';
 export function handleAt(server: string | undefined, address: string): Handle | undefined {
   const [, name = '', host = ''] = addressPattern.exec(address) ?? [];
   // A Mastodon at social.example.org may have addresses at example.org.
-  return server !== undefined && `.${server}`.endsWith(`.${host.toLowerCase()}`) ? readHandle(name) : undefined;
+  return server !== undefined && `.${server}`.endsWith(`.${host.toLowerCase()}`) ? parseHandleInput(name) : undefined;
 }
 
 /** `kind` is a plural, such as "blocks". */

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { live } from '../../../network/model/live-schema.ts';
-import type { Picture } from '../../../network/model/picture.ts';
+import type { Image } from '../../../network/model/image.ts';
 import { entitiesOf } from '../../../text/entities.ts';
 import type { ImportContext } from '../context.ts';
 import type { PostsArchive } from '../posts-file.ts';
@@ -12,7 +12,7 @@ interface PostHere {
   readonly warning: string | null;
   readonly sensitive: boolean;
   readonly visibility: 'followers' | 'unlisted' | null;
-  readonly media: Picture[] | null;
+  readonly media: Image[] | null;
   readonly edits: number;
   readonly changedAt: number;
 }

@@ -2,7 +2,7 @@ import { type UserId, userIdOf } from '../../../events/ids.ts';
 import { MediaRefused } from '../../../media/picture.ts';
 import { isInactive } from '../../../network/visibility/accounts-sql.ts';
 import { live } from '../../../network/model/live-schema.ts';
-import type { Picture } from '../../../network/model/picture.ts';
+import type { Image } from '../../../network/model/image.ts';
 import { conversationWith } from '../../../network/messaging/direct-messages/queries/conversations.ts';
 import { mayWrite } from '../../../network/messaging/direct-messages/policy.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
@@ -51,7 +51,7 @@ async function whyNotSent(database: Session, from: UserId, to: readonly UserId[]
 }
 
 async function takePictures({ folder, pictures }: ArchivedMessage, owner: UserId, intake: Intake | undefined, tally: Tally) {
-  const media: Picture[] = [];
+  const media: Image[] = [];
   for (const { name, ...caption } of pictures) {
     try {
       if (intake) media.push(await intake.take(owner, await folder.findPicture(name), caption));

@@ -3,13 +3,13 @@ import { MediaRefused } from '../../../media/picture.ts';
 import { profileImageKinds } from '../../../network/identity/accounts/events.ts';
 import { parseBio, parseName } from '../../../network/identity/accounts/names.ts';
 import { live } from '../../../network/model/live-schema.ts';
-import type { Picture } from '../../../network/model/picture.ts';
+import type { Image } from '../../../network/model/image.ts';
 import type { ImportContext } from '../context.ts';
 import { handleOf } from '../users.ts';
 import type { ArchivedAccount } from './archived-account.ts';
 import type { Tally } from './tally.ts';
 
-type ProfilePictures = Partial<Record<(typeof profileImageKinds)[number], Picture>>;
+type ProfilePictures = Partial<Record<(typeof profileImageKinds)[number], Image>>;
 
 const selectBlank = `select from ${live}.users where id = $1 and lower(name) = handle and bio = '' and avatar is null and header is null`;
 

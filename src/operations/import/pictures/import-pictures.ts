@@ -1,7 +1,7 @@
 import { dirname } from 'node:path';
 import type { UserId } from '../../../events/ids.ts';
 import { MediaRefused } from '../../../media/picture.ts';
-import type { Picture } from '../../../network/model/picture.ts';
+import type { Image } from '../../../network/model/image.ts';
 import type { PostId } from '../../../network/model/post-id.ts';
 import { isVisible } from '../../../text/visible-text.ts';
 import type { Progress } from '../../jobs/context.ts';
@@ -91,8 +91,8 @@ export class PictureImport {
     }
   }
 
-  async #take({ pictures = [], line }: LinkedPost, owner: UserId): Promise<Picture[]> {
-    const media: Picture[] = [];
+  async #take({ pictures = [], line }: LinkedPost, owner: UserId): Promise<Image[]> {
+    const media: Image[] = [];
     for (const picture of pictures) {
       const { name, folder: _, ...caption } = picture;
       this.#context.signal.throwIfAborted();

@@ -2,7 +2,7 @@ import { copyFile, writeFile } from 'node:fs/promises';
 import type { UserId } from '../../../events/ids.ts';
 import { createMetrics } from '../../../platform/metrics.ts';
 import { live } from '../../../network/model/live-schema.ts';
-import type { Caption, Picture, Purpose } from '../../../network/model/picture.ts';
+import type { Caption, Image, Purpose } from '../../../network/model/image.ts';
 import { type Sender, startPictures } from '../../../network/instance/media/pictures.ts';
 import type { PostId } from '../../../network/model/post-id.ts';
 import type { Node } from '../../../node/node.ts';
@@ -16,7 +16,7 @@ export interface Intake {
   /** Keeps nothing. @throws {MediaRefused} */
   check(file: InputFile): Promise<void>;
   /** Ready for a command. @throws {MediaRefused} @throws {MediaStoreUnavailable} */
-  take(owner: UserId, file: InputFile, caption: Caption, purpose?: Purpose): Promise<Picture>;
+  take(owner: UserId, file: InputFile, caption: Caption, purpose?: Purpose): Promise<Image>;
   close(): Promise<void>;
 }
 

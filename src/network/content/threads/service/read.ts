@@ -50,7 +50,7 @@ export async function listDescendants(
   if (!first || first < 1 || first > postsMax) throw badUserInput(`"first" is 1 to ${postsMax}, not ${first}.`);
   if (skip && skip < 0) throw badUserInput(`"skip" is 0 or more, not ${skip}.`);
   // Most posts have no replies.
-  if ((await loaders.cache?.counted(post))?.replyCount === 0) return [];
+  if ((await loaders.cache?.withCounts(post))?.replyCount === 0) return [];
   return readThread(services.database, services.logId, viewerId, post.id, skip ?? 0, first);
 }
 

@@ -4,7 +4,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
-import { findOther, readHandle } from '../../../model/lookups.ts';
+import { findUserId, parseHandleInput } from '../../../model/lookups.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, resultOf } from '../../../model/result.ts';
 import type { Idempotent, Result } from '../../../model/result.ts';
@@ -51,7 +51,7 @@ export function deleteList(context: Context, input: ListInput): Promise<ListResu
 
 export async function addToList(context: Context, input: MemberInput): Promise<ListResult> {
   const viewerId = viewerOf(context);
-  const memberId = await findOther(input.handle, context);
+  const memberId = await findUserId(input.handle, context);
   if (memberId === undefined) return fail('user-not-found', 'handle');
   if (memberId !== viewerId && !(await isFollowed(memberId, context))) return fail('member-not-followed', 'handle');
   return send(context, input, 'handle', (listId) => ({ type: 'AddToList', listId, memberId }));
@@ -60,7 +60,7 @@ export async function addToList(context: Context, input: MemberInput): Promise<L
 /** Also removes suspended members. */
 export async function removeFromList(context: Context, input: MemberInput): Promise<ListResult> {
   viewerOf(context);
-  const handle = readHandle(input.handle);
+  const handle = parseHandleInput(input.handle);
   if (handle === undefined) return fail('user-not-found', 'handle');
   const memberId = userIdOf(handle, context.services.namespace);
   return send(context, input, 'handle', (listId) => ({ type: 'RemoveFromList', listId, memberId }));

@@ -4,12 +4,12 @@ import type { LogId, UserId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { Session } from '../../../../projections/postgres/database.ts';
 import { entitiesOf } from '../../../../text/entities.ts';
-import type { Relation, Marks } from '../../../model/viewer-state.ts';
+import type { Relation, ViewerReactions } from '../../../model/viewer-state.ts';
 import { isJustWritten } from '../../../model/post-id.ts';
 import type { PostCreated } from '../../../content/posts/events.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import type { QuoteState } from '../../../content/quotes/queries.ts';
-import { countedRow } from '../../../model/post-row.ts';
+import { rowWithCounts } from '../../../model/post-row.ts';
 import type { PostCounts, PostRow } from '../../../model/post-row.ts';
 import type { UserRow } from '../../../model/user-row.ts';
 import { rowOfNewPost } from '../../../content/posts/new-row.ts';
@@ -129,10 +129,10 @@ export class IndexedHydrationCache implements HydrationCache {
 
   /** The entries' posts with current counts. Undefined if any of them was deleted. */
   rowsOf(entries: readonly { readonly row: PostRow }[]): MaybePromise<readonly PostRow[] | undefined> {
-    return when(all(entries.map(({ row }) => this.counted(row))), (rows) => (rows.every((row) => row !== null) ? rows : undefined));
+    return when(all(entries.map(({ row }) => this.withCounts(row))), (rows) => (rows.every((row) => row !== null) ? rows : undefined));
   }
 
-  counted(row: PostRow): MaybePromise<PostRow | null> {
+  withCounts(row: PostRow): MaybePromise<PostRow | null> {
     const counts = this.#counts.get(row.id);
     const author = this.#users.get(row.author.id);
     if (counts instanceof Promise || author instanceof Promise) return Promise.all([counts, author]).then((both) => rowOf(row, ...both));
@@ -146,7 +146,7 @@ export class IndexedHydrationCache implements HydrationCache {
   post(viewerId: UserId | null, id: PostId): MaybePromise<PostRow | null> {
     const { relations } = this.#index;
     return when(this.uncheckedPost(id), (post) =>
-      post && canViewPost(relations.viewer(viewerId), post, relations.stateOf(post.row.author.id)) ? this.counted(post.row) : null,
+      post && canViewPost(relations.viewer(viewerId), post, relations.stateOf(post.row.author.id)) ? this.withCounts(post.row) : null,
     );
   }
 
@@ -174,7 +174,7 @@ export class IndexedHydrationCache implements HydrationCache {
   }
 
   /** Undefined if the post is older than the viewer's cached reactions. */
-  mark(viewer: UserId, { id, position }: PostRow, name: keyof Marks): MaybePromise<boolean | undefined> {
+  reaction(viewer: UserId, { id, position }: PostRow, name: keyof ViewerReactions): MaybePromise<boolean | undefined> {
     return when(this.#marks.get(viewer), (marks) => {
       const { posts, since } = marks![name];
       return posts.includes(id) || (placeOf(position) >= since ? false : undefined);
@@ -230,7 +230,7 @@ const leavesCacheValid: ReadonlySet<EventType> = new Set([
 ]);
 
 function rowOf(row: PostRow, counts: PostCounts | null, author: CachedUser | null): PostRow | null {
-  return counts && author && countedRow(row, counts, author.row);
+  return counts && author && rowWithCounts(row, counts, author.row);
 }
 
 function all<Value>(values: MaybePromise<Value>[]): MaybePromise<Value[]> {

@@ -3,7 +3,7 @@ import { plainArray } from '../../../../projections/postgres/database.ts';
 import type { Session } from '../../../../projections/postgres/database.ts';
 import { live } from '../../../model/live-schema.ts';
 import type { PostId } from '../../../model/post-id.ts';
-import type { Marks } from '../../../model/viewer-state.ts';
+import type { ViewerReactions } from '../../../model/viewer-state.ts';
 import { postColumns, postCountColumns, postCounts, postRow } from '../../../model/post-row.ts';
 import { userColumns, userRow } from '../../../model/user-row.ts';
 import type { PostColumns, PostCountColumns, PostCounts } from '../../../model/post-row.ts';
@@ -69,7 +69,7 @@ export async function readUsers(session: Session, ids: readonly UserId[]): Promi
 export const newestMarksMax = 50;
 
 /** `posts` contains the ids in one string. A reaction is newer than its post, so the list is complete for posts from the place `since` onwards. */
-export type NewestMarks = Readonly<Record<keyof Marks, { readonly posts: string; readonly since: number }>>;
+export type NewestMarks = Readonly<Record<keyof ViewerReactions, { readonly posts: string; readonly since: number }>>;
 
 const newest = (table: string) => `(
   select json_build_object('posts', coalesce(string_agg(post_id::text, ' '), ''),

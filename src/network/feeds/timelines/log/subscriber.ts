@@ -12,48 +12,53 @@ import type { TimelinePorts } from './ports.ts';
 import { IndexUpdater } from './index-updater.ts';
 import { RetryingReader } from './retrying-reader.ts';
 
-// Each gateway subscribes to the log once, starting at its end. For each batch, the subscriber:
+// Connects the event log to a gateway's timeline queries and GraphQL subscriptions.
 //
-// 1. Waits until the read model has applied it, so that queries can find whatever is shown, and reads which follows took effect.
-// 2. Revalidates the sessions that it may have ended.
-// 3. Invalidates the hydration cache, and updates the timeline index.
-// 4. Passes it to the live feed. Later batches queue up during a long fan-out, so pages do not wait for it.
+//                                +--> IndexUpdater: the in-memory timelines and cache that serve queries
+//   event log --> LogSubscriber -+
+//                                +--> live feed: sends events to subscribed clients
 //
-// A failed step is retried from the same position, so no event is lost or repeated.
+// Each gateway has one subscription to the log, however many clients it serves. The subscription starts at the end of the log, because
+// everything older can be read from PostgreSQL. `#processBatch` shows what happens to each batch of new commits.
+//
+// If the subscription fails, it resumes after the last processed batch, so no event is skipped or processed twice.
 
+/** The methods of the live feed that the subscriber calls. */
 interface Feed {
+  /** Called once, with the position at which the log subscription starts. */
   begin(position: Position): void;
-  /** One call at a time. */
+  /** Sends the batches to subscribed clients. Never called concurrently. */
   push(batches: readonly Batch[]): Promise<void>;
-  fail(damage: LogCorrupt): void;
+  /** Called if the log is corrupt. No more batches follow. */
+  fail(error: LogCorrupt): void;
 }
 
-/** Backpressure: reading the log pauses when this many commits are waiting for the live feed. */
-const unpushedCommitsMax = 1_000;
+/** Backpressure: the subscriber stops reading the log when this many commits are queued for the live feed. */
+const queuedCommitsMax = 1_000;
 
 export class LogSubscriber {
   readonly reader: RetryingReader;
-  readonly memory: IndexUpdater;
+  readonly indexUpdater: IndexUpdater;
   readonly #ports: TimelinePorts;
   readonly #closing = new AbortController();
   #position: Position;
   #running: Promise<unknown> | undefined;
-  #pushing: Promise<void> = Promise.resolve();
-  #unpushed: Batch[] = [];
+  #publishing: Promise<void> = Promise.resolve();
+  #queue: Batch[] = [];
 
   constructor(ports: TimelinePorts) {
     this.#ports = ports;
     this.#position = startOfLog(ports.log.id);
     this.reader = new RetryingReader(ports, this.#closing.signal);
-    this.memory = new IndexUpdater(ports, this.reader, () => this.#position);
+    this.indexUpdater = new IndexUpdater(ports, this.reader, () => this.#position);
   }
 
-  /** The end of the last batch that went to the index. */
+  /** The end of the last batch that was passed to the index updater. The log subscription resumes from here after a failure. */
   get position(): Position {
     return this.#position;
   }
 
-  /** Resolves when the end of the log is known. */
+  /** Resolves once the starting position is known. The subscriber then runs in the background until `close` is called. */
   start(feed: Feed): Promise<void> {
     const { log, sessions, mutedWords } = this.#ports;
     const started = this.reader.retry('find the end of the log', async () => {
@@ -62,13 +67,13 @@ export class LogSubscriber {
     });
     this.#running = started.then(() =>
       Promise.all([
-        // Sessions may have been cached before the read model applied an earlier event that ended them.
+        // A session may have been revoked just before the starting position, and cached before the read model showed that.
         this.reader.waitForReadModel(this.#position).then(() => sessions?.checkAgain()),
-        this.memory.keepLoaded(),
+        this.indexUpdater.keepLoaded(),
         this.reader
           .waitForReadModel(this.#position)
           .then(() => this.reader.retry('load muted words', async () => mutedWords?.load(this.#position))),
-        this.reader.retry('follow the log', () => this.#follow(feed)),
+        this.reader.retry('subscribe to the log', () => this.#consumeLog(feed)),
       ]),
     );
     return started;
@@ -76,71 +81,82 @@ export class LogSubscriber {
 
   async close(): Promise<void> {
     this.#closing.abort();
-    this.memory.reload(this.memory.index);
+    // Discarding the index wakes `keepLoaded`, which then sees the abort and returns.
+    this.indexUpdater.reload(this.indexUpdater.index);
     await this.#running;
-    await this.#pushing;
+    await this.#publishing;
   }
 
-  /** Returns on close, or when the log is corrupt, which a retry cannot fix. */
-  async #follow(feed: Feed): Promise<void> {
+  /** Runs until the subscriber is closed or the log turns out to be corrupt. Throws any other error, so that the caller retries. */
+  async #consumeLog(feed: Feed): Promise<void> {
     const { log, throughput, logger } = this.#ports;
     try {
       for await (const commits of log.subscribe(this.#position.commit === 0 ? 'start' : this.#position, this.#closing.signal)) {
         throughput?.countCommits(commits);
-        if (commits.length > 0) await this.#take(commits, feed);
+        if (commits.length > 0) await this.#processBatch(commits, feed);
         if (this.reader.isClosed) return;
       }
     } catch (error) {
-      // A log that has lost its latest commits may recover them, so that is retried.
+      // `LogEndLost` is the one kind of corruption that is worth a retry: the log may recover its latest commits.
       if (!(error instanceof LogCorrupt) || error instanceof LogEndLost) throw error;
-      await this.#pushing;
-      logger.error({ err: error }, 'the log is damaged: the live feed has stopped');
+      await this.#publishing;
+      logger.error({ err: error }, 'the event log is corrupt, so the live feed has stopped');
       throughput?.fail(error);
       return feed.fail(error);
     }
-    if (!this.reader.isClosed) throw new Error('the subscription of the log ended');
+    if (!this.reader.isClosed) throw new Error('the log subscription ended unexpectedly');
   }
 
-  async #take(commits: readonly RecordedCommit[], feed: Feed): Promise<void> {
+  async #processBatch(commits: readonly RecordedCommit[], feed: Feed): Promise<void> {
     const { log, clock, sessions } = this.#ports;
     const end = lastPositionOf(log.id, commits.at(-1)!);
-    const logged = eventsOf(log.id, commits);
+    const rawEvents = eventsOf(log.id, commits);
     const committedAt = clock.now();
-    this.memory.isWaiting = true;
-    if (logged.length > 0 || this.#ports.bytesMax > 0) await this.reader.waitForReadModel(end);
-    this.memory.isWaiting = false;
-    const events = logged.some(({ event }) => changesFollowers.includes(event.type)) ? await this.#resolveFollows(logged) : logged;
+
+    // 1. Wait for the read model, so that a client can query anything it receives from a subscription or a timeline.
+    this.indexUpdater.isWaiting = true;
+    const isIndexEnabled = this.#ports.bytesMax > 0;
+    if (rawEvents.length > 0 || isIndexEnabled) await this.reader.waitForReadModel(end);
+    this.indexUpdater.isWaiting = false;
+    const events = rawEvents.some(({ event }) => changesFollowers.includes(event.type)) ? await this.#resolveFollows(rawEvents) : rawEvents;
     if (this.reader.isClosed) return;
     const projectedAt = clock.now();
 
-    const loggedOut = events.filter(({ event }) => endsSessions.has(event.type));
-    if (loggedOut.length > 0) sessions?.checkAgain(new Set(loggedOut.map(({ user }) => user)));
+    // 2. Revalidate the sessions that these events may have revoked.
+    const revocations = events.filter(({ event }) => endsSessions.has(event.type));
+    if (revocations.length > 0) sessions?.checkAgain(new Set(revocations.map(({ user }) => user)));
 
+    // 3. Update the in-memory state: muted words, the hydration cache (counts, authors and reactions) and the timeline index.
     this.#position = end;
     this.#ports.mutedWords?.take(events, end);
-    this.memory.updateCache(commits);
-    await this.memory.take(events, end);
+    this.indexUpdater.updateCache(commits);
+    await this.indexUpdater.take(events, end);
 
-    this.#unpushed.push({ commits, events, end, committedAt, projectedAt });
-    if (this.#unpushed.length === 1) this.#pushing = this.#pushing.then(() => this.#push(feed));
-    if (this.#unpushed.reduce((sum, batch) => sum + batch.commits.length, 0) >= unpushedCommitsMax)
-      await this.memory.pauseUntil(this.#pushing);
+    // 4. Queue the batch for the live feed. Publishing runs in the background, so a large fan-out does not delay timeline queries.
+    this.#queue.push({ commits, events, end, committedAt, projectedAt });
+    if (this.#queue.length === 1) this.#publishing = this.#publishing.then(() => this.#publishQueued(feed));
+    if (this.#queue.reduce((sum, batch) => sum + batch.commits.length, 0) >= queuedCommitsMax)
+      await this.indexUpdater.pauseUntil(this.#publishing);
   }
 
-  async #resolveFollows(logged: readonly EnrichedEvent[]): Promise<EnrichedEvent[]> {
-    const asked = logged.filter(({ event }) => mayBeginFollows.includes(event.type));
-    const begun = new Map<EnrichedEvent, readonly UserId[]>();
-    if (asked.length > 0)
+  /**
+   * Replaces follow-related events with the follows and unfollows that actually took effect. An event alone is not enough to tell:
+   * following a private account, for example, only creates a follow request. The read model has the outcome.
+   */
+  async #resolveFollows(rawEvents: readonly EnrichedEvent[]): Promise<EnrichedEvent[]> {
+    const candidates = rawEvents.filter(({ event }) => mayBeginFollows.includes(event.type));
+    const newFollowers = new Map<EnrichedEvent, readonly UserId[]>();
+    if (candidates.length > 0)
       await this.reader.retry('read the follows of a batch', async () => {
-        const { position, followers } = await this.#ports.readModel.followsBegun(asked);
-        checkNotBehind(position, asked);
-        for (const [at, each] of asked.entries()) begun.set(each, followers[at]!);
+        const { position, followers } = await this.#ports.readModel.followsBegun(candidates);
+        checkNotBehind(position, candidates);
+        for (const [index, event] of candidates.entries()) newFollowers.set(event, followers[index]!);
       });
-    return logged.flatMap((each) => toEffectiveFollows(each, begun.get(each)));
+    return rawEvents.flatMap((event) => toEffectiveFollows(event, newFollowers.get(event)));
   }
 
-  #push(feed: Feed): Promise<void> {
-    const batches = this.#unpushed.splice(0);
-    return this.reader.retry('push a batch', () => feed.push(batches));
+  #publishQueued(feed: Feed): Promise<void> {
+    const batches = this.#queue.splice(0);
+    return this.reader.retry('publish a batch', () => feed.push(batches));
   }
 }

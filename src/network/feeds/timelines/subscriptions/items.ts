@@ -6,7 +6,7 @@ import { formatCursor } from '../../../../gateway/cursors.ts';
 import { notificationEdge } from '../../notifications/notification.ts';
 import type { GoneEntry } from './queries.ts';
 import type { NotificationRow } from '../../notifications/notification.ts';
-import { OnceEdge } from '../../../model/edges.ts';
+import { MemoizedEdge } from '../../../model/edges.ts';
 import type { FeedItem, Invalidations } from '../../../model/live/feed-item.ts';
 
 // The items other than posts: notifications, and changes to a home timeline.
@@ -21,7 +21,7 @@ export class NotificationItem implements FeedItem {
   #row: NotificationRow | null | undefined;
   /** Counts invalidations, so that the result of an earlier query is ignored. */
   #changes = 0;
-  #edge: OnceEdge<NotificationRow> | undefined;
+  #edge: MemoizedEdge<NotificationRow> | undefined;
 
   constructor(recipient: UserId, actorId: UserId, postId: PostId | null, position: Position) {
     this.recipient = recipient;
@@ -70,8 +70,8 @@ export class NotificationItem implements FeedItem {
   }
 
   /** Field of the Subscription type in schema.graphql. */
-  get notifications(): OnceEdge<NotificationRow> | null {
-    return this.#row ? (this.#edge ??= new OnceEdge(notificationEdge(this.#row))) : null;
+  get notifications(): MemoizedEdge<NotificationRow> | null {
+    return this.#row ? (this.#edge ??= new MemoizedEdge(notificationEdge(this.#row))) : null;
   }
 }
 

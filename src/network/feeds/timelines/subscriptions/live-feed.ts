@@ -202,7 +202,7 @@ export class LiveFeed implements LiveUpdates {
     if (comparePositions(end, this.#position) <= 0) return;
     const enriched = batches.flatMap((batch) => batch.events);
     const changed = enriched.flatMap(({ event }) => (changesPost.includes(event.type) && 'postId' in event && event.postId) || []);
-    if (changed.length > 0) await this.posts.push(changed);
+    if (changed.length > 0) await this.posts.publish(changed);
     const events = this.#streams.size === 0 ? [] : enriched.map((each) => deliveryEventOf(each, log.namespace));
     const invalidations = invalidationsOf(events);
     if (events.length > 0) {

@@ -10,7 +10,7 @@ import type { Rules } from '../rules.ts';
 // These run for every post of a page, so they avoid promises where they can.
 
 export function matchingRules(post: PostRow, { services: { mutedWords }, loaders, viewerId }: Context): MaybePromise<Rules> {
-  const rules = loaders.once('muted words', () => mutedWords.of(viewerId, loaders.reachedAt));
+  const rules = loaders.once('muted words', () => mutedWords.of(viewerId, loaders.minPosition));
   return when(rules, (all) => mutedWords.foundIn(post, viewerId, all));
 }
 

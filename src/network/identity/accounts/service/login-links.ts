@@ -1,7 +1,7 @@
 import { limits } from '../../../../config/limits.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
-import { readHandle } from '../../../model/lookups.ts';
+import { parseHandleInput } from '../../../model/lookups.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
@@ -28,7 +28,7 @@ export async function loginByLink(context: Context, input: { readonly handle: st
   const { services } = context;
   await waitForLogTail(services);
   const link = await links.take(context, input.secret);
-  const handle = readHandle(input.handle);
+  const handle = parseHandleInput(input.handle);
   const credentials = link && handle && (await findCredentials(services.database, handle));
   if (!credentials) return fail('login-expired');
   // It ends with the session that made it, which must be one of the account that the page has named.

@@ -4,7 +4,7 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import { claimPicture } from '../../../instance/media/service/claim.ts';
 import type { Context } from '../../../model/context.ts';
-import { readHandle } from '../../../model/lookups.ts';
+import { parseHandleInput } from '../../../model/lookups.ts';
 import { waitForAtLeast } from '../../../model/read-your-writes.ts';
 import type { AtLeast } from '../../../model/read-your-writes.ts';
 import { fail, resultOf } from '../../../model/result.ts';
@@ -34,7 +34,7 @@ export async function getViewer(context: Context, { atLeast }: AtLeast = {}): Pr
 
 export async function getUser(context: Context, args: { readonly handle: string } & AtLeast): Promise<UserRow | null> {
   await waitForAtLeast(context, ['network'], args.atLeast);
-  const handle = readHandle(args.handle);
+  const handle = parseHandleInput(args.handle);
   if (handle === undefined) return null;
   await context.services.hydration.attachCache(context.loaders);
   return context.loaders.shownUser(userIdOf(handle, context.services.namespace));

@@ -6,7 +6,7 @@ import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { isLongEnough } from '../../../../gateway/sessions/passwords.ts';
 import type { Context } from '../../../model/context.ts';
-import { readHandle } from '../../../model/lookups.ts';
+import { parseHandleInput } from '../../../model/lookups.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, resultOf } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
@@ -42,7 +42,7 @@ export async function recoverAccount(context: Context, input: RecoverInput): Pro
   const { services, clientInfo } = context;
   checkStorable(input.newPassword, 'newPassword');
   if (!isLongEnough(input.newPassword)) return fail('password-too-short', 'newPassword');
-  const handle = readHandle(input.handle);
+  const handle = parseHandleInput(input.handle);
   if (handle === undefined) return fail('wrong-recovery-code');
   const userId = userIdOf(handle, services.namespace);
   const codeHash = hashOfCode(userId, input.code);

@@ -3,7 +3,7 @@ import { isLongEnough } from '../../../../gateway/sessions/passwords.ts';
 import type { AppGrant } from '../../../../gateway/sessions/sessions.ts';
 import { parseRecipient } from '../../../instance/mail/recipient.ts';
 import type { Context } from '../../../model/context.ts';
-import { readHandle } from '../../../model/lookups.ts';
+import { parseHandleInput } from '../../../model/lookups.ts';
 import { waitForPosition } from '../../../model/read-your-writes.ts';
 import { fail } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
@@ -34,7 +34,7 @@ export async function register(context: Context, input: RegisterInput, app?: App
   const { password, invitation, reason, commandId } = input;
   checkStorable(password, 'password');
   const typedName = parseName(input.name ?? '');
-  const handle = readHandle(input.handle);
+  const handle = parseHandleInput(input.handle);
   if (handle === undefined) return fail('handle-invalid', 'handle');
   if (!isLongEnough(password)) return fail('password-too-short', 'password');
   const name = typedName ?? handle;

@@ -2,8 +2,8 @@ import { limits } from '../../../../config/limits.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import type { Context } from '../../../model/context.ts';
-import { isPictureId } from '../../../model/picture.ts';
-import type { Picture, Purpose } from '../../../model/picture.ts';
+import { isImageId } from '../../../model/image.ts';
+import type { Image, Purpose } from '../../../model/image.ts';
 import { fail } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import { parseCaption } from '../caption.ts';
@@ -20,8 +20,8 @@ export interface MediaInput extends CaptionInput {
 export async function claimAttachments(
   context: Context,
   inputs: readonly MediaInput[],
-  attached: readonly Picture[] = [],
-): Promise<Result<{ readonly media: readonly Picture[] }>> {
+  attached: readonly Image[] = [],
+): Promise<Result<{ readonly media: readonly Image[] }>> {
   if (inputs.length > limits.mediaPerPostMax) throw badUserInput(`A post has at most ${limits.mediaPerPostMax} pictures.`);
   if (new Set(inputs.map(({ id }) => id)).size < inputs.length) throw badUserInput('A post has each picture once.');
   const media = await Promise.all(
@@ -35,15 +35,15 @@ export async function claimAttachments(
 }
 
 /** Returns undefined if the viewer has no such upload. @throws BAD_USER_INPUT */
-export async function claimPicture(context: Context, purpose: Purpose, input: MediaInput): Promise<Picture | undefined> {
-  const found = isPictureId(input.id) ? await context.services.pictures.uploads.claim(viewerOf(context), input.id) : undefined;
+export async function claimPicture(context: Context, purpose: Purpose, input: MediaInput): Promise<Image | undefined> {
+  const found = isImageId(input.id) ? await context.services.pictures.uploads.claim(viewerOf(context), input.id) : undefined;
   if (found === undefined) return undefined;
   if (found.purpose !== purpose)
     throw badUserInput(`This picture was uploaded with the purpose "${found.purpose}". Upload it with "${purpose}".`);
   return withCaption(found.picture, input);
 }
 
-function withCaption({ description: oldDescription, focus: oldFocus, ...picture }: Picture, input: CaptionInput): Picture {
+function withCaption({ description: oldDescription, focus: oldFocus, ...picture }: Image, input: CaptionInput): Image {
   const { description = oldDescription, focus = oldFocus } = input;
   return { ...picture, ...parseCaption({ description, focus }) };
 }

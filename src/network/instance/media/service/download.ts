@@ -1,6 +1,6 @@
 import DataLoader from 'dataloader';
 import type { NetworkServices } from '../../../model/context.ts';
-import { isPictureId } from '../../../model/picture.ts';
+import { isImageId } from '../../../model/image.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { asEvidence, forRedraft } from '../urls.ts';
 
@@ -14,7 +14,7 @@ export function createDownloadAuthorizer(services: NetworkServices): AuthorizeDo
   const accesses = new DataLoader((ids: readonly string[]) => uploads.accessTo(ids), { cache: false, batchScheduleFn: setImmediate });
 
   return async (id, signature) => {
-    if (!isPictureId(id)) return undefined;
+    if (!isImageId(id)) return undefined;
     if (signatures.holds(asEvidence(id), signature)) return 'private';
     let access = await accesses.load(id);
     if (signatures.holds(forRedraft(id), signature)) return access === 'none' ? undefined : 'private';

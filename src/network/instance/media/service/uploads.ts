@@ -1,6 +1,6 @@
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
-import type { Picture } from '../../../model/picture.ts';
+import type { Image } from '../../../model/image.ts';
 import type { Sender } from '../pictures.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import type { Result } from '../../../model/result.ts';
@@ -9,7 +9,7 @@ import type { CaptionInput } from '../caption.ts';
 import type { Upload } from '../uploads.ts';
 
 /** Stores a picture that the viewer sends through any API. @throws RATE_LIMITED @throws {MediaRefused} @throws {MediaStoreUnavailable} */
-export async function uploadPicture(context: Context, sender: Sender): Promise<Picture> {
+export async function uploadPicture(context: Context, sender: Sender): Promise<Image> {
   const { pictures, limitUpload, metrics } = context.services;
   const picture = await limitUpload(context, () => pictures.take(viewerOf(context), sender));
   metrics.mediaUploads.inc({ outcome: 'taken' });
@@ -38,7 +38,7 @@ export async function deleteUpload(context: Context, { picture }: Upload): Promi
 }
 
 /** Saves the latest captions of a deleted post's pictures, so that the viewer can post them again. */
-export async function keepForRedraft(context: Context, pictures: readonly Picture[]): Promise<void> {
+export async function keepForRedraft(context: Context, pictures: readonly Image[]): Promise<void> {
   const owner = viewerOf(context);
   await Promise.all(pictures.map((picture) => context.services.pictures.uploads.saveCaption(owner, picture)));
 }

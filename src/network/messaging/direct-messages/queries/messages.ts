@@ -6,7 +6,7 @@ import type { List, Page, PageRange, Rows } from '../../../../projections/pages.
 import type { Session } from '../../../../projections/postgres/database.ts';
 import { isBlocked } from '../../../visibility/accounts-sql.ts';
 import { live } from '../../../model/live-schema.ts';
-import type { Picture } from '../../../model/picture.ts';
+import type { Image } from '../../../model/image.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import { userColumns, userRow } from '../../../model/user-row.ts';
 import type { UserColumns, UserRow } from '../../../model/user-row.ts';
@@ -26,7 +26,7 @@ export interface MessageRow {
   readonly sender: UserRow;
   readonly createdAt: number;
   readonly text: string;
-  readonly media: readonly Picture[];
+  readonly media: readonly Image[];
   readonly contentWarning: string | null;
   readonly sensitive: boolean;
   readonly inReplyTo: MessageId | PostId | null;

@@ -8,7 +8,7 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import type { Page, PageRange } from '../../../../projections/pages.ts';
 import type { Context } from '../../../model/context.ts';
-import { findOther } from '../../../model/lookups.ts';
+import { findUserId } from '../../../model/lookups.ts';
 import { waitForAtLeast, waitForLogTail } from '../../../model/read-your-writes.ts';
 import type { AtLeast } from '../../../model/read-your-writes.ts';
 import type { UserRow } from '../../../model/user-row.ts';
@@ -111,7 +111,8 @@ async function findById(context: Context, text: string): Promise<ConversationRow
 
 async function findByHandles(context: Context, handles: readonly string[]): Promise<ConversationRow | undefined> {
   const viewerId = viewerOf(context);
-  const found = handles.length > limits.conversationPeopleMax ? [] : await Promise.all(handles.map((handle) => findOther(handle, context)));
+  const found =
+    handles.length > limits.conversationPeopleMax ? [] : await Promise.all(handles.map((handle) => findUserId(handle, context)));
   if (!found.every((other) => other !== undefined)) return undefined;
   const others = [...new Set(found)].filter((other) => other !== viewerId);
   if (others.length === 0 || others.length >= limits.conversationPeopleMax)

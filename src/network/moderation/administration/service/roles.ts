@@ -1,5 +1,5 @@
 import { sendCommand } from '../../../../gateway/send-command.ts';
-import { admitOperator } from '../../../model/operators.ts';
+import { requireOperator } from '../../../model/operators.ts';
 import { deleteLinks } from '../../../identity/email/links.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
@@ -15,7 +15,7 @@ export interface SetModeratorInput extends Idempotent {
 
 export async function setModerator(context: Context, { handle, moderator, commandId }: SetModeratorInput): Promise<Result> {
   const { services } = context;
-  const by = admitOperator(context);
+  const by = requireOperator(context);
   await waitForLogTail(services);
   const account = await findAccountByHandle(services, handle);
   if (account === undefined) return fail('user-not-found', 'handle');

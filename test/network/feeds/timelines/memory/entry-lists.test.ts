@@ -26,7 +26,7 @@ const rare: readonly Partial<PostRow>[] = [
   {},
   { inReplyTo: 'parent' as PostId, parentAuthorId: idOf(3), replyCount: 1, repostCount: 2, likeCount: 3 },
   { contentWarning: '"\\', sensitive: true, language: 'ja' },
-  { unlisted: true, closed: true, quotedId: 'quoted' as PostId },
+  { unlisted: true, followersOnly: true, quotedId: 'quoted' as PostId },
 ];
 
 test.each([1, 2, 3])('packed entries are what a plain list of them is, whatever happens (seed %i)', (seed) => {

@@ -2,9 +2,9 @@ import { isStorable } from '../../actors/decider.ts';
 import { isRecord } from '../../platform/json.ts';
 import { limits } from '../../config/limits.ts';
 
-/** A picture as commands, events and rows have it: all that is needed to show it, and none of its bytes. */
-export interface Picture extends Caption {
-  /** 128 random bits, which also name its files. */
+/** Image metadata, as stored in commands, events and rows. The files are in the media store. */
+export interface Image extends Caption {
+  /** 128 random bits, also used in the image's file names. */
   readonly id: string;
   readonly width: number;
   readonly height: number;
@@ -12,24 +12,24 @@ export interface Picture extends Caption {
   readonly blurhash: string;
 }
 
-/** What people say of their picture. */
+/** The metadata that the author supplies: alt text (`description`) and a focal point. */
 export interface Caption {
   readonly description?: string | undefined;
-  /** From -1 (left, bottom) to 1. */
+  /** Each coordinate ranges from -1 (left, bottom) to 1 (right, top). */
   readonly focus?: { readonly x: number; readonly y: number } | undefined;
 }
 
-/** What a picture is for, and the size that it is cut to. */
+/** The size that an image is cropped to, by purpose. */
 export const crops = { post: undefined, avatar: { width: 400, height: 400 }, header: { width: 1_500, height: 500 } } as const;
 export type Purpose = keyof typeof crops;
 
-export const isPictureId = (id: unknown): boolean => typeof id === 'string' && /^[\da-f]{32}$/.test(id);
+export const isImageId = (id: unknown): boolean => typeof id === 'string' && /^[\da-f]{32}$/.test(id);
 
-export function isPicture(value: unknown): value is Picture {
+export function isImage(value: unknown): value is Image {
   if (!isRecord(value)) return false;
   const { id, width, height, animated, blurhash, description, focus, ...unknown } = value;
   return (
-    isPictureId(id) &&
+    isImageId(id) &&
     [width, height].every((side) => Number.isInteger(side) && (side as number) > 0) &&
     typeof animated === 'boolean' &&
     typeof blurhash === 'string' &&
@@ -43,10 +43,9 @@ export function isFocus(focus: unknown): boolean {
   return isRecord(focus) && [focus['x'], focus['y']].every((part) => typeof part === 'number' && Math.abs(part) <= 1);
 }
 
-/** Limits hold for commands alone: stored events stay readable when a limit changes. */
-export function fitIntoPost(pictures: readonly Picture[]): boolean {
+/** Only commands are checked against limits, so that stored events stay readable when a limit changes. */
+export function isWithinMediaLimits(images: readonly Image[]): boolean {
   return (
-    pictures.length <= limits.mediaPerPostMax &&
-    pictures.every(({ description = '' }) => description.length <= limits.mediaDescriptionBytesMax)
+    images.length <= limits.mediaPerPostMax && images.every(({ description = '' }) => description.length <= limits.mediaDescriptionBytesMax)
   );
 }

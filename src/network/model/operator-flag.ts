@@ -1,0 +1,22 @@
+/** Marks an event or command as coming from an operator rather than from the account's owner. */
+export interface OperatorFlag {
+  readonly byOperator?: true;
+}
+
+/** Encodes the flag as an optional last field of a stored event. */
+export function operatorField({ byOperator }: OperatorFlag): [] | [true] {
+  return byOperator ? [true] : [];
+}
+
+export function isOperatorField(fields: readonly unknown[]): boolean {
+  return fields.length === 0 || (fields.length === 1 && fields[0] === true);
+}
+
+export function parseOperatorFlag(body: Readonly<Record<string, unknown>>): OperatorFlag {
+  return body['byOperator'] === true ? { byOperator: true } : {};
+}
+
+/** The flag requires message format 5. In older formats, only users could send these commands. */
+export function operatorFlagFormat({ byOperator }: OperatorFlag): number | undefined {
+  return byOperator ? 5 : undefined;
+}
