@@ -4,7 +4,7 @@ import { sharedByRequests } from './model/shared-statement.ts';
 import type { PostRow } from './model/post-row.ts';
 import type { UserRow } from './model/user-row.ts';
 import type { Database } from '../projections/postgres/database.ts';
-import { findMarks } from './content/reactions/queries.ts';
+import { findViewerReactions } from './content/reactions/queries.ts';
 import { findPosts } from './content/posts/queries.ts';
 import { findRelations } from './graph/relationships/queries.ts';
 import { findUsersById } from './identity/accounts/queries.ts';
@@ -20,7 +20,7 @@ export function createReadModel(database: Database, logId: LogId): ReadModel {
     usersById: findUsersById.bind(null, database),
     postsById: findPosts.bind(null, database, logId),
     relations: findRelations.bind(null, database),
-    reactions: findMarks.bind(null, database),
+    reactions: findViewerReactions.bind(null, database),
   };
 }
 

@@ -5,7 +5,7 @@ import { readUserLists } from '../../src/network/graph/relationships/user-lists.
 import { searchPosts } from '../../src/network/feeds/search/queries.ts';
 import { searchHashtags } from '../../src/network/feeds/search/search-hashtags.ts';
 import { searchUsers } from '../../src/network/feeds/search/search-users.ts';
-import { readThread } from '../../src/network/content/threads/queries.ts';
+import { readDescendants } from '../../src/network/content/threads/queries.ts';
 import { readHashtagTimeline } from '../../src/network/feeds/timelines/queries.ts';
 import { findCredentials, findUserByHandle } from '../../src/network/identity/accounts/queries.ts';
 import { findRunsById, readRuns, readTotals } from '../../src/projections/statistics/queries.ts';
@@ -23,7 +23,7 @@ export function createQueries(database: Database, logId: LogId) {
     credentials: findCredentials.bind(null, database),
     hashtagTimeline: readHashtagTimeline.bind(null, database, logId),
     likedPosts: readReactedPosts.bind(null, database, logId, 'likes'),
-    thread: readThread.bind(null, database, logId),
+    thread: readDescendants.bind(null, database, logId),
     searchPosts: searchPosts.bind(null, database, logId),
     searchUsers: searchUsers.bind(null, database, logId),
     searchHashtags: searchHashtags.bind(null, database, logId),

@@ -1,7 +1,7 @@
 import type { Command } from '../../actors/decider.ts';
 import { newTimedId, parseHandle, userIdOf } from '../../events/ids.ts';
 import type { UserId } from '../../events/ids.ts';
-import { isOpen } from '../../network/content/posts/details.ts';
+import { isPublicOrUnlisted } from '../../network/content/posts/details.ts';
 import type { PostDetails } from '../../network/content/posts/details.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import type { Node } from '../../node/node.ts';
@@ -49,9 +49,9 @@ export function createTown(node: DemoNode, random: Random, signal: AbortSignal) 
     const named = [post.authorId, ...(parent ? [parent.post.authorId] : []), ...entitiesOf(text).handles.map(idOf)];
     const to = parent?.inTalk.filter((id) => !named.includes(id)) ?? [];
     const details = { language: 'en', ...given, ...(to.length > 0 && { to }) };
-    const content = { text, details, closed: !isOpen(details), ...(parent && { inReplyTo: parent.post }) };
+    const content = { text, details, closed: !isPublicOrUnlisted(details), ...(parent && { inReplyTo: parent.post }) };
     if (!(await send(by, { type: 'CreatePost', postId: post.postId, ...content }))) throw new Error(`${by} could not post`);
-    if (isOpen(details) && recent.unshift(post) > recentPostsMax) recent.pop();
+    if (isPublicOrUnlisted(details) && recent.unshift(post) > recentPostsMax) recent.pop();
     return { post, inTalk: [...new Set([...named, ...to])] };
   }
 

@@ -1,5 +1,5 @@
 import { limits } from '../../config/limits.ts';
-import { isOpen } from '../../network/content/posts/details.ts';
+import { isPublicOrUnlisted } from '../../network/content/posts/details.ts';
 import { startReading } from './archive/reading.ts';
 import type { FollowsFile } from './follows-file.ts';
 import { openFollows } from './follows-format.ts';
@@ -151,7 +151,7 @@ async function checkPosts(
       media.pictures += post.pictures?.length ?? 0;
       media.others += post.otherMedia ?? 0;
       if (!areAuthored) continue;
-      if (!isOpen(post.details)) closedAuthors.add(post.author!);
+      if (!isPublicOrUnlisted(post.details)) closedAuthors.add(post.author!);
       if (population.has(post.author!)) isSomeoneKnown = true;
       else newcomers.add(post.author!);
     }

@@ -6,7 +6,7 @@ import type { ReportMade } from '../../network/moderation/reports/events.ts';
 import type { DecisionId } from '../../network/moderation/decisions/events.ts';
 import { asReported } from '../../network/messaging/direct-messages/events.ts';
 import { userStreamOf } from '../../events/ids.ts';
-import { isOpen } from '../../network/content/posts/details.ts';
+import { isPublicOrUnlisted } from '../../network/content/posts/details.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import type { StreamName, UserId } from '../../events/ids.ts';
 import type { Image } from '../../network/model/image.ts';
@@ -147,7 +147,7 @@ function without(event: DomainEvent, forgotten: readonly string[]): DomainEvent 
     if (name === 'details' && isVersion(event)) {
       const media = event.details?.media?.map(placeholderFor);
       // Without its visibility, the thread would show everyone that there was a reply.
-      const details = { ...(!isOpen(event.details) && { visibility: event.details?.visibility }), ...(media && { media }) };
+      const details = { ...(!isPublicOrUnlisted(event.details) && { visibility: event.details?.visibility }), ...(media && { media }) };
       return Object.keys(details).length > 0 ? [[name, details]] : [];
     }
     if (name === 'media' && event.type === 'MessageSent') return [[name, event.media?.map(placeholderFor)]];

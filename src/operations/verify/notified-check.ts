@@ -2,7 +2,7 @@ import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { userIdOf, userOfStream } from '../../events/ids.ts';
 import type { Handle } from '../../platform/handle.ts';
 import type { UserId } from '../../events/ids.ts';
-import { isOpen } from '../../network/content/posts/details.ts';
+import { isPublicOrUnlisted } from '../../network/content/posts/details.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import { comparePositions, placeOf, placeOfEvent, positionOf } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
@@ -156,7 +156,7 @@ function excusedBy(event: DomainEvent, user: UserId): string[] {
   if (event.type === 'AccountSuspended' || event.type === 'AccountDeleted') return [user];
   if (event.type === 'PostEdited' || event.type === 'PostUnliked' || event.type === 'RepostUndone') return [`${user} ${event.postId}`];
   // Of a closed answer they are told only while they follow its author.
-  if (event.type === 'PostCreated' && (event.details?.to ?? event.details?.quote) && !isOpen(event.details))
+  if (event.type === 'PostCreated' && (event.details?.to ?? event.details?.quote) && !isPublicOrUnlisted(event.details))
     return [`${user} ${event.postId}`];
   if (event.type === 'UserUnfollowed') return [`${user} ${event.followeeId}`];
   if (event.type === 'FollowerRemoved') return [`${event.followerId} ${user}`];

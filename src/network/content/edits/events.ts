@@ -4,7 +4,7 @@ import { userIdOf } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { entitiesOf } from '../../../text/entities.ts';
-import { areDetails } from '../posts/details.ts';
+import { isPostDetails } from '../posts/details.ts';
 import { isPostHistory } from '../posts/history.ts';
 import type { PostDetails } from '../posts/details.ts';
 import type { PostHistory, PostRow } from '../../model/post-row.ts';
@@ -39,7 +39,7 @@ export const editEvents = {
       isId(postId) &&
       Number.isInteger(number) &&
       isText(text) &&
-      (details === null || areDetails(details)) &&
+      (details === null || isPostDetails(details)) &&
       (handles === null || (Array.isArray(handles) && handles.every(isText))) &&
       rest.length <= 1 &&
       rest.every(isPostHistory),

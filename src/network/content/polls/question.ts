@@ -3,7 +3,7 @@ import type { Poll } from '../../model/poll.ts';
 import { toPollResults } from './results.ts';
 import type { Tally } from './queries.ts';
 
-// A poll in archives: a `Question` of ActivityPub.
+// Converts polls to and from the ActivityPub `Question` objects that archives contain.
 
 export function questionOf(poll: Poll, tally: Tally): object {
   const { options, multiple, endsAt, ended, voterCount } = toPollResults(poll, tally);
@@ -16,21 +16,21 @@ export function questionOf(poll: Poll, tally: Tally): object {
   return { type: 'Question', [multiple ? 'anyOf' : 'oneOf']: notes, endTime, ...(ended && { closed: endTime }), votersCount: voterCount };
 }
 
-/** Undefined if there is no poll. The result may exceed the limits of `isFitPoll`. A poll without an end time ends when it was `written`. */
+/** Returns undefined if there is no poll. The result may fail `isValidPoll`. A poll without an end time ends at `createdAt`. */
 export function pollOfQuestion(
   { oneOf, anyOf, endTime, closed, votersCount }: Readonly<Record<string, unknown>>,
-  written: number,
+  createdAt: number,
 ): Poll | undefined {
-  const [single, several] = [[oneOf].flat().filter(isRecord), [anyOf].flat().filter(isRecord)];
-  const notes = several.length > 0 ? several : single;
+  const [single, multiple] = [[oneOf].flat().filter(isRecord), [anyOf].flat().filter(isRecord)];
+  const notes = multiple.length > 0 ? multiple : single;
   const votes = notes.map(({ replies }) => (isRecord(replies) ? Number(replies['totalItems'] ?? 0) : 0));
   if (notes.length === 0) return undefined;
   const voters = Number(votersCount ?? votes.reduce((sum, count) => sum + count, 0));
   const hidesTotals = notes.some(({ replies }) => isRecord(replies) && replies['totalItems'] === null);
   return {
     options: notes.map(({ name }) => (typeof name === 'string' ? name.trim() : '')),
-    endsAt: Date.parse(String(endTime ?? closed)) || written,
-    ...(several.length > 0 && { multiple: true }),
+    endsAt: Date.parse(String(endTime ?? closed)) || createdAt,
+    ...(multiple.length > 0 && { multiple: true }),
     ...(hidesTotals ? { hidesTotals } : { imported: { votes, voters } }),
   };
 }

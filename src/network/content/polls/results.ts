@@ -18,17 +18,17 @@ export function toPollResults(
   { options, endsAt, multiple, hidesTotals, imported }: Poll,
   { ended, ballots, own, hasEarlierVotes }: Tally,
 ): PollResults {
-  const count = (counts: (choices: number) => boolean, before = 0) =>
-    (ballots ?? []).reduce((sum, alike) => sum + (counts(alike.choices) ? alike.count : 0), before);
+  const countVotes = (matches: (choices: number) => boolean, importedCount = 0) =>
+    (ballots ?? []).reduce((sum, ballot) => sum + (matches(ballot.choices) ? ballot.count : 0), importedCount);
   return {
     options: options.map((text, at) => ({
       text,
-      voteCount: hidesTotals && !ended ? null : count((choices) => isChosen(choices, at), imported?.votes[at]),
+      voteCount: hidesTotals && !ended ? null : countVotes((choices) => isChosen(choices, at), imported?.votes[at]),
     })),
     multiple: multiple ?? false,
     endsAt,
     ended,
-    voterCount: count(() => true, imported?.voters),
+    voterCount: countVotes(() => true, imported?.voters),
     // Imported votes precede every edit.
     changedAfterVoting: hasEarlierVotes !== null && (hasEarlierVotes || Boolean(imported?.voters)),
     viewerChoices: [...options.keys()].filter((at) => isChosen(own, at)),

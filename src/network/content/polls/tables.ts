@@ -3,7 +3,7 @@ import { rowsIfPostHas } from '../posts/parts.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { pollBefore, pollVersions } from './versions.ts';
 
-/** When polls end. What they ask stands in the row of their post. */
+/** The end time of each poll. The options are stored in the post's row. */
 const polls = readModelTable({
   name: 'polls',
   columns: {
@@ -12,13 +12,13 @@ const polls = readModelTable({
     place: 'bigint not null',
     // Milliseconds since the epoch.
     ends_at: 'bigint not null',
-    // The place of the event that ended it.
+    // The log position of the event that ended the poll.
     ended: 'bigint',
   },
   key: ['post_id'],
   indexes: { polls_by_end: '(ends_at) where ended is null' },
   addedBy: {
-    // Nobody is told of the end of one that was imported after it.
+    // A poll that had expired before it was imported starts out as ended, so that nobody is notified.
     PostCreated: rowsIfPostHas(['poll'], ({ postId }, { user, time, place }, { endsAt }) => ({
       post_id: postId,
       author_id: user,
@@ -34,7 +34,7 @@ const polls = readModelTable({
   onAccountDeletion: 'in-batches',
 });
 
-/** Those that count: by their time in the log, and by their place, so that a result which was told stands whatever clocks say. */
+/** Valid votes. A vote must precede both the poll's end time and its `PollEnded` event, so clock skew cannot change a published result. */
 const votes = readModelTable({
   name: 'votes',
   columns: {

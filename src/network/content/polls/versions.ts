@@ -9,15 +9,17 @@ const versionOf = ({ postId, text, details }: PostContent) => ({
   poll: details?.poll ? JSON.stringify(details.poll) : null,
 });
 
-/** Every version of each post with a poll. Votes are judged by the version at their place in the log, so batch boundaries do not matter. */
+/**
+ * Every version of each post with a poll. A vote is validated against the version at its log position, so batch boundaries do not matter.
+ */
 export const pollVersions = readModelTable({
   name: 'poll_versions',
   columns: {
     post_id: 'uuid not null',
     place: 'bigint not null',
-    // A hash of everything that can pose the question: the text, the content warning and the pictures.
+    // A hash of everything that can pose the question: the text, the content warning and the images.
     question: 'text not null',
-    // As JSON. Null if the edit left the options and the end as they were.
+    // JSON. Null if the edit changed neither the options nor the end time.
     poll: 'text',
   },
   key: ['post_id', 'place'],
@@ -27,12 +29,12 @@ export const pollVersions = readModelTable({
   onAccountDeletion: 'in-batches',
 });
 
-/** SQL of the poll, as jsonb, just before `row`, which has the columns `post_id` and `place`. */
+/** An SQL expression for the poll, as jsonb, as it was just before `row`. The row needs the columns `post_id` and `place`. */
 export const pollBefore = (schema: string, row: string): string => `(
   select earlier.poll::jsonb from ${schema}.poll_versions earlier
   where earlier.post_id = ${row}.post_id and earlier.place < ${row}.place and earlier.poll is not null order by earlier.place desc limit 1)`;
 
-/** SQL of the places of the edits that changed a poll's question or options. */
+/** An SQL query for the positions of the edits that changed a poll's question or options. */
 export const rewordingsOf = (schema: string, post: string): string => `
   select place from (
     select *, lag(question) over (order by place) as former_question from ${schema}.poll_versions where post_id = ${post}) edit

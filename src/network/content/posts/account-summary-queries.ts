@@ -1,14 +1,17 @@
 import { live } from '../../model/live-schema.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
 
-/** What apps want of a user beyond the row. */
+/** The account fields that Mastodon apps need in addition to `UserRow`. */
 export interface AccountSummary {
   readonly place: string;
   readonly locked: boolean;
   readonly posted_at: number | null;
 }
 
-/** The day of the last post is that of an open one. So many are looked at, since a private account may have none among thousands. */
+/**
+ * `posted_at` ignores followers-only posts. Only this many recent posts are scanned, because a private account may have thousands and no
+ * others.
+ */
 const lastPostsMax = 20;
 
 export const readAccountSummaries = sharedStatement<AccountSummary, 'ids'>(

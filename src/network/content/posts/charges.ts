@@ -15,9 +15,9 @@ interface ChargedPost {
   readonly formerHandles?: readonly string[];
 }
 
-/** A post counts once, and once more for each user whom it notifies. */
+/** The rate limit charges for a post: one for the post itself, and one for each user it notifies. */
 export function chargesOfPost({ text, inReplyTo, details, formerHandles = [] }: ChargedPost, author: UserId, namespace: string): Charge[] {
-  // A longer text is refused anyway.
+  // A longer text is rejected anyway.
   const { handles } = entitiesOf(text.slice(0, limits.postBytesMax));
   const addressed = new Set(handles.map((handle) => userIdOf(handle as Handle, namespace)));
   for (const handle of formerHandles) addressed.delete(userIdOf(handle as Handle, namespace));
@@ -41,7 +41,7 @@ export function withoutBystanders<Reply extends ChargedPost>(
 ): Omit<Reply, 'details'> & Pick<ChargedPost, 'details'> {
   const { details: before, ...plain } = reply;
   const { to = [], ...otherDetails } = before ?? {};
-  const kept = to.filter((user) => !dropped.some((charge) => charge.to === user));
-  const details = { ...otherDetails, ...(kept.length > 0 && { to: kept }) };
+  const remaining = to.filter((user) => !dropped.some((charge) => charge.to === user));
+  const details = { ...otherDetails, ...(remaining.length > 0 && { to: remaining }) };
   return { ...plain, ...(Object.keys(details).length > 0 && { details }) };
 }

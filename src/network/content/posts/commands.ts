@@ -1,4 +1,4 @@
-import { areDetails, isOpen } from './details.ts';
+import { isPostDetails, isPublicOrUnlisted } from './details.ts';
 import { isPostHistory } from './history.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { parseUserId } from '../../../events/ids.ts';
@@ -36,7 +36,7 @@ export type CreatePost = {
   /** `authorId` is absent if the parent is unavailable. Only a retry is accepted then. */
   readonly inReplyTo?: { readonly postId: PostId; readonly authorId?: UserId };
   readonly details?: PostDetails;
-  /** Whether the post is followers-only if `details` has no visibility. Defaults to whether the account is locked. */
+  /** Whether the post is followers-only if `details` has no visibility. Defaults to whether the account is private. */
   readonly closed?: boolean;
   /** The quoted post is unavailable, so only a retry is accepted. */
   readonly quotesNothing?: true;
@@ -57,7 +57,9 @@ const createPost: Entry<CreatePost> = {
   rateLimit: { charges: chargesOfPost, without: withoutBystanders },
   format: 3,
   newerFormat: ({ details, closed }) =>
-    closed || !isOpen(details) ? 6 : details && (details.media || details.to || details.answers || details.quote || details.poll ? 6 : 4),
+    closed || !isPublicOrUnlisted(details)
+      ? 6
+      : details && (details.media || details.to || details.answers || details.quote || details.poll ? 6 : 4),
   parse(body) {
     const postId = parsed(body['postId'], parsePostId);
     const text = parsed(body['text'], storableText);
@@ -81,11 +83,11 @@ const createPost: Entry<CreatePost> = {
     // `to` comes from a lookup, and may differ in a retry.
     if (details === undefined || Object.keys(details).join() === 'to') return plain;
     const { contentWarning = null, sensitive = null, language = null, visibility = null } = details;
-    const pictures = details.media?.map(({ id, description = null, focus }) => [id, description, focus?.x ?? null, focus?.y ?? null]) ?? [];
+    const images = details.media?.map(({ id, description = null, focus }) => [id, description, focus?.x ?? null, focus?.y ?? null]) ?? [];
     const more = [details.answers, details.quote?.postId, details.poll && fingerprintFieldsOfPoll(details.poll)].filter(
       (each) => each !== undefined,
     );
-    return [...plain, contentWarning, sensitive, language, visibility, ...pictures, ...more];
+    return [...plain, contentWarning, sensitive, language, visibility, ...images, ...more];
   },
   conflictKey: ({ postId }) => postId,
   decide: (command, state) => decidePost(command, state),
@@ -117,7 +119,7 @@ function decidePost(
   if (inReplyTo !== undefined && inReplyTo.authorId === undefined) return reject('post-not-found');
   const rejection = history ? rejectionOfHistoryText(text) : rejectionOfPostText(text);
   if (rejection !== undefined && !(rejection === 'post-empty' && details?.media)) return reject(rejection);
-  // A restarted import sends the same ids again, even after the actor has forgotten the commands.
+  // A restarted import sends the same post ids again, possibly after the actor's deduplication window has passed.
   if (state.posts?.has(postId) || state.deletedPosts?.has(postId)) return accept();
   const parent = inReplyTo?.authorId && { postId: inReplyTo.postId, authorId: inReplyTo.authorId };
   return accept({
@@ -158,7 +160,7 @@ function parseParent(body: unknown): CreatePost['inReplyTo'] {
 }
 
 export function parseDetails(details: unknown): PostDetails | undefined {
-  if (!areDetails(details) || !isSupported(details)) return undefined;
+  if (!isPostDetails(details) || !isSupported(details)) return undefined;
   const { contentWarning = '', language = '', media, to = [], quote, poll } = details;
   if ((quote && !parseParent(quote)) || (poll && !isValidPoll(poll))) return undefined;
   if (to.length > limits.addresseesMax || !to.every((id) => parseUserId(id))) return undefined;
@@ -168,7 +170,7 @@ export function parseDetails(details: unknown): PostDetails | undefined {
 
 /** Rejects a visibility that this version does not implement, because ignoring it could make a restricted post public. */
 function isSupported(details: PostDetails): boolean {
-  return isOpen(details) || details.visibility === 'followers';
+  return isPublicOrUnlisted(details) || details.visibility === 'followers';
 }
 
 const changes: Changes<PostsState> = {

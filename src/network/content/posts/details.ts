@@ -12,23 +12,23 @@ export interface PostDetails {
   readonly sensitive?: true;
   /** BCP 47. */
   readonly language?: string;
-  /** Use `isPublic` or `isOpen`, which treat an unknown value as followers-only. */
+  /** Use `isPublic` or `isPublicOrUnlisted`, which treat an unknown value as followers-only. */
   readonly visibility?: 'unlisted' | 'followers';
   readonly media?: readonly Image[];
   readonly quote?: { readonly postId: PostId; readonly authorId: UserId };
   readonly poll?: Poll;
   /** Participants of the thread who are notified although the text does not mention them. */
   readonly to?: readonly UserId[];
-  /** Who can reply, if not everybody. */
+  /** Reply controls. Absent if everyone can reply. */
   readonly answers?: 'followed' | 'mentioned' | 'nobody';
 }
 
 /** Whether the post appears in the public timeline, hashtag timelines, search and trackers. */
 export const isPublic = (details: PostDetails | undefined): boolean => details?.visibility === undefined;
-/** Whether everybody may read the post. Otherwise it is followers-only. */
-export const isOpen = (details: PostDetails | undefined): boolean => isPublic(details) || details?.visibility === 'unlisted';
+/** Whether everyone may read the post. Otherwise it is followers-only. */
+export const isPublicOrUnlisted = (details: PostDetails | undefined): boolean => isPublic(details) || details?.visibility === 'unlisted';
 
-const isListOf = (list: unknown, fits: (entry: unknown) => boolean) => Array.isArray(list) && list.length > 0 && list.every(fits);
+const isListOf = (list: unknown, isValid: (entry: unknown) => boolean) => Array.isArray(list) && list.length > 0 && list.every(isValid);
 
 const detailChecks: { readonly [Name in keyof PostDetails]-?: (value: unknown) => boolean } = {
   contentWarning: isText,
@@ -43,7 +43,7 @@ const detailChecks: { readonly [Name in keyof PostDetails]-?: (value: unknown) =
 };
 
 /** Rejects unknown fields: a node that ignored one might show something that was meant to be hidden. */
-export function areDetails(details: unknown): details is PostDetails {
+export function isPostDetails(details: unknown): details is PostDetails {
   return (
     isRecord(details) &&
     Object.entries(details).every(([name, value]) => Object.hasOwn(detailChecks, name) && detailChecks[name as keyof PostDetails](value))

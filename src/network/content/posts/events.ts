@@ -4,7 +4,7 @@ import type { OperatorFlag } from '../../model/operator-flag.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { PostHistory } from '../../model/post-row.ts';
-import { isOpen, areDetails } from './details.ts';
+import { isPublicOrUnlisted, isPostDetails } from './details.ts';
 import type { PostDetails } from './details.ts';
 import { isPostHistory } from './history.ts';
 
@@ -37,7 +37,9 @@ export const postEvents = {
       if (history !== undefined) return { version: 4, generation: 5 };
       if (details === undefined) return { version: 1, generation: 1 };
       const { media, quote, poll, to, answers } = details;
-      return isOpen(details) && !(media ?? quote ?? poll ?? to ?? answers) ? { version: 2, generation: 2 } : { version: 3, generation: 4 };
+      return isPublicOrUnlisted(details) && !(media ?? quote ?? poll ?? to ?? answers)
+        ? { version: 2, generation: 2 }
+        : { version: 3, generation: 4 };
     },
     toFields({ postId, text, inReplyTo, details, history }) {
       if (history !== undefined) return [postId, text, inReplyTo?.postId ?? null, inReplyTo?.authorId ?? null, details ?? null, history];
@@ -50,8 +52,8 @@ export const postEvents = {
       const [parentId, parentAuthorId, details, history] = rest;
       if (rest.length === 2) return isId(parentId) && isId(parentAuthorId);
       if (isId(parentId) !== isId(parentAuthorId)) return false;
-      if (rest.length === 3) return areDetails(details);
-      return rest.length === 4 && (details === null || areDetails(details)) && isPostHistory(history);
+      if (rest.length === 3) return isPostDetails(details);
+      return rest.length === 4 && (details === null || isPostDetails(details)) && isPostHistory(history);
     },
     fromFields([postId, text, parentId, parentAuthorId, details, history]) {
       const post: PostCreated = { type: 'PostCreated', postId, text };
@@ -71,7 +73,7 @@ export const postEvents = {
     toFields: (event) => [event.postId, ...operatorField(event)],
     fits: ([postId, ...rest]) => isId(postId) && isOperatorField(rest),
     fromFields: ([postId, byOperator]) => ({ type: 'PostDeleted', postId, ...(byOperator && { byOperator }) }),
-    // Version 1 could not say that it was an operator.
+    // Version 1 had no `byOperator`.
     upcasters: { 1: (fields) => fields },
   }),
 };

@@ -3,7 +3,7 @@ import { canViewPost } from '../../visibility/sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { ExportSource } from '../../model/export/exporter.ts';
 
-/** Something that the user did. `other_…`: the post that it replies or reacts to, if the user may see that. */
+/** A post or reaction by the user. The `other_…` columns identify the post it refers to, and are null if the user may not see that post. */
 export interface ExportedAction {
   readonly place: string;
   readonly time: number;

@@ -45,11 +45,11 @@ const ownPosts = `select post.id, post.place, post.created_at::float8 as time, $
       where post.quoted_id is not null and quotes.post_id = post.id) as quoted
   from ${live}.posts post left join ${visiblePosts} on other.id = post.in_reply_to where post.author_id = $1`;
 
-const everybody = 'https://www.w3.org/ns/activitystreams#Public';
+const publicAudience = 'https://www.w3.org/ns/activitystreams#Public';
 
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
   const dates = dateFormatOf(source);
-  yield* renderPages(source, 'posts', source.t('Posts'), postsOf(source), (post) => shown(source, post, dates));
+  yield* renderPages(source, 'posts', source.t('Posts'), postsOf(source), (post) => renderPost(source, post, dates));
   async function* activities(): AsyncGenerator<(Post | ExportedAction)[]> {
     yield* postsOf(source);
     yield* batchesOf<ExportedAction>(source, actionsIn('reposts'));
@@ -62,17 +62,17 @@ export async function* pictures(source: ExportSource): AsyncGenerator<Image> {
   for await (const rows of batchesOf<{ media: Image[] }>(source, withMedia)) yield* rows.flatMap(({ media }) => media);
 }
 
-/** Those that were imported keep the time when they were written. */
+/** Imported posts are exported with their original date. */
 async function* postsOf(source: ExportSource): AsyncGenerator<Post[]> {
   for await (const rows of batchesOf<Post>(source, ownPosts)) yield rows.map((post) => ({ ...post, time: timeOfPost(post.id, post.time) }));
 }
 
-function shown(source: ExportSource, post: Post, dates: Intl.DateTimeFormat): Content {
-  const answered = otherUrlOf(source, post);
+function renderPost(source: ExportSource, post: Post, dates: Intl.DateTimeFormat): Content {
+  const parentUrl = otherUrlOf(source, post);
   return [
     html`<a href="${urlOf(source, source.user.handle, post.place)}">${dates.format(post.time)}</a>`,
     post.closed ? ` · ${source.t('Followers only')}` : null,
-    answered && html` · <a href="${answered}">${source.t('An answer to @{handle}', { handle: post.other_handle! })}</a>`,
+    parentUrl && html` · <a href="${parentUrl}">${source.t('An answer to @{handle}', { handle: post.other_handle! })}</a>`,
     post.content_warning && html`<p dir="auto"><strong>${post.content_warning}</strong></p>`,
     html`<p dir="auto">${linkedText(post.text, source.publicUrl)}</p>`,
     post.tally &&
@@ -83,7 +83,7 @@ function shown(source: ExportSource, post: Post, dates: Intl.DateTimeFormat): Co
       html`<p>
         ❝ <a href="${urlOf(source, ...post.quoted)}"><bdi>@${post.quoted[0]}</bdi></a>
       </p>`,
-    post.media?.map((picture) => imageTagOf(source, picture)),
+    post.media?.map((image) => imageTagOf(source, image)),
   ];
 }
 
@@ -93,7 +93,9 @@ function activityOf(source: ExportSource, entry: Post | ExportedAction): object 
   const id = urlOf(source, user.handle, entry.place);
   const followers = `${actor}/followers`;
   const audience =
-    'unlisted' in entry && entry.unlisted ? { to: [followers], cc: entry.closed ? [] : [everybody] } : { to: [everybody], cc: [followers] };
+    'unlisted' in entry && entry.unlisted
+      ? { to: [followers], cc: entry.closed ? [] : [publicAudience] }
+      : { to: [publicAudience], cc: [followers] };
   const sent = { published: new Date(entry.time).toISOString(), ...audience };
   const activity = { id: `${id}#activity`, actor, ...sent };
   if (!('text' in entry)) return { type: 'Announce', ...activity, object: otherUrlOf(source, entry) };
@@ -115,7 +117,7 @@ function activityOf(source: ExportSource, entry: Post | ExportedAction): object 
     sensitive: entry.sensitive,
     content,
     ...(entry.language !== null && { contentMap: { [entry.language]: content } }),
-    attachment: entry.media?.flatMap((picture) => imageOf(source, picture) ?? []) ?? [],
+    attachment: entry.media?.flatMap((image) => imageOf(source, image) ?? []) ?? [],
     tag: textParts(entry.text).flatMap((part) =>
       part.type === 'mention' || part.type === 'hashtag'
         ? { type: part.type === 'mention' ? 'Mention' : 'Hashtag', name: part.text, href: hrefOf(part, publicUrl) }

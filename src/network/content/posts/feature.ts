@@ -3,13 +3,13 @@ import type { PostId } from '../../model/post-id.ts';
 import { postCommands } from './commands.ts';
 import { postErrors } from './errors.ts';
 import { postEvents } from './events.ts';
-import { posts, historyDates, pictureUses, hashtags, mentions } from './tables.ts';
+import { posts, historyDates, imageUses, hashtags, mentions } from './tables.ts';
 
 export const postsFeature: Feature<'posts'> = {
   events: postEvents,
   commands: [postCommands],
   errors: postErrors,
-  tables: [posts, historyDates, pictureUses, hashtags, mentions],
+  tables: [posts, historyDates, imageUses, hashtags, mentions],
   resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),
 };

@@ -11,7 +11,7 @@ export function isPostHistory(history: unknown): history is PostHistory {
   return isTime && parentUnavailable === true && Object.keys(unknown).length === 0;
 }
 
-/** The time that read models keep for a new post: when it was recorded, or for history when it was written. */
-export function createdAtOf(postId: PostId, history: PostHistory | undefined, recorded: number): number {
-  return history && timestampOfId(postId) !== timeOfUndatedPosts ? Math.min(timestampOfId(postId), recorded) : recorded;
+/** The creation time that read models store: the commit time, or the original date for imported history. */
+export function createdAtOf(postId: PostId, history: PostHistory | undefined, committedAt: number): number {
+  return history && timestampOfId(postId) !== timeOfUndatedPosts ? Math.min(timestampOfId(postId), committedAt) : committedAt;
 }

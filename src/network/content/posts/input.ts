@@ -15,7 +15,7 @@ export interface PostOptions {
   readonly sensitive?: boolean | null;
   /** A BCP 47 tag. */
   readonly language?: string | null;
-  /** Defaults to FOLLOWERS for a locked account and for a reply to a followers-only post, and otherwise to PUBLIC. */
+  /** Defaults to FOLLOWERS for a private account and for a reply to a followers-only post, and otherwise to PUBLIC. */
   readonly visibility?: PostVisibility | null;
 }
 
@@ -31,18 +31,18 @@ export function parsePostOptions({ contentWarning, sensitive, language, visibili
   };
 }
 
-function parseContentWarning(typed: string): string {
-  checkStorable(typed, 'contentWarning');
-  const warning = typed.trim();
+function parseContentWarning(input: string): string {
+  checkStorable(input, 'contentWarning');
+  const warning = input.trim();
   if (isVisible(warning) && Buffer.byteLength(warning) <= limits.postBytesMax && !hasMoreGraphemes(warning, limits.postGraphemesMax))
     return warning;
   throw badUserInput(`A content warning has 1 to ${limits.postGraphemesMax} characters, and at most ${limits.postBytesMax} bytes.`);
 }
 
 /** Returns the canonical form of a BCP 47 tag. */
-function parseLanguage(typed: string): string {
+function parseLanguage(input: string): string {
   try {
-    const [language] = typed.length <= 35 ? Intl.getCanonicalLocales(typed) : [];
+    const [language] = input.length <= 35 ? Intl.getCanonicalLocales(input) : [];
     if (language !== undefined) return language;
   } catch {
     // Not a tag.
@@ -51,9 +51,9 @@ function parseLanguage(typed: string): string {
 }
 
 /** The text to store for what a user typed into a post, an edit or a direct message. */
-export function normalizeText(typed: string, { clientInfo }: Pick<Context, 'clientInfo'>): string {
-  // A longer text is refused, so it is not worth parsing.
-  return typed.length > limits.postBytesMax ? typed : shortenLocalMentions(typed, clientInfo.publicUrl);
+export function normalizeText(input: string, { clientInfo }: Pick<Context, 'clientInfo'>): string {
+  // A longer text is rejected, so it is not worth parsing.
+  return input.length > limits.postBytesMax ? input : shortenLocalMentions(input, clientInfo.publicUrl);
 }
 
 /** The input of a use case that acts on an existing post. */

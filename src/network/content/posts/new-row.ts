@@ -2,7 +2,7 @@ import type { PostCreated } from './events.ts';
 import type { Position } from '../../../events/position.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { UserRow } from '../../model/user-row.ts';
-import { isOpen, isPublic } from './details.ts';
+import { isPublicOrUnlisted, isPublic } from './details.ts';
 import type { Complete } from '../../model/selection.ts';
 
 /** The row that the read model will have for a new post, with zero counts. Not for imported history, which is only read from PostgreSQL. */
@@ -27,7 +27,7 @@ export function rowOfNewPost(
     replyCount: 0,
     repostCount: 0,
     likeCount: 0,
-    ...(!isOpen(details) && { followersOnly: true }),
+    ...(!isPublicOrUnlisted(details) && { followersOnly: true }),
     ...(details?.media && { media: details.media }),
     ...(details?.quote && { quotedId: details.quote.postId }),
     ...(details?.poll && { poll: details.poll }),

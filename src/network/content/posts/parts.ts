@@ -32,7 +32,7 @@ export function rowsIfPostHas<Name extends Part, Rows>(
   };
 }
 
-/** The same for `changes` of an actor. */
+/** Like `rowsIfPostHas`, for an actor's `changes`. */
 export function changeIfPostHas<State>(name: Part, change: (state: State, post: PostCreated) => void): typeof change {
   return (state, post) => partsOfPost[name](post) !== undefined && change(state, post);
 }

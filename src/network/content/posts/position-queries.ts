@@ -7,7 +7,10 @@ import type { PostId } from '../../model/post-id.ts';
 
 const upperHalf = 'place >= (low + high) / 2 and place < high order by place limit 1';
 
-/** A binary search, since times rise with places and have no index. Everything up to `low` is older than `$1`, and nothing from `high` on. */
+/**
+ * A binary search over positions, because timestamps increase with them and have no index. Invariant: every entry up to `low` is older than
+ * `$1`, and no entry from `high` onward is.
+ */
 const lastPlaceBefore = `
   with recursive bounds (low, high) as (
     select 0::bigint, greatest((select max(place) from ${live}.posts), (select max(place) from ${live}.reposts)) + 1

@@ -13,5 +13,5 @@ export function visibilityOf({ followersOnly, unlisted }: PostRow): PostVisibili
 }
 
 export function attachmentsOf({ media = [], followersOnly }: PostRow): readonly Attachment[] {
-  return followersOnly ? media.map((picture) => ({ ...picture, signed: true })) : media;
+  return followersOnly ? media.map((image) => ({ ...image, signed: true })) : media;
 }

@@ -12,14 +12,14 @@ import { canViewPost } from '../../visibility/sql.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
 import type { PostLookup } from '../../model/viewer-state.ts';
 
-/** In the order of `wanted`, with null for a post that does not exist or that its viewer may not see. */
-export async function findPosts(session: Session, logId: LogId, wanted: readonly PostLookup[]): Promise<(PostRow | null)[]> {
+/** Returns one result per lookup, with null for a post that does not exist or that its viewer may not see. */
+export async function findPosts(session: Session, logId: LogId, lookups: readonly PostLookup[]): Promise<(PostRow | null)[]> {
   const found = await session.query<PostColumns & { number: string }>({
     name: 'posts',
     text: visiblePostsSql,
-    values: [plainArray(wanted.map(({ id }) => id)), plainArray(wanted.map(({ viewer }) => viewer))],
+    values: [plainArray(lookups.map(({ id }) => id)), plainArray(lookups.map(({ viewer }) => viewer))],
   });
-  const posts = wanted.map((): PostRow | null => null);
+  const posts = lookups.map((): PostRow | null => null);
   for (const columns of found) posts[Number(columns.number) - 1] = postRow(logId, columns);
   return posts;
 }
@@ -38,7 +38,7 @@ export async function findPostCounts(session: Session, ids: readonly PostId[]): 
   return new Map(found.map((columns) => [columns.id, { post: postCounts(columns), author: userCounts(columns) }]));
 }
 
-/** The users whom each post mentions, in the order of the text, without those whom a block hides from the viewer. */
+/** The users that each post mentions, in text order. Omits users who are inactive or have a block with the viewer. */
 export async function findMentions(session: Session, viewer: UserId | null, posts: readonly PostId[]): Promise<UserRow[][]> {
   const found = await readMentions(session, { viewer, posts });
   const byPost = posts.map((): UserRow[] => []);

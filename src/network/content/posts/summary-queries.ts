@@ -7,10 +7,10 @@ import type { ViewerReactions } from '../../model/viewer-state.ts';
 
 const has = (table: string) => `exists (select from ${live}.${table} where user_id = asked.viewer and post_id = wanted.id)`;
 
-/** What the viewer has done with a post, and how often it was quoted. */
+/** The viewer's state for a post, and the post's quote count. */
 export interface PostSummary extends ViewerReactions {
   readonly pinned: boolean;
-  /** The viewer has left its thread. */
+  /** The viewer has left the post's thread. */
   readonly muted: boolean;
   readonly quotes: number;
 }

@@ -1,13 +1,13 @@
 import { readModelTable } from '../../model/table.ts';
 import { profileImageKinds } from '../../identity/accounts/events.ts';
 import { createdAtOf } from './history.ts';
-import { isOpen, isPublic } from './details.ts';
+import { isPublicOrUnlisted, isPublic } from './details.ts';
 import type { PostContent } from './events.ts';
 import type { EventAbout } from '../../../projections/tables/table.ts';
 import { changedHandles } from '../edits/events.ts';
 import { entitiesOf } from '../../../text/entities.ts';
 
-/** What people have written and not deleted. */
+/** The current version of every post that has not been deleted. */
 export const posts = readModelTable({
   name: 'posts',
   columns: {
@@ -16,16 +16,16 @@ export const posts = readModelTable({
     place: 'bigint not null',
     // Milliseconds since the epoch.
     created_at: 'bigint not null',
-    // Also of a post that is gone.
+    // Remains set after the parent is deleted.
     in_reply_to: 'uuid',
     parent_author_id: 'uuid',
     text: 'text not null',
     content_warning: 'text',
     sensitive: 'boolean not null',
     language: 'text',
-    // Also of a closed one.
+    // Also true for followers-only posts.
     unlisted: 'boolean not null',
-    // Not everybody may see it: ask `canViewPost`.
+    // True for followers-only posts. Use `canViewPost` to check access.
     closed: 'boolean not null',
     // Imported from a personal archive: see `PostHistory`.
     history: 'boolean not null',
@@ -45,7 +45,7 @@ export const posts = readModelTable({
   uniqueIndexes: { posts_by_place: '(place)' },
   indexes: {
     posts_by_author: '(author_id, place)',
-    // Without these two, a page of a timeline would skip a whole archive row by row.
+    // Without these two indexes, a timeline query would have to skip over an imported archive row by row.
     regular_posts_by_place: '(place) where not history',
     regular_posts_by_author: '(author_id, place) where not history',
     history_by_author: '(author_id, created_at, place) where history',
@@ -62,7 +62,7 @@ export const posts = readModelTable({
       sensitive: details?.sensitive ?? false,
       language: details?.language ?? null,
       unlisted: !isPublic(details),
-      closed: !isOpen(details),
+      closed: !isPublicOrUnlisted(details),
       history: history !== undefined,
       parent_unavailable: history?.parentUnavailable ?? false,
       media: details?.media ? JSON.stringify(details.media) : null,
@@ -93,28 +93,35 @@ export const posts = readModelTable({
   onAccountDeletion: 'in-batches',
 });
 
-/** When the history post at a place was written. A row outlives its post, so that a cursor stays valid. */
+/** The original date of each imported post, by log position. A row outlives its post, so that cursors stay valid. */
 export const historyDates = readModelTable({
   name: 'history_dates',
   columns: { place: 'bigint not null', created_at: 'bigint not null' },
   key: ['place'],
   addedBy: { PostCreated: ({ postId, history }, { time }) => (history ? { created_at: createdAtOf(postId, history, time) } : []) },
   appendedByReplay: true,
-  onAccountDeletion: { keepBecause: 'it names no user' },
+  onAccountDeletion: { keepBecause: 'it does not identify any user' },
 });
 
-const picturesOf = ({ postId, details }: PostContent, { user }: EventAbout) =>
-  details?.media?.map(({ id }) => ({ id, ended: null, owner: user, shown_by: postId, purpose: 'post', open: isOpen(details) })) ?? [];
+const imagesOf = ({ postId, details }: PostContent, { user }: EventAbout) =>
+  details?.media?.map(({ id }) => ({
+    id,
+    ended: null,
+    owner: user,
+    shown_by: postId,
+    purpose: 'post',
+    open: isPublicOrUnlisted(details),
+  })) ?? [];
 
-/** Which post or profile shows a picture, or once did. It decides who gets the files, and when they go. */
-export const pictureUses = readModelTable({
+/** Where each image is or was used. This determines who may download its files, and when they are deleted. */
+export const imageUses = readModelTable({
   name: 'picture_uses',
   columns: {
     id: 'text collate "C" not null',
     place: 'bigint not null',
     ended: 'bigint',
     owner: 'uuid not null',
-    // The post, the message, or the user.
+    // The id of the post, the direct message or, for an avatar or header image, the user.
     shown_by: 'uuid not null',
     purpose: 'text not null',
     open: 'boolean not null',
@@ -122,8 +129,8 @@ export const pictureUses = readModelTable({
   key: ['id', 'place'],
   indexes: { picture_uses_shown_by: '(shown_by)', picture_uses_of: '(owner, purpose)' },
   addedBy: {
-    PostCreated: picturesOf,
-    PostEdited: picturesOf,
+    PostCreated: imagesOf,
+    PostEdited: imagesOf,
     ProfileChanged: (event, { user }) =>
       profileImageKinds.flatMap((purpose) =>
         event[purpose] ? { id: event[purpose].id, ended: null, owner: user, shown_by: user, purpose, open: true } : [],
@@ -135,7 +142,7 @@ export const pictureUses = readModelTable({
     PostEdited: ({ postId }, { user }) => ({ shown_by: postId, owner: user }),
     PostDeleted: ({ postId }, { user }) => ({ shown_by: postId, owner: user }),
     ProfileChanged: (event, { user }) =>
-      profileImageKinds.filter((face) => event[face] !== undefined).map((purpose) => ({ shown_by: user, purpose })),
+      profileImageKinds.filter((kind) => event[kind] !== undefined).map((purpose) => ({ shown_by: user, purpose })),
     MessageDeleted: ({ messageId }, { user }) => ({ shown_by: messageId, owner: user }),
     AccountDeleted: (_, { user }) => [{ shown_by: user }, { owner: user, purpose: 'message' }],
   },
@@ -157,7 +164,7 @@ export const hashtags = readModelTable({
   key: ['post_id', 'tag'],
   indexes: { hashtags_by_tag: '(tag, place) include (post_id)' },
   addedBy: { PostCreated: (post) => (post.history ? [] : hashtagsOf(post)), PostEdited: hashtagsOf },
-  // Those of an edit stand where their post does.
+  // The hashtags of an edit get the position of the original post.
   completedBy: 'select tag, post_id, posts.place from batch join schema.posts on posts.id = post_id where not posts.history',
   completedAfterLoad: 'place in (select place from schema.post_edits)',
   removedBy: { PostEdited: ({ postId }) => ({ post_id: postId }), PostDeleted: ({ postId }) => ({ post_id: postId }) },
@@ -170,23 +177,23 @@ const mentionsOf = ({ postId, text }: PostContent) =>
 
 const newMentionsOf = (post: PostContent) => mentionsOf(post).map((mention) => ({ silent: post.history !== undefined, ...mention }));
 
-/** Who is mentioned in which post, by handle, if the user existed by then. */
+/** The handles that each post mentions. A handle only counts if its account existed when the mention was written. */
 export const mentions = readModelTable({
   name: 'mentions',
   columns: {
     post_id: 'uuid not null',
     handle: 'text collate "C" not null',
     place: 'bigint not null',
-    // Where the mention stands among those of the post.
+    // The index of the mention within its post.
     number: 'int not null',
-    // It came with an import, so it is no notification.
+    // The mention was imported, so it causes no notification.
     silent: 'boolean not null',
   },
   key: ['post_id', 'handle'],
   indexes: { mentions_by_handle: '(handle, place)' },
   addedBy: {
     PostCreated: newMentionsOf,
-    // One that stays keeps its place, so nobody is told twice.
+    // A mention that survives an edit keeps its position, so nobody is notified twice.
     PostEdited: (edit) => newMentionsOf(edit).filter(({ handle }) => !edit.formerHandles?.includes(handle)),
   },
   changedBy: { PostEdited: mentionsOf },

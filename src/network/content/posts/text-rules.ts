@@ -11,7 +11,7 @@ export function rejectionOfPostText(text: string): 'post-empty' | 'post-too-long
   return undefined;
 }
 
-/** The same for an imported post, which only had to meet the limits of the site where it was written. */
+/** Like `rejectionOfPostText`, but more lenient: an imported post only had to meet the limits of the site where it was written. */
 export function rejectionOfHistoryText(text: string): 'post-empty' | 'post-too-long' | undefined {
   // Commands travel as JSON, where a control character takes six bytes.
   if (Buffer.byteLength(JSON.stringify(text).slice(1, -1)) > limits.historyPostBytesMax) return 'post-too-long';

@@ -9,7 +9,7 @@ interface QuotesState {
   revokedQuotes: IdSet | undefined;
 }
 
-/** That the one quotes the other was looked up by the gateway. */
+/** The gateway has already checked that `postId` quotes `quotedId`. */
 type RevokeQuote = { readonly type: 'RevokeQuote'; readonly postId: PostId; readonly quotedId: PostId };
 
 const revokeQuote: CommandEntry<RevokeQuote, QuotesState & PostsState, 'not-quoted'> = {

@@ -12,15 +12,18 @@ import { entryRows } from '../../model/entry-row.ts';
 
 export type QuoteState = 'SHOWN' | 'REVOKED' | 'UNAVAILABLE';
 
-/** Over a row of `quotes`. A block between the two hides the quoted post from everybody, since the one cannot see the quote to revoke it. */
-export const isCutOff = isBlocked('quotes.author_id', 'quotes.quoted_author_id');
+/**
+ * An SQL condition on a row of `quotes`. A block between the two authors hides the quoted post from everyone, because its author can no
+ * longer see the quote to revoke it.
+ */
+export const isQuoteBlocked = isBlocked('quotes.author_id', 'quotes.quoted_author_id');
 
-/** Of posts that quote. Whether the viewer may see the quoted post is still to be asked. */
+/** `posts` are the quoting posts. The caller must still check that the viewer may see each quoted post. */
 export async function findQuoteStates(session: Session, viewer: UserId | null, posts: readonly PostId[]): Promise<QuoteState[]> {
   const found = await session.query<{ state: QuoteState }>({
     name: 'quote-states',
     text: `select coalesce((
-        select case when ${isCutOff} or ${isHidden('$2::uuid', 'quotes.quoted_author_id')} then 'UNAVAILABLE' else 'SHOWN' end
+        select case when ${isQuoteBlocked} or ${isHidden('$2::uuid', 'quotes.quoted_author_id')} then 'UNAVAILABLE' else 'SHOWN' end
         from ${live}.quotes where post_id = wanted.id), 'REVOKED') as state
       from unnest($1::uuid[]) with ordinality as wanted (id, number) order by number`,
     values: [plainArray(posts), viewer],
@@ -28,17 +31,17 @@ export async function findQuoteStates(session: Session, viewer: UserId | null, p
   return found.map(({ state }) => state);
 }
 
-/** Of the post `owner`, as `$4` sees them. */
-const quoting: List = {
+/** The quotes of the post `owner` that the viewer `$4` may see. */
+const quoteList: List = {
   name: 'quotes',
   schema: live,
   entries: (condition) => `
-    select place, post_id, null::uuid as reposted_by from ${live}.quotes where quoted_id = owner.id and not ${isCutOff}
+    select place, post_id, null::uuid as reposted_by from ${live}.quotes where quoted_id = owner.id and not ${isQuoteBlocked}
       and exists (select from ${live}.posts where posts.id = quotes.post_id and ${canViewPost('$4::uuid')}) and ${condition}`,
 };
 
 export function readQuotes(session: Session, logId: LogId, viewer: UserId | null, posts: readonly PostId[], range: PageRange) {
-  return readPages(session, logId, quoting, entryRows, range, posts, [viewer]);
+  return readPages(session, logId, quoteList, entryRows, range, posts, [viewer]);
 }
 
 /** The post of `author` that `quotingId` quotes, even if the quote is already revoked. */
@@ -63,6 +66,6 @@ export async function listHiddenQuotes(session: Session, viewer: UserId, quotedI
 export const loadQuoteCount = createPostLoader<{ readonly count: number }>(
   'quote-counts',
   `select (select count(*)::int from ${live}.quotes join ${live}.posts on posts.id = quotes.post_id
-      where quotes.quoted_id = wanted.id and not ${isCutOff} and ${canViewPost('$2::uuid')}) as count
+      where quotes.quoted_id = wanted.id and not ${isQuoteBlocked} and ${canViewPost('$2::uuid')}) as count
   from unnest($1::uuid[]) with ordinality as wanted (id, number) order by wanted.number`,
 );

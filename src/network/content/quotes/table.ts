@@ -1,7 +1,7 @@
 import { readModelTable } from '../../model/table.ts';
 import { rowsIfPostHas } from '../posts/parts.ts';
 
-/** Quotes that are not revoked, also of posts that are gone. */
+/** Quotes that have not been revoked, including quotes of deleted posts. */
 export const quotes = readModelTable({
   name: 'quotes',
   columns: {

@@ -6,8 +6,8 @@ import type { UserId } from '../../../events/ids.ts';
 import { accept, parsed } from '../../../actors/decider.ts';
 import type { CommandEntry } from '../../../actors/decider.ts';
 
-// Likes, reposts and bookmarks. No decision depends on them, so actors hold nothing of them: each is recorded, and the read models ignore one that
-// changes nothing. That the post exists, who wrote it, and that the user may see it was looked up by the gateway.
+// Likes, reposts and bookmarks. No decision depends on them, so they are not part of the actor state: every command appends an event, and
+// the read models ignore duplicates. The gateway has already looked up the post's author and checked that the user may see the post.
 
 interface Reaction<Type extends string> {
   readonly type: Type;
@@ -18,7 +18,7 @@ export type ReactionType = 'LikePost' | 'UnlikePost' | 'Repost' | 'UndoRepost' |
 
 function reaction<const Type extends ReactionType>(
   type: Type,
-  eventOf: (about: { readonly postId: PostId; readonly authorId: UserId }) => UserEvent,
+  eventOf: (target: { readonly postId: PostId; readonly authorId: UserId }) => UserEvent,
 ): CommandEntry<Reaction<Type>, object, never> {
   return {
     type,
@@ -38,10 +38,10 @@ export const reactionCommands = {
   initial: {},
   rejections: [],
   commands: [
-    reaction('LikePost', (about) => ({ type: 'PostLiked', ...about })),
-    reaction('UnlikePost', (about) => ({ type: 'PostUnliked', ...about })),
-    { ...reaction('Repost', (about) => ({ type: 'PostReposted', ...about })), rateLimit: 'posts' },
-    reaction('UndoRepost', (about) => ({ type: 'RepostUndone', ...about })),
+    reaction('LikePost', (target) => ({ type: 'PostLiked', ...target })),
+    reaction('UnlikePost', (target) => ({ type: 'PostUnliked', ...target })),
+    { ...reaction('Repost', (target) => ({ type: 'PostReposted', ...target })), rateLimit: 'posts' },
+    reaction('UndoRepost', (target) => ({ type: 'RepostUndone', ...target })),
     reaction('BookmarkPost', ({ postId }) => ({ type: 'PostBookmarked', postId })),
     reaction('RemoveBookmark', ({ postId }) => ({ type: 'BookmarkRemoved', postId })),
   ],

@@ -2,7 +2,7 @@ import { defineEvent, eventAbout, isId } from '../../../events/event-types.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
 
-// What users do with posts, of others or their own. One that changes nothing, such as a second like, may stand here too: the read models ignore it.
+// The log may contain reactions that change nothing, such as a second like of the same post. The read models ignore them.
 
 export type PostLiked = { readonly type: 'PostLiked'; readonly postId: PostId; readonly authorId: UserId };
 export type PostUnliked = { readonly type: 'PostUnliked'; readonly postId: PostId; readonly authorId: UserId };

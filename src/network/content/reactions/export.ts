@@ -12,10 +12,10 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
   const dates = dateFormatOf(source);
   const read = (table: string) => batchesOf<ExportedAction>(source, actionsIn(table));
   const link = (entry: ExportedAction) => otherUrlOf(source, entry)!;
-  const show = (entry: ExportedAction) =>
+  const renderRow = (entry: ExportedAction) =>
     html`<a href="${link(entry)}"><bdi>@${entry.other_handle}</bdi> · ${dates.format(entry.time)}</a>`;
   for (const [table, title] of Object.entries({ reposts: t('Reposts'), likes: t('Likes'), bookmarks: t('Bookmarks') }))
-    yield* renderPages(source, table, title, read(table), show);
+    yield* renderPages(source, table, title, read(table), renderRow);
   yield collectionOf('likes.json', read('likes'), link);
   yield collectionOf('bookmarks.json', read('bookmarks'), link);
   yield { name: 'bookmarks.csv', content: linesOf(read('bookmarks'), link) };

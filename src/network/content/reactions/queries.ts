@@ -13,21 +13,21 @@ import { live } from '../../model/live-schema.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
 import type { ViewerReactions } from '../../model/viewer-state.ts';
 
-/** For each of the posts, in their order: has the user liked, reposted, bookmarked it? */
-export function findMarks(session: Session, user: UserId, posts: readonly PostId[]): Promise<ViewerReactions[]> {
-  return readMarks(session, { viewer: user, posts });
+/** Returns one result per post, in the same order. */
+export function findViewerReactions(session: Session, user: UserId, posts: readonly PostId[]): Promise<ViewerReactions[]> {
+  return readViewerReactions(session, { viewer: user, posts });
 }
 
 const has = (table: string) => `exists (select from ${live}.${table} where user_id = asked.viewer and post_id = post.id)`;
 
-const readMarks = sharedStatement<ViewerReactions, 'posts'>(
+const readViewerReactions = sharedStatement<ViewerReactions, 'posts'>(
   'marks',
   ['posts'],
   `select ${has('likes')} as liked, ${has('reposts')} as reposted, ${has('bookmarks')} as bookmarked
   from unnest(asked.posts::uuid[]) with ordinality as post (id, number) order by number`,
 );
 
-/** Whether a repost in force stands at each position, with the position that they were read at. */
+/** Whether the repost at each position still exists. Also returns the read model's position at the time of the query. */
 export async function findReposts(session: Session, logId: LogId, reposts: readonly Position[]) {
   const places = reposts.map(placeText);
   const [found] = await session.query<{ read_at: string | null; places: string | null }>({
@@ -41,7 +41,7 @@ export async function findReposts(session: Session, logId: LogId, reposts: reado
   return { position: positionOrNull(logId, found?.read_at ?? null), inForce: places.map((place) => inForce.has(place)) };
 }
 
-/** What `$3` likes, or has bookmarked. */
+/** The posts that the user `$3` has liked or bookmarked. */
 const reactionList = (table: 'likes' | 'bookmarks'): List => ({
   name: table,
   schema: live,

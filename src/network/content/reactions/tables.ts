@@ -1,7 +1,7 @@
 import { readModelTable } from '../../model/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 
-// What users did with posts that are still there. What comes after the end of a post adds nothing.
+// Reactions to existing posts. A reaction that is recorded after the post's deletion adds no row.
 const columns = {
   user_id: 'uuid not null',
   post_id: 'uuid not null',
@@ -9,7 +9,7 @@ const columns = {
   // Milliseconds since the epoch.
   reacted_at: 'bigint not null',
 } as const;
-const thePostIsGone = `not exists (select from schema.posts where posts.id = new.post_id and not ${wasDeleted('posts.author_id')})`;
+const isPostDeleted = `not exists (select from schema.posts where posts.id = new.post_id and not ${wasDeleted('posts.author_id')})`;
 
 export const likes = readModelTable({
   name: 'likes',
@@ -17,7 +17,7 @@ export const likes = readModelTable({
   key: ['user_id', 'post_id'],
   indexes: { likes_by_post: '(post_id, place)', likes_by_user: '(user_id, place)' },
   addedBy: { PostLiked: ({ postId }, { user, time }) => ({ user_id: user, post_id: postId, reacted_at: time }) },
-  unless: thePostIsGone,
+  unless: isPostDeleted,
   removedBy: {
     PostUnliked: ({ postId }, { user }) => ({ user_id: user, post_id: postId }),
     PostDeleted: ({ postId }) => ({ post_id: postId }),
@@ -26,7 +26,7 @@ export const likes = readModelTable({
   onAccountDeletion: 'in-batches',
 });
 
-/** Each stands in timelines as an entry of its own. */
+/** Each repost is a separate timeline entry. */
 export const reposts = readModelTable({
   name: 'reposts',
   columns,
@@ -34,8 +34,8 @@ export const reposts = readModelTable({
   uniqueIndexes: { reposts_by_place: '(place)' },
   indexes: { reposts_by_post: '(post_id, place)', reposts_by_user: '(user_id, place)' },
   addedBy: { PostReposted: ({ postId }, { user, time }) => ({ user_id: user, post_id: postId, reacted_at: time }) },
-  // Timelines rely on it that no closed post is reposted.
-  unless: [thePostIsGone, 'exists (select from schema.posts where posts.id = new.post_id and closed)'],
+  // Timelines assume that a followers-only post is never reposted.
+  unless: [isPostDeleted, 'exists (select from schema.posts where posts.id = new.post_id and closed)'],
   removedBy: {
     RepostUndone: ({ postId }, { user }) => ({ user_id: user, post_id: postId }),
     PostDeleted: ({ postId }) => ({ post_id: postId }),
@@ -50,7 +50,7 @@ export const bookmarks = readModelTable({
   key: ['user_id', 'post_id'],
   indexes: { bookmarks_of_post: '(post_id)', bookmarks_by_user: '(user_id, place)' },
   addedBy: { PostBookmarked: ({ postId }, { user, time }) => ({ user_id: user, post_id: postId, reacted_at: time }) },
-  unless: thePostIsGone,
+  unless: isPostDeleted,
   removedBy: {
     BookmarkRemoved: ({ postId }, { user }) => ({ user_id: user, post_id: postId }),
     PostDeleted: ({ postId }) => ({ post_id: postId }),

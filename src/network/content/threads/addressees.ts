@@ -13,9 +13,9 @@ import { createPostLoader } from '../../model/post-loader.ts';
 // Everyone who was notified about a post is also notified about replies to it. Users who left the thread stay listed, so that leaving is private.
 
 /** If there are too many participants, the authors of this many nearest ancestors take priority. */
-const speakersMax = 40;
+const priorityAncestorsMax = 40;
 
-/** The first generation of events in which a post can have `to`. */
+/** The first event generation in which a post can have `to`. */
 const addresseesGeneration = 4;
 
 const loadNotified = createPostLoader<{ readonly ids: readonly UserId[] }>(
@@ -26,7 +26,7 @@ const loadNotified = createPostLoader<{ readonly ids: readonly UserId[] }>(
       union all
       select next.*, number + 1 from speakers
         cross join lateral (select parent_author_id, in_reply_to from ${live}.posts where id = speakers.parent_id limit 1) next
-        where number < ${speakersMax})
+        where number < ${priorityAncestorsMax})
     select told.id::text from (
       select id, 0 as rank from speakers where number = 1
       union all select recipient, 0 from ${live}.notifications

@@ -6,14 +6,17 @@ import type { PostId } from '../../model/post-id.ts';
 import { parseReplyRule } from './events.ts';
 import type { ReplyRule } from './events.ts';
 
-// Where a post stands in its thread was looked up by the gateway. Actors remember nothing of this: the tables do not mind what is said twice.
+// The gateway has already looked up the post's thread. These commands need no actor state of their own, because the tables tolerate
+// duplicate events.
+//
+// "Answer" in the names of commands and events means a reply. The names are part of the stored and wire formats.
 
-type About<Type> = { readonly type: Type; readonly postId: PostId };
+type PostCommand<Type> = { readonly type: Type; readonly postId: PostId };
 
 const rejections = ['not-your-thread', 'post-not-found'] as const;
 type Entry<Command extends { readonly type: string }> = CommandEntry<Command, PostsState, (typeof rejections)[number]>;
 
-const changeReplyRule: Entry<About<'ChangeAnswerRule'> & { readonly rule: ReplyRule }> = {
+const changeReplyRule: Entry<PostCommand<'ChangeAnswerRule'> & { readonly rule: ReplyRule }> = {
   type: 'ChangeAnswerRule',
   rateLimit: 'own-counter',
   format: 6,
@@ -29,10 +32,10 @@ const changeReplyRule: Entry<About<'ChangeAnswerRule'> & { readonly rule: ReplyR
   },
 };
 
-function recording<const Type extends string>(
+function alwaysAccepted<const Type extends string>(
   type: Type,
   event: 'AnswerHidden' | 'AnswerUnhidden' | 'ThreadLeft' | 'ThreadRejoined',
-): Entry<About<Type>> {
+): Entry<PostCommand<Type>> {
   return {
     type,
     format: 6,
@@ -51,10 +54,10 @@ export const threadCommands = {
   rejections,
   commands: [
     changeReplyRule,
-    { ...recording('HideAnswer', 'AnswerHidden'), rateLimit: 'own-counter' },
-    recording('UnhideAnswer', 'AnswerUnhidden'),
-    { ...recording('LeaveThread', 'ThreadLeft'), rateLimit: 'own-counter' },
-    recording('RejoinThread', 'ThreadRejoined'),
+    { ...alwaysAccepted('HideAnswer', 'AnswerHidden'), rateLimit: 'own-counter' },
+    alwaysAccepted('UnhideAnswer', 'AnswerUnhidden'),
+    { ...alwaysAccepted('LeaveThread', 'ThreadLeft'), rateLimit: 'own-counter' },
+    alwaysAccepted('RejoinThread', 'ThreadRejoined'),
   ],
   changes: {},
 } as const;

@@ -1,16 +1,16 @@
 import { defineEvent, eventAbout, isId } from '../../../events/event-types.ts';
 import type { PostId } from '../../model/post-id.ts';
 
-// A thread is named by its first post.
+// A thread's id is the id of its first post. "Answer" in the stored event names means a reply.
 
 const replyRules = ['everybody', 'followed', 'mentioned', 'nobody'] as const;
-/** Who may answer in a thread, besides who began it. `followed` includes `mentioned`. */
+/** Who can reply in a thread, besides the user who started it. `followed` includes `mentioned`. */
 export type ReplyRule = (typeof replyRules)[number];
 
 export const parseReplyRule = (value: unknown): ReplyRule | undefined => replyRules.find((rule) => rule === value);
 
-type About<Type> = { readonly type: Type; readonly postId: PostId };
-export type AnswerRuleChanged = About<'AnswerRuleChanged'> & { readonly rule: ReplyRule };
+type PostEvent<Type> = { readonly type: Type; readonly postId: PostId };
+export type AnswerRuleChanged = PostEvent<'AnswerRuleChanged'> & { readonly rule: ReplyRule };
 
 export const threadEvents = {
   AnswerRuleChanged: defineEvent<AnswerRuleChanged, [PostId, ReplyRule]>({
@@ -21,8 +21,8 @@ export const threadEvents = {
     fits: ([postId, rule, ...rest]) => isId(postId) && parseReplyRule(rule) !== undefined && rest.length === 0,
     fromFields: ([postId, rule]) => ({ type: 'AnswerRuleChanged', postId, rule }),
   }),
-  AnswerHidden: eventAbout<About<'AnswerHidden'>>('AnswerHidden', 'postId', 4),
-  AnswerUnhidden: eventAbout<About<'AnswerUnhidden'>>('AnswerUnhidden', 'postId', 4),
-  ThreadLeft: eventAbout<About<'ThreadLeft'>>('ThreadLeft', 'postId', 4),
-  ThreadRejoined: eventAbout<About<'ThreadRejoined'>>('ThreadRejoined', 'postId', 4),
+  AnswerHidden: eventAbout<PostEvent<'AnswerHidden'>>('AnswerHidden', 'postId', 4),
+  AnswerUnhidden: eventAbout<PostEvent<'AnswerUnhidden'>>('AnswerUnhidden', 'postId', 4),
+  ThreadLeft: eventAbout<PostEvent<'ThreadLeft'>>('ThreadLeft', 'postId', 4),
+  ThreadRejoined: eventAbout<PostEvent<'ThreadRejoined'>>('ThreadRejoined', 'postId', 4),
 };

@@ -25,49 +25,51 @@ export async function groupPage({ edges, pageInfo }: Connection<PostRow>, contex
     if (!posts.has(node.id)) posts.set(node.id, { node, edge, startsGroup: false, foldedIds: [] });
   };
   for (const edge of edges) add(edge.node, edge);
-  const loose = edges.map(({ node }) => node).filter(({ inReplyTo }) => inReplyTo !== null && !posts.has(inReplyTo));
+  const orphans = edges.map(({ node }) => node).filter(({ inReplyTo }) => inReplyTo !== null && !posts.has(inReplyTo));
   const { mutedWords } = context.services;
-  const rules = loose.length === 0 ? noRules : await mutedWords.of(context.viewerId, pageInfo.position);
+  const rules = orphans.length === 0 ? noRules : await mutedWords.of(context.viewerId, pageInfo.position);
   const parents = new Map<PostId, PostId | null>();
   const { cache } = context.loaders;
-  const above =
-    loose.length === 0 ? [] : await (cache ? ancestorsFromCache(loose, cache, context.viewerId) : ancestorsFromDatabase(loose, context));
-  for (const { id, parentId, included } of above) {
+  const ancestors =
+    orphans.length === 0
+      ? []
+      : await (cache ? ancestorsFromCache(orphans, cache, context.viewerId) : ancestorsFromDatabase(orphans, context));
+  for (const { id, parentId, included } of ancestors) {
     parents.set(id, parentId);
     if (!included || (publicOnly && included.unlisted)) continue;
     if (!hidesIn(publicOnly ? 'public' : 'home', mutedWords.foundIn(included, context.viewerId, rules))) add(included, null);
   }
-  // So `inReplyTo` needs no statement of its own.
+  // Prime the loader, so that resolving `inReplyTo` needs no extra query.
   for (const { node } of cache ? [] : edges)
     if (node.inReplyTo && posts.has(node.inReplyTo)) context.loaders.posts.prime(node.inReplyTo, posts.get(node.inReplyTo)!.node);
-  return inOrder(posts, parents);
+  return orderByThread(posts, parents);
 }
 
-/** `posts`: the newest entry first. `parents`: of posts that may lie between them. */
-function inOrder(posts: ReadonlyMap<PostId, GroupedPost>, parents: ReadonlyMap<PostId, PostId | null>): GroupedPost[] {
-  const above = new Map<GroupedPost, GroupedPost>();
-  const below = new Map<GroupedPost, GroupedPost[]>();
-  const topOf = (post: GroupedPost): GroupedPost => (above.has(post) ? topOf(above.get(post)!) : post);
+/** `posts` is ordered newest first. `parents` maps the ancestors that may connect them to their own parents. */
+function orderByThread(posts: ReadonlyMap<PostId, GroupedPost>, parents: ReadonlyMap<PostId, PostId | null>): GroupedPost[] {
+  const parentOf = new Map<GroupedPost, GroupedPost>();
+  const childrenOf = new Map<GroupedPost, GroupedPost[]>();
+  const rootOf = (post: GroupedPost): GroupedPost => (parentOf.has(post) ? rootOf(parentOf.get(post)!) : post);
   for (const post of posts.values()) {
     let id = post.node.inReplyTo;
     for (; id !== null && !posts.has(id) && parents.has(id) && post.foldedIds.length < ancestorsMax; id = parents.get(id)!)
       post.foldedIds.push(id);
     const parent = id === null ? undefined : posts.get(id);
     // Imported replies can form a cycle.
-    if (parent === undefined || topOf(parent) === post) continue;
-    above.set(post, parent);
-    below.set(parent, [...(below.get(parent) ?? []), post]);
+    if (parent === undefined || rootOf(parent) === post) continue;
+    parentOf.set(post, parent);
+    childrenOf.set(parent, [...(childrenOf.get(parent) ?? []), post]);
   }
   const ordered: GroupedPost[] = [];
   const walk = (post: GroupedPost) => {
     ordered.push(post);
-    for (const reply of below.get(post)?.toSorted(authorFirst) ?? []) walk(reply);
+    for (const reply of childrenOf.get(post)?.toSorted(authorFirst) ?? []) walk(reply);
   };
   for (const post of posts.values()) {
-    const top = topOf(post);
-    if (top.startsGroup) continue;
-    top.startsGroup = true;
-    walk(top);
+    const root = rootOf(post);
+    if (root.startsGroup) continue;
+    root.startsGroup = true;
+    walk(root);
   }
   return ordered;
 }

@@ -4,10 +4,10 @@ import { isHidden } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { isInAudience } from '../../visibility/sql.ts';
-import { isHiddenReply, mayHide, starterOf } from './rules.ts';
+import { isHiddenReply, canHide, starterOf } from './rules.ts';
 import { createPostLoader } from '../../model/post-loader.ts';
 
-/** A post's place in its thread, from the viewer's perspective. Deleted and unknown posts also have one. */
+/** One row of a thread view, from the viewer's perspective. A deleted or unknown post also has a line, which serves as a placeholder. */
 export interface ThreadLine {
   readonly id: PostId;
   readonly parentId: PostId | null;
@@ -27,7 +27,7 @@ export const loadLine = createPostLoader<ThreadLine>(
       (select bool_or(user_id = $2) from ${live}.hidden_answers where post_id = wanted.id and hides),
       ${starterOf('wanted.id')} = $2, false) as "viewerMayUnhide"
   from unnest($1::uuid[]) with ordinality as wanted (id, number) left join ${live}.posts on posts.id = wanted.id
-  cross join lateral (select ${isHiddenReply('posts.id')} as hidden, ${mayHide('$2')} as may offset 0) state
+  cross join lateral (select ${isHiddenReply('posts.id')} as hidden, ${canHide('$2')} as may offset 0) state
   order by wanted.number`,
 );
 
@@ -35,7 +35,7 @@ export const loadLine = createPostLoader<ThreadLine>(
 export async function findRepliesToHide(session: Session, viewer: UserId, author: UserId, count: number): Promise<PostId[]> {
   const found = await session.query<{ id: PostId }>({
     name: 'answers-to-hide',
-    text: `select id from ${live}.posts where author_id = $2 and in_reply_to is not null and ${mayHide('$1::uuid')}
+    text: `select id from ${live}.posts where author_id = $2 and in_reply_to is not null and ${canHide('$1::uuid')}
       and not exists (select from ${live}.hidden_answers where post_id = posts.id and user_id = $1 and hides) order by place desc limit $3`,
     values: [viewer, author, count],
   });

@@ -25,17 +25,17 @@ interface Ancestor {
 /** A repost is shown without ancestors. */
 const firstStepsOf = ({ entry }: PostRow) => (entry ? includedMax : 0);
 
-/** As `ancestorsSql`, from the gateway's memory. */
+/** The in-memory equivalent of `ancestorsSql`. */
 export async function ancestorsFromCache(replies: readonly PostRow[], cache: HydrationCache, viewer: UserId | null): Promise<Ancestor[]> {
   const found: Ancestor[] = [];
   const climb = async (reply: PostRow) => {
-    let [below, steps] = [reply, firstStepsOf(reply)];
-    for (let number = 0; number < ancestorsMax && below.inReplyTo !== null; number += 1) {
-      const post = await cache.uncheckedPost(below.inReplyTo);
+    let [current, steps] = [reply, firstStepsOf(reply)];
+    for (let depth = 0; depth < ancestorsMax && current.inReplyTo !== null; depth += 1) {
+      const post = await cache.uncheckedPost(current.inReplyTo);
       if (post === null || !cache.showsAsAncestor(viewer, post)) return;
-      if (steps > 0 || post.row.author.id !== below.author.id) steps += 1;
-      below = post.row;
-      found.push({ id: below.id, parentId: below.inReplyTo, included: steps <= includedMax ? await cache.withCounts(below) : null });
+      if (steps > 0 || post.row.author.id !== current.author.id) steps += 1;
+      current = post.row;
+      found.push({ id: current.id, parentId: current.inReplyTo, included: steps <= includedMax ? await cache.withCounts(current) : null });
     }
   };
   await Promise.all(replies.map(climb));

@@ -12,12 +12,12 @@ import { live } from '../../model/live-schema.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import { threadOf } from './rules.ts';
 
-/** Posts of one thread that are looked at, the nearest to its start first: of a larger one the rest is left out. */
+/** The most posts that are read from one thread, breadth first. The rest of a larger thread is omitted. */
 const threadPostsMax = 20_000;
 
 const isShown = `${passesFeedRules('$1::uuid')} and ${isMeantFor('$1::uuid')}`;
 
-/** Posts above one, at most `count`, the one that it answers last. What is above a deleted or hidden post is not found. */
+/** Returns up to `count` ancestors of a post, ending with its parent. The search stops at a deleted or hidden post. */
 export async function readAncestors(
   session: Session,
   logId: LogId,
@@ -39,8 +39,8 @@ export async function readAncestors(
   return findPosts(session, logId, viewer, found);
 }
 
-/** Answers below a post, depth first, the older before the newer. What hangs below a deleted or hidden post is left out. */
-export async function readThread(
+/** Returns the descendants of a post, depth first and oldest first. Replies below a deleted or hidden post are omitted. */
+export async function readDescendants(
   session: Session,
   logId: LogId,
   viewer: UserId | null,
@@ -48,7 +48,7 @@ export async function readThread(
   skip: number,
   count: number,
 ): Promise<readonly PostRow[]> {
-  // Of the answers to one post, the first so many are enough: each stands in the thread itself, before the next one.
+  // In depth-first order, only the first `skip + count` replies to any one post can be in the page.
   const replies = (parent: string) => `
     select replies.post_id, replies.parent_id, replies.place from ${live}.replies join ${live}.posts on posts.id = replies.post_id
     where replies.parent_id = ${parent} and ${isShown} order by replies.place limit $3`;
@@ -66,8 +66,8 @@ export async function readThread(
   return findPosts(session, logId, viewer, depthFirst(found, post, skip + count).slice(skip));
 }
 
-/** All that ever stood above a post, at most `count`, the one that it answers last. */
-export async function readIdsAbove(session: Session, post: PostId, count: number): Promise<PostId[]> {
+/** Returns the ids of up to `count` ancestors, including deleted ones, ending with the parent. */
+export async function readAncestorIds(session: Session, post: PostId, count: number): Promise<PostId[]> {
   const found = await session.query<{ id: PostId }>({
     name: 'ids-above',
     text: `
@@ -81,8 +81,11 @@ export async function readIdsAbove(session: Session, post: PostId, count: number
   return found.map(({ id }) => id);
 }
 
-/** All that ever stood below a post, depth first. A closed answer that the viewer may not see is left out, unless others hang below it. */
-export async function readIdsBelow(session: Session, viewer: UserId | null, post: PostId): Promise<PostId[]> {
+/**
+ * Returns the ids of all descendants, including deleted ones, depth first. A followers-only reply that the viewer may not see is omitted,
+ * unless one of its own descendants is included.
+ */
+export async function readDescendantIds(session: Session, viewer: UserId | null, post: PostId): Promise<PostId[]> {
   const replies = (parent: string) => `
     select post_id, parent_id, place, closed from ${live}.thread_links where parent_id = ${parent} and post_id <> $1 order by place`;
   const found = await session.query<Link & { readonly shown: boolean }>({
@@ -96,9 +99,9 @@ export async function readIdsBelow(session: Session, viewer: UserId | null, post
       from (select * from below limit ${threadPostsMax}) found order by place`,
     values: [post, viewer],
   });
-  const kept = new Set<PostId>();
-  for (const { id, parent_id: parent, shown } of found.toReversed()) if (shown || kept.has(id)) kept.add(id).add(parent);
-  return depthFirst(found, post, threadPostsMax).flatMap(({ id }) => (kept.has(id) ? id : []));
+  const included = new Set<PostId>();
+  for (const { id, parent_id: parent, shown } of found.toReversed()) if (shown || included.has(id)) included.add(id).add(parent);
+  return depthFirst(found, post, threadPostsMax).flatMap(({ id }) => (included.has(id) ? id : []));
 }
 
 /** Includes deleted replies. */
@@ -122,10 +125,10 @@ function depthFirst(links: readonly Link[], start: PostId, count: number): { rea
   const repliesTo = new Map(links.map(({ parent_id: parent }): [PostId, PostId[]] => [parent, []]));
   for (const { id, parent_id: parent } of links) repliesTo.get(parent)!.push(id);
   const found: { readonly id: PostId }[] = [];
-  const waiting = (repliesTo.get(start) ?? []).toReversed();
-  for (let id = waiting.pop(); id !== undefined && found.length < count; id = waiting.pop()) {
+  const stack = (repliesTo.get(start) ?? []).toReversed();
+  for (let id = stack.pop(); id !== undefined && found.length < count; id = stack.pop()) {
     found.push({ id });
-    waiting.push(...(repliesTo.get(id) ?? []).toReversed());
+    stack.push(...(repliesTo.get(id) ?? []).toReversed());
   }
   return found;
 }
@@ -137,7 +140,7 @@ async function findPosts(session: Session, logId: LogId, viewer: UserId | null, 
     logId,
     found.map(({ id }) => ({ id, viewer })),
   );
-  // One that was deleted in between is gone.
+  // A post may have been deleted since its id was read.
   return posts.filter((post) => post !== null);
 }
 

@@ -1,8 +1,8 @@
 import { readModelTable } from '../../model/table.ts';
-import { isOpen } from '../posts/details.ts';
+import { isPublicOrUnlisted } from '../posts/details.ts';
 import { rowsIfPostHas } from '../posts/parts.ts';
 
-/** Which post answers which; the parent may be gone. */
+/** The parent of each reply. The parent may have been deleted. */
 export const replies = readModelTable({
   name: 'replies',
   columns: {
@@ -21,7 +21,9 @@ export const replies = readModelTable({
   onAccountDeletion: 'in-batches',
 });
 
-/** The shape of threads. It names no person and has no text, and stays when posts go: so what hangs below them keeps its place. */
+/**
+ * The tree structure of threads. Rows contain no user ids or text, and outlive their posts so that replies to a deleted post stay in place.
+ */
 const threadLinks = readModelTable({
   name: 'thread_links',
   columns: {
@@ -38,11 +40,11 @@ const threadLinks = readModelTable({
       post_id: postId,
       parent_id: parent.postId,
       thread_id: null,
-      closed: !isOpen(details),
+      closed: !isPublicOrUnlisted(details),
     })),
   },
-  // Each takes the thread of its parent. Only older parents count, so it does not matter where a batch ends.
-  // The batch is looked up as JSON: a join would read all of it again for each level of a deep thread.
+  // Each reply inherits its parent's thread. Only parents at an earlier position count, so batch boundaries do not affect the result. The
+  // batch is indexed as JSON, because a join would rescan it for each level of a deep thread.
   completedBy: `
     with recursive places as (select jsonb_object_agg(post_id, place) as by_post from batch),
     answers as (select jsonb_object_agg(parent_id, rows) as by_parent
@@ -56,10 +58,10 @@ const threadLinks = readModelTable({
         from linked, jsonb_to_recordset((select by_parent from answers) -> linked.post_id::text) as answer (post_id uuid, place bigint, closed boolean)
         where answer.place > linked.place)
     select * from linked`,
-  onAccountDeletion: { keepBecause: 'it names no user' },
+  onAccountDeletion: { keepBecause: 'it does not identify any user' },
 });
 
-/** Who may answer in a thread from a place of the log on. Without a row: everybody. */
+/** The reply controls of a thread, each valid from its log position onward. Without a row, everyone can reply. */
 const replyRules = readModelTable({
   name: 'answer_rules',
   columns: { thread_id: 'uuid not null', place: 'bigint not null', starter: 'uuid not null', rule: 'text not null' },
@@ -72,7 +74,7 @@ const replyRules = readModelTable({
   onAccountDeletion: 'in-batches',
 });
 
-/** What somebody said last of an answer below their post. */
+/** Each user's latest decision to hide or unhide a reply. */
 const hiddenReplies = readModelTable({
   name: 'hidden_answers',
   columns: { post_id: 'uuid not null', user_id: 'uuid not null', place: 'bigint not null', hides: 'boolean not null' },

@@ -6,7 +6,7 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import { readVersions } from '../../content/edits/versions.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Image } from '../../model/image.ts';
-import { isOpen } from '../../content/posts/details.ts';
+import { isPublicOrUnlisted } from '../../content/posts/details.ts';
 import { timeOfPost } from '../../model/post-id.ts';
 import type { PostDetails } from '../../content/posts/details.ts';
 import type { PostId } from '../../model/post-id.ts';
@@ -80,7 +80,7 @@ export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff
     postId: id,
     cutoff,
     quotedId: details?.quote?.postId,
-    closed: !isOpen(details),
+    closed: !isPublicOrUnlisted(details),
     createdAt: timeOfPost(id, time),
     text,
     contentWarning: shown.contentWarning,

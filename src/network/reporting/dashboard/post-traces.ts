@@ -1,5 +1,5 @@
 import type { RecordedCommit } from '../../../events/event-log.ts';
-import { isOpen } from '../../content/posts/details.ts';
+import { isPublicOrUnlisted } from '../../content/posts/details.ts';
 import type { PostId } from '../../model/post-id.ts';
 
 /** What became of one post, in milliseconds since the epoch. */
@@ -24,7 +24,7 @@ export class PostTraces {
   add(commits: readonly RecordedCommit[], times: Omit<PostTrace, 'postId' | 'createdAt'>): void {
     for (const { events, time } of commits.slice(-keptMax)) {
       for (const event of events)
-        if (event.type === 'PostCreated' && !event.history && isOpen(event.details))
+        if (event.type === 'PostCreated' && !event.history && isPublicOrUnlisted(event.details))
           this.latest.unshift({ postId: event.postId, createdAt: time, ...times });
     }
     this.latest.splice(keptMax);

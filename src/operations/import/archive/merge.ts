@@ -2,7 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { isStorable } from '../../../actors/decider.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { rejectionOfHistoryText, rejectionOfPostText } from '../../../network/content/posts/text-rules.ts';
-import { isOpen } from '../../../network/content/posts/details.ts';
+import { isPublicOrUnlisted } from '../../../network/content/posts/details.ts';
 import { textParts } from '../../../text/text-parts.ts';
 import { type LeftOut, leftOutItem } from '../left-out.ts';
 import { hasValidWarning } from '../post-details.ts';
@@ -44,7 +44,7 @@ export async function mergeArchives(path: string, archives: readonly OwnedArchiv
       const { lost = [], ...linked } = withCheckedLinks(followersOnly ? forFollowers(original) : original, archive, sources);
       const { details, pictures, ...rest } = linked;
       // A community that moves between Starling servers keeps its handles. But a mention also grants access to a followers-only post.
-      const keepsMentions = archive.network === 'starling' && isOpen(details);
+      const keepsMentions = archive.network === 'starling' && isPublicOrUnlisted(details);
       const post: ArchivePost = {
         ...rest,
         author,
@@ -100,7 +100,10 @@ function withCheckedLinks(post: ArchivedPost, { folder }: OwnedArchive, sources:
   // The author of the parent can read a followers-only reply. An archive can claim any id, so the id itself has to name that author.
   const parent = sources.get(answers)?.archive;
   const isUnproven =
-    parent && parent.folder !== folder && !isOpen(post.details) && /\/(?:@|users\/)(\w+)\//.exec(answers)?.[1] !== parent.username;
+    parent &&
+    parent.folder !== folder &&
+    !isPublicOrUnlisted(post.details) &&
+    /\/(?:@|users\/)(\w+)\//.exec(answers)?.[1] !== parent.username;
   const lacksQuoted = quotes !== '' && (!sources.has(quotes) || sources.get(quotes)!.post.leftOut !== undefined);
   return {
     ...post,

@@ -1,4 +1,4 @@
-import { isOpen } from '../../../network/content/posts/details.ts';
+import { isPublicOrUnlisted } from '../../../network/content/posts/details.ts';
 import type { ArchivePost, PostsArchive } from '../posts-file.ts';
 
 /** Also ends the search in a damaged archive whose replies form a cycle. */
@@ -13,7 +13,8 @@ export function withWholeThreads(archive: PostsArchive): PostsArchive {
     for (let steps = 0; id && omitted.has(id) && steps < gapLengthMax; steps++) id = omitted.get(id)!.answers;
     const ancestor = id === post.answers ? undefined : kept.get(id ?? '');
     // The author of the new parent could read a followers-only reply that was not addressed to them.
-    if (ancestor && (isOpen(post.details) || ancestor.author === post.author)) kept.set(post.id, { ...post, answers: ancestor.id });
+    if (ancestor && (isPublicOrUnlisted(post.details) || ancestor.author === post.author))
+      kept.set(post.id, { ...post, answers: ancestor.id });
   }
   return { ...archive, posts: parentsFirst(kept) };
 }

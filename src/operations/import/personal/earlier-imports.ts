@@ -1,5 +1,5 @@
 import { live } from '../../../network/model/live-schema.ts';
-import { isOpen, isPublic } from '../../../network/content/posts/details.ts';
+import { isPublicOrUnlisted, isPublic } from '../../../network/content/posts/details.ts';
 import { type PostId } from '../../../network/model/post-id.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import { reasons } from '../archive/archived-post.ts';
@@ -64,6 +64,9 @@ function warningAbout({ leftOut, details }: ArchivePost, { closed, unlisted }: E
   if (closed === null) return undefined;
   if (leftOut === reasons.outdated) return 'outdated versions of edited tweets that an earlier import published';
   const isWider =
-    leftOut === reasons.circle || leftOut === reasons.direct || (!isOpen(details) && !closed) || (!isPublic(details) && !unlisted);
+    leftOut === reasons.circle ||
+    leftOut === reasons.direct ||
+    (!isPublicOrUnlisted(details) && !closed) ||
+    (!isPublic(details) && !unlisted);
   return isWider ? 'posts that an earlier import published to a wider audience' : undefined;
 }

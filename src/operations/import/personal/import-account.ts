@@ -5,7 +5,7 @@ import type { ListId } from '../../../network/feeds/lists/events.ts';
 import { findLists } from '../../../network/feeds/lists/queries.ts';
 import { live } from '../../../network/model/live-schema.ts';
 import type { PostId } from '../../../network/model/post-id.ts';
-import { mayHide } from '../../../network/content/threads/rules.ts';
+import { canHide } from '../../../network/content/threads/rules.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import { createFingerprints, importedPostId } from '../authors.ts';
 import type { ImportContext } from '../context.ts';
@@ -67,7 +67,7 @@ async function hideReplies(ownerId: UserId, replies: readonly PostId[], tally: T
   if (replies.length === 0) return;
   const database = await context.readModels?.();
   const allowed = await database?.query<{ id: PostId }>({
-    text: `select id from ${live}.posts where id = any($2::uuid[]) and ${mayHide('$1::uuid')}
+    text: `select id from ${live}.posts where id = any($2::uuid[]) and ${canHide('$1::uuid')}
       and not exists (select from ${live}.hidden_answers where post_id = posts.id and user_id = $1)`,
     values: [ownerId, plainArray(replies)],
   });

@@ -30,7 +30,7 @@ export function lastPositionBefore(time: number, { database, logId }: NetworkSer
   return findLastPositionBefore(database, logId, time);
 }
 
-/** Where a post was created and where its author registered. Returns null if the viewer may not see the post. */
+/** The log positions of a post and of its author's registration. Returns null if the viewer may not see the post. */
 export async function getPostPositions(
   context: Context,
   id: PostId,

@@ -14,7 +14,7 @@ import type { PostRow } from '../../../model/post-row.ts';
 import type { UserRow } from '../../../model/user-row.ts';
 import { loadAddressees, otherParticipants } from '../addressees.ts';
 import { loadParticipation } from '../participation.ts';
-import { readAncestors, readIdsAbove, readIdsBelow, readReplies, readThread } from '../queries.ts';
+import { readAncestors, readAncestorIds, readDescendantIds, readReplies, readDescendants } from '../queries.ts';
 import { loadLine } from '../lines.ts';
 import { loadThreadState } from '../state.ts';
 import type { ThreadLine } from '../lines.ts';
@@ -23,7 +23,7 @@ import type { ThreadState } from '../state.ts';
 /** The most ancestors or descendants that one call returns. */
 const postsMax = 4_096;
 
-/** The same limit for lines, which include placeholders for posts that are deleted or hidden from the viewer. */
+/** The most lines that one call returns. Lines include placeholders for posts that are deleted or hidden from the viewer. */
 const linesMax = 500;
 
 /** The direct replies to a post, newest first. */
@@ -51,11 +51,11 @@ export async function listDescendants(
   if (skip && skip < 0) throw badUserInput(`"skip" is 0 or more, not ${skip}.`);
   // Most posts have no replies.
   if ((await loaders.cache?.withCounts(post))?.replyCount === 0) return [];
-  return readThread(services.database, services.logId, viewerId, post.id, skip ?? 0, first);
+  return readDescendants(services.database, services.logId, viewerId, post.id, skip ?? 0, first);
 }
 
 export async function listAncestorLines(context: Context, { id, inReplyTo }: PostRow): Promise<ThreadLine[]> {
-  const ids = inReplyTo === null ? [] : await readIdsAbove(context.services.database, id, linesMax);
+  const ids = inReplyTo === null ? [] : await readAncestorIds(context.services.database, id, linesMax);
   return Promise.all(ids.map((each) => loadLine(each, context)));
 }
 
@@ -65,7 +65,7 @@ export async function listDescendantLines(
   { first, after }: { readonly first: number; readonly after?: string | null },
 ): Promise<ThreadLine[]> {
   if (first < 1 || first > linesMax) throw badUserInput(`"first" is 1 to ${linesMax}, not ${first}.`);
-  const ids = await readIdsBelow(context.services.database, context.viewerId, id);
+  const ids = await readDescendantIds(context.services.database, context.viewerId, id);
   const start = ids.findIndex((each) => each === after) + 1;
   if (typeof after === 'string' && start === 0) throw apiError('CURSOR_INVALID', '"after" is the id of a line below this post.');
   return Promise.all(ids.slice(start, start + first).map((each) => loadLine(each, context)));
