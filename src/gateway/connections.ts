@@ -6,7 +6,7 @@ import { badUserInput } from './errors.ts';
 import { formatCursor, parseCursor } from './cursors.ts';
 import type { CursorKind } from './cursors.ts';
 
-/** An entry of a connection. Its cursor is formatted only when a client asks for it. */
+/** A Relay connection edge. The cursor is formatted lazily. */
 export class Edge<Node> {
   readonly node: Node;
   readonly #kind: CursorKind;
@@ -45,7 +45,7 @@ export function connectionOf<Row, Node>(
   return { edges, pageInfo: new PageInfo(page, logId, edges) };
 }
 
-/** A class, since V8 keeps the getters of an object literal in its old generation, and with them the whole page. */
+/** This is a class because V8 allocates an object literal's getters in the old generation, which would keep the whole page alive. */
 class PageInfo {
   readonly hasNextPage: boolean;
   readonly hasPreviousPage: boolean;
@@ -81,8 +81,9 @@ export interface PageArguments {
 }
 
 /**
- * Arguments of a connection as a range. Null counts as left out. Neither `first` nor `last` means the first 20, and 0 gives an empty page.
- * @throws BAD_USER_INPUT for both of them, less than 0 or more than 100. @throws CURSOR_INVALID
+ * Converts pagination arguments to a range. Null means omitted. The default is the first 20 entries, and 0 returns an empty page.
+ * @throws BAD_USER_INPUT if both `first` and `last` are set, or the size is outside 0 to 100.
+ * @throws CURSOR_INVALID
  */
 export function pageRange(args: PageArguments, kind: CursorKind, logId: LogId): PageRange {
   const { first, last } = args;

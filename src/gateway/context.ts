@@ -20,12 +20,12 @@ import type { Database } from '../projections/postgres/database.ts';
 import type { PushCounts } from './live/push-counts.ts';
 import type { Throughput } from './live/throughput.ts';
 
-/** What lives as long as the gateway. */
+/** Services shared by all requests of a gateway. */
 export interface GatewayServices {
   readonly logId: LogId;
-  /** Name space of user ids: `EventLog.namespace`. */
+  /** The user id namespace (`EventLog.namespace`). */
   readonly namespace: string;
-  /** The end of the log now, or undefined while it is empty (`EventLog.tail`). */
+  /** Returns the position of the last event, or undefined if the log is empty. */
   logTail(): Promise<Position | undefined>;
   readonly commands: CommandClient;
   readonly gate?: CommandGate | undefined;
@@ -39,29 +39,29 @@ export interface GatewayServices {
   readonly cluster: ClusterView;
   readonly siblings?: Siblings | undefined;
   readonly operators: Operators;
-  /** Where people reach the gateway, if the operator has said it. */
+  /** The site's public URL, if configured. */
   readonly publicUrl?: string | undefined;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: Metrics;
-  /** One for the whole gateway, so that an outage is logged once. */
+  /** Shared by the whole gateway, so that an outage is logged once. */
   readonly maskError: ErrorMask;
-  /** Makes `loaders` of an operation: what the application reads for one viewer, and remembers until the answer. */
+  /** Constructs `context.loaders`: the application's data loaders, which cache reads for one viewer and one operation. */
   readonly Loaders?: new (services: never, viewerId: UserId | null) => unknown;
 }
 
-/** The system as this gateway sees it. */
+/** This gateway's view of the cluster. */
 export interface ClusterView {
   nodes(): readonly Member[];
-  /** Can every node read events of this generation? For what no actor appends. */
+  /** Whether every node can read events of this generation. Needed for events that are appended outside an actor. */
   understands?(generation: number): boolean;
   readonly transport: string;
   readonly eventLog: string;
   projections(): Promise<readonly ProjectionStatus[]>;
 }
 
-/** What lives as long as one operation. Queries, mutations and each execution of a subscription have the same. */
+/** The context of one query, one mutation or one subscription event. */
 export interface GatewayContext {
   readonly services: GatewayServices;
   readonly session: SignedIn | null;
@@ -70,13 +70,11 @@ export interface GatewayContext {
   readonly loaders: unknown;
 }
 
-/** Where a client is, and where it finds us. */
 export interface ClientInfo {
-  /** Address of the client, for rate limits alone; never logged. */
+  /** The client's IP address. Used only for rate limits, and never logged. */
   readonly address: string;
-  /** What the client calls itself: `User-Agent`. */
   readonly userAgent?: string | undefined;
-  /** Address of this site, as `publicUrlOf` gives it. */
+  /** The site's base URL, from `publicUrlOf`. */
   readonly publicUrl: string;
 }
 
@@ -85,7 +83,7 @@ export function createContext(services: GatewayServices, session: SignedIn | nul
   return { services, session, viewerId, clientInfo, loaders: services.Loaders && new services.Loaders(services as never, viewerId) };
 }
 
-/** What became of a command. Every other end is thrown. */
+/** A command is accepted or rejected. Any other outcome is thrown. */
 export type CommandResult =
   | ({
       readonly accepted: true;
@@ -95,7 +93,7 @@ export type CommandResult =
     } & Made)
   | { readonly accepted: false; readonly rejection: Rejection; readonly commandId: CommandId };
 
-/** What every command of a client passes on its way to `send`, for an application that counts them. */
+/** Middleware around every client command, which lets the application apply rate limits. */
 export type CommandGate = (
   context: GatewayContext,
   command: Command,

@@ -14,8 +14,8 @@ import { createOutageLog } from './outage-log.ts';
 export type ErrorMask = (error: unknown) => GraphQLFormattedError;
 
 /**
- * Turns any thrown error into what a client may see. An unforeseen one becomes INTERNAL with an id that the log has too: no message, no SQL and no
- * stack leaves the process.
+ * Converts any error into one that is safe to send to a client. Unexpected errors become INTERNAL, with an id that also appears in the log.
+ * Their messages, SQL and stack traces are never sent.
  */
 export function createErrorMask(ports: { logger: Logger; metrics: Metrics; random: Random; clock: Clock }): ErrorMask {
   const reportOutage = createOutageLog(ports);
@@ -34,41 +34,41 @@ interface MaskPorts {
 
 function mask(error: unknown, ports: MaskPorts): GraphQLFormattedError {
   if (!(error instanceof GraphQLError)) return maskCause(error, ports).toJSON();
-  // Errors of compiled documents have no extensions, against their type.
+  // Errors from compiled documents can lack `extensions`, despite their type.
   if (isErrorCode(error.extensions?.['code'])) return error.toJSON();
   const shown = isRequestError(error)
-    ? (limitReached(error.message) ?? badUserInput(withoutValues(error.message)))
+    ? (limitReached(error.message) ?? badUserInput(redactValues(error.message)))
     : maskCause(error.originalError ?? error, ports, error.path);
   const { locations, path } = error;
   return { ...shown.toJSON(), ...(locations ? { locations } : {}), ...(path ? { path } : {}) };
 }
 
 function maskCause(cause: unknown, { logger, random, reportOutage }: MaskPorts, path?: GraphQLError['path']): GraphQLError {
-  // Nodes make missing tables again.
-  const areReadModelsAway = cause instanceof DatabaseUnavailable || isMissingTable(cause);
-  const away = areReadModelsAway ? 'read models' : cause instanceof LogUnavailable ? 'event log' : undefined;
-  if (away !== undefined) {
-    reportOutage(away, cause as Error);
-    return apiError('OVERLOADED', `The ${away} cannot be reached at the moment. Try again.`, { retryAfterMs });
+  // A missing table is temporary, because nodes recreate it.
+  const areReadModelsUnavailable = cause instanceof DatabaseUnavailable || isMissingTable(cause);
+  const dependency = areReadModelsUnavailable ? 'read models' : cause instanceof LogUnavailable ? 'event log' : undefined;
+  if (dependency !== undefined) {
+    reportOutage(dependency, cause as Error);
+    return apiError('OVERLOADED', `The ${dependency} cannot be reached at the moment. Try again.`, { retryAfterMs });
   }
   const errorId = Buffer.from(random.bytes(9)).toString('base64url');
-  logger.error({ error: describe(cause), errorId, path }, 'an operation failed for no foreseen reason');
+  logger.error({ error: describe(cause), errorId, path }, 'operation failed with an unexpected error');
   return apiError('INTERNAL', undefined, { errorId });
 }
 
-/** Not the error itself: those of a database carry rows with them. */
+/** Picks the fields that are safe to log. Database errors can contain row data. */
 function describe(cause: unknown): object {
   if (!(cause instanceof Error)) return { name: typeof cause };
   return { name: cause.name, code: (cause as { code?: unknown }).code, stack: cause.stack };
 }
 
-/** GraphQL itself refused the document, the variables or an argument, and names its place there. All other errors of fields are ours. */
+/** Whether graphql-js rejected the document, a variable or an argument. Any other field error comes from a resolver. */
 function isRequestError({ path, originalError }: GraphQLError): boolean {
   return path === undefined || (originalError instanceof GraphQLError && originalError.nodes !== undefined);
 }
 
-/** GraphQL repeats the value of a variable that it refuses. That may be a password, which would then stand in the logs of clients. */
-function withoutValues(message: string): string {
+/** graphql-js quotes invalid variable values in its messages. A value may be a password, which would end up in client logs. */
+function redactValues(message: string): string {
   const [, variable] = /^Variable "(\$\w+)" got invalid value /.exec(message) ?? [];
   if (variable === undefined) return message;
   const [, path, reason] = /(?: at "([\w.[\]]+)")?; ((?:Expected |Field |\w+ cannot represent ).*)$/s.exec(message) ?? [];

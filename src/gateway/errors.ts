@@ -1,12 +1,12 @@
 import { GraphQLError } from 'graphql';
 import { limits } from '../config/limits.ts';
 
-/** When to try again after OVERLOADED, unless an actor named a better time. */
+/** The retry delay for OVERLOADED, unless an actor supplies its own. */
 export const retryAfterMs = 1_000;
 
 /**
- * Every `extensions.code` that a client may see. `status`: of an HTTP answer to an operation that was not executed.
- * `message`: for places that have nothing more precise to say.
+ * Every `extensions.code` that a client can receive. `status` is the HTTP status if the operation was not executed. `message` is the
+ * default message.
  */
 const errors = {
   UNAUTHENTICATED: { status: 401, message: 'Sign in first: send the header "Authorization: Bearer TOKEN".' },
@@ -26,18 +26,18 @@ const errors = {
   OVERLOADED: { status: 503, message: 'Too much is waiting. Try again.' },
   RATE_LIMITED: { status: 429, message: 'Too many attempts. Try again later.' },
   QUERY_TOO_COMPLEX: { status: 400, message: 'The document is too large.' },
-  /** Message and status as apps with Apollo's libraries expect them. They then send the document itself. */
+  /** Apollo clients expect this message and status, and then retry with the full document. */
   PERSISTED_QUERY_NOT_SUPPORTED: { status: 200, message: 'PersistedQueryNotSupported' },
   INTERNAL: { status: 500, message: 'Something went wrong on our side.' },
 } as const;
 export type ErrorCode = keyof typeof errors;
 export const errorCodes = Object.keys(errors);
 
-/** What goes with a code: TIMEOUT names the command to repeat, OVERLOADED and RATE_LIMITED say when. */
+/** Extra error extensions. TIMEOUT includes `commandId`. OVERLOADED and RATE_LIMITED include `retryAfterMs`. */
 export interface ErrorDetails {
   readonly commandId?: string;
   readonly retryAfterMs?: number;
-  /** Finds an INTERNAL error in the log. */
+  /** Identifies an INTERNAL error in the server log. */
   readonly errorId?: string;
 }
 

@@ -3,7 +3,7 @@ import type { UserId } from '../events/ids.ts';
 import { userIdOf } from '../events/ids.ts';
 import { apiError } from './errors.ts';
 
-/** Whom the setting `--operators` names: they see more of the system than others do. */
+/** The users listed in `--operators`. */
 export class Operators {
   readonly #named: ReadonlySet<UserId> | 'everybody';
 
@@ -11,7 +11,7 @@ export class Operators {
     this.#named = handles === 'everybody' ? handles : new Set(handles.map((handle) => userIdOf(handle, namespace)));
   }
 
-  /** Only these have power over others: `*` opens nothing but the view of the system. */
+  /** Only explicitly listed operators have power over other users. `*` merely makes the operations dashboard public. */
   get named(): readonly UserId[] {
     return this.#named === 'everybody' ? [] : [...this.#named];
   }
@@ -20,13 +20,13 @@ export class Operators {
     return this.#named === 'everybody' || (viewerId !== null && this.#named.has(viewerId));
   }
 
-  /** Is it the handle of an operator by name? Then strangers must not register it: they would be the operator. */
-  reserve(userId: UserId): boolean {
+  /** Operators' handles are reserved, because anyone who registered one would become an operator. */
+  isReserved(userId: UserId): boolean {
     return this.#named !== 'everybody' && this.#named.has(userId);
   }
 
-  /** @throws FORBIDDEN for whom the settings do not name. */
-  admit(viewerId: UserId | null): void {
+  /** @throws FORBIDDEN unless the viewer is an operator. */
+  authorize(viewerId: UserId | null): void {
     if (!this.has(viewerId)) throw apiError('FORBIDDEN', 'Only operators see this. The setting --operators names them by their handles.');
   }
 }

@@ -1,35 +1,34 @@
 import type { Clock } from '../platform/clock.ts';
 import type { Logger } from '../platform/logger.ts';
 
-/** Pause between two lines about the same outage. */
-const linePauseMs = 1_000;
+/** The minimum interval between log lines about one outage. */
+const logIntervalMs = 1_000;
 
-/** What a gateway cannot do without. */
-export type Part = 'read models' | 'event log';
+export type Dependency = 'read models' | 'event log';
 
 /**
- * Writes down that requests found a part of the system unavailable: the first at once, then one line a second with how many there were. An outage of some
- * seconds would otherwise write thousands.
+ * Logs requests that failed because a dependency is unavailable: the first immediately, then a count once per second. A short outage would
+ * otherwise produce thousands of lines.
  */
-export function createOutageLog({ clock, logger }: { clock: Clock; logger: Logger }): (part: Part, error: Error) => void {
-  const outages = new Map<Part, { requests: number; error: string }>();
+export function createOutageLog({ clock, logger }: { clock: Clock; logger: Logger }): (dependency: Dependency, error: Error) => void {
+  const outages = new Map<Dependency, { requests: number; error: string }>();
 
-  async function write(part: Part, outage: { requests: number; error: string }): Promise<void> {
+  async function write(dependency: Dependency, outage: { requests: number; error: string }): Promise<void> {
     while (outage.requests > 0) {
-      logger.warn({ ...outage }, `requests found the ${part} unavailable`);
+      logger.warn({ ...outage }, `requests failed: ${dependency} unavailable`);
       outage.requests = 0;
-      await clock.sleep(linePauseMs);
+      await clock.sleep(logIntervalMs);
     }
-    outages.delete(part);
+    outages.delete(dependency);
   }
 
-  return (part, { message }) => {
-    const known = outages.get(part);
-    const outage = known ?? { requests: 0, error: message };
+  return (dependency, { message }) => {
+    const existing = outages.get(dependency);
+    const outage = existing ?? { requests: 0, error: message };
     outage.requests += 1;
     outage.error = message;
-    if (known !== undefined) return;
-    outages.set(part, outage);
-    void write(part, outage);
+    if (existing !== undefined) return;
+    outages.set(dependency, outage);
+    void write(dependency, outage);
   };
 }

@@ -7,32 +7,34 @@ import { viewerOf } from './context.ts';
 import type { GatewayContext, CommandResult } from './context.ts';
 
 /**
- * Sends a command to the actor of a user, by default the viewer's.
- * @throws TIMEOUT when the outcome is unknown. The error names the `commandId`, with which the client may repeat the command.
- * @throws OVERLOADED when the command had no effect: the actor is busy, its node leaves, or the log takes nothing (a full disk).
+ * Sends a command to a user's actor, by default the viewer's.
+ * @throws TIMEOUT if the outcome is unknown. The error includes the `commandId`, so that the client can retry safely.
+ * @throws OVERLOADED if the command had no effect: the actor is busy, its node is shutting down, or the log is rejecting writes (a full
+ * disk).
  */
 export async function sendCommand(
   context: GatewayContext,
   command: Command,
-  chosenId: string | null | undefined,
+  clientCommandId: string | null | undefined,
   userId: UserId = viewerOf(context),
 ): Promise<CommandResult> {
-  const send = (passed: Command) => askActor(context, passed, chosenId, userId);
+  const send = (passed: Command) => sendToActor(context, passed, clientCommandId, userId);
   return context.services.gate?.(context, command, send) ?? send(command);
 }
 
-async function askActor(
+async function sendToActor(
   context: GatewayContext,
   command: Command,
-  chosenId: string | null | undefined,
+  clientCommandId: string | null | undefined,
   userId: UserId,
 ): Promise<CommandResult> {
-  const { answer, commandId } = await context.services.commands.send(userId, command, parseChosenId(chosenId));
+  const { answer, commandId } = await context.services.commands.send(userId, command, parseClientCommandId(clientCommandId));
   switch (answer.outcome) {
     case 'accepted':
       return { accepted: true, ...answer, commandId };
     case 'rejected':
-      // Resolvers have checked that other users exist. So it is the viewer who does not, as after a restore of an older backup.
+      // Resolvers have already checked that other users exist, so the missing user is the viewer. This can happen after restoring an older
+      // backup.
       if (answer.rejection === 'user-not-found') throw apiError('UNAUTHENTICATED');
       return { accepted: false, rejection: answer.rejection, commandId };
     case 'overloaded':
@@ -45,7 +47,7 @@ async function askActor(
 }
 
 /** @throws BAD_USER_INPUT */
-export function parseChosenId(text: string | null | undefined): { commandId?: CommandId } {
+export function parseClientCommandId(text: string | null | undefined): { commandId?: CommandId } {
   if (text === null || text === undefined) return {};
   const commandId = parseCommandId(text);
   if (commandId === undefined) throw badUserInput(`A commandId has 1 to ${limits.commandIdLengthMax} printable characters.`);

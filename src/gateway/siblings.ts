@@ -1,29 +1,29 @@
 /**
- * The gateways of one node, each in a process of its own. Clients must not notice that they are several.
- * Each gateway names the same work at its start. What the work takes and gives travels as JSON.
+ * Coordinates a node's gateway processes, so that they behave like one server. Every process registers the same named functions at startup.
+ * Arguments and results are sent as JSON.
  */
 export interface Siblings {
-  /** With this one. */
+  /** Includes this process. */
   readonly count: number;
   readonly isFirst: boolean;
-  /** Whoever calls the result, `work` runs in the first gateway: for what is counted in one place. */
-  inFirst<Given, Result>(name: string, work: (given: Given) => Result): (given: Given) => Promise<Result>;
-  /** Whoever calls the result, `work` runs in every gateway: for what each remembers. One that hangs is not waited for. */
-  inEach<Given>(name: string, work: (given: Given) => void): (given: Given) => Promise<void>;
+  /** Returns a function that always runs `work` in the first process. Use it for shared counters. */
+  inFirst<Input, Result>(name: string, work: (input: Input) => Result): (input: Input) => Promise<Result>;
+  /** Returns a function that runs `work` in every process, without waiting for a hung one. Use it for per-process caches. */
+  inEach<Input>(name: string, work: (input: Input) => void): (input: Input) => Promise<void>;
 }
 
-export const alone: Siblings = {
+export const noSiblings: Siblings = {
   count: 1,
   isFirst: true,
-  inFirst: (_, work) => async (given) => work(given),
-  inEach: (_, work) => async (given) => work(given),
+  inFirst: (_, work) => async (input) => work(input),
+  inEach: (_, work) => async (input) => work(input),
 };
 
-/** One gateway's share of a limit of the node. Connections are dealt out in turn. */
-export const shareOf = (limit: number, { count }: Siblings = alone): number => Math.max(1, Math.floor(limit / count));
+/** One process's share of a node-wide limit. Connections are distributed round-robin. */
+export const shareOf = (limit: number, { count }: Siblings = noSiblings): number => Math.max(1, Math.floor(limit / count));
 
-/** Bounds how much of something runs on the node at once: in all, and for each owner. */
-export function createSlots(name: string, max: { readonly all: number; readonly each: number }, siblings = alone) {
+/** A node-wide concurrency limit, both in total and per owner. */
+export function createSlots(name: string, max: { readonly all: number; readonly each: number }, siblings = noSiblings) {
   const counts = new Map<string, number>();
   let total = 0;
   function add(owner: string, change: 1 | -1): void {
@@ -40,7 +40,7 @@ export function createSlots(name: string, max: { readonly all: number; readonly 
       add(owner, 1);
       return 'taken';
     }),
-    // It fails only when the first gateway is gone, and the slots with it.
+    // This fails only if the first process has exited, in which case the slots are gone too.
     free: (owner: string) => free(owner).catch(() => undefined),
   };
 }

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import type { Size } from './picture.ts';
+import type { Size } from './image.ts';
 
 // libvips reads only the first frame of an animated PNG. This file splits one into ordinary PNG files and composes their pixels, following the
 // chunks acTL, fcTL and fdAT of the PNG specification, third edition.
@@ -16,7 +16,7 @@ export interface ApngFrame extends Size {
 }
 
 export interface Apng extends Size {
-  /** 0 means endless. */
+  /** 0 means loop forever. */
   readonly plays: number;
   readonly frames: readonly ApngFrame[];
   pngOf(frame: ApngFrame): Buffer;
@@ -24,13 +24,13 @@ export interface Apng extends Size {
 
 const signatureBytes = 8;
 const channels = 4;
-const colourChunks = new Set(['PLTE', 'tRNS', 'iCCP', 'sRGB', 'gAMA', 'cHRM']);
+const colorChunks = new Set(['PLTE', 'tRNS', 'iCCP', 'sRGB', 'gAMA', 'cHRM']);
 
 /** Returns undefined for a still PNG. Stops reading once there are more than `framesMax` frames. @throws {RangeError} if an animation is damaged. */
 export function parseApng(file: Buffer, framesMax: number): Apng | undefined {
   const header = file.subarray(16, 29);
   const size = { width: header.readUInt32BE(0), height: header.readUInt32BE(4) };
-  const colours = new Map<string, Buffer>();
+  const colors = new Map<string, Buffer>();
   const frames: ApngFrame[] = [];
   let plays: number | undefined;
   for (const { type, data } of chunksOf(file)) {
@@ -39,7 +39,7 @@ export function parseApng(file: Buffer, framesMax: number): Apng | undefined {
     else if (type === 'fcTL' && frames.push(parseFrame(data, size)) > framesMax) break;
     // Image data before the first frame is a fallback for programs without animation.
     else if (type === 'IDAT' || type === 'fdAT') frames.at(-1)?.data.push(type === 'IDAT' ? data : data.subarray(4));
-    else if (colourChunks.has(type)) colours.set(type, chunk(type, data));
+    else if (colorChunks.has(type)) colors.set(type, chunk(type, data));
   }
   if (plays === undefined || frames.length < 2) return undefined;
 
@@ -47,7 +47,7 @@ export function parseApng(file: Buffer, framesMax: number): Apng | undefined {
     const ownHeader = Buffer.from(header);
     ownHeader.writeUInt32BE(width, 0);
     ownHeader.writeUInt32BE(height, 4);
-    const chunks = [chunk('IHDR', ownHeader), ...colours.values(), chunk('IDAT', Buffer.concat(data)), chunk('IEND', Buffer.alloc(0))];
+    const chunks = [chunk('IHDR', ownHeader), ...colors.values(), chunk('IDAT', Buffer.concat(data)), chunk('IEND', Buffer.alloc(0))];
     return Buffer.concat([file.subarray(0, signatureBytes), ...chunks]);
   }
   return { ...size, plays, frames, pngOf };
@@ -79,8 +79,8 @@ function blendOver(source: Buffer, target: Buffer): void {
     const above = source[at + 3]!;
     if (above === 0) continue;
     const below = target[at + 3]! * (1 - above / 255);
-    for (let colour = at; colour < at + 3; colour++)
-      target[colour] = Math.round((source[colour]! * above + target[colour]! * below) / (above + below));
+    for (let color = at; color < at + 3; color++)
+      target[color] = Math.round((source[color]! * above + target[color]! * below) / (above + below));
     target[at + 3] = Math.round(above + below);
   }
 }
@@ -88,7 +88,7 @@ function blendOver(source: Buffer, target: Buffer): void {
 function parseFrame(control: Buffer, canvas: Size): ApngFrame {
   const [width, height] = [control.readUInt32BE(4), control.readUInt32BE(8)];
   const [left, top] = [control.readUInt32BE(12), control.readUInt32BE(16)];
-  if (left + width > canvas.width || top + height > canvas.height) throw new RangeError('a frame lies outside the picture');
+  if (left + width > canvas.width || top + height > canvas.height) throw new RangeError('a frame lies outside the image');
   const delayMs = Math.round((1_000 * control.readUInt16BE(20)) / (control.readUInt16BE(22) || 100));
   const dispose = (['keep', 'clear', 'restore'] as const)[control.readUInt8(24)] ?? 'keep';
   return { width, height, left, top, delayMs, dispose, blends: control.readUInt8(25) === 1, data: [] };

@@ -3,21 +3,21 @@ import type { ChildProcess } from 'node:child_process';
 import type { Clock } from '../platform/clock.ts';
 import { limits } from '../config/limits.ts';
 import { Semaphore } from '../platform/semaphore.ts';
-import { MediaRefused } from './picture.ts';
-import type { Encoded, RefusalCode, Size } from './picture.ts';
+import { MediaRefused } from './image.ts';
+import type { Encoded, RefusalCode, Size } from './image.ts';
 
-/** Where the build puts `decoder-process.ts`. */
+/** The build output of `decoder-process.ts`. */
 const program = new URL('../../dist/bundle/decoder.js', import.meta.url);
 
-/** After this time without work the process ends, and its memory is free again. */
+/** The process is stopped after this much idle time, to free its memory. */
 const idleMs = 60_000;
 
 export interface Job {
-  /** The file as it was sent. */
+  /** The uploaded file. */
   readonly path: string;
-  /** Gets the files `original` and `small`. */
+  /** The output directory for the files `original` and `small`. */
   readonly folder: string;
-  /** For a still picture of exactly this size. */
+  /** Produces a still image of exactly this size. */
   readonly crop?: Size | undefined;
 }
 export type Outcome =
@@ -25,29 +25,29 @@ export type Outcome =
   | { readonly refused: RefusalCode; readonly message?: string }
   | { readonly failed: string };
 
-/** Reads files of strangers in a process of its own, one at a time: a crash there costs one picture. */
+/** Decodes untrusted files one at a time in a child process, so that a crash fails only one upload. */
 export class Decoder {
   readonly #clock: Clock;
-  readonly #turns = new Semaphore(1);
+  readonly #semaphore = new Semaphore(1);
   #child: ChildProcess | undefined;
-  #cancelEnd: (() => void) | undefined;
-  #lastWords = '';
+  #cancelKill: (() => void) | undefined;
+  #stderrTail = '';
   #closed = false;
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  /** Pictures that wait, with the one at work. */
+  /** The number of queued and running jobs. */
   get waiting(): number {
-    return this.#turns.size;
+    return this.#semaphore.size;
   }
 
-  /** `isWanted` is asked when its turn has come. @throws {MediaRefused} */
+  /** `isWanted` is checked just before the job starts. @throws {MediaRefused} */
   async encode(job: Job, isWanted = () => true): Promise<Encoded> {
     if (this.waiting >= limits.mediaWaitingMax) throw new MediaRefused('media-unavailable', 'Too many pictures are waiting. Try again.');
-    const outcome = await this.#turns.run<Outcome>(async () =>
-      isWanted() && !this.#closed ? this.#ask(job) : { refused: 'media-unavailable' },
+    const outcome = await this.#semaphore.run<Outcome>(async () =>
+      isWanted() && !this.#closed ? this.#runJob(job) : { refused: 'media-unavailable' },
     );
     if ('encoded' in outcome) return outcome.encoded;
     if ('refused' in outcome) throw new MediaRefused(outcome.refused, outcome.message);
@@ -56,45 +56,46 @@ export class Decoder {
 
   async close(): Promise<void> {
     this.#closed = true;
-    this.#end();
-    await this.#turns.run(async () => this.#cancelEnd?.());
+    this.#kill();
+    await this.#semaphore.run(async () => this.#cancelKill?.());
   }
 
-  #ask(job: Job): Promise<Outcome> {
+  #runJob(job: Job): Promise<Outcome> {
     const child = (this.#child ??= this.#start());
-    this.#endAfter(limits.mediaDecodeMs);
+    this.#killAfter(limits.mediaDecodeMs);
     return new Promise((resolve) => {
-      const answer = (outcome: Outcome) => {
-        child.off('message', answer).off('close', fail).off('error', fail);
-        this.#endAfter(idleMs);
+      const finish = (outcome: Outcome) => {
+        child.off('message', finish).off('close', fail).off('error', fail);
+        this.#killAfter(idleMs);
         resolve(outcome);
       };
-      const fail = (why: Error | number | null) => {
-        this.#end();
-        answer({ failed: `the decoder ended (${String(why ?? child.signalCode)}) ${this.#lastWords}`.trim() });
+      const fail = (cause: Error | number | null) => {
+        this.#kill();
+        finish({ failed: `the decoder exited (${String(cause ?? child.signalCode)}) ${this.#stderrTail}`.trim() });
       };
-      child.on('message', answer).on('close', fail).on('error', fail);
+      child.on('message', finish).on('close', fail).on('error', fail);
       if (child.connected) child.send(job);
     });
   }
 
   #start(): ChildProcess {
-    // It gets none of our settings, which hold passwords. With more arenas glibc keeps much of what is freed.
+    // The child does not inherit our environment, which contains secrets. With multiple arenas, glibc would retain much of the freed
+    // memory.
     const child = fork(program, { execArgv: [], env: { MALLOC_ARENA_MAX: '1' }, stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
-    const forget = () => {
+    const clearChild = () => {
       if (this.#child === child) this.#child = undefined;
     };
-    this.#lastWords = '';
-    child.stderr?.on('data', (words: Buffer) => (this.#lastWords = (this.#lastWords + words.toString()).slice(-2_000)));
-    return child.on('exit', forget).on('error', forget);
+    this.#stderrTail = '';
+    child.stderr?.on('data', (chunk: Buffer) => (this.#stderrTail = (this.#stderrTail + chunk.toString()).slice(-2_000)));
+    return child.on('exit', clearChild).on('error', clearChild);
   }
 
-  #endAfter(ms: number): void {
-    this.#cancelEnd?.();
-    this.#cancelEnd = this.#clock.after(ms, () => this.#end());
+  #killAfter(ms: number): void {
+    this.#cancelKill?.();
+    this.#cancelKill = this.#clock.after(ms, () => this.#kill());
   }
 
-  #end(): void {
+  #kill(): void {
     this.#child?.kill('SIGKILL');
     this.#child = undefined;
   }

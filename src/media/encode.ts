@@ -5,11 +5,11 @@ import type { Metadata, Sharp, WebpOptions } from 'sharp';
 import { limits } from '../config/limits.ts';
 import { composeApng, parseApng } from './apng.ts';
 import type { Apng } from './apng.ts';
-import { MediaRefused } from './picture.ts';
-import type { Encoded, Size } from './picture.ts';
+import { MediaRefused } from './image.ts';
+import type { Encoded, Size } from './image.ts';
 import { refusalOfUnreadable } from './unreadable.ts';
 
-/** Pixels of the longer side: of a preview, and the most that WebP can hold. */
+/** The longer side in pixels: for a preview, and WebP's maximum. */
 const smallSide = 640;
 const sideMax = 16_383;
 
@@ -22,14 +22,14 @@ interface EncodedFiles extends Omit<Encoded, 'files'> {
   readonly small: Buffer;
 }
 
-// By itself libvips reads SVG, TIFF and more.
+// Allow only these formats. By default, libvips also loads SVG, TIFF and others.
 sharp.block({ operation: ['VipsForeignLoad'] });
 sharp.unblock({ operation: ['Jpeg', 'Png', 'Webp', 'Nsgif', 'Heif'].map((format) => `VipsForeignLoad${format}`) });
 sharp.cache(false);
 sharp.concurrency(1);
 
 /**
- * Makes new files of the pixels alone: upright, in sRGB, without metadata. `crop`: a still picture of exactly this size.
+ * Re-encodes an image from its pixels: auto-rotated, in sRGB and without metadata. `crop` produces a still image of exactly that size.
  * @throws {MediaRefused}
  */
 export async function encode(path: string, crop: Size | undefined): Promise<EncodedFiles> {
@@ -47,7 +47,7 @@ async function reencode(file: Buffer, crop: Size | undefined): Promise<EncodedFi
   checkHeader(header, frames);
   const { width, height } = crop ?? sizeWithinLimits(animated ? header : header.autoOrient);
 
-  // Not on warnings, which good photos of some phones cause. Frames cannot be turned.
+  // Warnings are ignored, because valid photos from some phones trigger them. Animations cannot be auto-rotated.
   const pixels = apng
     ? await pixelsOfApng(apng)
     : sharp(file, { animated, autoOrient: !animated, failOn: 'error', limitInputPixels: limits.mediaPixelsMax });
@@ -63,7 +63,7 @@ async function reencode(file: Buffer, crop: Size | undefined): Promise<EncodedFi
   return { width, height, animated, blurhash: blurhashOf(new Uint8ClampedArray(tiny), 32, 32, 4, 4), original, small };
 }
 
-/** Screenshots and drawings come in lossless formats and compress well there. Lossy compression would smear their coloured text. */
+/** Screenshots and drawings come in lossless formats and compress well there. Lossy compression would smear their colored text. */
 function looksLikeGraphic(file: Buffer, { format, width, height }: Metadata): boolean {
   const isLossless = format === 'png' || format === 'gif' || (format === 'webp' && file.toString('latin1', 12, 16) === 'VP8L');
   return isLossless && file.length <= Math.max(smallFileBytes, width * height);
@@ -82,14 +82,14 @@ async function pixelsOfApng(apng: Apng): Promise<Sharp> {
   return sharp(pages, { animated: true, raw: { width, height: height * frames.length, channels: 4, pageHeight: height } });
 }
 
-/** The encoder takes 16 bits for each number. */
+/** The encoder limits these values to 16 bits. */
 function timingOf({ plays, frames }: Apng): WebpOptions {
   return { loop: Math.min(plays, 0xffff), delay: frames.map(({ delayMs }) => Math.min(delayMs, 0xffff)) };
 }
 
-/** Before any pixel is read: a file of some kilobytes can unfold to gigabytes. */
+/** Guards against decompression bombs: a file of a few kilobytes can decode to gigabytes. */
 function checkHeader({ format, compression, width, height, isProgressive }: Metadata, frames: number): void {
-  // The header of HEIC can be read, its pixels cannot.
+  // libvips can read a HEIC header, but not the pixels.
   if (format === 'heif' && compression !== 'av1') throw new MediaRefused('media-type-unsupported');
   const pixelsMax = isProgressive ? limits.mediaProgressivePixelsMax : limits.mediaPixelsMax;
   if (width * height > (format === 'heif' ? limits.mediaAvifPixelsMax : pixelsMax)) throw new MediaRefused('media-too-large');
@@ -101,7 +101,7 @@ function sizeWithinLimits({ width, height }: Size): Size {
   return scaled({ width, height }, Math.min(Math.sqrt(limits.mediaPixelsKept / (width * height)), sideMax / Math.max(width, height)));
 }
 
-/** Never larger. */
+/** Never upscales. */
 function scaled({ width, height }: Size, factor: number): Size {
   const scale = (side: number) => Math.max(1, Math.round(side * Math.min(1, factor)));
   return { width: scale(width), height: scale(height) };

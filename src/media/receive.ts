@@ -5,14 +5,15 @@ import { finished } from 'node:stream/promises';
 import { Busboy } from '@fastify/busboy';
 import { normalizeNewlines } from '../text/newlines.ts';
 import { limits } from '../config/limits.ts';
-import { MediaRefused } from './picture.ts';
-import type { RefusalCode } from './picture.ts';
-import { diskFailure } from './store/in-files.ts';
+import { MediaRefused } from './image.ts';
+import type { RefusalCode } from './image.ts';
+import { diskFailure } from './store/file-store.ts';
 
 const formBytesMax = limits.mediaBytesMax + limits.bodyBytesMax;
 
 /**
- * Reads a multipart form: its part `file` goes to `path`, and the fields are returned. Names and declared types of files mean nothing.
+ * Reads a multipart form, writes its `file` part to `path`, and returns the other fields. The declared file name and content type are
+ * ignored.
  * @throws {MediaRefused} @throws {MediaStoreUnavailable}
  */
 export async function receiveForm(request: IncomingMessage, path: string): Promise<ReadonlyMap<string, string>> {
@@ -22,25 +23,27 @@ export async function receiveForm(request: IncomingMessage, path: string): Promi
   let file: WriteStream | undefined;
   try {
     await new Promise<void>((resolve, reject) => {
-      const refuse = (code: RefusalCode) => () => reject(new MediaRefused(code));
-      const [broken, tooLarge] = [refuse('media-form-invalid'), refuse('media-file-too-large')];
-      form.on('field', (name, value, _, isCut) => (isCut ? refuse('media-field-invalid')() : fields.set(name, normalizeNewlines(value))));
+      const rejectWith = (code: RefusalCode) => () => reject(new MediaRefused(code));
+      const [invalid, tooLarge] = [rejectWith('media-form-invalid'), rejectWith('media-file-too-large')];
+      form.on('field', (name, value, _, isTruncated) =>
+        isTruncated ? rejectWith('media-field-invalid')() : fields.set(name, normalizeNewlines(value)),
+      );
       form.on('file', (name, part) => {
-        part.on('error', broken).on('limit', tooLarge);
+        part.on('error', invalid).on('limit', tooLarge);
         if (name !== 'file') return void part.resume();
         file = part.pipe(createWriteStream(path, { mode: 0o600 })).on('error', (cause) => reject(diskFailure(cause)));
       });
-      form.on('filesLimit', refuse('media-too-many-files')).on('partsLimit', broken).on('error', broken);
-      form.on('finish', () => (file ? void finished(file).then(resolve, broken) : refuse('media-file-missing')()));
+      form.on('filesLimit', rejectWith('media-too-many-files')).on('partsLimit', invalid).on('error', invalid);
+      form.on('finish', () => (file ? void finished(file).then(resolve, invalid) : rejectWith('media-file-missing')()));
       let bytes = 0;
       request.on('data', (chunk: Buffer) => (bytes += chunk.length) > formBytesMax && tooLarge());
-      // Also where the client has left already.
-      finished(request).catch(broken);
+      // This also fires if the client has already disconnected.
+      finished(request).catch(invalid);
       request.pipe(form);
     });
     return fields;
   } finally {
-    // Browsers read no answer before they have sent all.
+    // Drain the request, because browsers do not read the response until they have finished sending.
     request.unpipe(form).resume();
     if (file) await finished(file.destroy()).catch(() => undefined);
   }
@@ -51,7 +54,7 @@ function parserOf(type: string) {
     const bounds = { files: 1, parts: 16, fileSize: limits.mediaBytesMax, fieldSize: 2 * limits.mediaDescriptionBytesMax };
     if (/^multipart\/form-data/i.test(type)) return new Busboy({ headers: { 'content-type': type }, limits: bounds });
   } catch {
-    // It names no boundary.
+    // The content type has no boundary.
   }
   throw new MediaRefused('media-form-invalid');
 }

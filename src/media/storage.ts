@@ -6,36 +6,35 @@ import { freeBytes } from '../platform/disk/disk-space.ts';
 import { exists } from '../platform/disk/exists.ts';
 import { limits } from '../config/limits.ts';
 import type { StoreAddress } from '../config/addresses/media-store.ts';
-import { diskFailure, fileStoreAt, openFileStore } from './store/in-files.ts';
-import { openS3Store } from './store/in-s3.ts';
+import { diskFailure, fileStoreAt, openFileStore } from './store/file-store.ts';
+import { openS3Store } from './store/s3-store.ts';
 import { MediaStoreUnavailable } from './store/media-store.ts';
 import type { MediaStore, StoreJob } from './store/media-store.ts';
 
-/** No upload takes so long. Younger folders may be those of another gateway. */
+/** Longer than any upload takes. Newer folders may still be in use by another gateway. */
 const abandonedMs = 3_600_000;
 const prefix = 'starling-upload-';
 
-/** A store, and room for files on their way into it. */
+/** A media store, plus temporary space for uploads. */
 export interface Storage {
   readonly address: StoreAddress;
   readonly store: MediaStore;
-  /** Lends an empty folder. @throws {MediaStoreUnavailable} */
+  /** Runs `work` with an empty temporary folder. @throws {MediaStoreUnavailable} */
   withFolder<T>(work: (folder: string) => Promise<T>): Promise<T>;
-  /** Removes the folders of processes that were killed. */
+  /** Removes temporary folders left behind by killed processes. */
   removeAbandoned(): Promise<void>;
 }
 
 export async function openStorage(address: StoreAddress, clock: Clock, job?: StoreJob): Promise<Storage> {
-  const inFiles = 'folder' in address;
-  const incoming = inFiles ? join(address.folder, 'incoming') : tmpdir();
+  const isLocal = 'folder' in address;
+  const incoming = isLocal ? join(address.folder, 'incoming') : tmpdir();
   await mkdir(incoming, { recursive: true, mode: 0o700 }).catch((cause: Error) => {
-    throw new MediaStoreUnavailable(`pictures cannot be kept (${cause.message}): name a folder that can be written with STARLING_MEDIA`);
+    throw new MediaStoreUnavailable(`cannot store images (${cause.message}); set STARLING_MEDIA to a writable directory`);
   });
-  const store = inFiles ? await openFileStore(filesOf(address)) : openS3Store(address, clock, job);
+  const store = isLocal ? await openFileStore(filesOf(address)) : openS3Store(address, clock, job);
 
-  async function makeFolder(): Promise<string> {
-    if (inFiles && (await freeBytes(incoming)) < limits.mediaFreeBytesMin)
-      throw new MediaStoreUnavailable('the disk of the pictures is nearly full');
+  async function createFolder(): Promise<string> {
+    if (isLocal && (await freeBytes(incoming)) < limits.mediaFreeBytesMin) throw new MediaStoreUnavailable('the media disk is nearly full');
     return mkdtemp(join(incoming, prefix));
   }
 
@@ -43,7 +42,7 @@ export async function openStorage(address: StoreAddress, clock: Clock, job?: Sto
     address,
     store,
     async withFolder(work) {
-      const folder = await makeFolder().catch((cause: unknown) => Promise.reject(diskFailure(cause)));
+      const folder = await createFolder().catch((cause: unknown) => Promise.reject(diskFailure(cause)));
       return work(folder).finally(() => remove(folder));
     },
     async removeAbandoned() {
@@ -55,20 +54,20 @@ export async function openStorage(address: StoreAddress, clock: Clock, job?: Sto
   };
 }
 
-/** For those who only look: it makes no folder, which would hide that a disk is not mounted. */
+/** Opens a store for reading. It does not create the folder, which would hide an unmounted disk. */
 export function storeAt(address: StoreAddress, clock: Clock, job?: StoreJob): MediaStore {
   return 'folder' in address ? fileStoreAt(filesOf(address)) : openS3Store(address, clock, job);
 }
 
-/** The pictures that have a file there. None in a folder that no gateway has made yet. @throws {MediaStoreUnavailable} */
-export async function listPictures(address: StoreAddress, clock: Clock, signal: AbortSignal): Promise<Set<string>> {
+/** Returns the ids of all images with a stored file. The set is empty if the folder does not exist yet. @throws {MediaStoreUnavailable} */
+export async function listImageIds(address: StoreAddress, clock: Clock, signal: AbortSignal): Promise<Set<string>> {
   const ids = new Set<string>();
-  for await (const id of picturesOfFiles(address, clock, signal)) ids.add(id);
+  for await (const id of scanImageIds(address, clock, signal)) ids.add(id);
   return ids;
 }
 
-/** The same one by one: a picture comes once for each of its files. */
-export async function* picturesOfFiles(address: StoreAddress, clock: Clock, signal: AbortSignal): AsyncGenerator<string> {
+/** Yields the image id of every stored file, so ids repeat. */
+export async function* scanImageIds(address: StoreAddress, clock: Clock, signal: AbortSignal): AsyncGenerator<string> {
   if ('folder' in address && !(await exists(filesOf(address)))) return;
   for await (const { key } of storeAt(address, clock, { signal }).list()) {
     signal.throwIfAborted();
@@ -78,5 +77,5 @@ export async function* picturesOfFiles(address: StoreAddress, clock: Clock, sign
 
 const filesOf = ({ folder }: { readonly folder: string }) => join(folder, 'files');
 
-/** What stays is tried again as abandoned. */
+/** If this fails, `removeAbandoned` retries later. */
 const remove = (folder: string) => rm(folder, { recursive: true, force: true }).catch(() => undefined);

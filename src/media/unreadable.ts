@@ -1,4 +1,4 @@
-import { MediaRefused } from './picture.ts';
+import { MediaRefused } from './image.ts';
 
 /** Formats that people try to post, by their first bytes read as Latin-1. */
 const signatures: Readonly<Record<string, RegExp>> = {

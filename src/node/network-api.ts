@@ -4,7 +4,7 @@ import { streamingSocket } from '../api/mastodon/streaming/socket.ts';
 import { networkRoutes } from '../api/routes.ts';
 import type { Config } from '../config/config.ts';
 import type { GatewayServices } from '../gateway/context.ts';
-import { alone } from '../gateway/siblings.ts';
+import { noSiblings } from '../gateway/siblings.ts';
 import { subscribeActivity } from '../meters/activity-reports.ts';
 import { decider } from '../network/commands.ts';
 import { startEndingPolls } from '../network/content/polls/expiry.ts';
@@ -52,7 +52,7 @@ export async function loadNetworkApiModule(): Promise<ApiModule> {
 }
 
 async function start(engineServices: GatewayServices, ports: GatewayPorts, config: Config, stack: ShutdownStack): Promise<StartedApi> {
-  const { database, logId, metrics, sessions, throughput, siblings = alone } = engineServices;
+  const { database, logId, metrics, sessions, throughput, siblings = noSiblings } = engineServices;
   const readModel = createReadModel(database, logId);
   const about = createAbout(ports);
   const siteKeyHex = await readSiteKey(config.siteKey);

@@ -5,7 +5,7 @@ import { systemClock } from '../../src/platform/clock.ts';
 import { limits } from '../../src/config/limits.ts';
 import { parseStoreAddress } from '../../src/config/addresses/media-store.ts';
 import type { Bucket } from '../../src/config/addresses/media-store.ts';
-import { openS3Store } from '../../src/media/store/in-s3.ts';
+import { openS3Store } from '../../src/media/store/s3-store.ts';
 import { MediaStoreUnavailable } from '../../src/media/store/media-store.ts';
 import { createManualClock } from '../support/manual-clock.ts';
 import { s3Missing, startS3Server } from '../support/s3-server.ts';

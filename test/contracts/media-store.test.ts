@@ -1,7 +1,7 @@
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { openFileStore } from '../../src/media/store/in-files.ts';
+import { openFileStore } from '../../src/media/store/file-store.ts';
 import { MediaStoreUnavailable } from '../../src/media/store/media-store.ts';
 import { makeTempDir, tempDir } from '../support/temp-dir.ts';
 import { mediaStoreContract } from './media-store-contract.ts';

@@ -299,7 +299,7 @@ test.skipIf(!canMount())(
     const node = await startNode(await livedInData('full'), { STARLING_MEDIA: disk });
     const token = await tokenOf(node.url, 'ada');
     expect((await upload(node.url, token)).status).toBe(503);
-    await eventually(() => node.output().includes('the disk of the pictures is nearly full'), 'the log says why');
+    await eventually(() => node.output().includes('the media disk is nearly full'), 'the log says why');
 
     resize('300m');
     const form = new Response(formOf(Buffer.concat([sample('location.jpg'), Buffer.alloc(2 ** 20)])));

@@ -106,7 +106,7 @@ describe('a running Starling', () => {
     const taken = await runStarling(['start', '--data', other.path, '--port', new URL(node.url).port]);
     expect(taken).toMatchObject({
       exitCode: 1,
-      output: expect.stringMatching(/Port \d+ of 127\.0\.0\.1 is taken by another program\. Choose another port/),
+      output: expect.stringMatching(/Port \d+ on 127\.0\.0\.1 is already in use\. Choose another port/),
     });
     // Nothing was begun that would be in the log for ever, such as a run.
     expect(await readdir(other.path)).not.toContain('log');

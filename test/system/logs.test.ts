@@ -58,7 +58,7 @@ test('logs hold nothing personal: no handle, name, text, password, token, comman
   expect(await node.stop()).toBe(0);
 
   const output = node.output();
-  expect(output).toContain('an operation failed for no foreseen reason');
+  expect(output).toContain('operation failed with an unexpected error');
   expect(output).toContain('the projection has stopped');
   const entries = output.split('\n').filter((line) => line.startsWith('{'));
   for (const entry of entries) expect(() => JSON.parse(entry) as unknown).not.toThrow();

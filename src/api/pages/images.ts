@@ -1,4 +1,4 @@
-import type { Variant } from '../../media/picture.ts';
+import type { Variant } from '../../media/image.ts';
 import { pictureUrl } from '../../network/instance/media/urls.ts';
 import type { Attachment } from '../../network/instance/media/urls.ts';
 import type { Context } from '../../network/model/context.ts';

@@ -10,7 +10,7 @@ import { RestPage } from './endpoint.ts';
 import { RestError, fromThrown } from './errors.ts';
 import { endpoints } from './endpoints/all.ts';
 import { describeEndpoints } from './openapi.ts';
-import { describeFault } from '../../gateway/http/faults.ts';
+import { describeRequestError } from '../../gateway/http/request-errors.ts';
 import { readText } from '../../gateway/http/bodies.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
 import { parseForm, tooManyFields } from '../../gateway/http/forms.ts';
@@ -125,7 +125,7 @@ function toRestError(thrown: unknown, { maskError }: NetworkServices): RestError
   if (thrown instanceof RestError) return thrown;
   if (thrown instanceof errorCodes.FST_ERR_CTP_INVALID_MEDIA_TYPE)
     return new RestError(415, 'BAD_USER_INPUT', 'Send JSON or a form, with the header "Content-Type: application/json".');
-  const { error, status } = describeFault(thrown);
+  const { error, status } = describeRequestError(thrown);
   const { message, extensions: { code } = {} } = maskError(error);
   return new RestError(status ?? statusOf(code), String(code), message);
 }

@@ -6,7 +6,7 @@ import type { Attempt, AttemptLimits } from './attempt-limits.ts';
 import { networkOf } from './client-network.ts';
 import { isRegistrationOpen } from '../sessions/operator-locks.ts';
 import type { Siblings } from '../siblings.ts';
-import { createTurns } from './log-in-turns.ts';
+import { createLoginQueue } from './login-queue.ts';
 
 interface Counter {
   readonly key: Buffer;
@@ -14,13 +14,13 @@ interface Counter {
 }
 
 /**
- * Counters in the table `starling.log_in_attempts`, each for a window that begins with its first attempt. A window that begins more than its length after
- * now was opened by a clock that ran ahead: it counts no more, or it would lock users out until that time has come.
+ * Fixed-window counters in `starling.log_in_attempts`. Each window starts with its first attempt. A window that starts more than one window
+ * length in the future came from a fast clock and is ignored, or it would lock users out until then.
  *
- * A log-in counts for the handle at this address, then for the address, then for the handle from anywhere. It stops at the first that is full. So one
- * address can lock a handle for itself, but not for its owner elsewhere: that takes ten and more addresses.
+ * A login counts against three limits: handle and IP address together, IP address, and handle. An attempt that exceeds one counts against
+ * none. A single IP address can therefore lock only itself out of an account. Locking out the owner takes at least ten addresses.
  *
- * `namespace`: of user ids. Hashes made with it cannot be looked up in those of another system.
+ * `namespace` is the user id namespace. It salts the keys, so they cannot be matched with those of another installation.
  */
 export function createPostgresAttemptLimits(ports: {
   database: Database;
@@ -29,9 +29,9 @@ export function createPostgresAttemptLimits(ports: {
   siblings?: Siblings | undefined;
 }): AttemptLimits {
   const { database, clock, namespace } = ports;
-  const counter = (max: number, ...about: string[]): Counter => ({
+  const counter = (max: number, ...keyParts: string[]): Counter => ({
     key: createHash('sha256')
-      .update([namespace, ...about].join('\n'))
+      .update([namespace, ...keyParts].join('\n'))
       .digest(),
     max,
   });
@@ -42,44 +42,44 @@ export function createPostgresAttemptLimits(ports: {
       counter(limits.logInAttemptsPerHandleAnywhereMax, 'handle', handle),
     ] as const;
 
-  /** Where a counter was full before, nothing is written: refused clients must not leave a row for each new handle that they try. */
+  /** Writes nothing if a limit is already reached, so a rate-limited client cannot create a row for every handle it tries. */
   async function count(counters: readonly Counter[]): Promise<Attempt> {
     const now = clock.now();
-    const refused = await findFull(database, counters, now);
-    if (refused !== undefined) return refused;
+    const rejected = await findExhausted(database, counters, now);
+    if (rejected !== undefined) return rejected;
     try {
-      await withoutSync(async (session) => {
-        // All take their rows in the same order, so that no two log-ins wait for each other.
-        for (const each of counters) await countOne(session, each, now);
+      await withAsyncCommit(async (session) => {
+        // Rows are always locked in the same order, to avoid deadlocks.
+        for (const each of counters) await increment(session, each, now);
       });
       return { allowed: true };
     } catch (error) {
-      if (error instanceof CounterFull) return refusal(error.windowStart, now);
+      if (error instanceof CounterFull) return rateLimited(error.windowStart, now);
       throw error;
     }
   }
 
-  /** Without waiting for the disk: a crash of the database may lose a few attempts. */
-  function withoutSync<T>(work: (session: Session) => Promise<T>): Promise<T> {
+  /** Skips waiting for fsync, so a database crash may lose a few attempts. */
+  function withAsyncCommit<T>(work: (session: Session) => Promise<T>): Promise<T> {
     return database.transaction({ synchronousCommit: false }, work);
   }
 
   return {
-    inTurn: createTurns(ports.siblings),
+    enqueue: createLoginQueue(ports.siblings),
 
     logIn: (handle, address) => count(countersOf(handle, address)),
 
     async loggedIn(handle, address) {
-      const [ofHandleHere, ...others] = countersOf(handle, address);
-      await withoutSync(async (session) => {
-        await forget(session, ofHandleHere);
-        for (const each of others) await takeBackOne(session, each);
+      const [handleAndAddress, ...others] = countersOf(handle, address);
+      await withAsyncCommit(async (session) => {
+        await reset(session, handleAndAddress);
+        for (const each of others) await decrement(session, each);
       });
     },
 
-    async notTried(handle, address) {
-      await withoutSync(async (session) => {
-        for (const each of countersOf(handle, address)) await takeBackOne(session, each);
+    async refund(handle, address) {
+      await withAsyncCommit(async (session) => {
+        for (const each of countersOf(handle, address)) await decrement(session, each);
       });
     },
 
@@ -97,17 +97,17 @@ export async function deleteOldAttempts(database: Database, now: number): Promis
   await database.query({ text: 'delete from starling.log_in_attempts where window_start <= $1', values: [now - limits.logInWindowMs] });
 }
 
-async function findFull(session: Session, counters: readonly Counter[], now: number): Promise<Attempt | undefined> {
+async function findExhausted(session: Session, counters: readonly Counter[], now: number): Promise<Attempt | undefined> {
   const rows = await session.query<{ window_start: string }>({
     name: 'find-full-attempts',
     text: `select window_start from starling.log_in_attempts attempts join unnest($1::bytea[], $2::integer[]) as counters (key, max) using (key)
       where attempts.count >= counters.max and attempts.window_start > $3 and attempts.window_start < $4 order by window_start desc limit 1`,
     values: [counters.map(({ key }) => key), counters.map(({ max }) => max), now - limits.logInWindowMs, now + limits.logInWindowMs],
   });
-  return rows[0] && refusal(Number(rows[0].window_start), now);
+  return rows[0] && rateLimited(Number(rows[0].window_start), now);
 }
 
-/** Ends the transaction, so that a refused attempt counts nowhere. */
+/** Thrown to roll back the transaction, so that a rejected attempt increments no counter. */
 class CounterFull extends Error {
   readonly windowStart: number;
   constructor(windowStart: number) {
@@ -117,7 +117,7 @@ class CounterFull extends Error {
 }
 
 /** @throws {CounterFull} */
-async function countOne(session: Session, { key, max }: Counter, now: number): Promise<void> {
+async function increment(session: Session, { key, max }: Counter, now: number): Promise<void> {
   const [row] = await session.query<{ window_start: string; count: number }>({
     name: 'count-attempt',
     text: `insert into starling.log_in_attempts as attempts (key, window_start, count) values ($1, $2, 1)
@@ -130,15 +130,15 @@ async function countOne(session: Session, { key, max }: Counter, now: number): P
   if (row!.count > max) throw new CounterFull(Number(row!.window_start));
 }
 
-async function forget(session: Session, { key }: Counter): Promise<void> {
+async function reset(session: Session, { key }: Counter): Promise<void> {
   await session.query({ name: 'forget-attempts', text: 'delete from starling.log_in_attempts where key = $1', values: [key] });
 }
 
-async function takeBackOne(session: Session, { key }: Counter): Promise<void> {
+async function decrement(session: Session, { key }: Counter): Promise<void> {
   const text = 'update starling.log_in_attempts set count = greatest(count - 1, 0) where key = $1';
   await session.query({ name: 'take-back-attempt', text, values: [key] });
 }
 
-function refusal(windowStart: number, now: number): Attempt {
+function rateLimited(windowStart: number, now: number): Attempt {
   return { allowed: false, retryAfterMs: Math.max(1, windowStart + limits.logInWindowMs - now) };
 }

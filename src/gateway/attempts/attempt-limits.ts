@@ -1,31 +1,29 @@
 import type { UserId } from '../../events/ids.ts';
 
-/** Whether an attempt may go on, or when to try again. */
 export type Attempt = { readonly allowed: true } | { readonly allowed: false; readonly retryAfterMs: number };
 
 /**
- * Limits on guessing passwords, on opening accounts and on reports, shared by all gateways of a system.
+ * Rate limits on password guesses, registrations and reports, shared by all gateways.
  *
- * Who logs in counts by handle and address. Who is signed in already, and has to confirm it, counts by the ids of user and session in their place.
+ * Logins are counted by handle and IP address. Reauthentication passes the user id and session id instead.
  */
 export interface AttemptLimits {
   /**
-   * Runs few log-ins of one address at the same time. They count until their password is looked at: many right ones at once, as at the start of a lesson,
-   * would otherwise seem to be guesses. @throws OVERLOADED when too many wait.
+   * Limits concurrent logins per IP address. An attempt counts as a failure until its password is verified, so many valid logins at once
+   * (from a classroom, say) would otherwise hit the rate limit. @throws OVERLOADED if the queue is full.
    */
-  inTurn<T>(address: string, logIn: () => Promise<T>): Promise<T>;
-  /** Counts an attempt before its password is looked at. `handle`: as typed, in lower case, whether it exists or not. */
+  enqueue<T>(address: string, logIn: () => Promise<T>): Promise<T>;
+  /** Counts an attempt before its password is verified. `handle` is the lowercased input, whether or not the account exists. */
   logIn(handle: string, address: string): Promise<Attempt>;
-  /** The password was right: takes back what `logIn` counted, and forgets earlier failures of this handle at this address. */
+  /** Call after a successful login. Refunds the attempt and clears earlier failures for this handle and IP address. */
   loggedIn(handle: string, address: string): Promise<void>;
-  /** The password was not looked at: takes back what `logIn` counted. */
-  notTried(handle: string, address: string): Promise<void>;
-  /** Counts an account that is about to be opened. */
+  /** Refunds an attempt whose password was never checked. */
+  refund(handle: string, address: string): Promise<void>;
+  /** Counts a registration attempt. */
   register(address: string): Promise<Attempt>;
-  /** Counts an app that registers, or asks for a token of its own. */
+  /** Counts an app registration or a request for an app token. */
   app(address: string): Promise<Attempt>;
   /** Counts a report that this user is about to send. */
   report(userId: UserId): Promise<Attempt>;
-  /** Has the operator left registration open? */
   isRegistrationOpen(): Promise<boolean>;
 }

@@ -1,6 +1,9 @@
 import { isIPv6 } from 'node:net';
 
-/** What attempts of a client are counted by: its address, or of IPv6 the /64, since a client owns all addresses of one. */
+/**
+ * Returns the rate limit key for an IP address. IPv6 addresses are reduced to their /64 prefix, because one client usually controls all of
+ * it.
+ */
 export function networkOf(address: string): string {
   const plain = address.replace(/^::ffff:(?=\d+\.\d+\.\d+\.\d+$)/i, '');
   if (!isIPv6(plain)) return plain;

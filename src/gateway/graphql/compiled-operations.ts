@@ -1,55 +1,55 @@
 import { defaultTypeResolver, getArgumentValues, getVariableValues, locatedError, responsePathAsArray, visit } from 'graphql';
 import type { GraphQLError, GraphQLResolveInfo, GraphQLSchema, OperationDefinitionNode, ResponsePath } from 'graphql';
 import { LRUCache } from 'lru-cache';
-import { documentsRememberedMax, prepareDocument } from './documents.ts';
+import { cachedDocumentsMax, prepareDocument } from './documents.ts';
 import type { GraphqlRequest } from './request.ts';
 import { planOperation } from './plan.ts';
 import type { Field, Plan, Selection, Shape } from './plan.ts';
 
-// An operation that comes often is compiled to a plan, and its answer is written straight as JSON. What all viewers see alike of a post or a person is
-// written once and kept: the pieces. All other fields are holes between them. `test/simulation/graphql` compares the answers with those of GraphQL itself.
+// Frequent operations are compiled to a plan that serializes the response directly to JSON. Fields that are the same for every viewer, such
+// as a post's text, are serialized once and cached. `test/simulation/graphql` compares the results with those of graphql-js.
 
-/** How often an operation is executed before it is compiled. */
+/** The number of executions before an operation is compiled. */
 export const compiledAfter = 2;
 
-/** A larger document is not compiled, since plans stay in memory. Fields of fragments count wherever they are spread. */
+/** Larger documents are not compiled, because plans stay in memory. A fragment's fields count once per spread. */
 const compiledFieldsMax = 200;
 
-/** Errors that are told of the variables of one request, as in an execution by GraphQL itself. */
+/** The same limit on variable errors per request as in graphql-js. */
 const variableErrorsMax = 50;
 
-/** Room for the pieces of all operations. */
-const piecesBytesMax = 32 * 1024 ** 2;
+/** The size of the field cache, which all operations share. */
+const fieldCacheBytesMax = 32 * 1024 ** 2;
 
-/** JSON in UTF-8, one character for each byte. Such texts are joined and sent without being encoded again. */
+/** UTF-8 encoded JSON in a binary string (one character per byte), which can be concatenated and sent without re-encoding. */
 export type Json = string;
 
-/** `json`: of `data`; absent where nothing was executed. */
-export interface Executed {
+/** `json` is the serialized `data`. It is absent if execution did not start. */
+export interface SerializedResult {
   readonly json?: Json | undefined;
   readonly errors?: readonly GraphQLError[] | undefined;
 }
 
-/** The operations of one gateway, by their definition in a parsed document. */
+/** A gateway's plan cache, keyed by the operation's AST node. */
 export class CompiledOperations {
   readonly #schema: GraphQLSchema;
-  readonly #pieces: Pieces;
-  readonly #known = new LRUCache<OperationDefinitionNode, { requests: number; plan?: Plan | undefined }>({ max: documentsRememberedMax });
+  readonly #fieldCache: FieldCache;
+  readonly #entries = new LRUCache<OperationDefinitionNode, { requests: number; plan?: Plan | undefined }>({ max: cachedDocumentsMax });
 
-  constructor(schema: GraphQLSchema, bytesMax = piecesBytesMax) {
+  constructor(schema: GraphQLSchema, bytesMax = fieldCacheBytesMax) {
     this.#schema = schema;
-    this.#pieces = new Pieces(bytesMax);
+    this.#fieldCache = new FieldCache(bytesMax);
   }
 
-  /** Undefined: GraphQL itself has to execute it. */
-  execute(definition: OperationDefinitionNode, request: GraphqlRequest, context: unknown): Later<Executed> | undefined {
-    let known = this.#known.get(definition);
-    if (known === undefined) this.#known.set(definition, (known = { requests: 0 }));
-    if (known.requests++ === compiledAfter) known.plan = this.#compile(definition, request.query);
-    if (known.plan === undefined) return undefined;
+  /** Returns undefined if the operation is not compiled. The caller then falls back to graphql-js. */
+  execute(definition: OperationDefinitionNode, request: GraphqlRequest, context: unknown): MaybePromise<SerializedResult> | undefined {
+    let entry = this.#entries.get(definition);
+    if (entry === undefined) this.#entries.set(definition, (entry = { requests: 0 }));
+    if (entry.requests++ === compiledAfter) entry.plan = this.#compile(definition, request.query);
+    if (entry.plan === undefined) return undefined;
     const declared = definition.variableDefinitions ?? [];
     const { coerced, errors } = getVariableValues(this.#schema, declared, request.variables ?? {}, { maxErrors: variableErrorsMax });
-    return errors ? { errors } : new Execution(known.plan, this.#pieces, coerced, context).run();
+    return errors ? { errors } : new Execution(entry.plan, this.#fieldCache, coerced, context).run();
   }
 
   #compile(definition: OperationDefinitionNode, query: string): Plan | undefined {
@@ -62,29 +62,29 @@ export class CompiledOperations {
   }
 }
 
-type Later<Value> = Value | Promise<Value>;
+type MaybePromise<Value> = Value | Promise<Value>;
 type Row = Readonly<Record<string, unknown>>;
 type Path = ResponsePath | undefined;
 
 const rootValue: Row = Object.freeze({});
 const noArguments = Object.freeze({});
 
-/** Section 6 of the specification for one request. It makes no promise where no resolver gave one. */
+/** Executes one request according to section 6 of the GraphQL specification. It stays synchronous wherever the resolvers are. */
 class Execution {
   readonly #plan: Plan;
-  readonly #pieces: Pieces;
+  readonly #fieldCache: FieldCache;
   readonly #variables: Row;
   readonly #context: unknown;
   #errors: GraphQLError[] | undefined;
 
-  constructor(plan: Plan, pieces: Pieces, variables: Row, context: unknown) {
+  constructor(plan: Plan, fieldCache: FieldCache, variables: Row, context: unknown) {
     this.#plan = plan;
-    this.#pieces = pieces;
+    this.#fieldCache = fieldCache;
     this.#variables = variables;
     this.#context = context;
   }
 
-  async run(): Promise<Executed> {
+  async run(): Promise<SerializedResult> {
     const { operation, root } = this.#plan;
     try {
       if (operation.operation === 'query') return { json: await this.#object('', root, rootValue, undefined), errors: this.#errors };
@@ -96,50 +96,50 @@ class Execution {
     }
   }
 
-  // Each of these gives `start`, followed by its own JSON.
+  // Each serialization method returns `start` followed by its own JSON.
 
-  #object(start: Json, selection: Selection, row: Row, path: Path): Later<Json> {
+  #object(start: Json, selection: Selection, row: Row, path: Path): MaybePromise<Json> {
     if (selection.fields.length === 0) return `${start}{}`;
-    const kept = selection.pieces > 0 ? this.#pieces.of(selection, row['id']) : undefined;
+    const cached = selection.cacheSlots > 0 ? this.#fieldCache.of(selection, row['id']) : undefined;
     let json = start;
-    let before: Later<Json>[] | undefined;
+    let before: MaybePromise<Json>[] | undefined;
     for (const field of selection.fields) {
-      const part = this.#field(field, row, path, kept);
+      const part = this.#field(field, row, path, cached);
       if (typeof part === 'string') json += part;
       else {
         (before ??= []).push(json, part);
         json = '';
       }
     }
-    return before ? joinLater(before, `${json}}`) : `${json}}`;
+    return before ? joinAsync(before, `${json}}`) : `${json}}`;
   }
 
-  #list(start: Json, field: Field, shape: Shape, values: Iterable<unknown>, path: Path): Later<Json> {
+  #list(start: Json, field: Field, shape: Shape, values: Iterable<unknown>, path: Path): MaybePromise<Json> {
     let json = `${start}[`;
-    let before: Later<Json>[] | undefined;
-    let at = 0;
+    let before: MaybePromise<Json>[] | undefined;
+    let index = 0;
     for (const value of values) {
-      const part = this.#value(at > 0 ? ',' : '', field, shape, value, path, at++);
+      const part = this.#value(index > 0 ? ',' : '', field, shape, value, path, index++);
       if (typeof part === 'string') json += part;
       else {
         (before ??= []).push(json, part);
         json = '';
       }
     }
-    return before ? joinLater(before, `${json}]`) : `${json}]`;
+    return before ? joinAsync(before, `${json}]`) : `${json}]`;
   }
 
-  /** A piece serves only for the very value that it was written from: so it is never old, and never another viewer's. */
-  #field(field: Field, row: Row, path: Path, kept: Kept | undefined): Later<Json> {
-    const { piece, start } = field;
+  /** Cached JSON is reused only if the resolved value is identical, so it cannot be stale or leak between viewers. */
+  #field(field: Field, row: Row, path: Path, cached: CachedRow | undefined): MaybePromise<Json> {
+    const { cacheSlot, start } = field;
     const value = this.#resolve(field, row, path);
-    // Most holes are one of these.
-    const usual = value === false ? field.ifFalse : value === null || value === undefined ? field.ifNull : undefined;
-    if (usual !== undefined) return usual;
-    const isPiece = kept !== undefined && piece >= 0 && (typeof value === 'string' || typeof value === 'number');
-    if (isPiece && kept[2 * piece] === value) return kept[2 * piece + 1] as Json;
+    // Fast path: most uncached fields are false or null.
+    const constant = value === false ? field.ifFalse : value === null || value === undefined ? field.ifNull : undefined;
+    if (constant !== undefined) return constant;
+    const isCacheable = cached !== undefined && cacheSlot >= 0 && (typeof value === 'string' || typeof value === 'number');
+    if (isCacheable && cached[2 * cacheSlot] === value) return cached[2 * cacheSlot + 1] as Json;
     const json = this.#value(start, field, field.shape, value, path, field.key);
-    return isPiece && typeof json === 'string' ? this.#pieces.keep(kept, piece, value, json) : json;
+    return isCacheable && typeof json === 'string' ? this.#fieldCache.store(cached, cacheSlot, value, json) : json;
   }
 
   #resolve(field: Field, row: Row, path: Path): unknown {
@@ -154,22 +154,25 @@ class Execution {
     }
   }
 
-  /** What stands under `key` of `prev`. After an error it gives a promise: so that is never kept, and all that was begun beside it is waited for. */
-  #value(start: Json, field: Field, shape: Shape, value: unknown, prev: Path, key: string | number): Later<Json> {
-    if (value instanceof Promise) return this.#later(start, field, shape, value, prev, key);
+  /**
+   * Serializes the value at `key` under the path `prev`. Errors always produce a promise, so they are never cached and sibling fields in
+   * flight are still awaited.
+   */
+  #value(start: Json, field: Field, shape: Shape, value: unknown, prev: Path, key: string | number): MaybePromise<Json> {
+    if (value instanceof Promise) return this.#asyncValue(start, field, shape, value, prev, key);
     try {
       const json = this.#complete(start, field, shape, value, prev, key);
       return typeof json === 'string' || !shape.isNullable ? json : json.catch(this.#onError(start, field, shape, prev, key));
     } catch (error) {
-      return this.#later(start, field, shape, Promise.reject(error), prev, key);
+      return this.#asyncValue(start, field, shape, Promise.reject(error), prev, key);
     }
   }
 
-  #later(start: Json, field: Field, shape: Shape, value: Promise<unknown>, prev: Path, key: string | number): Promise<Json> {
-    return value.then((late) => this.#value(start, field, shape, late, prev, key), this.#onError(start, field, shape, prev, key));
+  #asyncValue(start: Json, field: Field, shape: Shape, value: Promise<unknown>, prev: Path, key: string | number): Promise<Json> {
+    return value.then((resolved) => this.#value(start, field, shape, resolved, prev, key), this.#onError(start, field, shape, prev, key));
   }
 
-  /** An error rises to the nearest place that may be null. */
+  /** An error propagates to the nearest nullable position. */
   #onError(start: Json, { nodes }: Field, { isNullable }: Shape, prev: Path, key: string | number) {
     return (cause: unknown): Json => {
       const error = locatedError(cause, nodes, responsePathAsArray(pathOf(prev, key)));
@@ -179,7 +182,7 @@ class Execution {
     };
   }
 
-  #complete(start: Json, field: Field, shape: Shape, value: unknown, prev: Path, key: string | number): Later<Json> {
+  #complete(start: Json, field: Field, shape: Shape, value: unknown, prev: Path, key: string | number): MaybePromise<Json> {
     if (value === null || value === undefined) {
       if (shape.isNullable) return `${start}null`;
       throw new Error(`Cannot return null for non-nullable field ${field.parentType.name}.${field.definition.name}.`);
@@ -211,55 +214,55 @@ function pathOf(prev: Path, key: string | number): ResponsePath {
   return { prev, key, typename: undefined };
 }
 
-/** `Promise.all` would make a promise of each text too. */
-function joinLater(parts: Later<Json>[], end: Json): Promise<Json> {
+/** Avoids `Promise.all`, which would also wrap every string in a promise. */
+function joinAsync(parts: MaybePromise<Json>[], end: Json): Promise<Json> {
   return new Promise((resolve, reject) => {
-    let missing = 0;
-    parts.forEach((part, at) => {
+    let pending = 0;
+    parts.forEach((part, index) => {
       if (typeof part === 'string') return;
-      missing += 1;
+      pending += 1;
       part.then((json) => {
-        parts[at] = json;
-        if (--missing === 0) resolve((parts as Json[]).reduce((all, each) => all + each) + end);
+        parts[index] = json;
+        if (--pending === 0) resolve((parts as Json[]).reduce((all, each) => all + each) + end);
       }, reject);
     });
   });
 }
 
-/** The pieces of one row, in pairs: a value, and its JSON with the key. */
-type Kept = (string | number | undefined)[];
+/** One row's cached fields, as flat pairs of a value and its JSON (including the key). */
+type CachedRow = (string | number | undefined)[];
 
-/** What a row and a piece take at the most, besides their texts. */
+/** Upper estimates of the memory overhead, excluding strings. */
 const bytesPerRow = 160;
-const bytesPerPiece = 64;
+const bytesPerField = 64;
 
-/** When their room is full all go at once: those that are still read are soon written again. */
-class Pieces {
+/** Caches serialized fields. It is cleared completely when full, because hot entries are quickly rebuilt. */
+class FieldCache {
   readonly #bytesMax: number;
-  #rows = new WeakMap<Selection, Map<unknown, Kept>>();
+  #rows = new WeakMap<Selection, Map<unknown, CachedRow>>();
   #bytes = 0;
 
   constructor(bytesMax: number) {
     this.#bytesMax = bytesMax;
   }
 
-  of(selection: Selection, id: unknown): Kept {
+  of(selection: Selection, id: unknown): CachedRow {
     if (this.#bytes > this.#bytesMax) [this.#rows, this.#bytes] = [new WeakMap(), 0];
     let rows = this.#rows.get(selection);
     if (rows === undefined) this.#rows.set(selection, (rows = new Map()));
-    let kept = rows.get(id);
-    if (kept === undefined) {
-      rows.set(id, (kept = Array<undefined>(2 * selection.pieces)));
-      this.#bytes += bytesPerRow + bytesPerPiece * selection.pieces;
+    let cached = rows.get(id);
+    if (cached === undefined) {
+      rows.set(id, (cached = Array<undefined>(2 * selection.cacheSlots)));
+      this.#bytes += bytesPerRow + bytesPerField * selection.cacheSlots;
     }
-    return kept;
+    return cached;
   }
 
-  keep(kept: Kept, piece: number, value: string | number, json: Json): Json {
+  store(cached: CachedRow, cacheSlot: number, value: string | number, json: Json): Json {
     this.#bytes += json.length + (typeof value === 'string' ? 2 * value.length : 0);
-    kept[2 * piece] = value;
-    // So it is one text, and no longer the parts that it was joined from.
-    return (kept[2 * piece + 1] = [json[0], json.slice(1)].join(''));
+    cached[2 * cacheSlot] = value;
+    // Flattens the string, so that V8 does not retain the parts it was concatenated from.
+    return (cached[2 * cacheSlot + 1] = [json[0], json.slice(1)].join(''));
   }
 }
 

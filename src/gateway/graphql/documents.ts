@@ -3,17 +3,17 @@ import type { DocumentNode, GraphQLSchema } from 'graphql';
 import { LRUCache } from 'lru-cache';
 import { apiError } from '../errors.ts';
 import { limits } from '../../config/limits.ts';
-import { subscriptionKeepsItsField } from './subscription-rule.ts';
+import { noSkippedSubscriptionField } from './subscription-rule.ts';
 import { measure } from './measure.ts';
 import type { Measures } from './measure.ts';
 import { checkShape } from './query-limits.ts';
 
-/** Documents that are remembered as parsed and checked. Programs have few of them; people who try queries must not fill the memory. */
-export const documentsRememberedMax = 128;
+/** The size of the document cache. Applications use few documents, and ad hoc queries must not exhaust memory. */
+export const cachedDocumentsMax = 128;
 
-const rules = [...specifiedRules, subscriptionKeepsItsField];
+const rules = [...specifiedRules, noSkippedSubscriptionField];
 
-/** A parsed document whose shape is within the limits. Its complexity depends on the variables: `checkComplexity`. */
+/** A parsed document within the depth and alias limits. Complexity depends on the variables, so `checkComplexity` runs per request. */
 export interface ParsedDocument {
   readonly document: DocumentNode;
   readonly measures: Measures;
@@ -21,43 +21,45 @@ export interface ParsedDocument {
 
 export type Prepared = ParsedDocument | { readonly errors: readonly GraphQLError[] };
 
-interface Remembered {
+interface CacheEntry {
   readonly parsed: Prepared;
-  /** Absent until it is asked for. */
+  /** Computed on first use. */
   validated?: Prepared;
 }
 
-const rememberedBySchema = new WeakMap<GraphQLSchema, LRUCache<string, Remembered>>();
+const cacheBySchema = new WeakMap<GraphQLSchema, LRUCache<string, CacheEntry>>();
 
-/** Parses and measures, for an executor that validates by itself. Errors are remembered too: the same bad document again costs nothing. */
+/**
+ * Parses and measures a document, for executors that do their own validation. Errors are cached too, so repeating a bad document is cheap.
+ */
 export function parseDocument(schema: GraphQLSchema, source: string): Prepared {
-  return remembered(schema, source).parsed;
+  return getOrParse(schema, source).parsed;
 }
 
-/** Parses, measures and validates. After `checkComplexity` the document can be executed. */
+/** Parses, measures and validates a document. Call `checkComplexity` before executing it. */
 export function prepareDocument(schema: GraphQLSchema, source: string): Prepared {
-  const entry = remembered(schema, source);
-  return (entry.validated ??= validated(schema, entry.parsed));
+  const entry = getOrParse(schema, source);
+  return (entry.validated ??= validateParsed(schema, entry.parsed));
 }
 
-function remembered(schema: GraphQLSchema, source: string): Remembered {
-  // Checked first: such a text must not stay in memory as a key.
+function getOrParse(schema: GraphQLSchema, source: string): CacheEntry {
+  // Check the size first, so that an oversized document never becomes a cache key.
   if (source.length > limits.queryBytesMax || Buffer.byteLength(source) > limits.queryBytesMax) {
     return { parsed: { errors: [apiError('QUERY_TOO_COMPLEX', `A document has at most ${limits.queryBytesMax} bytes.`)] } };
   }
-  let documents = rememberedBySchema.get(schema);
-  if (documents === undefined) rememberedBySchema.set(schema, (documents = new LRUCache({ max: documentsRememberedMax })));
+  let documents = cacheBySchema.get(schema);
+  if (documents === undefined) cacheBySchema.set(schema, (documents = new LRUCache({ max: cachedDocumentsMax })));
   let entry = documents.get(source);
-  if (entry === undefined) documents.set(source, (entry = { parsed: parsed(schema, source) }));
+  if (entry === undefined) documents.set(source, (entry = { parsed: parseAndMeasure(schema, source) }));
   return entry;
 }
 
-function parsed(schema: GraphQLSchema, source: string): Prepared {
+function parseAndMeasure(schema: GraphQLSchema, source: string): Prepared {
   try {
     const document = parse(source, { maxTokens: limits.queryTokensMax });
-    // Before all other rules: the one that compares fields in pairs runs out of stack on large circles of fragments.
-    const circles = validate(schema, document, [NoFragmentCyclesRule], { maxErrors: 10 });
-    if (circles.length > 0) return { errors: circles };
+    // This rule must run first: the overlapping-fields rule overflows the stack on large fragment cycles.
+    const cycles = validate(schema, document, [NoFragmentCyclesRule], { maxErrors: 10 });
+    if (cycles.length > 0) return { errors: cycles };
     const measures = measure(schema, document);
     checkShape(measures);
     return { document, measures };
@@ -68,7 +70,7 @@ function parsed(schema: GraphQLSchema, source: string): Prepared {
   }
 }
 
-function validated(schema: GraphQLSchema, document: Prepared): Prepared {
+function validateParsed(schema: GraphQLSchema, document: Prepared): Prepared {
   if ('errors' in document) return document;
   const errors = validate(schema, document.document, rules, { maxErrors: 10 });
   return errors.length > 0 ? { errors } : document;

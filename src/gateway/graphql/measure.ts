@@ -15,14 +15,14 @@ import { limits } from '../../config/limits.ts';
 export type Variables = Readonly<Record<string, unknown>> | null | undefined;
 
 export interface Measures {
-  /** Fields nested in each other. Introspection does not count: a rule of GraphQL itself bounds it. */
+  /** The deepest field nesting. Introspection is excluded, because graphql-js has its own limit for it. */
   readonly depth: number;
   readonly aliases: number;
-  /** Fields of the largest operation. Those of a fragment count wherever it is spread. */
+  /** The field count of the largest operation. A fragment's fields count once per spread. */
   readonly fields: number;
-  /** Declared by any of the operations. */
+  /** The variables declared by all operations. */
   readonly variableNames: readonly string[];
-  /** The complexity of an operation. Without a name: of the only one. */
+  /** Returns the complexity of the named operation, or of the only one if no name is given. */
   complexity(operationName: string | null | undefined, variables: Variables): number;
 }
 
@@ -51,10 +51,10 @@ interface Size {
   readonly fields: number;
 }
 
-/** What a selection costs, given the variables: its fields, times the sizes of the pages that they stand in. `memo`: costs of fragments. */
+/** Computes a selection's cost: its fields, multiplied by the sizes of the enclosing pages. `memo` caches fragment costs. */
 type Cost = (variables: Variables, memo: Map<Cost, number>) => number;
 
-/** A fragment may be spread many times, and in other fragments. Each is measured once. */
+/** Measures each fragment only once, however often it is spread. */
 class Measurer {
   readonly #schema: GraphQLSchema;
   readonly #fragments: ReadonlyMap<string, FragmentDefinitionNode>;
@@ -83,9 +83,9 @@ class Measurer {
   }
 
   #sizeOfFragment(name: string): Size {
-    const known = this.#fragmentSizes.get(name);
-    if (known !== undefined) return known;
-    // For a fragment that contains itself. Validation refuses it.
+    const cached = this.#fragmentSizes.get(name);
+    if (cached !== undefined) return cached;
+    // This placeholder stops the recursion on a fragment cycle, which validation rejects.
     this.#fragmentSizes.set(name, { depth: 0, fields: 0 });
     const size = this.sizeOf(this.#fragments.get(name)?.selectionSet);
     this.#fragmentSizes.set(name, size);
@@ -93,13 +93,13 @@ class Measurer {
   }
 
   costOf(operation: OperationDefinitionNode): Cost {
-    // Without a prototype, in which a variable named `__proto__` would be lost.
+    // A null prototype preserves a variable named `__proto__`.
     const defaults = Object.create(null) as Record<string, unknown>;
     for (const { variable, defaultValue } of operation.variableDefinitions ?? []) {
       if (defaultValue?.kind === Kind.INT) defaults[variable.name.value] = Number(defaultValue.value);
     }
     const cost = this.#costOfSelections(operation.selectionSet, this.#schema.getRootType(operation.operation) ?? undefined);
-    // Most operations have none, and need no copy of their variables for each request.
+    // Most operations have no defaults, so avoid copying their variables on every request.
     if (Object.keys(defaults).length === 0) return cost;
     return (variables, memo) => cost({ ...defaults, ...variables }, memo);
   }
@@ -118,7 +118,7 @@ class Measurer {
     if (node.alias) this.aliases += 1;
     const field = isObjectType(parent) || isInterfaceType(parent) ? parent.getFields()[node.name.value] : undefined;
     const inner = node.selectionSet ? this.#costOfSelections(node.selectionSet, field && getNamedType(field.type)) : () => 0;
-    // Its lists have no sizes to multiply by, so any introspection costs what a whole one does.
+    // Introspection lists have no page size, so every introspection query is charged as a full one.
     if (node.name.value === '__schema' || node.name.value === '__type')
       return (variables, memo) => limits.introspectionComplexity + inner(variables, memo);
     const isConnection = field?.args.some((argument) => argument.name === 'first' && argument.type === GraphQLInt);
@@ -130,12 +130,12 @@ class Measurer {
   }
 
   #costOfFragment(name: string): Cost {
-    const known = this.#fragmentCosts.get(name);
-    if (known) return known;
+    const cached = this.#fragmentCosts.get(name);
+    if (cached) return cached;
     let inner: Cost | undefined;
     const cost: Cost = (variables, memo) => {
-      const done = memo.get(cost);
-      if (done !== undefined) return done;
+      const memoized = memo.get(cost);
+      if (memoized !== undefined) return memoized;
       memo.set(cost, 0);
       const sum = inner?.(variables, memo) ?? 0;
       memo.set(cost, sum);
@@ -153,14 +153,14 @@ function isListOfNodes(type: GraphQLOutputType): boolean {
   return isListType(getNullableType(type)) && isObjectType(named) && named.getInterfaces().some(({ name }) => name === 'Node');
 }
 
-/** Of a list that has no pages. Uncharged, such lists inside each other would multiply without bound. */
+/** The size to charge for an unpaginated list. Without a charge, nesting such lists would multiply the work without limit. */
 export function assumedSizeOf(field: GraphQLField<unknown, unknown>): number | undefined {
-  const said = field.astNode?.directives?.find(({ name }) => name.value === 'listSize')?.arguments?.[0]?.value;
-  if (said?.kind === Kind.INT) return Number(said.value);
+  const declared = field.astNode?.directives?.find(({ name }) => name.value === 'listSize')?.arguments?.[0]?.value;
+  if (declared?.kind === Kind.INT) return Number(declared.value);
   return isListOfNodes(field.type) ? limits.pageSizeMax : undefined;
 }
 
-/** What the resolver will take. Sizes that it refuses count as the largest. */
+/** The page size that the resolver will use, clamped to the valid range. */
 function pageSize(node: FieldNode, variables: Variables): number {
   const size = intArgument(node, 'first', variables) ?? intArgument(node, 'last', variables) ?? limits.pageSizeDefault;
   return Math.min(Math.max(size, 1), limits.pageSizeMax);

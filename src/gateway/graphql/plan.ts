@@ -25,9 +25,9 @@ import type {
   SelectionSetNode,
 } from 'graphql';
 import { dependsOnViewer } from '../websocket/document-traits.ts';
-import { ownResolverOf } from './safe-resolver.ts';
+import { originalResolverOf } from './safe-resolver.ts';
 
-// What can be known of an operation before any request: its fields in the order of the answer, with fragments spread and equal fields merged.
+// A plan is the request-independent part of an operation: its fields in response order, with fragments inlined and duplicate fields merged.
 
 export interface Plan extends Source {
   readonly operation: OperationDefinitionNode;
@@ -39,27 +39,27 @@ interface Source {
   readonly fragments: Readonly<Record<string, FragmentDefinitionNode>>;
 }
 
-/** What is asked of one object. */
+/** The fields selected on one object. */
 export interface Selection {
   readonly fields: readonly Field[];
-  /** How many of them are pieces. */
-  readonly pieces: number;
+  /** The number of cacheable fields. */
+  readonly cacheSlots: number;
 }
 
 export interface Field {
-  /** In the answer. */
+  /** The response key: the alias or the field name. */
   readonly key: string;
-  /** The JSON before its value. */
+  /** The JSON that precedes the value. */
   readonly start: string;
-  /** The same with the value, where the field may have it. */
+  /** `start` followed by `null` or `false`, if the field's type allows that value. */
   readonly ifNull: string | undefined;
   readonly ifFalse: string | undefined;
-  /** Its number among the pieces of its selection; -1 for a hole. */
-  readonly piece: number;
+  /** The index among the selection's cacheable fields, or -1 if the field is not cacheable. */
+  readonly cacheSlot: number;
   readonly shape: Shape;
-  /** Undefined for a property. */
+  /** Undefined if the field is a plain property. */
   readonly resolve: GraphQLFieldResolver<unknown, unknown> | undefined;
-  /** May the resolver look at its fourth argument? Few do, and to make it costs more than most fields. */
+  /** Whether the resolver might read its `info` argument. Few do, and building it costs more than resolving most fields. */
   readonly wantsInfo: boolean;
   readonly definition: GraphQLField<unknown, unknown>;
   readonly parentType: GraphQLObjectType;
@@ -73,7 +73,7 @@ export type Shape = { readonly isNullable: boolean } & (
   | { readonly kind: 'abstract'; readonly of: GraphQLAbstractType; selectionOf(typeName: unknown): Selection }
 );
 
-/** `document`: valid, and without directives. */
+/** `document` must be valid and contain no directives. */
 export function planOperation(schema: GraphQLSchema, document: DocumentNode, operation: OperationDefinitionNode): Plan | undefined {
   const named = document.definitions.filter((definition) => definition.kind === Kind.FRAGMENT_DEFINITION);
   const source = { schema, fragments: Object.fromEntries(named.map((fragment) => [fragment.name.value, fragment])) };
@@ -84,20 +84,20 @@ export function planOperation(schema: GraphQLSchema, document: DocumentNode, ope
 const metaFields = [SchemaMetaFieldDef, TypeMetaFieldDef, TypeNameMetaFieldDef];
 
 function planSelection(source: Source, parentType: GraphQLObjectType, sets: readonly SelectionSetNode[]): Selection {
-  let pieces = 0;
-  const fields = [...collectFields(source, parentType, sets)].map(([key, nodes], at): Field => {
+  let cacheSlots = 0;
+  const fields = [...collectFields(source, parentType, sets)].map(([key, nodes], index): Field => {
     const name = nodes[0]!.name.value;
     const definition = parentType.getFields()[name] ?? metaFields.find((field) => field.name === name)!;
-    const resolve = ownResolverOf(definition);
-    const below = nodes.flatMap(({ selectionSet }) => selectionSet ?? []);
-    const written = (value: string) => [at === 0 ? '{"' : ',"', key, '":', value].join('');
+    const resolve = originalResolverOf(definition);
+    const subselections = nodes.flatMap(({ selectionSet }) => selectionSet ?? []);
+    const serialize = (value: string) => [index === 0 ? '{"' : ',"', key, '":', value].join('');
     return {
       key,
-      start: written(''),
-      ifNull: isNonNullType(definition.type) ? undefined : written('null'),
-      ifFalse: getNullableType(definition.type) === GraphQLBoolean ? written('false') : undefined,
-      piece: isPiece(parentType, definition) ? pieces++ : -1,
-      shape: planShape(source, definition.type, below),
+      start: serialize(''),
+      ifNull: isNonNullType(definition.type) ? undefined : serialize('null'),
+      ifFalse: getNullableType(definition.type) === GraphQLBoolean ? serialize('false') : undefined,
+      cacheSlot: isCacheable(parentType, definition) ? cacheSlots++ : -1,
+      shape: planShape(source, definition.type, subselections),
       resolve,
       wantsInfo: resolve !== undefined && (resolve.length === 0 || resolve.length > 3),
       definition,
@@ -105,11 +105,11 @@ function planSelection(source: Source, parentType: GraphQLObjectType, sets: read
       nodes,
     };
   });
-  return { fields, pieces };
+  return { fields, cacheSlots };
 }
 
-/** Texts and dates of a `Node` that all viewers see alike. Counts and flags are written faster than they are looked up. */
-function isPiece(parentType: GraphQLObjectType, field: GraphQLField<unknown, unknown>): boolean {
+/** Only a `Node`'s viewer-independent strings and dates are cached. Numbers and booleans are faster to serialize than to look up. */
+function isCacheable(parentType: GraphQLObjectType, field: GraphQLField<unknown, unknown>): boolean {
   const type = getNullableType(field.type);
   const isText = isLeafType(type) && !['Boolean', 'Int', 'Long', 'Float'].includes(type.name);
   return isText && !dependsOnViewer(field) && parentType.getInterfaces().some(({ name }) => name === 'Node');
@@ -120,12 +120,12 @@ function planShape(source: Source, declared: GraphQLOutputType, sets: readonly S
   if (isLeafType(type)) return { isNullable, kind: 'leaf', of: type };
   if (isListType(type)) return { isNullable, kind: 'list', of: planShape(source, type.ofType, sets) };
   if (!isAbstractType(type)) return { isNullable, kind: 'object', of: planSelection(source, type, sets) };
-  // Each when it first comes: all possible types, nested, would multiply.
+  // Concrete types are planned lazily, because nesting all possible types would grow exponentially.
   const planned = new Map<unknown, Selection>();
   const selectionOf = (typeName: unknown) => {
     if (!planned.has(typeName)) {
       const found = source.schema.getPossibleTypes(type).find(({ name }) => name === typeName);
-      if (found === undefined) throw new TypeError(`${String(typeName)} is no ${type.name}`);
+      if (found === undefined) throw new TypeError(`${String(typeName)} is not a possible type of ${type.name}`);
       planned.set(typeName, planSelection(source, found, sets));
     }
     return planned.get(typeName)!;
@@ -133,7 +133,7 @@ function planShape(source: Source, declared: GraphQLOutputType, sets: readonly S
   return { isNullable, kind: 'abstract', of: type, selectionOf };
 }
 
-/** By their keys, as in section 6.3.2 of the specification. */
+/** Groups fields by response key, as in section 6.3.2 of the GraphQL specification. */
 function collectFields({ schema, fragments }: Source, type: GraphQLObjectType, sets: readonly SelectionSetNode[]) {
   const fields = new Map<string, FieldNode[]>();
   const spread = new Set<unknown>();
@@ -147,8 +147,8 @@ function collectFields({ schema, fragments }: Source, type: GraphQLObjectType, s
       const fragment = node.kind === Kind.FRAGMENT_SPREAD ? fragments[node.name.value]! : node;
       if (spread.has(fragment)) continue;
       spread.add(fragment);
-      const wanted = fragment.typeCondition ? schema.getType(fragment.typeCondition.name.value) : type;
-      if (wanted === type || (isAbstractType(wanted) && schema.isSubType(wanted, type))) collect(fragment.selectionSet);
+      const condition = fragment.typeCondition ? schema.getType(fragment.typeCondition.name.value) : type;
+      if (condition === type || (isAbstractType(condition) && schema.isSubType(condition, type))) collect(fragment.selectionSet);
     }
   };
   for (const set of sets) collect(set);

@@ -12,7 +12,10 @@ export function checkShape({ depth, aliases }: Measures): void {
     throw apiError('QUERY_TOO_COMPLEX', `A document may have ${queryAliasesMax} aliases; this one has ${aliases}.`);
 }
 
-/** Returns the complexity, so that a batch can add it up. `already`: of earlier operations of the batch. @throws QUERY_TOO_COMPLEX @throws BAD_USER_INPUT */
+/**
+ * Returns the running complexity total of a batch. `already` is the total of its earlier operations. @throws QUERY_TOO_COMPLEX @throws
+ * BAD_USER_INPUT
+ */
 export function checkComplexity(measures: Measures, operationName: string | null | undefined, variables: Variables, already = 0): number {
   const { queryComplexityMax } = limits;
   if (variables) checkVariableSize(measures.variableNames.map((name) => variables[name]));
@@ -26,7 +29,7 @@ export function checkComplexity(measures: Measures, operationName: string | null
 
 const comparisonsOver = `To compare the fields of this document in pairs costs more than ${limits.queryComparisonMax}: ask for each field once.`;
 
-/** GraphQL itself has limits too, and says no more than that one was reached. Undefined for any other message. */
+/** Maps the terse messages of graphql-js's own limits to QUERY_TOO_COMPLEX. Returns undefined for other messages. */
 export function limitReached(message: string): GraphQLError | undefined {
   if (message === 'Validation aborted.') return apiError('QUERY_TOO_COMPLEX', comparisonsOver);
   return message === 'Maximum introspection depth exceeded' ? apiError('QUERY_TOO_COMPLEX', `${message}.`) : undefined;

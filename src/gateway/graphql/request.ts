@@ -8,7 +8,7 @@ export interface GraphqlRequest {
   readonly operationName?: string;
 }
 
-/** The parameters of a GET request, with JSON in two of them, as if they had come in a body. @throws BAD_USER_INPUT */
+/** Converts GET parameters to the shape of a POST body. `variables` and `extensions` contain JSON. @throws BAD_USER_INPUT */
 export function readQueryString({ query, operationName, variables, extensions }: Readonly<Record<string, unknown>>): object {
   const others = { query, operationName, ...(typeof extensions === 'string' && { extensions: parseRecord(extensions) }) };
   if (typeof variables !== 'string' || variables === '') return others;
@@ -19,7 +19,9 @@ export function readQueryString({ query, operationName, variables, extensions }:
   }
 }
 
-/** Other members are ignored. @throws BAD_USER_INPUT @throws PERSISTED_QUERY_NOT_SUPPORTED where the hash of a document came alone. */
+/**
+ * Ignores unknown properties. @throws BAD_USER_INPUT @throws PERSISTED_QUERY_NOT_SUPPORTED if the request has a query hash but no query.
+ */
 export function parseRequest(body: unknown): GraphqlRequest {
   if (!isRecord(body)) throw badUserInput('A request is a JSON object with a "query", or an array of such objects.');
   const { query, variables, operationName, extensions } = body;

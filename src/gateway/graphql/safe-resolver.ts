@@ -3,28 +3,29 @@ import type { GraphQLField, GraphQLFieldResolver } from 'graphql';
 
 type FieldResolver = GraphQLFieldResolver<unknown, unknown>;
 
-/** What each safe resolver was made of. */
-const ownResolvers = new WeakMap<FieldResolver, FieldResolver | undefined>();
+/** Maps each wrapper to the resolver that it wraps. */
+const originalResolvers = new WeakMap<FieldResolver, FieldResolver | undefined>();
 
-/** As the application gave it. Undefined for a property. */
-export function ownResolverOf({ resolve }: GraphQLField<unknown, unknown>): FieldResolver | undefined {
-  return resolve && ownResolvers.has(resolve) ? ownResolvers.get(resolve) : resolve;
+/** Returns the application's unwrapped resolver, or undefined for a plain property. */
+export function originalResolverOf({ resolve }: GraphQLField<unknown, unknown>): FieldResolver | undefined {
+  return resolve && originalResolvers.has(resolve) ? originalResolvers.get(resolve) : resolve;
 }
 
 /**
- * `graphql` forgets what it has begun for the first entries of a list when a later one fails at once (graphql/graphql-js#3528), and an unhandled rejection
- * ends the process. Here each entry comes as a promise, so that none fails at once. Undefined: the field needs no resolver.
+ * Works around graphql/graphql-js#3528: when a list item fails synchronously, `graphql` abandons the promises of earlier items, and an
+ * unhandled rejection crashes the process. Wrapping every item in a promise prevents synchronous failures. Returns undefined if the field
+ * needs no resolver.
  */
 export function safeResolver({ type }: GraphQLField<unknown, unknown>, resolver?: FieldResolver): FieldResolver | undefined {
   if (!isListType(getNullableType(type)) || isLeafType(getNamedType(type))) return resolver;
   const safe: FieldResolver = (source, args, context, info) => {
     const value = (resolver ?? defaultFieldResolver)(source, args, context, info);
-    return value instanceof Promise ? value.then(entriesApart) : entriesApart(value);
+    return value instanceof Promise ? value.then(wrapItemsInPromises) : wrapItemsInPromises(value);
   };
-  ownResolvers.set(safe, resolver);
+  originalResolvers.set(safe, resolver);
   return safe;
 }
 
-function entriesApart(value: unknown): unknown {
+function wrapItemsInPromises(value: unknown): unknown {
   return Array.isArray(value) ? value.map((entry) => Promise.resolve(entry)) : value;
 }

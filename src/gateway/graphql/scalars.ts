@@ -7,19 +7,19 @@ import { badUserInput } from '../errors.ts';
 
 type Scalar<Internal, External> = Pick<GraphQLScalarTypeConfig<Internal, External>, 'serialize' | 'parseValue' | 'parseLiteral'>;
 
-/** Dates whose text is remembered. Most pages show the same entries as those before, and to write a date costs more than all other fields of one. */
-const datesRememberedMax = 10_000;
+/** Formatted dates are cached. Most pages repeat recent entries, and formatting a date costs more than all of an entry's other fields. */
+const cachedDatesMax = 10_000;
 
-const dates = new LRUCache<number, string>({ max: datesRememberedMax, memoMethod: (ms) => new Date(ms).toISOString() });
+const dates = new LRUCache<number, string>({ max: cachedDatesMax, memoMethod: (ms) => new Date(ms).toISOString() });
 
-/** Inside: milliseconds since the epoch. It is never an argument. */
+/** Represented internally as epoch milliseconds. Output only. */
 const dateTime: Scalar<number, string> = {
   serialize: (value) => dates.memo(value as number),
   parseValue: notAnInput('DateTime'),
   parseLiteral: notAnInput('DateTime'),
 };
 
-/** Inside: a `Position`. Resolvers check whether it is one of this log. */
+/** Resolvers must check that the position belongs to this log. */
 const position: Scalar<Position, string> = {
   serialize: (value) => formatPosition(value as Position),
   parseValue: (value) => positionFrom(value),
@@ -45,6 +45,6 @@ function positionFrom(value: unknown): Position {
 
 function notAnInput(name: string): () => never {
   return () => {
-    throw new GraphQLError(`${name} is never an argument.`);
+    throw new GraphQLError(`${name} cannot be used as an input type.`);
   };
 }

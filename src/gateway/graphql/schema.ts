@@ -3,22 +3,22 @@ import type { GraphQLFieldResolver, GraphQLResolveInfo, GraphQLSchema } from 'gr
 import { scalars } from './scalars.ts';
 import { safeResolver } from './safe-resolver.ts';
 
-/** What an application offers. */
+/** An application's GraphQL API. */
 export interface Api {
-  /** In the schema language. It may declare the scalars `DateTime`, `Position` and `Long`. */
+  /** The schema in SDL. It may declare the scalars `DateTime`, `Position` and `Long`. */
   readonly typeDefs: string;
   readonly resolvers: readonly Resolvers[];
-  /** Says what a row is, for each interface and union. */
+  /** For each interface and union, returns the concrete type name of a row. */
   readonly typeResolvers?: Readonly<Record<string, (row: never) => string>>;
 }
 
-/** @throws for a resolver without a field, so that a misspelt name is found at the start. */
+/** @throws if a resolver has no matching field, so that typos fail at startup. */
 export function createSchema({ typeDefs, resolvers, typeResolvers = {} }: Api): GraphQLSchema {
   const schema = buildSchema(typeDefs);
   assertValidSchema(schema);
   attachScalars(schema);
   for (const type of Object.values(schema.getTypeMap())) if (isObjectType(type)) makeListsSafe(type);
-  for (const concern of resolvers) attachResolvers(schema, concern);
+  for (const group of resolvers) attachResolvers(schema, group);
   for (const [name, resolveType] of Object.entries(typeResolvers)) {
     const type = schema.getType(name);
     if (!isAbstractType(type)) throw new Error(`the schema has no interface or union ${name}`);
@@ -34,7 +34,7 @@ function attachScalars(schema: GraphQLSchema): void {
   }
 }
 
-/** Those that are properties of their parent, and have no resolver of their own. */
+/** Applies `safeResolver` to list fields that use the default resolver. */
 function makeListsSafe(type: GraphQLObjectType): void {
   for (const field of Object.values(type.getFields())) field.resolve ??= safeResolver(field);
 }
@@ -45,15 +45,15 @@ export function attachResolvers(schema: GraphQLSchema, resolversByType: Resolver
       const type = schema.getType(typeName);
       const field = type instanceof GraphQLObjectType ? type.getFields()[name] : undefined;
       if (field === undefined) throw new Error(`the schema has no field ${typeName}.${name}`);
-      // What a subscription gives is already named like its field, so that it needs no `resolve`.
+      // Subscription payloads are already keyed by field name, so the default `resolve` works.
       if (typeName === 'Subscription') field.subscribe = resolver as GraphQLFieldResolver<unknown, unknown>;
       else field.resolve = safeResolver(field, resolver as GraphQLFieldResolver<unknown, unknown>);
     }
   }
 }
 
-// Source, arguments and context are `never` here, so that each resolver may name its own.
+// Source, arguments and context are `never`, so that each resolver can declare its own types.
 export type Resolver = (source: never, args: never, context: never, info: GraphQLResolveInfo) => unknown;
 
-/** Resolvers by the type and the name of their field. A field of `Subscription` gives a `LiveStream`. */
+/** Resolvers by type name and field name. `Subscription` resolvers return a `LiveStream`. */
 export type Resolvers = Readonly<Record<string, Readonly<Record<string, Resolver>>>>;

@@ -3,48 +3,53 @@ import type { Clock } from '../../platform/clock.ts';
 import { limits } from '../../config/limits.ts';
 import { apiError, retryAfterMs } from '../errors.ts';
 
-// Admission control: an overloaded gateway goes on answering about as many requests as it can.
+// Admission control keeps an overloaded gateway close to its peak throughput.
 //
-// A request begins at once, unless the gateway or its database is behind. Then few run at a time, and the others wait, which costs next to nothing.
-// A request is dropped when its client has gone, and refused after `limits.requestWaitMs`. So nobody works for clients that have given up.
+// Requests start immediately unless the event loop or the database is lagging. In that case concurrency is limited, and the rest wait in a
+// cheap queue. A queued request is dropped if its client disconnects, and rejected after `limits.requestWaitMs`, so no work is wasted on
+// clients that have given up.
 //
-// Node takes a single new connection in each turn of the event loop, and a busy gateway has fewer than a hundred turns in a second. So after a
-// new connection no request begins until a turn has brought none. Such turns are short, and those who connect wait no longer than the others.
+// Node accepts one connection per event loop turn, and a busy gateway has fewer than 100 turns per second. After a new connection, requests
+// are therefore held until a turn passes without another one. Those turns are short, so new clients wait no longer than connected ones.
 
-/** Requests that run at the same time while the database is behind, or the gateway. The second is more, since many commands share one sync of the log. */
-const runningMaxOfDatabase = 16;
-const runningMaxOfGateway = 64;
+/**
+ * Concurrency limits while the database or the gateway is lagging. The second is higher because many commands share one fsync of the log.
+ */
+const busyDatabaseConcurrency = 16;
+const busyGatewayConcurrency = 64;
 
-/** Requests that begin in one turn of the event loop: how long the next one takes shows whether they are too many. */
-const beginInTurnMax = 16;
+/** Requests started per event loop turn. The duration of the next turn shows whether the gateway is overloaded. */
+const admittedPerTurnMax = 16;
 
-/** A gateway whose turn of the event loop took longer is behind. */
+/** The gateway is lagging if an event loop turn takes longer than this. */
 const longTurnMs = 20;
 
-/** However many connections come, requests get a turn after this time. */
+/** The longest that new connections can hold back requests. */
 const connectingMaxMs = 20;
 
-/** Pause before looking again whether there is room. */
-const fullPauseMs = 2;
+/** The polling interval while the gateway is at capacity. */
+const capacityPollMs = 2;
 
-interface Waiting {
+interface QueuedRequest {
   readonly response: ServerResponse;
   readonly since: number;
-  readonly begin: (refusal?: Error) => void;
+  readonly begin: (error?: Error) => void;
 }
 
 export class Admission {
   readonly #clock: Clock;
   readonly #isDatabaseBusy: () => boolean;
-  /** The oldest first. */
-  readonly #waiting: Waiting[] = [];
-  /** No set: the tables that V8 drops as a set changes would keep ended requests alive until the next full collection. */
+  /** Oldest first. */
+  readonly #waiting: QueuedRequest[] = [];
+  /**
+   * A counter rather than a Set: the hash tables that V8 discards as a Set changes would retain finished requests until the next full GC.
+   */
   #running = 0;
-  #begunInTurn = 0;
-  #isBehind = false;
+  #admittedInTurn = 0;
+  #isLagging = false;
   #hasNextTurn = false;
   #hasConnectedInTurn = false;
-  /** Undefined unless new connections go first. */
+  /** Set while new connections have priority. */
   #connectingSince: number | undefined;
 
   constructor({ clock, isDatabaseBusy }: { readonly clock: Clock; readonly isDatabaseBusy: () => boolean }) {
@@ -52,64 +57,64 @@ export class Admission {
     this.#isDatabaseBusy = isDatabaseBusy;
   }
 
-  /** Calls `begin` when it is the request's turn, with OVERLOADED when that takes too long, and never when the client goes away. */
-  enter(response: ServerResponse, begin: (refusal?: Error) => void): void {
+  /** Calls `begin` when the request is admitted, or with OVERLOADED if it waited too long. Never calls it if the client disconnects. */
+  enter(response: ServerResponse, begin: (error?: Error) => void): void {
     this.#waiting.push({ response, since: this.#clock.monotonicMs(), begin });
-    this.#beginWaiting();
+    this.#admitWaiting();
   }
 
-  /** The server has taken a new connection. More may wait behind it. */
+  /** Records an accepted connection. More may be waiting in the listen backlog. */
   noteConnection(): void {
     this.#hasConnectedInTurn = true;
     this.#connectingSince ??= this.#clock.monotonicMs();
-    this.#planTurn();
+    this.#scheduleTurn();
   }
 
-  #beginWaiting(): void {
-    this.#refuseLate();
-    while (this.#waiting.length > 0 && this.#begunInTurn < beginInTurnMax && this.#hasRoom()) this.#beginFirst();
-    this.#planTurn();
+  #admitWaiting(): void {
+    this.#rejectExpired();
+    while (this.#waiting.length > 0 && this.#admittedInTurn < admittedPerTurnMax && this.#hasCapacity()) this.#admitNext();
+    this.#scheduleTurn();
   }
 
-  #planTurn(): void {
-    const isAtOnce = this.#begunInTurn > 0 || this.#connectingSince !== undefined;
-    if (this.#hasNextTurn || (this.#waiting.length === 0 && !isAtOnce)) return;
+  #scheduleTurn(): void {
+    const isImmediate = this.#admittedInTurn > 0 || this.#connectingSince !== undefined;
+    if (this.#hasNextTurn || (this.#waiting.length === 0 && !isImmediate)) return;
     this.#hasNextTurn = true;
-    const plannedAt = this.#clock.monotonicMs();
-    if (isAtOnce) setImmediate(() => this.#turn(plannedAt));
-    else this.#clock.after(fullPauseMs, () => this.#turn(plannedAt + fullPauseMs));
+    const scheduledAt = this.#clock.monotonicMs();
+    if (isImmediate) setImmediate(() => this.#turn(scheduledAt));
+    else this.#clock.after(capacityPollMs, () => this.#turn(scheduledAt + capacityPollMs));
   }
 
-  #turn(plannedAt: number): void {
+  #turn(scheduledAt: number): void {
     const now = this.#clock.monotonicMs();
     const since = this.#connectingSince;
-    // A turn in which nothing begins is short, also on a gateway that is behind.
-    this.#isBehind = now - plannedAt > longTurnMs || (this.#isBehind && since !== undefined && this.#begunInTurn === 0);
+    // A turn that starts no requests is always short, so it does not show that the lag is over.
+    this.#isLagging = now - scheduledAt > longTurnMs || (this.#isLagging && since !== undefined && this.#admittedInTurn === 0);
     if (since !== undefined && (!this.#hasConnectedInTurn || now - since >= connectingMaxMs)) this.#connectingSince = undefined;
     this.#hasNextTurn = false;
     this.#hasConnectedInTurn = false;
-    this.#begunInTurn = 0;
-    this.#beginWaiting();
+    this.#admittedInTurn = 0;
+    this.#admitWaiting();
   }
 
-  #hasRoom(): boolean {
+  #hasCapacity(): boolean {
     if (this.#connectingSince !== undefined) return false;
-    if (this.#running < runningMaxOfDatabase) return true;
-    return !(this.#isBehind && this.#running >= runningMaxOfGateway) && !this.#isDatabaseBusy();
+    if (this.#running < busyDatabaseConcurrency) return true;
+    return !(this.#isLagging && this.#running >= busyGatewayConcurrency) && !this.#isDatabaseBusy();
   }
 
-  #refuseLate(): void {
-    const lateSince = this.#clock.monotonicMs() - limits.requestWaitMs;
-    while (this.#waiting[0] !== undefined && this.#waiting[0].since <= lateSince) {
+  #rejectExpired(): void {
+    const cutoff = this.#clock.monotonicMs() - limits.requestWaitMs;
+    while (this.#waiting[0] !== undefined && this.#waiting[0].since <= cutoff) {
       const { response, begin } = this.#waiting.shift()!;
-      if (!isGone(response)) begin(apiError('OVERLOADED', undefined, { retryAfterMs }));
+      if (!isDisconnected(response)) begin(apiError('OVERLOADED', undefined, { retryAfterMs }));
     }
   }
 
-  #beginFirst(): void {
+  #admitNext(): void {
     const { response, begin } = this.#waiting.shift()!;
-    if (isGone(response)) return;
-    this.#begunInTurn += 1;
+    if (isDisconnected(response)) return;
+    this.#admittedInTurn += 1;
     this.#running += 1;
     const { socket } = response.req;
     let isRunning = true;
@@ -119,12 +124,12 @@ export class Admission {
       isRunning = false;
     };
     response.once('close', end);
-    // Where a client sends many requests without waiting, only the first response hears that the connection broke.
+    // With HTTP pipelining, only the first response emits `close` when the connection drops.
     socket.setMaxListeners(0).once('close', end);
     begin();
   }
 }
 
-function isGone({ req }: ServerResponse): boolean {
+function isDisconnected({ req }: ServerResponse): boolean {
   return req.socket.destroyed;
 }

@@ -3,43 +3,43 @@ import type { IncomingMessage } from 'node:http';
 import { errorCodes } from 'fastify';
 import { limits } from '../../config/limits.ts';
 import { badUserInput } from '../errors.ts';
-import { CompressedBody } from './faults.ts';
+import { CompressedBody } from './request-errors.ts';
 
-/** @throws BAD_USER_INPUT and errors about bodies that `describeFault` knows. */
+/** @throws BAD_USER_INPUT, or a body error that `describeRequestError` recognizes. */
 export async function readText(payload: IncomingMessage): Promise<string> {
   if ((payload.headers['content-encoding'] ?? 'identity') !== 'identity') throw new CompressedBody();
   const body = await readBody(payload);
-  // Other bytes would become question marks without a word.
+  // Decoding would silently replace invalid bytes.
   if (!isUtf8(body)) throw badUserInput('The body is not UTF-8.');
   return body.toString();
 }
 
 /**
- * Reads a body into one buffer. Fastify keeps each chunk until the last has come. A client may send single bytes, and each chunk takes hundreds of bytes of
- * memory. @throws when there are more than `limits.bodyBytesMax`, or the client goes away.
+ * Reads the body into a single buffer. Fastify retains every chunk until the end, at hundreds of bytes each, which a client could exploit
+ * by sending one byte at a time. @throws if the body exceeds `limits.bodyBytesMax` or the client disconnects.
  */
 function readBody(payload: IncomingMessage): Promise<Buffer> {
   return new Promise((resolve, reject) => {
-    let room = Buffer.alloc(0);
+    let buffer = Buffer.alloc(0);
     let length = 0;
     if (Number(payload.headers['content-length']) > limits.bodyBytesMax) return reject(new errorCodes.FST_ERR_CTP_BODY_TOO_LARGE());
-    payload.on('data', take);
-    payload.once('end', () => resolve(room.subarray(0, length)));
+    payload.on('data', onData);
+    payload.once('end', () => resolve(buffer.subarray(0, length)));
     payload.once('error', () => reject(badUserInput('The body broke off.')));
 
-    function take(chunk: Buffer): void {
-      const longer = length + chunk.length;
-      if (longer > limits.bodyBytesMax) {
-        payload.off('data', take);
+    function onData(chunk: Buffer): void {
+      const newLength = length + chunk.length;
+      if (newLength > limits.bodyBytesMax) {
+        payload.off('data', onData);
         return reject(new errorCodes.FST_ERR_CTP_BODY_TOO_LARGE());
       }
-      if (longer > room.length) {
-        const grown = Buffer.allocUnsafe(Math.max(longer, 2 * room.length));
-        room.copy(grown, 0, 0, length);
-        room = grown;
+      if (newLength > buffer.length) {
+        const grown = Buffer.allocUnsafe(Math.max(newLength, 2 * buffer.length));
+        buffer.copy(grown, 0, 0, length);
+        buffer = grown;
       }
-      chunk.copy(room, length);
-      length = longer;
+      chunk.copy(buffer, length);
+      length = newLength;
     }
   });
 }

@@ -6,10 +6,9 @@ import { parseUrl } from '../../text/parse-url.ts';
 import { plainAddress } from '../../config/addresses/trusted-proxies.ts';
 import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
 
-/** What is looked at of a request. */
 export type ClientRequest = Pick<IncomingMessage, 'headers' | 'socket'>;
 
-/** Who sent an HTTP request. Most operations ask nothing of it, so each answer is worked out when it is asked for. */
+/** Computes its properties lazily, because most operations use none of them. */
 export class HttpClientInfo implements ClientInfo {
   readonly #request: ClientRequest;
   readonly #options: { readonly trustedProxies?: TrustedProxies | undefined; readonly publicUrl?: string | undefined };
@@ -28,20 +27,20 @@ export class HttpClientInfo implements ClientInfo {
     return this.#request.headers['user-agent'];
   }
 
-  /** Remembered, since a page has the address of each entry. */
+  /** Cached, because a page builds a URL for every entry. */
   get publicUrl(): string {
     return (this.#publicUrl ??= publicUrlOf(this.#request, this.#options.publicUrl));
   }
 }
 
 /**
- * The address of a client. Each proxy adds the address that it heard from to the end of X-Forwarded-For. So it is read from the end, as far as the
- * addresses are trusted proxies. What stands before that, a client may have invented.
+ * Returns the client's IP address. Each proxy appends its peer's address to X-Forwarded-For, so the header is read from the right, up to
+ * the first address that is not a trusted proxy. Anything further left may be spoofed.
  */
 export function clientAddress(request: Pick<IncomingMessage, 'headers' | 'socket'>, proxies: TrustedProxies | undefined): string {
-  const heard = proxyAddr.all(request as IncomingMessage, (address = '') => proxies?.includes(withoutPort(address)) ?? false);
+  const hops = proxyAddr.all(request as IncomingMessage, (address = '') => proxies?.includes(withoutPort(address)) ?? false);
   return (
-    heard
+    hops
       .filter(Boolean)
       .map((address) => plainAddress(withoutPort(address)))
       .findLast((address) => isIP(address) !== 0) ?? ''
@@ -53,10 +52,10 @@ function withoutPort(text: string): string {
   return /^\[([^[\]]+)\](?::\d+)?$/.exec(text)?.[1] ?? /^([\d.]+):\d+$/.exec(text)?.[1] ?? text;
 }
 
-/** Where people reach this gateway, without a slash at its end: what the settings say, otherwise the address that the request came to. */
+/** Returns the site's base URL without a trailing slash: the configured URL, or else one derived from the Host header. */
 export function publicUrlOf({ headers: { host = '' } }: Pick<IncomingMessage, 'headers'>, configured: string | undefined): string {
   if (configured !== undefined) return configured;
-  // Anything may stand in a header.
-  const asked = /^[\w.:[\]-]+$/.test(host) ? parseUrl(`http://${host}`) : undefined;
-  return asked?.origin ?? 'http://localhost';
+  // The Host header is untrusted input.
+  const requested = /^[\w.:[\]-]+$/.test(host) ? parseUrl(`http://${host}`) : undefined;
+  return requested?.origin ?? 'http://localhost';
 }

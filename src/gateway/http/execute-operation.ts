@@ -10,43 +10,43 @@ import type { ClientRequest } from './client-info.ts';
 import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
 import { createContext } from '../context.ts';
 import { CompiledOperations, toJson } from '../graphql/compiled-operations.ts';
-import type { Executed, Json } from '../graphql/compiled-operations.ts';
+import type { SerializedResult, Json } from '../graphql/compiled-operations.ts';
 import { findSession } from '../sessions/find-session.ts';
 import type { SignedIn } from '../sessions/sessions.ts';
 import { HttpClientInfo } from './client-info.ts';
 
 /** The result of one operation. `json` is undefined if its document, its variables or a limit prevented execution. */
-export interface Written extends Pick<Executed, 'json'> {
+export interface OperationResult extends Pick<SerializedResult, 'json'> {
   readonly errors?: readonly GraphQLFormattedError[];
 }
 
-export function jsonOf({ json, errors }: Written): Json {
+export function jsonOf({ json, errors }: OperationResult): Json {
   if (json === undefined) return toJson({ errors });
   return errors ? `{"data":${json},"errors":${toJson(errors)}}` : `{"data":${json}}`;
 }
 
-/** `spent`: the complexity of all operations of a batch together. */
+/** `spent` accumulates the complexity of a batch's operations. */
 export function createOperationExecutor(options: {
   readonly schema: GraphQLSchema;
   readonly services: GatewayServices;
   readonly trustedProxies?: TrustedProxies;
   /** Validates and executes an operation that is not compiled. */
-  readonly execute: (request: GraphqlRequest, context: GatewayContext) => Promise<Executed>;
-}): (body: unknown, request: ClientRequest, spent?: { complexity: number }) => Promise<Written> {
+  readonly execute: (request: GraphqlRequest, context: GatewayContext) => Promise<SerializedResult>;
+}): (body: unknown, request: ClientRequest, spent?: { complexity: number }) => Promise<OperationResult> {
   const { schema, services, trustedProxies } = options;
   const { maskError, publicUrl } = services;
   const compiledOperations = new CompiledOperations(schema);
-  const failed = (errors: readonly unknown[]): Written => ({ errors: errors.map((error) => maskError(error)) });
+  const failed = (errors: readonly unknown[]): OperationResult => ({ errors: errors.map((error) => maskError(error)) });
 
-  /** A token without a session refuses all operations but those that open one: clients send the old token along. */
-  async function signIn(
+  /** An invalid token fails every operation except `login` and `register`, because clients still send their expired token with those. */
+  async function authenticate(
     definition: OperationDefinitionNode | null | undefined,
     authorization: string | undefined,
   ): Promise<SignedIn | null> {
     try {
       return await findSession(services.sessions, authorization);
     } catch (error) {
-      if (hasCode(error, 'UNAUTHENTICATED') && opensSession(definition)) return null;
+      if (hasCode(error, 'UNAUTHENTICATED') && createsSession(definition)) return null;
       throw error;
     }
   }
@@ -60,7 +60,7 @@ export function createOperationExecutor(options: {
       if (definition?.operation === 'subscription')
         throw badUserInput('Subscriptions go over a WebSocket, with the protocol graphql-transport-ws.');
       spent.complexity = checkComplexity(parsed.measures, operation.operationName, operation.variables, spent.complexity);
-      const session = await signIn(definition, request.headers.authorization);
+      const session = await authenticate(definition, request.headers.authorization);
       const context = createContext(services, session, new HttpClientInfo(request, { trustedProxies, publicUrl }));
       const compiled = definition && compiledOperations.execute(definition, operation, context);
       const { json, errors } = await (compiled ?? options.execute(operation, context));
@@ -71,7 +71,7 @@ export function createOperationExecutor(options: {
   };
 }
 
-function opensSession(definition: OperationDefinitionNode | null | undefined): boolean {
+function createsSession(definition: OperationDefinitionNode | null | undefined): boolean {
   const selections = definition?.operation === 'mutation' ? definition.selectionSet.selections : [];
   return (
     selections.length > 0 &&

@@ -6,23 +6,23 @@ import type { GraphQLSchema } from 'graphql';
 import { limits } from '../../config/limits.ts';
 import type { GatewayServices } from '../context.ts';
 import { apiError, badUserInput, statusOf } from '../errors.ts';
-import { documentsRememberedMax, parseDocument } from '../graphql/documents.ts';
+import { cachedDocumentsMax, parseDocument } from '../graphql/documents.ts';
 import { parseRequest, readQueryString } from '../graphql/request.ts';
 import type { GraphqlRequest } from '../graphql/request.ts';
 import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
-import { describeFault, NotAcceptable } from './faults.ts';
+import { describeRequestError, NotAcceptable } from './request-errors.ts';
 import { readText } from './bodies.ts';
 import { bytesOf, toJson } from '../graphql/compiled-operations.ts';
 import type { Json } from '../graphql/compiled-operations.ts';
 import { acceptedType, contentType } from './media-types.ts';
 import { jsonOf, createOperationExecutor } from './execute-operation.ts';
-import type { Written } from './execute-operation.ts';
+import type { OperationResult } from './execute-operation.ts';
 
 /**
- * /graphql: POST for one operation or a batch, GET for one query. What comes often is compiled, and Mercurius executes the rest. The route around both is
- * ours, for exact errors and limits.
+ * Serves /graphql: POST for an operation or a batch, and GET for a query. Frequent operations are compiled, and Mercurius executes the
+ * rest. We define the route ourselves to control errors and limits.
  *
- * POST takes nothing but JSON, so that a page of another origin cannot make a browser send a mutation without asking.
+ * POST accepts only JSON, so a cross-origin page cannot send a mutation without a CORS preflight.
  */
 export async function addGraphqlRoute(
   app: FastifyInstance,
@@ -33,30 +33,30 @@ export async function addGraphqlRoute(
   await app.register(mercurius, {
     schema: options.schema,
     routes: false,
-    cache: documentsRememberedMax,
+    cache: cachedDocumentsMax,
     graphql: { parseOptions: { maxTokens: limits.queryTokensMax }, validateOptions: { maxErrors: 10 } },
-    // The answerer masks errors, for whoever executed.
+    // The operation executor masks errors for both execution paths.
     errorFormatter: (response) => ({ statusCode: 200, response }),
   });
-  const answerOperation = createOperationExecutor({
+  const executeOperation = createOperationExecutor({
     ...options,
     services,
-    // Mercurius writes into the context.
+    // Mercurius mutates the context, so it gets a copy.
     async execute({ query, variables, operationName }, context) {
       const { data, errors } = await app.graphql(query, { ...context }, variables, operationName);
       return { json: data === undefined ? undefined : toJson(data), errors };
     },
   });
 
-  /** One after the other, so that an operation sees what the ones before it have changed. */
-  async function answerBatch(bodies: readonly unknown[], request: FastifyRequest): Promise<Json> {
+  /** Runs sequentially, so that each operation sees the changes of earlier ones. */
+  async function executeBatch(bodies: readonly unknown[], request: FastifyRequest): Promise<Json> {
     if (bodies.length === 0) throw badUserInput('A batch has at least one operation.');
     if (bodies.length > limits.batchSizeMax)
       throw apiError('QUERY_TOO_COMPLEX', `A batch has at most ${limits.batchSizeMax} operations; this one has ${bodies.length}.`);
-    const answers: Written[] = [];
+    const results: OperationResult[] = [];
     const spent = { complexity: 0 };
-    for (const body of bodies) answers.push(await answerOperation(body, request.raw, spent));
-    return `[${answers.map(jsonOf).join(',')}]`;
+    for (const body of bodies) results.push(await executeOperation(body, request.raw, spent));
+    return `[${results.map(jsonOf).join(',')}]`;
   }
 
   acceptOnlyJson(app);
@@ -65,7 +65,7 @@ export async function addGraphqlRoute(
     url: '/graphql',
     onRequest: [
       options.admit,
-      // Before a mutation is carried out whose answer the client could not read.
+      // Check Accept first, so that no mutation runs whose response the client cannot read.
       async ({ headers: { accept } }) => {
         if (acceptedType(accept) === undefined) throw new NotAcceptable();
       },
@@ -74,10 +74,10 @@ export async function addGraphqlRoute(
       const parameters = request.method === 'POST' ? request.body : readQueryString(request.query as Record<string, unknown>);
       if (request.method !== 'POST' && isMutation(options.schema, parseRequest(parameters)))
         return sendError(reply.header('allow', 'POST'), badUserInput('Mutations are sent with POST.'), 405);
-      if (Array.isArray(parameters)) return sendAnswer(reply, 200, await answerBatch(parameters, request));
-      const answer = await answerOperation(parameters, request.raw);
-      // An operation that was executed is 200, also with errors.
-      return sendAnswer(reply, answer.json === undefined ? statusOf(answer.errors?.[0]?.extensions?.['code']) : 200, jsonOf(answer));
+      if (Array.isArray(parameters)) return sendJson(reply, 200, await executeBatch(parameters, request));
+      const result = await executeOperation(parameters, request.raw);
+      // An executed operation returns 200 even if it has errors.
+      return sendJson(reply, result.json === undefined ? statusOf(result.errors?.[0]?.extensions?.['code']) : 200, jsonOf(result));
     },
   });
   app.route({
@@ -86,34 +86,34 @@ export async function addGraphqlRoute(
     handler: (_, reply) => sendError(reply.header('allow', 'GET, POST'), badUserInput('GraphQL takes GET and POST.'), 405),
   });
   app.setErrorHandler((error, _, reply) => {
-    const fault = describeFault(error);
-    return sendError(reply, fault.error, fault.status);
+    const failure = describeRequestError(error);
+    return sendError(reply, failure.error, failure.status);
   });
   app.setNotFoundHandler((_, reply) => sendError(reply, badUserInput('There is nothing here. GraphQL is at /graphql.'), 404));
 
   function sendError(reply: FastifyReply, error: unknown, status?: number): FastifyReply {
     const masked = maskError(error);
-    return sendAnswer(reply, status ?? statusOf(masked.extensions?.['code']), jsonOf({ errors: [masked] }));
+    return sendJson(reply, status ?? statusOf(masked.extensions?.['code']), jsonOf({ errors: [masked] }));
   }
 }
 
-/** Parsed documents are remembered, so to look costs nothing. */
+/** Cheap, because parsed documents are cached. */
 function isMutation(schema: GraphQLSchema, { query, operationName }: GraphqlRequest): boolean {
   const parsed = parseDocument(schema, query);
   return 'document' in parsed && getOperationAST(parsed.document, operationName)?.operation === 'mutation';
 }
 
-function sendAnswer(reply: FastifyReply, status: number, answer: Json): FastifyReply {
-  // RFC 9110 wants it with each 401.
+function sendJson(reply: FastifyReply, status: number, result: Json): FastifyReply {
+  // RFC 9110 requires this header on every 401.
   if (status === 401) void reply.header('www-authenticate', 'Bearer error="invalid_token"');
   return reply
     .code(status)
     .header('content-type', contentType(status, reply.request.headers.accept))
     .header('cache-control', 'no-store')
-    .send(bytesOf(answer));
+    .send(bytesOf(result));
 }
 
-/** Other media types are refused with 415. */
+/** Other media types are rejected with 415. */
 function acceptOnlyJson(app: FastifyInstance): void {
   const parseJson = app.getDefaultJsonParser('error', 'error');
   app.removeAllContentTypeParsers();

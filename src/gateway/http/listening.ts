@@ -9,7 +9,7 @@ export function listenFailure(host: string, port: number, cause: unknown): Liste
   return new ListenFailed(describe(host, port, cause), { cause });
 }
 
-/** For a start that must not leave a trace when the port is taken. @throws {ListenFailed} */
+/** Lets startup fail before it writes anything if the port is in use. @throws {ListenFailed} */
 export async function assertCanListen({ host, port }: { readonly host: string; readonly port: number }): Promise<void> {
   const server = createServer();
   try {
@@ -23,16 +23,15 @@ export async function assertCanListen({ host, port }: { readonly host: string; r
   await new Promise((resolve) => server.close(resolve));
 }
 
-/** What went wrong, and what to do. */
 function describe(host: string, port: number, cause: unknown): string {
   switch ((cause as NodeJS.ErrnoException).code) {
     case 'EADDRINUSE':
-      return `Port ${port} of ${host} is taken by another program. Choose another port, or stop that program.`;
+      return `Port ${port} on ${host} is already in use. Choose another port, or stop the program that is using it.`;
     case 'EACCES':
-      return `Port ${port} may not be opened by this user. Choose one above 1023.`;
+      return `You do not have permission to listen on port ${port}. Choose a port above 1023.`;
     case 'EADDRNOTAVAIL':
     case 'ENOTFOUND':
-      return `${host} is not an address of this machine. Choose 127.0.0.1 for this machine alone, or 0.0.0.0 for all its addresses.`;
+      return `${host} is not an address of this machine. Use 127.0.0.1 for local access only, or 0.0.0.0 for all interfaces.`;
     default:
       return `Cannot listen on ${host}, port ${port}: ${(cause as Error).message}`;
   }

@@ -1,18 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { limits } from '../../config/limits.ts';
 
-/** Files that connections must leave free, where the system allows fewer: the log, PostgreSQL and NATS need some at any time. */
+/** File descriptors reserved for the event log, PostgreSQL and NATS, so that client connections cannot use them all. */
 export const filesReserved = 512;
 
-/** How many connections this process can hold: `limits.connectionsMax`, unless the system lets it open fewer files. */
-export function connectionsPossible(limitsOfProcess: string = readLimits()): number {
-  const soft = /^Max open files +(\d+)/m.exec(limitsOfProcess)?.[1];
+/** Returns `limits.connectionsMax`, or less if the process's file descriptor limit requires it. */
+export function connectionCapacity(processLimits: string = readLimits()): number {
+  const soft = /^Max open files +(\d+)/m.exec(processLimits)?.[1];
   if (soft === undefined) return limits.connectionsMax;
   const spare = Math.min(filesReserved, Math.floor(Number(soft) / 2));
   return Math.min(limits.connectionsMax, Number(soft) - spare);
 }
 
-/** Empty where the system is not Linux. */
+/** Returns an empty string on systems other than Linux. */
 function readLimits(): string {
   try {
     return readFileSync('/proc/self/limits', 'utf8');

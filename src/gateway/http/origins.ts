@@ -1,18 +1,18 @@
 import type { IncomingMessage } from 'node:http';
 import { parseUrl } from '../../text/parse-url.ts';
 
-// Browsers name the origin of a web page in the header `Origin`. Other programs send none, and are not restricted.
+// Cross-origin policy. Only browsers send an `Origin` header, so other clients are unrestricted.
 //
-// An answer over HTTP may be read by pages of our own origin, which browsers know themselves, and by those that the headers of CORS name. For WebSockets
-// browsers know no such rule, so the gateway checks the origin itself.
+// For HTTP, browsers enforce the same-origin policy and our CORS headers. Neither applies to WebSockets, so the gateway checks their origin
+// itself.
 
-/** How long a browser may remember the answer to a preflight, in seconds. Chromium takes no more. */
+/** How long browsers may cache a preflight response. This is Chromium's maximum. */
 const preflightSeconds = 7_200;
 
 export interface OriginSettings {
-  /** Origins whose pages may use this gateway, as `parseOrigin` returns them. */
+  /** Allowed origins, normalized by `parseOrigin`. */
   readonly origins: readonly string[];
-  /** Where people reach this gateway, if a proxy in front of it has another address. */
+  /** The site's public URL, if the gateway is behind a proxy. */
   readonly publicUrl?: string | undefined;
 }
 
@@ -25,25 +25,25 @@ export class Origins {
     this.#own = publicUrl === undefined ? undefined : new URL(publicUrl).origin;
   }
 
-  /** Headers of every answer, errors too. */
+  /** CORS headers for every response, including errors. */
   headersFor({ headers: { origin } }: IncomingMessage): Record<string, string> {
     if (this.#allowed.size === 0) return {};
-    // Caches must not give the answer for one origin to another.
+    // `Vary` stops caches from serving one origin's response to another.
     if (origin === undefined || !this.#allows(origin)) return { vary: 'Origin' };
     return { vary: 'Origin', 'access-control-allow-origin': origin, 'access-control-expose-headers': 'Link, Retry-After' };
   }
 
-  /** Further headers for the question that a browser asks before it sends a request with a token or JSON. */
+  /** Additional headers for a CORS preflight response. */
   preflightHeaders({ headers }: IncomingMessage): Record<string, string> {
-    const wanted = headers['access-control-request-headers'];
+    const requested = headers['access-control-request-headers'];
     return {
       'access-control-allow-methods': 'GET, POST, DELETE',
-      ...(wanted === undefined ? {} : { 'access-control-allow-headers': wanted }),
+      ...(requested === undefined ? {} : { 'access-control-allow-headers': requested }),
       'access-control-max-age': String(preflightSeconds),
     };
   }
 
-  mayOpenWebSocket({ headers: { origin, host } }: IncomingMessage): boolean {
+  canOpenWebSocket({ headers: { origin, host } }: IncomingMessage): boolean {
     if (origin === undefined || this.#allows(origin) || origin === this.#own) return true;
     const from = parseUrl(origin);
     return host !== undefined && from !== undefined && withoutDefaultPort(from.host) === withoutDefaultPort(host.toLowerCase());
@@ -54,7 +54,7 @@ export class Origins {
   }
 }
 
-/** A proxy that ends TLS may say it or leave it out. */
+/** A TLS-terminating proxy may include or omit the default port. */
 function withoutDefaultPort(host: string): string {
   return host.replace(/:(80|443)$/, '');
 }

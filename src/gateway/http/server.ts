@@ -3,7 +3,7 @@ import { fastify } from 'fastify';
 import type { GraphQLSchema } from 'graphql';
 import type { Clock } from '../../platform/clock.ts';
 import { limits } from '../../config/limits.ts';
-import { guardRequests, sendFault, timeoutsCheckMs } from './guards.ts';
+import { guardRequests, sendGraphqlError, timeoutsCheckMs } from './guards.ts';
 import type { ClientRequest } from './client-info.ts';
 import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
 import type { ClientInfo, GatewayServices } from '../context.ts';
@@ -12,28 +12,30 @@ import { shareOf } from '../siblings.ts';
 import type { Siblings } from '../siblings.ts';
 import { addGraphqlRoute } from './graphql-route.ts';
 import { listenFailure } from './listening.ts';
-import { connectionsPossible } from './open-files.ts';
+import { connectionCapacity } from './open-files.ts';
 import { HttpClientInfo } from './client-info.ts';
 import { Origins } from './origins.ts';
 import type { AddressInfo } from 'node:net';
 import type { FastifyInstance, RouteShorthandOptions, onRequestHookHandler } from 'fastify';
 
-/** How often a closing gateway closes the connections that have become idle. */
-const drainLookMs = 20;
+/** How often idle connections are closed during shutdown. */
+const drainPollMs = 20;
 
-/** Connections that may wait to be taken. With Node's 511, the next ones try again only after a second. Linux allows no more than this by default. */
+/** The listen backlog, set to Linux's default maximum. With Node's default of 511, excess connections retry only after a second. */
 const backlog = 4_096;
 
 export interface Readiness {
   readonly ready: boolean;
-  /** For people. Everybody may read it: nothing personal, and no address of a database. `problems`: sentences that say why it is not ready. */
+  /**
+   * Human-readable and public, so it must not contain personal data or database addresses. `problems` explains why the node is not ready.
+   */
   readonly details: Readonly<Record<string, unknown>> & { readonly problems?: readonly string[] };
 }
 
 export type Routes = (
   app: FastifyInstance,
   gateway: {
-    /** Lets a request wait its turn, or refuses it when too many do. */
+    /** The admission control hook, which queues or rejects requests under overload. */
     readonly admit: onRequestHookHandler;
     readonly clientInfoOf: (request: ClientRequest) => ClientInfo;
     readonly ready: () => Promise<Readiness>;
@@ -42,29 +44,29 @@ export type Routes = (
 
 export interface GatewayOptions {
   readonly schema: GraphQLSchema;
-  /** Does so much wait for the database already that new requests had better wait? */
+  /** Whether the database queue is long enough that new requests should wait. */
   readonly isDatabaseBusy?: () => boolean;
-  /** May a balancer send requests? */
+  /** Reports whether a load balancer should send traffic. */
   readonly ready: () => Promise<Readiness>;
-  /** Takes WebSockets on the server. It is closed first, since its connections would hold the server open. */
+  /** Attaches the WebSocket server. It is closed first, because its connections would keep the HTTP server open. */
   readonly attach?: (server: Server) => { close(): Promise<void> };
-  /** What the application serves beside GraphQL. Routes with `config: { slowBody: true }` may take `limits.uploadTimeoutMs` for their bodies. */
+  /** The application's non-GraphQL routes. Routes with `config: { slowBody: true }` get `limits.uploadTimeoutMs` to receive their body. */
   readonly routes?: Routes | undefined;
-  /** Proxies whose X-Forwarded-For is believed; by default none. */
+  /** Proxies whose X-Forwarded-For header is trusted. Defaults to none. */
   readonly trustedProxies?: TrustedProxies;
-  /** Pages of other origins that may read answers; by default none. */
+  /** Origins allowed by CORS. Defaults to none. */
   readonly origins?: Origins;
   /** How long an idle connection stays open. */
   readonly keepAliveMs?: number;
-  /** How long a gateway that closes goes on while `/readyz` already says 503: balancers learn of it late. */
+  /** How long to keep serving after `/readyz` starts returning 503, so that load balancers have time to notice. */
   readonly stopDelayMs?: number;
 }
 
-/** HTTP: GraphQL and other ways to ask, the pages, health and metrics. */
+/** The HTTP server for GraphQL, application routes, health checks and metrics. */
 export interface Gateway {
-  /** @throws {ListenFailed} when the port is taken or the host is not ours. Port 0: any that is free. */
+  /** Port 0 picks a free port. @throws {ListenFailed} if the port is in use or the host is not local. */
   listen(at: { host: string; port: number }): Promise<{ readonly url: string; readonly port: number }>;
-  /** After `stopDelayMs` it takes no new connections, and lets running requests finish, at most `limits.drainMs`. */
+  /** Waits `stopDelayMs`, stops accepting connections, then gives in-flight requests up to `limits.drainMs` to finish. */
   close(): Promise<void>;
 }
 
@@ -78,20 +80,24 @@ export async function createGateway(services: GatewayServices, options: GatewayO
     connectionTimeout: limits.connectionSilentMs,
     keepAliveTimeout: options.keepAliveMs ?? limits.keepAliveTimeoutMs,
     forceCloseConnections: 'idle',
-    // Requests that still come over open connections are answered. Fastify's own 503 would be no answer of GraphQL.
+    // Keep serving requests on open connections. Fastify's own 503 is not a valid GraphQL response.
     return503OnClosing: false,
     http: { headersTimeout: limits.headersTimeoutMs, connectionsCheckingInterval: timeoutsCheckMs },
-    // A path that cannot be decoded reaches no route and no hook.
+    // An undecodable path bypasses all routes and hooks.
     frameworkErrors: (_, request, reply) =>
-      void sendFault(reply.headers(origins.headersFor(request.raw)), 400, maskError(badUserInput('This request cannot be understood.'))),
+      void sendGraphqlError(
+        reply.headers(origins.headersFor(request.raw)),
+        400,
+        maskError(badUserInput('This request cannot be understood.')),
+      ),
   });
   const admit = guardRequests(app, services, { ...options, origins });
   await addGraphqlRoute(app, services, { ...options, admit });
   let stopping = false;
   const ready = async (): Promise<Readiness> => (stopping ? { ready: false, details: { stopping } } : options.ready());
-  addOperatingRoutes(app, services, ready);
-  const asking = { trustedProxies: options.trustedProxies, publicUrl: services.publicUrl };
-  await options.routes?.(app, { admit, ready, clientInfoOf: (request) => new HttpClientInfo(request, asking) });
+  addMonitoringRoutes(app, services, ready);
+  const clientInfoOptions = { trustedProxies: options.trustedProxies, publicUrl: services.publicUrl };
+  await options.routes?.(app, { admit, ready, clientInfoOf: (request) => new HttpClientInfo(request, clientInfoOptions) });
   await app.ready();
   limitConnections(app.server, services.siblings);
   const attached = options.attach?.(app.server);
@@ -103,9 +109,9 @@ export async function createGateway(services: GatewayServices, options: GatewayO
       } catch (cause) {
         throw listenFailure(host, port, cause);
       }
-      const { port: taken } = app.server.address() as AddressInfo;
-      const shown = host === '0.0.0.0' || host === '::' ? 'localhost' : host;
-      return { url: `http://${shown.includes(':') ? `[${shown}]` : shown}:${taken}`, port: taken };
+      const { port: boundPort } = app.server.address() as AddressInfo;
+      const displayHost = host === '0.0.0.0' || host === '::' ? 'localhost' : host;
+      return { url: `http://${displayHost.includes(':') ? `[${displayHost}]` : displayHost}:${boundPort}`, port: boundPort };
     },
     async close() {
       stopping = true;
@@ -121,35 +127,35 @@ export async function createGateway(services: GatewayServices, options: GatewayO
 }
 
 function limitConnections(server: Server, siblings: Siblings | undefined): void {
-  const max = Math.min(connectionsPossible(), shareOf(limits.connectionsMax, siblings));
+  const max = Math.min(connectionCapacity(), shareOf(limits.connectionsMax, siblings));
   if (siblings === undefined) server.maxConnections = max;
-  // With `maxConnections`, Node would pass a connection round among full gateways for ever.
+  // With `maxConnections`, Node would pass a connection between full gateway processes forever.
   else server.on('connection', (socket) => server.getConnections((_, open) => open > max && socket.destroy()));
 }
 
-/** A connection that was busy when the server closed would otherwise stay open for its keep-alive time. */
+/** Closes connections as they become idle. Otherwise, those that were busy at shutdown would stay open until their keep-alive timeout. */
 async function drain(server: Server, clock: Clock, drained: AbortSignal): Promise<void> {
   const deadline = clock.monotonicMs() + limits.drainMs;
   while (!drained.aborted && clock.monotonicMs() < deadline) {
     server.closeIdleConnections();
-    await clock.sleep(drainLookMs, drained);
+    await clock.sleep(drainPollMs, drained);
   }
   if (!drained.aborted) server.closeAllConnections();
 }
 
-/** Proxies hide the pages for operators by their paths as they are sent. So another spelling, such as `/%6detrics`, must not find them. */
-const asWritten: RouteShorthandOptions = {
+/** Proxies block the monitoring endpoints by raw path, so encoded variants such as `/%6detrics` must not match. */
+const exactPathOnly: RouteShorthandOptions = {
   onRequest(request, reply, done) {
     if (request.raw.url?.split('?')[0] === request.routeOptions.url) done();
     else reply.callNotFound();
   },
 };
 
-function addOperatingRoutes(app: FastifyInstance, { metrics }: GatewayServices, ready: GatewayOptions['ready']): void {
-  app.get('/healthz', asWritten, () => ({ status: 'ok' }));
-  app.get('/readyz', asWritten, async (_, reply) => {
+function addMonitoringRoutes(app: FastifyInstance, { metrics }: GatewayServices, ready: GatewayOptions['ready']): void {
+  app.get('/healthz', exactPathOnly, () => ({ status: 'ok' }));
+  app.get('/readyz', exactPathOnly, async (_, reply) => {
     const readiness = await ready();
     return reply.code(readiness.ready ? 200 : 503).send({ status: readiness.ready ? 'ready' : 'not ready', ...readiness.details });
   });
-  app.get('/metrics', asWritten, async (_, reply) => reply.header('content-type', metrics.contentType).send(await metrics.text()));
+  app.get('/metrics', exactPathOnly, async (_, reply) => reply.header('content-type', metrics.contentType).send(await metrics.text()));
 }

@@ -2,62 +2,65 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { apiError } from '../errors.ts';
 import { limits } from '../../config/limits.ts';
 
-// What one subscriber is pushed, in order. A stream is in one of three states:
+// The ordered stream of events for one subscriber. It has three states:
 //
-// Idle: nothing waits. An item goes straight to the sink, without a promise.
-// Pumping: the client or the database needs time. Items wait in line, and a loop hands them over one by one.
-// Ended: by the subscriber, or by an error that the subscriber is told.
+// Idle: the queue is empty, and items go to the sink synchronously.
+// Pumping: the client or the database is slow. Items are queued, and a loop delivers them one at a time.
+// Ended: the subscriber unsubscribed, or was sent an error.
 //
-// A slow client may fall 1,000 items behind. If our own database is slow, 10,000: that is not the client's fault.
+// A slow client may fall 1,000 items behind. If the database is the bottleneck, the limit is 10,000.
 
-/** What subscribers are pushed, and the root value of the execution that makes the message. All subscribers get the same object. */
-export interface Pushed {
-  /** False while its fields have not been read. */
+/** A subscription event, used as the root value of its GraphQL execution. All subscribers share the same object. */
+export interface LiveItem {
+  /** False until its fields have been loaded. */
   readonly loaded: boolean;
-  /** True for what was deleted before it could be delivered. */
+  /** True if it was deleted before delivery. */
   readonly gone: boolean;
 }
 
-/** Where the items of a stream go, such as a WebSocket. */
+/** The destination of a stream, such as a WebSocket. */
 export interface Sink<Item> {
-  /** Undefined when the receiver has room; otherwise resolves when it may have. Asked before each item, since only what waits here can be taken back. */
-  room(): Promise<void> | undefined;
   /**
-   * Hands an item over. A promise when that takes longer: nothing else is delivered before it has resolved. `isWanted` tells whether the subscriber should
-   * still have it by then.
+   * Backpressure: returns undefined if the receiver is writable, or else a promise that resolves when it may be. Checked before each item,
+   * because only items still in our queue can be dropped.
+   */
+  whenWritable(): Promise<void> | undefined;
+  /**
+   * Delivers an item. If it returns a promise, the next item waits for it. An asynchronous delivery must check `isWanted` just before
+   * writing.
    */
   deliver(item: Item, isWanted: () => boolean): Promise<void> | undefined;
-  /** The last call. `error`: what ended the stream, if anything went wrong. */
+  /** Called last, with the error if the stream failed. */
   ended(error?: Error): void;
 }
 
-/** For items whose fields had not been read when they were pushed. */
-interface Late<Item> {
+/** Hooks that run at delivery time. `load` fetches the fields of items that were pushed without them. */
+interface DeliveryHooks<Item> {
   load?(items: readonly Item[]): Promise<void>;
-  /** Asked of every item, right before it is delivered. */
+  /** Checked for every item just before delivery. */
   hides?(item: Item): boolean | undefined;
 }
 
-export class LiveStream<Item extends Pushed> implements AsyncIterable<Item> {
+export class LiveStream<Item extends LiveItem> implements AsyncIterable<Item> {
   readonly #onEnd: () => void;
-  readonly #late: Late<Item>;
+  readonly #hooks: DeliveryHooks<Item>;
   #sink: Sink<Item> | undefined;
-  #line: Item[] = [];
-  /** Items in line that the subscriber had missed. They do not count against the bound, since their number has one of its own. */
-  #missedInLine = 0;
+  #queue: Item[] = [];
+  /** The number of queued catch-up items. They have their own limit, so they do not count toward the queue limit. */
+  #missedInQueue = 0;
   #pumping = false;
-  /** The line waits for the client, not for the database. */
+  /** True while the queue is blocked by the client rather than the database. */
   #clientIsFull = false;
-  /** Taken out of the line, and not handed over yet; undefined also when it shows no more. */
+  /** The item that has been dequeued but not yet delivered. Cleared if it is dropped. */
   #next: Item | undefined;
   #ended = false;
-  /** What ended it, for a sink that is attached later. */
+  /** Saved for a sink that attaches after the stream has failed. */
   #failure: Error | undefined;
 
   /** `onEnd` is called once, however the stream ends. */
-  constructor({ onEnd, ...late }: { onEnd: () => void } & Late<Item>) {
+  constructor({ onEnd, ...hooks }: { onEnd: () => void } & DeliveryHooks<Item>) {
     this.#onEnd = onEnd;
-    this.#late = late;
+    this.#hooks = hooks;
   }
 
   get ended(): boolean {
@@ -67,16 +70,16 @@ export class LiveStream<Item extends Pushed> implements AsyncIterable<Item> {
   /** Everything that has not been delivered yet. */
   *waiting(): Iterable<Item> {
     if (this.#next !== undefined) yield this.#next;
-    yield* this.#line;
+    yield* this.#queue;
   }
 
-  /** Takes out what waits and should not come any more. */
+  /** Removes matching items that have not been delivered yet. */
   drop(isUnwanted: (item: Item) => boolean): void {
     if (this.#next !== undefined && isUnwanted(this.#next)) this.#next = undefined;
-    if (this.#line.length === 0) return;
+    if (this.#queue.length === 0) return;
     const stays = (item: Item) => !isUnwanted(item);
-    this.#missedInLine = this.#line.slice(0, this.#missedInLine).filter(stays).length;
-    this.#line = this.#line.filter(stays);
+    this.#missedInQueue = this.#queue.slice(0, this.#missedInQueue).filter(stays).length;
+    this.#queue = this.#queue.filter(stays);
   }
 
   attach(sink: Sink<Item>): void {
@@ -87,18 +90,18 @@ export class LiveStream<Item extends Pushed> implements AsyncIterable<Item> {
 
   /** Called at most once, before the first push. */
   begin(missed: readonly Item[]): void {
-    this.#line = [...missed];
-    this.#missedInLine = missed.length;
+    this.#queue = [...missed];
+    this.#missedInQueue = missed.length;
     this.#startPump();
   }
 
   push(item: Item): void {
     if (this.#ended) return;
     const isIdle = this.#sink !== undefined && !this.#pumping;
-    if (isIdle && item.loaded && this.#sink!.room() === undefined) return this.#deliverAtOnce(this.#sink!, item);
+    if (isIdle && item.loaded && this.#sink!.whenWritable() === undefined) return this.#deliverNow(this.#sink!, item);
     const max = this.#clientIsFull ? limits.subscriberBufferEntriesMax : limits.subscriberExecutionsWaitingMax;
-    if (this.#line.length - this.#missedInLine >= max) return this.fail(apiError('CONSUMER_TOO_SLOW'));
-    this.#line.push(item);
+    if (this.#queue.length - this.#missedInQueue >= max) return this.fail(apiError('CONSUMER_TOO_SLOW'));
+    this.#queue.push(item);
     this.#startPump();
   }
 
@@ -110,23 +113,23 @@ export class LiveStream<Item extends Pushed> implements AsyncIterable<Item> {
     this.#finish(error);
   }
 
-  /** GraphQL accepts nothing else as the source of a subscription. Nobody iterates: a sink is attached. */
+  /** graphql-js requires a subscription source to be an async iterable. Consumers attach a sink instead of iterating. */
   [Symbol.asyncIterator](): never {
-    throw new Error('attach a sink');
+    throw new Error('a LiveStream cannot be iterated; attach a sink instead');
   }
 
   #finish(error?: Error): void {
     if (this.#ended) return;
     this.#ended = true;
     this.#failure = error;
-    this.#line = [];
+    this.#queue = [];
     this.#onEnd();
     this.#sink?.ended(error);
   }
 
-  /** An error of one subscriber ends its own stream alone. */
-  #deliverAtOnce(sink: Sink<Item>, item: Item): void {
-    if (item.gone || this.#late.hides?.(item)) return;
+  /** An error ends only this subscriber's stream. */
+  #deliverNow(sink: Sink<Item>, item: Item): void {
+    if (item.gone || this.#hooks.hides?.(item)) return;
     try {
       this.#next = item;
       const delivering = sink.deliver(item, this.#isNextWanted);
@@ -138,21 +141,21 @@ export class LiveStream<Item extends Pushed> implements AsyncIterable<Item> {
   }
 
   #startPump(): void {
-    if (this.#sink !== undefined && !this.#pumping && !this.#ended && this.#line.length > 0) void this.#pump();
+    if (this.#sink !== undefined && !this.#pumping && !this.#ended && this.#queue.length > 0) void this.#pump();
   }
 
   async #pump(first?: Promise<void>): Promise<void> {
     this.#pumping = true;
     try {
       await first;
-      for (let delivered = 1; this.#line.length > 0; delivered += 1) {
-        await this.#waitForRoom();
+      for (let delivered = 1; this.#queue.length > 0; delivered += 1) {
+        await this.#waitUntilWritable();
         const item = this.#takeNext();
         if (item === undefined) break;
-        if (!item.loaded) await this.#loadLine();
-        if (this.#isNextWanted() && !this.#late.hides?.(item)) await this.#sink?.deliver(item, this.#isNextWanted);
+        if (!item.loaded) await this.#loadQueue();
+        if (this.#isNextWanted() && !this.#hooks.hides?.(item)) await this.#sink?.deliver(item, this.#isNextWanted);
         this.#next = undefined;
-        // A thousand executions in a row would keep all others waiting.
+        // Yield to the event loop, so that a long queue does not starve other clients.
         if (delivered % 32 === 0) await nextTurn();
       }
     } catch (error) {
@@ -164,21 +167,21 @@ export class LiveStream<Item extends Pushed> implements AsyncIterable<Item> {
   }
 
   #takeNext(): Item | undefined {
-    if (this.#missedInLine > 0) this.#missedInLine -= 1;
-    return (this.#next = this.#line.shift());
+    if (this.#missedInQueue > 0) this.#missedInQueue -= 1;
+    return (this.#next = this.#queue.shift());
   }
 
-  /** Reads the fields of this item, and of all behind it that have none, in one go. */
-  async #loadLine(): Promise<void> {
-    await this.#late.load?.([...this.waiting()].filter(({ loaded }) => !loaded));
+  /** Loads all undelivered items in one batch. */
+  async #loadQueue(): Promise<void> {
+    await this.#hooks.load?.([...this.waiting()].filter(({ loaded }) => !loaded));
   }
 
   readonly #isNextWanted = (): boolean => !this.#ended && this.#next !== undefined && !this.#next.gone;
 
-  async #waitForRoom(): Promise<void> {
-    for (let room = this.#sink?.room(); room !== undefined && !this.#ended; room = this.#sink?.room()) {
+  async #waitUntilWritable(): Promise<void> {
+    for (let writable = this.#sink?.whenWritable(); writable !== undefined && !this.#ended; writable = this.#sink?.whenWritable()) {
       this.#clientIsFull = true;
-      await room;
+      await writable;
       this.#clientIsFull = false;
     }
   }

@@ -1,7 +1,7 @@
 import type { Metrics } from '../../platform/metrics.ts';
 import type { Meters } from '../../meters/meter-reports.ts';
 
-/** Counts pushes, and reports them as sums: a burst of thousands costs the metrics one call. */
+/** Counts delivered subscription events and reports them in batches, so that a burst of thousands costs one metrics call. */
 export class PushCounts {
   readonly #metrics: Metrics;
   readonly #meters: Pick<Meters, 'count'>;
@@ -12,7 +12,7 @@ export class PushCounts {
     this.#meters = meters;
   }
 
-  /** `field`: the field of the Subscription type. */
+  /** `field` is the root field of the subscription. */
   add(field: string): void {
     if (this.#counts.size === 0) queueMicrotask(() => this.#report());
     this.#counts.set(field, (this.#counts.get(field) ?? 0) + 1);
@@ -21,7 +21,7 @@ export class PushCounts {
   #report(): void {
     for (const [field, amount] of this.#counts) {
       this.#metrics.pushes.inc({ field }, amount);
-      // A sample of the throughput is no entry: an idle system must not seem to work because somebody watches it.
+      // Exclude throughput samples, or watching an idle system would make it look busy.
       if (field !== 'throughput') this.#meters.count('entriesPushed', amount);
     }
     this.#counts.clear();

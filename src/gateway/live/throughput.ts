@@ -4,7 +4,7 @@ import type { EventType } from '../../events/event-types.ts';
 import type { Metrics } from '../../platform/metrics.ts';
 import type { MeterCounts } from '../../meters/meter-reports.ts';
 import { LiveStream } from './live-stream.ts';
-import type { Pushed } from './live-stream.ts';
+import type { LiveItem } from './live-stream.ts';
 
 export interface ThroughputSample {
   /** The end of the window, milliseconds since the epoch. */
@@ -14,7 +14,7 @@ export interface ThroughputSample {
   readonly eventsPerSecond: number;
   readonly projectedPerSecond: number;
   readonly pushedPerSecond: number;
-  /** The types of events that there were any of. `peakPerSecond`: in the busiest slice of the window. */
+  /** Only event types that occurred in the window. `peakPerSecond` is the rate in its busiest slice. */
   readonly byType: readonly {
     readonly type: string;
     readonly amount: number;
@@ -23,24 +23,23 @@ export interface ThroughputSample {
   }[];
 }
 
-/** A sample as it is pushed. */
-export interface PushedSample extends Pushed {
+export interface SampleItem extends LiveItem {
   readonly throughput: ThroughputSample;
 }
 
-export type ThroughputStream = LiveStream<PushedSample>;
+export type ThroughputStream = LiveStream<SampleItem>;
 
 interface Sampler {
   readonly streams: Set<ThroughputStream>;
   readonly stop: AbortController;
 }
 
-/** The peak is the rate of the busiest slice: of a second, or of the whole window if that is shorter. */
+/** Peak rates are measured over slices of up to one second. */
 const sliceMsMax = 1_000;
 
 /**
- * Live figures of the whole system. Events are counted as they come from the log, without the bookkeeping of runs. Everything else is what the nodes
- * report. Subscribers of the same window share a timer; without subscribers there is none.
+ * Live cluster-wide throughput. Events are counted from the log, excluding RunStarted and RunEnded. The other figures come from node
+ * reports. Subscribers with the same interval share a timer, which stops when the last one leaves.
  */
 export class Throughput {
   readonly #clock: Clock;
@@ -74,7 +73,7 @@ export class Throughput {
     this.#pushed += report.entriesPushed;
   }
 
-  /** A stream of a sample every `everyMs` milliseconds. */
+  /** Opens a stream that emits a sample every `everyMs` milliseconds. */
   open(everyMs: number): ThroughputStream {
     const sampler = this.#samplers.get(everyMs) ?? this.#start(everyMs);
     const stream: ThroughputStream = new LiveStream({
@@ -92,7 +91,7 @@ export class Throughput {
     return stream;
   }
 
-  /** Ends all streams with an error, and later ones at once: there is nothing more to count. */
+  /** Fails all current and future streams. Used when no more events can be counted. */
   fail(error: Error): void {
     this.#failure = error;
     for (const stream of this.#streams()) stream.fail(error);
@@ -121,13 +120,13 @@ export class Throughput {
     while (!signal.aborted) {
       const window = new ThroughputWindow(this.#totals());
       for (let slice = 0; slice < slices; slice += 1) {
-        // A busy process is late. It skips what it has missed, and no slice gets shorter than half of its time.
+        // If the timer fires late, skip the missed slices, and keep each slice at least half its normal length.
         due = Math.max(due, clock.monotonicMs() - sliceMs / 2) + sliceMs;
         await clock.sleep(Math.max(0, due - clock.monotonicMs()), signal);
         if (signal.aborted) return;
         window.endSlice(this.#totals());
       }
-      const pushed: PushedSample = { loaded: true, gone: false, throughput: window.sample(clock.now()) };
+      const pushed: SampleItem = { loaded: true, gone: false, throughput: window.sample(clock.now()) };
       for (const stream of streams) stream.push(pushed);
     }
   }
@@ -144,7 +143,7 @@ export class Throughput {
   }
 }
 
-/** What was counted up to a moment. */
+/** Cumulative counts at one point in time. */
 interface Totals {
   readonly monotonicMs: number;
   readonly commands: number;
@@ -154,7 +153,7 @@ interface Totals {
   readonly byType: ReadonlyMap<EventType, number>;
 }
 
-/** The time that one sample is about. It ends after some slices, of which the busiest gives the peaks. */
+/** The interval that one sample covers. It is divided into slices to find peak rates. */
 class ThroughputWindow {
   readonly #start: Totals;
   readonly #peaks = new Map<EventType, number>();

@@ -1,32 +1,32 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Clock } from '../../platform/clock.ts';
 
-/** How long a loop over many subscribers may run before other requests have a turn. */
+/** How long a loop over many subscribers may run before it yields. */
 const sliceMs = 10;
 
-/** Steps between two looks at the clock, which costs more than most steps. */
-const stepsPerLook = 64;
+/** Reading the clock costs more than most steps, so it is only checked periodically. */
+const stepsPerClockCheck = 64;
 
-/** Lets a long loop pause. */
+/** Lets a long loop yield to the event loop. */
 export class TimeSlice {
   readonly #clock: Clock;
-  #began: number;
+  #startedAt: number;
   #steps = 0;
 
   constructor(clock: Clock) {
     this.#clock = clock;
-    this.#began = clock.monotonicMs();
+    this.#startedAt = clock.monotonicMs();
   }
 
-  /** Call it after each step. When the time is up it returns a promise to wait for. */
+  /** Call after each step. Returns a promise to await once the time slice is used up. */
   step(): Promise<void> | undefined {
     this.#steps += 1;
-    if (this.#steps % stepsPerLook !== 0 || this.#clock.monotonicMs() - this.#began < sliceMs) return undefined;
+    if (this.#steps % stepsPerClockCheck !== 0 || this.#clock.monotonicMs() - this.#startedAt < sliceMs) return undefined;
     return this.#pause();
   }
 
   async #pause(): Promise<void> {
     await nextTurn();
-    this.#began = this.#clock.monotonicMs();
+    this.#startedAt = this.#clock.monotonicMs();
   }
 }

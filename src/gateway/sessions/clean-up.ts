@@ -4,17 +4,17 @@ import type { Database } from '../../projections/postgres/database.ts';
 import { deleteOldAttempts } from '../attempts/attempt-limits-postgres.ts';
 import { createSessionTable } from './session-table.ts';
 
-/** How often expired sessions and old attempts to log in are deleted. */
+/** How often expired sessions and old login attempts are deleted. */
 const cleanUpEveryMs = 10 * 60_000;
 
 /**
- * How long an expired session is kept. A clock that is wrong is put right sooner or later: until then it must not delete what is still good. So a gateway
- * that starts with a clock a month ahead ends nothing for good.
+ * Expired sessions are retained so that a gateway whose clock is up to a month fast does not delete valid ones. They work again once the
+ * clock is corrected.
  */
-const expiredSessionsKeptMs = 35 * 24 * 3_600_000;
+const expiredSessionRetentionMs = 35 * 24 * 3_600_000;
 
-/** By then the read models know all that the log said of a session when it was opened. */
-const placedAfterMs = 60_000;
+/** After this delay, the read models contain every event that preceded a session's creation. */
+const backfillDelayMs = 60_000;
 
 export function startCleanUp({ database, clock, logger }: { database: Database; clock: Clock; logger: Logger }): { stop(): Promise<void> } {
   const stopping = new AbortController();
@@ -23,13 +23,13 @@ export function startCleanUp({ database, clock, logger }: { database: Database; 
   async function run(): Promise<void> {
     while (!stopping.signal.aborted) {
       try {
-        await sessions.placeOld(clock.now() - placedAfterMs);
-        await sessions.deleteExpired(clock.now() - expiredSessionsKeptMs);
+        await sessions.backfillPositions(clock.now() - backfillDelayMs);
+        await sessions.deleteExpired(clock.now() - expiredSessionRetentionMs);
         await deleteOldAttempts(database, clock.now());
       } catch (cause) {
         logger.warn(
           { error: cause instanceof Error ? cause.message : String(cause) },
-          'expired sessions and old attempts to log in could not be deleted',
+          'could not delete expired sessions and old login attempts',
         );
       }
       await clock.sleep(cleanUpEveryMs, stopping.signal);

@@ -1,4 +1,4 @@
-// What a `User-Agent` says, in few words: "Firefox on Windows". Browsers name each other in theirs, so the order matters.
+// Summarizes a `User-Agent`, such as "Firefox on Windows". Order matters, because browsers include each other's names.
 
 const programs: readonly (readonly [pattern: RegExp, name: string])[] = [
   [/\bEdg(?:e|A|iOS)?\//, 'Edge'],
@@ -11,7 +11,7 @@ const programs: readonly (readonly [pattern: RegExp, name: string])[] = [
   [/(?:Chrome|CriOS|Chromium)\//, 'Chrome'],
   [/\b(?:Macintosh|iPhone|iPad)\b.*\bSafari\//, 'Safari'],
   [/PowerShell\//, 'PowerShell'],
-  // Small browsers, and apps that show web pages.
+  // Less common browsers and in-app web views.
   [/^Mozilla\//, 'Browser'],
 ];
 const systems: typeof programs = [
@@ -24,7 +24,7 @@ const systems: typeof programs = [
   [/\bLinux\b/, 'Linux'],
 ];
 
-/** Null for a client that says nothing of itself. Of a program that is no browser: its name. */
+/** Returns null if the header is missing or unrecognizable. Non-browser clients are described by their product name. */
 export function deviceOf(userAgent: string | undefined): string | null {
   if (userAgent === undefined) return null;
   const nameIn = (list: typeof programs) => list.find(([pattern]) => pattern.test(userAgent))?.[1];

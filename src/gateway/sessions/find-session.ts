@@ -1,12 +1,13 @@
 import type { Sessions, SignedIn } from './sessions.ts';
 import { apiError } from '../errors.ts';
 
-/** Longer than every token that we make. A longer one need not be hashed. */
+/** The length limit exceeds every token that we issue, and avoids hashing oversized input. */
 const bearerPattern = /^bearer +([\x21-\x7e]{1,200}) *$/i;
 
 /**
- * The session that an `Authorization` header opens; null without a header. @throws UNAUTHENTICATED for a token that opens none: an answer as if nobody
- * had signed in would hide from a client that its session has ended. @throws FORBIDDEN for the token of an app.
+ * Returns the session for an `Authorization` header, or null if there is no header.
+ * @throws UNAUTHENTICATED for an invalid token. Treating it as anonymous would hide from the client that its session has ended.
+ * @throws FORBIDDEN for an OAuth app token.
  */
 export async function findSession(sessions: Sessions, authorization: string | undefined | null): Promise<SignedIn | null> {
   const session = await findScopedSession(sessions, authorization);
@@ -14,7 +15,7 @@ export async function findSession(sessions: Sessions, authorization: string | un
   return session;
 }
 
-/** The same for callers that hold an app to its scopes. */
+/** Like `findSession`, but also accepts app tokens. The caller must enforce their scopes. */
 export async function findScopedSession(sessions: Sessions, authorization: string | undefined | null): Promise<SignedIn | null> {
   if (authorization === undefined || authorization === null || authorization === '') return null;
   const token = bearerPattern.exec(authorization)?.[1];

@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto';
 import { limits } from '../../config/limits.ts';
 import type { Database, Session } from '../../projections/postgres/database.ts';
 
-// What operators decide about log-ins and registration, for all gateways of a system.
+// Cluster-wide operator controls for registration and login lockouts.
 //
-// A closed registration is a row among the counters of log-ins, in a window that never ends. A table of its own would be a new migration, and nodes of
-// the released version could not start on the database again: an upgrade node by node would not work.
+// Closed registration is stored as a row in the login attempts table, with a window that never ends. A separate table would need a
+// migration, which would stop nodes of the released version from restarting and so break rolling upgrades.
 
 export const closedKey = createHash('sha256').update('registration closed').digest();
 
@@ -18,7 +18,7 @@ export async function isRegistrationOpen(database: Database): Promise<boolean> {
   return rows.length === 0;
 }
 
-/** `kind`: what the application makes of it. To older gateways all kinds are closed. */
+/** `kind` is an application-defined registration mode. Older gateways treat every kind as closed. */
 export async function closeRegistration(database: Session, kind = 0): Promise<void> {
   const text =
     'insert into starling.log_in_attempts (key, window_start, count) values ($1, $2, $3) on conflict (key) do update set count = $3';
@@ -30,13 +30,13 @@ export async function openRegistration(database: Session): Promise<void> {
 }
 
 /**
- * Forgets all attempts to log in and to register. Returns whether anybody may have been locked out: the rows do not say what they count, but with fewer
- * attempts nobody is.
+ * Clears all login and registration counters, and returns whether anyone may have been locked out. The keys are hashed, so this only checks
+ * whether any counter reached the per-handle limit.
  */
-export async function liftLocks(database: Database, now: number): Promise<boolean> {
-  const lifted = await database.query<{ counts: boolean }>({
+export async function clearLockouts(database: Database, now: number): Promise<boolean> {
+  const deleted = await database.query<{ counts: boolean }>({
     text: 'delete from starling.log_in_attempts where key <> $1 returning count >= $2 and window_start > $3 as counts',
     values: [closedKey, limits.logInAttemptsPerHandleMax, now - limits.logInWindowMs],
   });
-  return lifted.some(({ counts }) => counts);
+  return deleted.some(({ counts }) => counts);
 }

@@ -3,28 +3,28 @@ import { limits } from '../../config/limits.ts';
 import { Semaphore } from '../../platform/semaphore.ts';
 import { apiError, badUserInput, retryAfterMs } from '../errors.ts';
 
-/** Hashing of passwords: slow and hungry on purpose, so only a few at a time and a bounded queue. */
+/** Password hashing is deliberately slow and memory-hard, so it has limited concurrency and a bounded queue. */
 export interface Passwords {
-  /** @throws OVERLOADED when too many wait already. */
+  /** @throws OVERLOADED if the queue is full. */
   hash(password: string): Promise<string>;
   /**
-   * Does the password fit? `recorded`: the hash of the log, or null for a user who does not exist; that takes as long as any other wrong password.
-   * @throws OVERLOADED when too many wait already.
+   * Checks a password against its stored hash. Pass null for an unknown user, which takes as long as a wrong password.
+   * @throws OVERLOADED if the queue is full.
    */
-  verify(password: string, recorded: string | null): Promise<boolean>;
+  verify(password: string, storedHash: string | null): Promise<boolean>;
 }
 
-// Second choice of the OWASP Password Storage Cheat Sheet: 19 MiB, 2 passes, 1 lane; about 20 ms of one core.
-// 2 is argon2id: the package exports its names as a const enum, which a compiler that works file by file cannot see.
+// The second option in the OWASP Password Storage Cheat Sheet: 19 MiB, 2 iterations and parallelism 1, or about 20 ms of CPU time.
+// Algorithm 2 is argon2id. The package exports its name only as a const enum, which cannot be used with isolated modules.
 const parameters = { algorithm: 2, memoryCost: 19_456, timeCost: 2, parallelism: 1 } as const;
-const recognised = /^\$argon2id\$v=19\$[mtp=,0-9]{11,40}\$[A-Za-z0-9+/]{11,86}\$[A-Za-z0-9+/]{22,86}$/;
+const hashPattern = /^\$argon2id\$v=19\$[mtp=,0-9]{11,40}\$[A-Za-z0-9+/]{11,86}\$[A-Za-z0-9+/]{22,86}$/;
 
-/** For the command line, which hashes without a gateway. */
+/** Bypasses the queue. Exported for the CLI, which has no gateway. */
 export function hashPassword(password: string): Promise<string> {
-  return hash(normalise(password), parameters);
+  return hash(normalize(password), parameters);
 }
 
-/** Is a new password long enough? @throws BAD_USER_INPUT when it is too long. */
+/** Checks the minimum length of a new password. @throws BAD_USER_INPUT if it is too long. */
 export function isLongEnough(password: string): boolean {
   const length = [...password].length;
   if (length > limits.passwordLengthMax) throw badUserInput(`A password has at most ${limits.passwordLengthMax} characters.`);
@@ -33,8 +33,8 @@ export function isLongEnough(password: string): boolean {
 
 export function createPasswords(bounds: { readonly concurrent: number; readonly waitingMax: number } = defaultBounds): Passwords {
   const semaphore = new Semaphore(bounds.concurrent);
-  // Made at the first use. No password fits it: it takes the time that the hash of a user would.
-  let nobody: Promise<string> | undefined;
+  // Verified in place of a missing hash, so that timing does not reveal whether a user exists. It never grants access.
+  let dummyHash: Promise<string> | undefined;
 
   function run<T>(work: () => Promise<T>): Promise<T> {
     if (semaphore.size < bounds.concurrent + bounds.waitingMax) return semaphore.run(work);
@@ -43,19 +43,19 @@ export function createPasswords(bounds: { readonly concurrent: number; readonly 
 
   return {
     hash: async (password) => run(() => hashPassword(password)),
-    verify: async (password, recorded) =>
+    verify: async (password, storedHash) =>
       run(async () => {
-        nobody ??= hashPassword('the password of nobody');
-        const usable = recorded !== null && recognised.test(recorded);
-        const fits = await verify(usable ? recorded : await nobody, normalise(password));
-        return fits && usable;
+        dummyHash ??= hashPassword('the password of nobody');
+        const usable = storedHash !== null && hashPattern.test(storedHash);
+        const matches = await verify(usable ? storedHash : await dummyHash, normalize(password));
+        return matches && usable;
       }),
   };
 }
 
 const defaultBounds = { concurrent: limits.passwordHashesConcurrent, waitingMax: limits.passwordHashesWaitingMax };
 
-/** The same password typed on another keyboard may come as other code points. Source: NIST SP 800-63B, 5.1.1.2. */
-function normalise(password: string): string {
+/** Different keyboards can produce different code points for the same password. See NIST SP 800-63B, 5.1.1.2. */
+function normalize(password: string): string {
   return password.normalize('NFKC');
 }

@@ -2,22 +2,21 @@ import { LRUCache } from 'lru-cache';
 import type { FoundSession } from './session-table.ts';
 import type { UserId } from '../../events/ids.ts';
 
-/** Sessions that one gateway remembers as good. */
-const sessionsRememberedMax = 50_000;
+const cachedSessionsMax = 50_000;
 
-interface LookUp {
+interface Lookup {
   readonly found: Promise<FoundSession | null>;
-  /** The session ended while its row was on the way here. */
+  /** Set if the session may have ended while the query was in flight. */
   ended: boolean;
 }
 
-/** Good sessions of earlier requests, so that most requests cost no statement. */
+/** Caches valid sessions, so that most requests need no database query. */
 export class SessionCache {
   readonly #find: (sessionId: string) => Promise<FoundSession | null>;
-  readonly #sessions = new LRUCache<string, FoundSession>({ max: sessionsRememberedMax });
-  readonly #lookUps = new Map<string, LookUp>();
+  readonly #sessions = new LRUCache<string, FoundSession>({ max: cachedSessionsMax });
+  readonly #lookups = new Map<string, Lookup>();
 
-  /** `find`: reads the session from the database. */
+  /** `find` reads a session from the database. */
   constructor(find: (sessionId: string) => Promise<FoundSession | null>) {
     this.#find = find;
   }
@@ -30,44 +29,45 @@ export class SessionCache {
     return this.#sessions.get(sessionId);
   }
 
-  /** The session was used: remembers when, if it is remembered at all. */
-  use(session: FoundSession, usedAt: number): void {
+  /** Updates the last-used time, if the session is cached. */
+  touch(session: FoundSession, usedAt: number): void {
     if (this.#sessions.has(session.sessionId)) this.#sessions.set(session.sessionId, { ...session, usedAt });
   }
 
-  /** Reads the session and remembers it. Requests that come at the same time share one statement. */
+  /** Loads and caches a session. Concurrent calls share one query. */
   lookUp(sessionId: string): Promise<FoundSession | null> {
-    const running = this.#lookUps.get(sessionId);
+    const running = this.#lookups.get(sessionId);
     if (running && !running.ended) return running.found;
-    const lookUp: LookUp = { ended: false, found: this.#find(sessionId).then((session) => this.#remember(lookUp, session)) };
-    this.#lookUps.set(sessionId, lookUp);
+    const lookup: Lookup = { ended: false, found: this.#find(sessionId).then((session) => this.#store(lookup, session)) };
+    this.#lookups.set(sessionId, lookup);
     const done = () => {
-      if (this.#lookUps.get(sessionId) === lookUp) this.#lookUps.delete(sessionId);
+      if (this.#lookups.get(sessionId) === lookup) this.#lookups.delete(sessionId);
     };
-    lookUp.found.then(done, done);
-    return lookUp.found;
+    lookup.found.then(done, done);
+    return lookup.found;
   }
 
-  forget(sessionId: string): void {
+  evict(sessionId: string): void {
     this.#sessions.delete(sessionId);
-    const lookUp = this.#lookUps.get(sessionId);
-    if (lookUp) lookUp.ended = true;
+    const lookup = this.#lookups.get(sessionId);
+    if (lookup) lookup.ended = true;
   }
 
-  forgetUsers(users: ReadonlySet<UserId>): void {
+  evictUsers(users: ReadonlySet<UserId>): void {
     for (const [sessionId, { userId }] of this.#sessions.entries()) if (users.has(userId)) this.#sessions.delete(sessionId);
-    // Whose these are is not known yet.
-    for (const lookUp of this.#lookUps.values()) lookUp.ended = true;
+    // In-flight lookups could belong to any user.
+    for (const lookup of this.#lookups.values()) lookup.ended = true;
   }
 
   clear(): void {
     this.#sessions.clear();
-    for (const lookUp of this.#lookUps.values()) lookUp.ended = true;
+    for (const lookup of this.#lookups.values()) lookup.ended = true;
   }
 
-  #remember(lookUp: LookUp, session: FoundSession | null): FoundSession | null {
-    // A row that was read before the session ended may answer this one request, which is within the promised second. It must not be remembered.
-    if (session !== null && !lookUp.ended) this.#sessions.set(session.sessionId, session);
+  #store(lookup: Lookup, session: FoundSession | null): FoundSession | null {
+    // A row read just before the session ended may serve this request, which is within the one-second revocation guarantee. It must not be
+    // cached.
+    if (session !== null && !lookup.ended) this.#sessions.set(session.sessionId, session);
     return session;
   }
 }

@@ -2,28 +2,31 @@ import type { Clock } from '../../platform/clock.ts';
 import type { Logger } from '../../platform/logger.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { Random } from '../../platform/random.ts';
-import { newsChannel } from './session-table.ts';
+import { invalidationChannel } from './session-table.ts';
 
-// Tells each gateway which sessions have ended, with LISTEN and NOTIFY of PostgreSQL. It is in one of three states:
+// Notifies every gateway of ended sessions through PostgreSQL's LISTEN/NOTIFY. The listener has three states:
 //
-// Asleep: this gateway neither remembers nor watches a session.
-// Listening: it sends itself a heartbeat every 250 ms. PostgreSQL delivers notifications in the order of their commits, so a heartbeat that came back
-// proves that all earlier news have come too.
-// Interrupted: the connection broke, or heartbeats do not come back. News may have been missed, so remembered sessions count no more.
+// Idle: the gateway has no cached or watched sessions.
+// Listening: the gateway sends itself a heartbeat every 250 ms. PostgreSQL delivers notifications in commit order, so receiving a heartbeat
+// proves that all earlier notifications have arrived.
+// Interrupted: the connection failed or heartbeats timed out. Notifications may have been lost, so the session cache cannot be trusted.
 
-/** How often a gateway sends itself a heartbeat while it remembers sessions: three times within `newsAgeMaxMs`. */
+/** Three heartbeats fit within `stalenessMaxMs`. */
 export const sessionHeartbeatMs = 250;
 
-/** How old the last news may be while remembered sessions count. With what a look-up takes it stays below the promised second. */
-const newsAgeMaxMs = 900;
+/**
+ * The session cache is bypassed once the last received heartbeat is this old. That leaves time for a lookup within the one-second
+ * revocation guarantee.
+ */
+const stalenessMaxMs = 900;
 
-/** When a heartbeat has not come back for this long, the gateway listens on a new connection. */
+/** The listener reconnects if a heartbeat does not arrive within this time. */
 const heartbeatTimeoutMs = 5_000;
 
 export interface SessionInvalidations {
-  /** True when no session can have ended more than `newsAgeMaxMs` ago without this gateway knowing. */
+  /** True if this gateway knows of every session that ended more than `stalenessMaxMs` ago. */
   isFresh(): boolean;
-  /** News are needed now: begin, if asleep. */
+  /** Starts listening, if idle. */
   wake(): void;
   close(): Promise<void>;
 }
@@ -31,10 +34,10 @@ export interface SessionInvalidations {
 interface Listener {
   isNeeded(): boolean;
   ended(sessionId: string): void;
-  /** News may have been missed. */
+  /** Called when notifications may have been lost. */
   missed(): void;
   /** Called with each heartbeat. */
-  beat(): Promise<void>;
+  onHeartbeat(): Promise<void>;
 }
 
 export function startSessionInvalidations(
@@ -57,13 +60,17 @@ export function startSessionInvalidations(
         continue;
       }
       try {
-        if (heartbeats.areOverdue(clock.monotonicMs())) interrupted(new Error('heartbeats do not come back'));
+        if (heartbeats.areOverdue(clock.monotonicMs())) interrupted(new Error('heartbeat timed out'));
         stopListening ??= await listen();
         await sendHeartbeat();
-        await listener.beat();
+        await listener.onHeartbeat();
         failing = false;
       } catch (cause) {
-        if (!failing) logger.warn({ error: messageOf(cause) }, 'no news of ended sessions: every token is looked up until they come again');
+        if (!failing)
+          logger.warn(
+            { error: messageOf(cause) },
+            'cannot receive session invalidations; checking every token in the database until they resume',
+          );
         failing = true;
       }
       await clock.sleep(sessionHeartbeatMs, closing.signal);
@@ -72,29 +79,33 @@ export function startSessionInvalidations(
 
   async function listen(): Promise<() => Promise<void>> {
     let isLost = false;
-    const stop = await database.listen(newsChannel, hear, (cause) => {
+    const stop = await database.listen(invalidationChannel, onNotification, (cause) => {
       isLost = true;
       interrupted(cause);
     });
-    if (isLost) throw new Error('the connection that listens was lost at once');
-    // Sessions that were remembered before may have ended without news.
+    if (isLost) throw new Error('the LISTEN connection closed immediately');
+    // Cached sessions may have ended while nothing was listening.
     listener.missed();
     return stop;
   }
 
   async function sendHeartbeat(): Promise<void> {
     const number = heartbeats.sent(clock.monotonicMs());
-    await database.query({ name: 'session-beat', text: 'select pg_notify($1, $2)', values: [newsChannel, `beat ${self} ${number}`] });
+    await database.query({
+      name: 'session-beat',
+      text: 'select pg_notify($1, $2)',
+      values: [invalidationChannel, `beat ${self} ${number}`],
+    });
   }
 
-  function hear(payload: string): void {
-    const [kind, about, number] = payload.split(' ');
-    if (kind === 'ended' && about !== undefined) listener.ended(about);
-    if (kind === 'beat' && about === self) heartbeats.cameBack(Number(number));
+  function onNotification(payload: string): void {
+    const [kind, subject, number] = payload.split(' ');
+    if (kind === 'ended' && subject !== undefined) listener.ended(subject);
+    if (kind === 'beat' && subject === self) heartbeats.received(Number(number));
   }
 
   function interrupted(cause: unknown): void {
-    logger.warn({ error: messageOf(cause) }, 'news of ended sessions were interrupted');
+    logger.warn({ error: messageOf(cause) }, 'session invalidation listener disconnected');
     heartbeats.reset();
     stopListening?.().catch(() => undefined);
     stopListening = undefined;
@@ -102,7 +113,7 @@ export function startSessionInvalidations(
   }
 
   return {
-    isFresh: () => heartbeats.newsAgeMs(clock.monotonicMs()) < newsAgeMaxMs,
+    isFresh: () => heartbeats.stalenessMs(clock.monotonicMs()) < stalenessMaxMs,
     wake: () => wakeUp(),
     async close() {
       closing.abort();
@@ -113,27 +124,26 @@ export function startSessionInvalidations(
   };
 }
 
-/** When heartbeats were sent, and which have come back. */
 class Heartbeats {
   #count = 0;
   readonly #sentAt = new Map<number, number>();
-  /** When the newest heartbeat that has come back was sent: all earlier news are here. */
-  #newsAt = Number.NEGATIVE_INFINITY;
+  /** The send time of the latest received heartbeat. All earlier notifications have arrived. */
+  #confirmedAt = Number.NEGATIVE_INFINITY;
 
-  /** Returns the number of the heartbeat. */
+  /** Returns the heartbeat's sequence number. */
   sent(atMs: number): number {
     this.#count += 1;
     this.#sentAt.set(this.#count, atMs);
     return this.#count;
   }
 
-  cameBack(number: number): void {
-    this.#newsAt = this.#sentAt.get(number) ?? this.#newsAt;
+  received(number: number): void {
+    this.#confirmedAt = this.#sentAt.get(number) ?? this.#confirmedAt;
     for (const sent of this.#sentAt.keys()) if (sent <= number) this.#sentAt.delete(sent);
   }
 
-  newsAgeMs(nowMs: number): number {
-    return nowMs - this.#newsAt;
+  stalenessMs(nowMs: number): number {
+    return nowMs - this.#confirmedAt;
   }
 
   areOverdue(nowMs: number): boolean {
@@ -143,7 +153,7 @@ class Heartbeats {
 
   reset(): void {
     this.#sentAt.clear();
-    this.#newsAt = Number.NEGATIVE_INFINITY;
+    this.#confirmedAt = Number.NEGATIVE_INFINITY;
   }
 }
 

@@ -2,19 +2,19 @@ import type { UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import { placeText } from '../../events/position.ts';
 import type { Database } from '../../projections/postgres/database.ts';
-import type { AppGrant, Opening, OwnSession, SignedIn } from './sessions.ts';
+import type { AppGrant, SessionOptions, OwnSession, SignedIn } from './sessions.ts';
 
 export interface FoundSession extends SignedIn {
-  /** Milliseconds since the epoch, some time ago at the most. */
+  /** The approximate time of last use, in epoch milliseconds. */
   readonly usedAt: number;
 }
 
 type Columns = { token_hash: Buffer; app: AppGrant | null; used_at: string };
 
-/** The statements on the table `starling.sessions`. It holds hashes of tokens, which are the ids of sessions. */
+/** Queries on `starling.sessions`. The table stores only token hashes, which also serve as session ids. */
 export function createSessionTable(database: Database, isRevoked = 'false') {
   return {
-    async insert({ sessionId, userId, expiresAt }: SignedIn, createdAt: number, { place, device, app }: Opening): Promise<void> {
+    async insert({ sessionId, userId, expiresAt }: SignedIn, createdAt: number, { place, device, app }: SessionOptions): Promise<void> {
       await database.query({
         name: 'open-session',
         text: 'insert into starling.sessions (token_hash, user_id, created_at, expires_at, place, device, app) values ($1, $2, $3, $4, $5, $6, $7)',
@@ -22,7 +22,7 @@ export function createSessionTable(database: Database, isRevoked = 'false') {
       });
     },
 
-    /** In the order of the ids; null for each that has ended. */
+    /** Returns one result per id, in order, with null for ended sessions. */
     async find(sessionIds: readonly string[]): Promise<(FoundSession | null)[]> {
       const rows = await database.query<Columns & { user_id: UserId; expires_at: string; place: string | null }>({
         name: 'find-session',
@@ -39,7 +39,7 @@ export function createSessionTable(database: Database, isRevoked = 'false') {
       });
     },
 
-    async used(sessionId: string, at: number): Promise<void> {
+    async touch(sessionId: string, at: number): Promise<void> {
       await database.transaction({ synchronousCommit: false }, (session) =>
         session.query({
           name: 'use-session',
@@ -65,7 +65,7 @@ export function createSessionTable(database: Database, isRevoked = 'false') {
       }));
     },
 
-    /** Deletes the session and tells all gateways, in one statement. */
+    /** Deletes the session and notifies all gateways in one statement. */
     async end(sessionId: string): Promise<void> {
       const { channel, payload } = endedMessage(sessionId);
       await database.query({
@@ -75,27 +75,27 @@ export function createSessionTable(database: Database, isRevoked = 'false') {
       });
     },
 
-    /** Returns the ids of those that have ended. */
-    async endAll(userId: UserId, before: Position, keptId: string | undefined): Promise<readonly string[]> {
+    /** Returns the ids of the deleted sessions. */
+    async endAll(userId: UserId, before: Position, exceptId: string | undefined): Promise<readonly string[]> {
       return database.transaction({}, async (session) => {
         const ended = await session.query<{ token_hash: Buffer }>({
           name: 'end-sessions',
           text: `delete from starling.sessions where user_id = $1 and token_hash is distinct from $2 and coalesce(place, 0) < $3
             returning token_hash`,
-          values: [userId, keptId === undefined ? null : hashOf(keptId), placeText(before)],
+          values: [userId, exceptId === undefined ? null : hashOf(exceptId), placeText(before)],
         });
         const ids = ended.map((row) => row.token_hash.toString('base64url'));
-        const news = ids.map((id) => endedMessage(id));
+        const notifications = ids.map((id) => endedMessage(id));
         await session.query({
           name: 'tell-ended-sessions',
           text: 'select pg_notify(channel, payload) from unnest($1::text[], $2::text[]) as news (channel, payload)',
-          values: [news.map(({ channel }) => channel), news.map(({ payload }) => payload)],
+          values: [notifications.map(({ channel }) => channel), notifications.map(({ payload }) => payload)],
         });
         return ids;
       });
     },
 
-    /** Those of the sessions that have not ended. */
+    /** Returns the given sessions that have not ended. */
     async existing(sessionIds: readonly string[]): Promise<ReadonlySet<string>> {
       const rows = await database.query<{ token_hash: Buffer }>({
         name: 'check-sessions',
@@ -105,13 +105,16 @@ export function createSessionTable(database: Database, isRevoked = 'false') {
       return new Set(rows.map((row) => row.token_hash.toString('base64url')));
     },
 
-    /** `before`: milliseconds since the epoch. */
+    /** `before` is in epoch milliseconds. */
     async deleteExpired(before: number): Promise<void> {
       await database.query({ text: 'delete from starling.sessions where expires_at <= $1', values: [before] });
     },
 
-    /** Sessions that a node of the first version has opened are good up to now: only what the log says from here on ends them. */
-    async placeOld(before: number): Promise<void> {
+    /**
+     * Assigns the current log position to sessions created by the first release, which recorded none. Only later events can then revoke
+     * them.
+     */
+    async backfillPositions(before: number): Promise<void> {
       await database.query({
         text: 'update starling.sessions set place = (select max(place) from starling.checkpoints) where place is null and created_at < $1',
         values: [before],
@@ -124,9 +127,8 @@ function hashOf(sessionId: string): Buffer {
   return Buffer.from(sessionId, 'base64url');
 }
 
-export const newsChannel = 'starling_sessions';
+export const invalidationChannel = 'starling_sessions';
 
-/** What to notify in the statement that ends a session. */
 function endedMessage(sessionId: string): { readonly channel: string; readonly payload: string } {
-  return { channel: newsChannel, payload: `ended ${sessionId}` };
+  return { channel: invalidationChannel, payload: `ended ${sessionId}` };
 }

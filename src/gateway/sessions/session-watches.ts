@@ -5,7 +5,7 @@ interface Watch {
   readonly onEnd: () => void;
 }
 
-/** Calls back when a session ends: open subscriptions must close then. */
+/** Runs callbacks when a session ends, so that its subscriptions can be closed. */
 export class SessionWatches {
   readonly #watches = new Map<string, Set<Watch>>();
 
@@ -17,7 +17,7 @@ export class SessionWatches {
     return [...this.#watches.keys()];
   }
 
-  /** The function that it returns stops the watch. */
+  /** Returns a function that removes the watch. */
   add(session: SignedIn, onEnd: () => void): () => void {
     const { sessionId } = session;
     const watch = { session, onEnd };

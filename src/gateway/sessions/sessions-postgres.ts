@@ -10,93 +10,93 @@ import { createSessionTable } from './session-table.ts';
 import type { FoundSession } from './session-table.ts';
 import { SessionWatches } from './session-watches.ts';
 import type { Sessions } from './sessions.ts';
-import { alone } from '../siblings.ts';
+import { noSiblings } from '../siblings.ts';
 import type { Siblings } from '../siblings.ts';
 import { SessionCache } from './session-cache.ts';
 import { startSessionInvalidations } from './session-invalidations.ts';
 
-/** How long good sessions are remembered after the last request that used any. */
-const sessionsRememberedMs = 60_000;
+/** The cache is cleared after this long without an authenticated request. */
+const cacheIdleMs = 60_000;
 
-/** How exactly a user is told when a session was last used. More would cost a statement more often. */
+/** The precision of a session's last-used time. Higher precision would need more writes. */
 const lastUsedResolutionMs = 3_600_000;
 
-/** Those of apps begin with `sa_`. So gateways of earlier versions, which know no scopes, refuse them. */
+/** App tokens start with `sa_`, so older gateways, which do not enforce scopes, reject them. */
 const tokenPattern = /^s[ta]_[A-Za-z0-9_-]{43}$/;
 
 const never = Number.MAX_SAFE_INTEGER;
 
-/** Sessions in PostgreSQL. A gateway remembers good ones for as long as it surely hears of every session that ends. */
+/** Stores sessions in PostgreSQL. A gateway uses its cache only while it is certain to receive every invalidation. */
 export function createPostgresSessions(ports: {
   database: Database;
   clock: Clock;
   random: Random;
   logger: Logger;
-  /** SQL of a boolean over a row of `starling.sessions`: has the log ended it? */
+  /** An SQL condition on a `starling.sessions` row that is true if an event has revoked the session. */
   isRevoked?: string | undefined;
   siblings?: Siblings;
 }): Sessions & { close(): Promise<void> } {
-  const { clock, random, siblings = alone } = ports;
+  const { clock, random, siblings = noSiblings } = ports;
   const table = createSessionTable(ports.database, ports.isRevoked);
-  // While news are late, each request needs a look-up. That is when the process has too little CPU, so those that were read together share a statement.
-  const lookUps = new DataLoader(table.find, { cache: false, batchScheduleFn: (send) => void setImmediate(send) });
-  const cache = new SessionCache((sessionId) => lookUps.load(sessionId));
+  // While invalidations lag, every request needs a lookup. That happens when the process is short of CPU, so lookups are batched.
+  const lookups = new DataLoader(table.find, { cache: false, batchScheduleFn: (send) => void setImmediate(send) });
+  const cache = new SessionCache((sessionId) => lookups.load(sessionId));
   const watches = new SessionWatches();
-  /** A watched session may have ended without our hearing of it. */
-  let unsure = false;
+  /** Set when a watched session may have ended without a notification. */
+  let needsRecheck = false;
   let lastUsedMs = clock.monotonicMs();
 
-  const news = startSessionInvalidations(ports, {
+  const invalidations = startSessionInvalidations(ports, {
     isNeeded() {
-      if (cache.size > 0 && clock.monotonicMs() - lastUsedMs > sessionsRememberedMs) cache.clear();
+      if (cache.size > 0 && clock.monotonicMs() - lastUsedMs > cacheIdleMs) cache.clear();
       return cache.size > 0 || watches.size > 0;
     },
     ended,
     missed() {
       cache.clear();
-      unsure = true;
+      needsRecheck = true;
     },
-    async beat() {
+    async onHeartbeat() {
       watches.endExpired(clock.now());
-      if (unsure) await checkWatched();
+      if (needsRecheck) await checkWatched();
     },
   });
   const cleanUp = startCleanUp(ports);
-  // Within one node a log-out holds at once, also on the client's other connections.
-  const tellEnded = siblings.inEach('sessions ended', (sessionIds: readonly string[]) => sessionIds.forEach(ended));
+  // Within a node, a logout takes effect immediately, including on the client's other connections.
+  const broadcastEnded = siblings.inEach('sessions ended', (sessionIds: readonly string[]) => sessionIds.forEach(ended));
 
   function ended(sessionId: string): void {
-    cache.forget(sessionId);
+    cache.evict(sessionId);
     watches.ended(sessionId);
   }
 
-  /** Looks at all watched sessions in one statement. */
+  /** Rechecks all watched sessions in one query. */
   async function checkWatched(): Promise<void> {
-    unsure = false;
+    needsRecheck = false;
     const watched = watches.sessionIds();
     if (watched.length === 0) return;
     try {
       const existing = await table.existing(watched);
       for (const sessionId of watched) if (!existing.has(sessionId)) ended(sessionId);
     } catch (cause) {
-      unsure = true;
+      needsRecheck = true;
       throw cause;
     }
   }
 
-  /** Nobody waits for it, and nobody needs to hear that it failed: the next request tries again. */
-  function noteUse(session: FoundSession, now: number): void {
-    cache.use(session, now);
-    table.used(session.sessionId, now).catch(() => cache.use(session, session.usedAt));
+  /** Fire and forget. If the update fails, the next request retries it. */
+  function recordUse(session: FoundSession, now: number): void {
+    cache.touch(session, now);
+    table.touch(session.sessionId, now).catch(() => cache.touch(session, session.usedAt));
   }
 
   return {
-    async open(userId, opening = {}) {
-      const { app } = opening;
+    async open(userId, options = {}) {
+      const { app } = options;
       const token = `${app ? 'sa' : 'st'}_${Buffer.from(random.bytes(32)).toString('base64url')}`;
       const now = clock.now();
       const session = { userId, sessionId: sessionIdOf(token), expiresAt: app ? never : now + limits.sessionMs, app };
-      await table.insert(session, now, opening);
+      await table.insert(session, now, options);
       return { token, session };
     },
 
@@ -104,44 +104,44 @@ export function createPostgresSessions(ports: {
       if (!tokenPattern.test(token)) return null;
       const sessionId = sessionIdOf(token);
       lastUsedMs = clock.monotonicMs();
-      let session = (news.isFresh() && cache.get(sessionId)) || null;
+      let session = (invalidations.isFresh() && cache.get(sessionId)) || null;
       if (session === null) {
         session = await cache.lookUp(sessionId);
-        news.wake();
+        invalidations.wake();
       }
       const now = clock.now();
       if (session === null || session.expiresAt <= now) return null;
-      if (now - session.usedAt > lastUsedResolutionMs) noteUse(session, now);
+      if (now - session.usedAt > lastUsedResolutionMs) recordUse(session, now);
       return session;
     },
 
     list: (userId) => table.list(userId, clock.now()),
 
-    checkAgain(users) {
+    revalidate(users) {
       if (users === undefined) cache.clear();
-      else cache.forgetUsers(users);
-      if (watches.size > 0) unsure = true;
+      else cache.evictUsers(users);
+      if (watches.size > 0) needsRecheck = true;
     },
 
     async end(sessionId) {
       await table.end(sessionId);
-      await tellEnded([sessionId]);
+      await broadcastEnded([sessionId]);
     },
 
-    async endAll(userId, before, keptId) {
-      await tellEnded(await table.endAll(userId, before, keptId));
+    async endAll(userId, before, exceptId) {
+      await broadcastEnded(await table.endAll(userId, before, exceptId));
     },
 
     onEnd(session, callback) {
       const stop = watches.add(session, callback);
-      // It may have ended since it was found. The next heartbeat looks.
-      unsure = true;
-      news.wake();
+      // The session may have ended since it was looked up, so recheck it on the next heartbeat.
+      needsRecheck = true;
+      invalidations.wake();
       return stop;
     },
 
     async close() {
-      await Promise.all([news.close(), cleanUp.stop()]);
+      await Promise.all([invalidations.close(), cleanUp.stop()]);
     },
   };
 }

@@ -3,33 +3,32 @@ import type { Position } from '../../events/position.ts';
 
 export interface SignedIn {
   readonly userId: UserId;
-  /** SHA-256 of the token, base64url: names the session without being able to open it. */
+  /** The base64url SHA-256 hash of the token. It identifies the session but cannot be used to authenticate. */
   readonly sessionId: string;
   /** Milliseconds since the epoch. */
   readonly expiresAt: number;
-  /** The place of the log where it was opened, as far as that is known. */
+  /** The log position at which the session was created, if known. */
   readonly place?: string | undefined;
   readonly app?: AppGrant | undefined;
 }
 
-/** The app that holds a session, and what its user has allowed it. */
+/** The OAuth app that holds a session, and the scopes that the user granted. */
 export interface AppGrant {
   readonly id: string;
   readonly name: string;
   readonly scopes: readonly string[];
 }
 
-/** Where and how a session is opened. */
-export interface Opening {
-  /** A place of the log. What ended sessions after it ends this one too. */
+export interface SessionOptions {
+  /** A log position. Any revocation event after it also ends this session. */
   readonly place?: string;
-  /** In few words. */
+  /** A short description, such as "Firefox on Windows". */
   readonly device?: string | null;
-  /** Such a session lasts until it is ended: apps renew none. */
+  /** App sessions never expire, because apps do not refresh their tokens. */
   readonly app?: AppGrant | undefined;
 }
 
-/** A session as its user sees it. Times are milliseconds since the epoch. */
+/** An entry in a user's session list. Times are in epoch milliseconds. */
 export interface OwnSession {
   readonly sessionId: string;
   readonly device: string | null;
@@ -38,19 +37,27 @@ export interface OwnSession {
   readonly lastUsedAt: number;
 }
 
-/** Opaque random tokens, stored hashed in a table outside of the swapped schemas; refused everywhere within a second after their end. */
+/**
+ * Sessions use opaque random tokens, stored hashed outside the schemas that a replay swaps. Every gateway rejects an ended session within
+ * one second.
+ */
 export interface Sessions {
-  /** Opens a session; the token is returned once and stored nowhere. */
-  open(userId: UserId, opening?: Opening): Promise<{ readonly token: string; readonly session: SignedIn }>;
-  /** The session of a token, or null when it is unknown, altered, expired or ended. */
+  /** Creates a session. The token is returned once and never stored. */
+  open(userId: UserId, options?: SessionOptions): Promise<{ readonly token: string; readonly session: SignedIn }>;
+  /** Returns null if the token is unknown, malformed, expired or revoked. */
   find(token: string): Promise<SignedIn | null>;
   end(sessionId: string): Promise<void>;
-  /** All of a user, the last used one first. */
+  /** Lists a user's sessions, most recently used first. */
   list(userId: UserId): Promise<readonly OwnSession[]>;
-  /** Ends the sessions of a user that were opened before an event, but the one to keep. The log has ended them too: this tells all gateways at once. */
-  endAll(userId: UserId, before: Position, keptId?: string): Promise<void>;
-  /** The log may have ended sessions of these users, or of all, and the read model knows it: nothing that was remembered of them counts any more. */
-  checkAgain(users?: ReadonlySet<UserId>): void;
-  /** Calls back when the session ends, by log-out on any gateway or by expiry, within a second; for open subscriptions. */
+  /**
+   * Ends the user's sessions created before the event at `before`, other than `exceptId`. The event already revokes them, but this notifies
+   * all gateways immediately.
+   */
+  endAll(userId: UserId, before: Position, exceptId?: string): Promise<void>;
+  /**
+   * Evicts the cached sessions of these users, or of everyone. Call it once the read model contains an event that may have revoked them.
+   */
+  revalidate(users?: ReadonlySet<UserId>): void;
+  /** Runs the callback within one second of the session's expiry or a logout on any gateway. Used to close subscriptions. */
   onEnd(session: SignedIn, callback: () => void): () => void;
 }

@@ -5,7 +5,7 @@ import type { SignedIn } from '../sessions/sessions.ts';
 import { whenClosed } from '../connection-limit.ts';
 import type { Outbox } from './outbox.ts';
 
-/** What is used of a WebSocket. */
+/** The subset of the WebSocket interface that `Client` needs. */
 export interface Socket {
   readonly protocol: string;
   readonly readyState: number;
@@ -13,37 +13,36 @@ export interface Socket {
   close(code: number, reason: string): void;
 }
 
-/** "Try again later" in the registry of RFC 6455. Clients connect again after it, and resume from their last cursor. */
+/** The registered close code "Try Again Later". Clients reconnect and resume from their last cursor. */
 export const tryAgainCode = 1013;
 
-/** A connection that can take anything takes this much: so little is written to it in one turn of the event loop. */
-const bytesAtOnce = 16 * 1024;
+/** The amount to write per event loop turn. It is small enough for any writable socket to accept. */
+const bytesPerTurn = 16 * 1024;
 
 const open = 1;
 const textFrame = { binary: false, compress: false };
 
 /** An operation that is being started. */
-export interface Starting {
+export interface StartingOperation {
   readonly id: string;
-  /** The client has completed it, and started another one with the same id. */
+  /** True if the client has since completed this operation and reused its id. */
   replaced: boolean;
 }
 
-/** One client and its WebSocket. `stream` is the connection below it: its buffer holds all that waits for the client. */
+/** A connected WebSocket client. `stream` is the underlying connection, whose write buffer holds all unsent data. */
 export class Client {
   readonly socket: Socket;
   readonly clientInfo: ClientInfo;
   session: SignedIn | null = null;
-  /** Stops to wait for the end of the session. */
-  forgetSession: () => void = () => undefined;
-  /** Of the message that is being read. */
+  unwatchSession: () => void = () => undefined;
+  /** The size of the message being handled. */
   messageBytes = 0;
-  /** Operations that have no answer and no stream yet, also those that the client has completed: see operations.ts. */
-  readonly starting = new Set<Starting>();
+  /** Operations that have no result or stream yet, including those that the client has already completed. See operations.ts. */
+  readonly starting = new Set<StartingOperation>();
   readonly #stream: Duplex;
   readonly #outbox: Outbox;
   readonly #onTooSlow: () => void;
-  #taken: Promise<void> | undefined;
+  #drained: Promise<void> | undefined;
 
   constructor(options: { socket: Socket; stream: Duplex; clientInfo: ClientInfo; outbox: Outbox; onTooSlow: () => void }) {
     this.socket = options.socket;
@@ -61,33 +60,33 @@ export class Client {
     return this.socket.readyState === open;
   }
 
-  /** For pushes. The caller looks at `room`, so that a client that does not read cannot fill the memory. */
+  /** Writes a subscription event. The caller must check `whenWritable`, or a client that stops reading could exhaust memory. */
   write(frame: Buffer | string): void {
     if (!this.isOpen) return;
     this.#outbox.hold(this.#stream);
     this.socket.send(frame, textFrame);
   }
 
-  /** For answers, which cannot wait in line: closes the connection when too much waits. */
+  /** Writes a response, which cannot be queued elsewhere. Closes the connection if its buffer is over the limit. */
   writeOrClose(frame: string | undefined): void {
     if (frame !== undefined) this.write(frame);
     if (this.#stream.writableLength > limits.subscriberBufferBytesMax) this.closeAsTooSlow();
   }
 
   /**
-   * Undefined while the connection takes what it is given; otherwise resolves when it has taken it. What stands in its buffer cannot be taken back, so that
-   * everything else waits outside.
+   * Returns undefined if the connection is writable, or else a promise that resolves when its buffer has drained. Buffered data cannot be
+   * recalled, so further events stay in their stream's queue.
    */
-  room(): Promise<void> | undefined {
+  whenWritable(): Promise<void> | undefined {
     const { writableLength, writableCorked } = this.#stream;
-    const isHeldBack = writableCorked > 0;
-    if (writableLength === 0 || (isHeldBack && writableLength <= bytesAtOnce)) return undefined;
-    return (this.#taken ??= new Promise((resolve) => {
+    const isCorked = writableCorked > 0;
+    if (writableLength === 0 || (isCorked && writableLength <= bytesPerTurn)) return undefined;
+    return (this.#drained ??= new Promise((resolve) => {
       const done = () => {
-        this.#taken = undefined;
+        this.#drained = undefined;
         resolve();
       };
-      // Nothing, behind all the rest.
+      // The callback of an empty write runs once everything before it has been flushed.
       if (this.isOpen) this.#stream.write('', done);
       else this.#stream.once('close', done);
     }));

@@ -1,32 +1,32 @@
 import { BREAK, Kind, TypeInfo, visit, visitWithTypeInfo } from 'graphql';
 import type { DocumentNode, GraphQLField, GraphQLSchema } from 'graphql';
 
-/** What decides which subscribers may share an execution. */
+/** The properties of a document that determine which subscribers can share an execution. */
 export interface DocumentTraits {
-  /** A field depends on the viewer: only subscriptions of the same viewer may share. */
+  /** If any field depends on the viewer, only subscriptions of the same viewer can share. */
   readonly viewerDependent: boolean;
-  /** Variables that change a message. Arguments of the root field only decide which messages come, so their variables do not count. */
+  /** Variables that affect a message's content. The root field's arguments only select events, so their variables are excluded. */
   readonly variables: readonly string[];
 }
 
-/** The name of such a field says so, like `viewerFollows`, or its directive in schema.graphql: `@perViewer`. A test checks the schema. */
+/** A viewer-dependent field has "viewer" in its name or a `@perViewer` directive. A schema test enforces this. */
 export function dependsOnViewer(field: GraphQLField<unknown, unknown>): boolean {
   return /viewer/i.test(field.name) || (field.astNode?.directives?.some(({ name }) => name.value === 'perViewer') ?? false);
 }
 
-const known = new WeakMap<DocumentNode, DocumentTraits>();
+const cache = new WeakMap<DocumentNode, DocumentTraits>();
 
-/** Looks at the whole document, whichever operation was chosen. To share too little does no harm. */
+/** Analyzes the whole document rather than the chosen operation. At worst, that reduces sharing. */
 export function traitsOf(schema: GraphQLSchema, document: DocumentNode): DocumentTraits {
-  let traits = known.get(document);
+  let traits = cache.get(document);
   if (traits === undefined) {
-    traits = { viewerDependent: selectsForViewer(schema, document), variables: variablesOf(document) };
-    known.set(document, traits);
+    traits = { viewerDependent: selectsViewerField(schema, document), variables: variablesOf(document) };
+    cache.set(document, traits);
   }
   return traits;
 }
 
-function selectsForViewer(schema: GraphQLSchema, document: DocumentNode): boolean {
+function selectsViewerField(schema: GraphQLSchema, document: DocumentNode): boolean {
   let found = false;
   const types = new TypeInfo(schema);
   visit(

@@ -6,21 +6,21 @@ import type { ExecutionGroup } from './socket-sink.ts';
 import { NextMessage } from './socket-sink.ts';
 import type { UserId } from '../../events/ids.ts';
 import { traitsOf } from './document-traits.ts';
-import type { Pushed } from '../live/live-stream.ts';
+import type { LiveItem } from '../live/live-stream.ts';
 
-// Subscribers whose messages cannot differ form a group. Each item is executed and serialised once for all of them.
+// Subscribers who would receive identical messages form a group, and each event is executed and serialized once per group.
 //
-// A group has the same document and variables, and finds this site at the same address. If a field depends on the viewer, it has the same viewer too. Otherwise nobody is signed in where it
-// executes: should a field depend on the viewer by mistake, it cannot show one viewer's answer to another.
+// A group shares a document, variables and public URL, and also a viewer if any field depends on it. Other groups execute anonymously, so a
+// field that is viewer-dependent by mistake cannot leak one user's data to another.
 
 export interface Subscriber {
   readonly args: ExecutionArgs;
   /** The document as the client sent it. */
   readonly source: string;
   readonly viewerId: UserId | null;
-  /** Of this site, as the subscriber knows it. */
+  /** The site's base URL for this subscriber. */
   readonly publicUrl: string;
-  /** For each execution, so that no row stays in memory. */
+  /** Each execution gets a new context, so that loaded rows are not retained. */
   readonly newContext: () => GatewayContext;
 }
 
@@ -34,7 +34,7 @@ export class Executions {
     this.#createAnonymousContext = options.createAnonymousContext;
   }
 
-  /** How many groups there are. */
+  /** The number of groups. */
   get size(): number {
     return this.#groups.size;
   }
@@ -49,10 +49,10 @@ export class Executions {
       group = new Group((item) => this.#execute({ ...args, rootValue: item, contextValue: contextOf() }));
       this.#groups.set(key, group);
     }
-    return this.#placeIn(group, key);
+    return this.#addMember(group, key);
   }
 
-  #placeIn(group: Group, key: string): ExecutionGroup {
+  #addMember(group: Group, key: string): ExecutionGroup {
     group.members += 1;
     let left = false;
     return {
@@ -68,11 +68,11 @@ export class Executions {
 
   #execute(args: ExecutionArgs): NextMessage | Promise<NextMessage> {
     const result = execute(args);
-    return 'then' in result ? result.then((late) => this.#serialise(late)) : this.#serialise(result);
+    return 'then' in result ? result.then((resolved) => this.#serialize(resolved)) : this.#serialize(result);
   }
 
-  /** @throws an error that left nothing of the entry. It ends the subscription, so that the client can resume from its last cursor. */
-  #serialise({ data, errors }: ExecutionResult): NextMessage {
+  /** @throws if an error nulled the whole result. That ends the subscription, so the client can resume from its last cursor. */
+  #serialize({ data, errors }: ExecutionResult): NextMessage {
     if (errors && !data) throw errors[0]!;
     return new NextMessage(JSON.stringify(errors ? { data, errors: errors.map((error) => this.#maskError(error)) } : { data }));
   }
@@ -82,20 +82,20 @@ type Message = NextMessage | Promise<NextMessage>;
 
 class Group {
   members = 0;
-  readonly #makeMessage: (item: Pushed) => Message;
-  readonly #messages = new WeakMap<Pushed, Message>();
-  /** Apart from the others, since almost always it is the one that is asked for. */
-  #last: { readonly item: Pushed; readonly message: Message } | undefined;
+  readonly #createMessage: (item: LiveItem) => Message;
+  readonly #messages = new WeakMap<LiveItem, Message>();
+  /** Fast path: almost every lookup is for the most recent item. */
+  #last: { readonly item: LiveItem; readonly message: Message } | undefined;
 
-  constructor(makeMessage: (item: Pushed) => Message) {
-    this.#makeMessage = makeMessage;
+  constructor(createMessage: (item: LiveItem) => Message) {
+    this.#createMessage = createMessage;
   }
 
-  messageOf(item: Pushed): Message {
-    if (this.members === 1) return this.#makeMessage(item);
+  messageOf(item: LiveItem): Message {
+    if (this.members === 1) return this.#createMessage(item);
     if (item === this.#last?.item) return this.#last.message;
     let message = this.#messages.get(item);
-    if (message === undefined) this.#messages.set(item, (message = this.#makeMessage(item)));
+    if (message === undefined) this.#messages.set(item, (message = this.#createMessage(item)));
     this.#last = { item, message };
     return message;
   }

@@ -17,18 +17,17 @@ import { checkComplexity } from '../graphql/query-limits.ts';
 import { prepareDocument } from '../graphql/documents.ts';
 import type { GraphqlRequest } from '../graphql/request.ts';
 import { LiveStream } from '../live/live-stream.ts';
-import type { Client, Starting } from './client.ts';
+import type { Client, StartingOperation } from './client.ts';
 import { PendingOperation } from './pending-operation.ts';
 import { createSocketSink } from './socket-sink.ts';
-import type { Pushed } from '../live/live-stream.ts';
+import type { LiveItem } from '../live/live-stream.ts';
 import { Executions } from './executions.ts';
 
-/** One operation of a client. */
 export interface OperationArgs extends ExecutionArgs {
-  readonly starting: Starting & { readonly client: Client; readonly source: string };
+  readonly starting: StartingOperation & { readonly client: Client; readonly source: string };
 }
 
-/** A subscription could not start. `errors`: all that the client is told. */
+/** A subscription could not start. The client receives only `errors`. */
 class SubscribeFailed extends Error {
   override readonly name = 'SubscribeFailed';
   readonly errors: readonly GraphQLError[];
@@ -39,10 +38,10 @@ class SubscribeFailed extends Error {
 }
 
 /**
- * Operations over a WebSocket, with the same limits as over HTTP.
+ * Runs operations over a WebSocket, with the same limits as over HTTP.
  *
- * A client may complete an operation that is still starting, and use its id again. The library knows operations by their ids alone and would mix the two
- * up. So it never hears of an operation again that has been replaced: its promise stays pending.
+ * A client may complete an operation that is still starting, and then reuse its id. graphql-ws identifies operations only by id and would
+ * confuse the two, so the replaced operation's promise never settles.
  */
 export class Operations {
   readonly #schema: GraphQLSchema;
@@ -53,14 +52,14 @@ export class Operations {
   constructor({ schema, services }: { schema: GraphQLSchema; services: GatewayServices }) {
     this.#schema = schema;
     this.#services = services;
-    this.#maskError = (error) => withSignInHere(services.maskError(error));
+    this.#maskError = (error) => withWebSocketAuthHint(services.maskError(error));
     this.#executions = new Executions({
       maskError: this.#maskError,
       createAnonymousContext: (publicUrl) => createContext(services, null, { address: '', publicUrl }),
     });
   }
 
-  /** Checks an operation before it starts. `running`: operations of the client, with this one. Errors are the answer to the client. */
+  /** Validates an operation, or returns the errors to send. `running` is the client's operation count, including this one. */
   prepare(client: Client, id: string, request: GraphqlRequest, running: number): OperationArgs | readonly GraphQLError[] {
     try {
       checkCount(Math.max(running, client.starting.size + 1));
@@ -76,14 +75,21 @@ export class Operations {
       const starting = { client, id, source: query, replaced: false };
       client.starting.add(starting);
       const contextValue = createContext(this.#services, client.session, client.clientInfo);
-      return { schema: this.#schema, document, variableValues: declaredIn(definition, variables), operationName, contextValue, starting };
+      return {
+        schema: this.#schema,
+        document,
+        variableValues: pickDeclaredVariables(definition, variables),
+        operationName,
+        contextValue,
+        starting,
+      };
     } catch (error) {
       if (error instanceof GraphQLError) return [error];
       throw error;
     }
   }
 
-  /** The operation ends when the subscription does, and fails with errors that `format` understands. */
+  /** The returned operation ends with the subscription. Pass its errors to `formatErrors`. */
   async subscribe(args: OperationArgs): Promise<PendingOperation> {
     let operation: PendingOperation;
     try {
@@ -97,28 +103,27 @@ export class Operations {
     return never();
   }
 
-  /** A query or a mutation. */
+  /** Executes a query or mutation. */
   async execute(args: OperationArgs): Promise<ExecutionResult> {
     const result = await execute(args);
     return isReplaced(args) ? never() : result;
   }
 
-  /** What a client is told of the errors that its operation ended with. */
+  /** Masks the errors that ended an operation. */
   formatErrors(errors: readonly GraphQLError[]): GraphQLFormattedError[] {
     return errors.flatMap((error) => {
-      // The library wraps what a subscription failed with. Errors of GraphQL itself have a path.
+      // graphql-ws wraps a subscription's error. Unlike the wrapper, execution errors have a path.
       const cause = error.path === undefined && error.originalError ? error.originalError : error;
       return cause instanceof SubscribeFailed ? cause.errors.map((each) => this.#maskError(each)) : [this.#maskError(cause)];
     });
   }
 
-  /** The answer to a query or a mutation. */
   formatResult({ data, errors }: ExecutionResult): FormattedExecutionResult {
     if (!errors) return { data: data ?? null };
     return { ...(data === undefined ? {} : { data }), errors: errors.map((error) => this.#maskError(error)) };
   }
 
-  #connect(args: OperationArgs, stream: LiveStream<Pushed>): PendingOperation {
+  #connect(args: OperationArgs, stream: LiveStream<LiveItem>): PendingOperation {
     const { client, id, source } = args.starting;
     const { session, clientInfo } = client;
     const operation = new PendingOperation(() => stream.end());
@@ -136,10 +141,10 @@ export class Operations {
   }
 }
 
-/** Over HTTP the answer is a header, which browsers cannot send with a WebSocket. */
-function withSignInHere(error: GraphQLFormattedError): GraphQLFormattedError {
+/** The default message suggests an HTTP header, which browsers cannot set on a WebSocket. */
+function withWebSocketAuthHint(error: GraphQLFormattedError): GraphQLFormattedError {
   if (error.extensions?.['code'] !== 'UNAUTHENTICATED') return error;
-  return { ...error, message: 'Sign in first: send { "authorization": "Bearer TOKEN" } as the payload of connection_init.' };
+  return { ...error, message: 'Authentication required. Send { "authorization": "Bearer TOKEN" } as the payload of connection_init.' };
 }
 
 /** @throws RATE_LIMITED */
@@ -150,7 +155,7 @@ function checkCount(operations: number): void {
   throw apiError('RATE_LIMITED', message, { retryAfterMs });
 }
 
-/** Message and document stay in memory as long as the subscription. @throws QUERY_TOO_COMPLEX */
+/** The message and document stay in memory for the life of the subscription. @throws QUERY_TOO_COMPLEX */
 function checkSize(messageBytes: number, { tokenCount = 0 }: DocumentNode): void {
   const { subscribeBytesMax, subscribeTokensMax } = limits;
   if (messageBytes > subscribeBytesMax)
@@ -159,9 +164,9 @@ function checkSize(messageBytes: number, { tokenCount = 0 }: DocumentNode): void
     throw apiError('QUERY_TOO_COMPLEX', `A document that subscribes has at most ${subscribeTokensMax} tokens; this one has ${tokenCount}.`);
 }
 
-async function openStream(args: OperationArgs): Promise<LiveStream<Pushed>> {
+async function openStream(args: OperationArgs): Promise<LiveStream<LiveItem>> {
   const source = await createSourceEventStream(args);
-  if (source instanceof LiveStream) return source as LiveStream<Pushed>;
+  if (source instanceof LiveStream) return source as LiveStream<LiveItem>;
   throw new SubscribeFailed(('errors' in source && source.errors) || [badUserInput('The subscription selects nothing.')]);
 }
 
@@ -170,13 +175,16 @@ function isReplaced({ starting }: OperationArgs): boolean {
   return starting.replaced;
 }
 
-/** Nothing holds on to it, so that its waiters are freed too. */
+/** Creates a new promise each time, so that it and its waiters can be garbage collected. */
 function never(): Promise<never> {
   return new Promise(() => undefined);
 }
 
-/** The variables that the operation declares. Others would stay in memory with a subscription. */
-function declaredIn({ variableDefinitions }: OperationDefinitionNode, variables: GraphqlRequest['variables']): GraphqlRequest['variables'] {
+/** Drops undeclared variables, which would otherwise stay in memory with the subscription. */
+function pickDeclaredVariables(
+  { variableDefinitions }: OperationDefinitionNode,
+  variables: GraphqlRequest['variables'],
+): GraphqlRequest['variables'] {
   const names = (variableDefinitions ?? []).map(({ variable }) => variable.name.value);
   return variables && Object.fromEntries(names.flatMap((name) => (Object.hasOwn(variables, name) ? [[name, variables[name]]] : [])));
 }

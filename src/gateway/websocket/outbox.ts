@@ -3,33 +3,33 @@ import type { Clock } from '../../platform/clock.ts';
 import { TimeSlice } from '../live/time-slice.ts';
 
 /**
- * Holds back what is written to a connection until the turn of the event loop is over. So all of it leaves in one system call, and system calls are most
- * of what a push costs.
+ * Corks connections until the next tick, so that each one's writes go out in a single system call. System calls are the main cost of
+ * delivering a subscription event.
  */
 export function createOutbox(clock: Clock) {
-  const held = new Set<Writable>();
-  let sending = false;
+  const corked = new Set<Writable>();
+  let flushing = false;
 
-  async function send(): Promise<void> {
+  async function flush(): Promise<void> {
     const slice = new TimeSlice(clock);
-    // The set may grow while it is sent: a connection that is written to again stands at its end.
-    for (const stream of held) {
-      held.delete(stream);
+    // The set can grow during iteration: a connection that is written to again is appended.
+    for (const stream of corked) {
+      corked.delete(stream);
       stream.uncork();
       const pause = slice.step();
       if (pause !== undefined) await pause;
     }
-    sending = false;
+    flushing = false;
   }
 
   return {
     hold(stream: Writable): void {
-      if (held.has(stream)) return;
-      held.add(stream);
+      if (corked.has(stream)) return;
+      corked.add(stream);
       stream.cork();
-      if (sending) return;
-      sending = true;
-      process.nextTick(() => void send());
+      if (flushing) return;
+      flushing = true;
+      process.nextTick(() => void flush());
     },
   };
 }

@@ -1,6 +1,6 @@
 /**
- * A subscription as graphql-ws sees it: an iteration that gives nothing and ends when the subscription does. Its messages go straight to the socket, so
- * that a push costs no promise. Ids, errors and closing stay with the library.
+ * Represents a subscription to graphql-ws as an iterator that yields nothing and ends with the subscription. Events are written directly to
+ * the socket, which saves a promise for each. The library still handles ids, errors and closing.
  */
 export class PendingOperation implements AsyncGenerator<never, undefined> {
   readonly #onReturn: () => void;
@@ -14,7 +14,7 @@ export class PendingOperation implements AsyncGenerator<never, undefined> {
       this.#resolve = resolve;
       this.#reject = reject;
     });
-    // A failure is told to the library when it iterates. Before that it must not count as unhandled.
+    // Avoids an unhandled rejection if the operation fails before the library starts iterating.
     this.#end.catch(() => undefined);
   }
 

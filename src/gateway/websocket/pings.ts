@@ -1,30 +1,30 @@
 import type { Clock } from '../../platform/clock.ts';
 
-/** What is used of a WebSocket. */
+/** The subset of the WebSocket interface that pings need. */
 export interface PingSocket {
   ping(): void;
   terminate(): void;
   on(event: 'pong', listener: () => void): unknown;
 }
 
-/** Cuts off clients that are gone without a word, or do not read any more: they have not answered the last ping when the next is due. */
+/** Terminates connections that have not sent a pong by the time of the next ping. These clients have disappeared or stopped reading. */
 export function startPings<Socket extends PingSocket>(
   sockets: () => Iterable<Socket>,
   { clock, everyMs }: { clock: Clock; everyMs: number },
 ) {
   const stopped = new AbortController();
-  const unanswered = new WeakSet<Socket>();
+  const awaitingPong = new WeakSet<Socket>();
 
   async function run(): Promise<void> {
     while (!stopped.signal.aborted) {
       await clock.sleep(everyMs, stopped.signal);
       if (stopped.signal.aborted) return;
       for (const socket of sockets()) {
-        if (unanswered.has(socket)) {
+        if (awaitingPong.has(socket)) {
           socket.terminate();
           continue;
         }
-        unanswered.add(socket);
+        awaitingPong.add(socket);
         socket.ping();
       }
     }
@@ -32,7 +32,7 @@ export function startPings<Socket extends PingSocket>(
   void run();
 
   return {
-    watch: (socket: Socket): void => void socket.on('pong', () => unanswered.delete(socket)),
+    watch: (socket: Socket): void => void socket.on('pong', () => awaitingPong.delete(socket)),
     stop: (): void => stopped.abort(),
   };
 }

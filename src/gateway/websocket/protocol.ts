@@ -10,20 +10,22 @@ import { tryAgainCode } from './client.ts';
 import type { Client } from './client.ts';
 import type { OperationArgs, Operations } from './operations.ts';
 
-// The protocol graphql-transport-ws, as npm graphql-ws runs it. The messages of subscriptions go past the library, straight to the socket.
+// The graphql-transport-ws protocol, implemented by `graphql-ws`. Subscription events bypass the library and go directly to the socket.
 //
-// Close codes: 1013 for a client that is too slow, has too many connections, or comes while sessions cannot be looked up; 4403 when its session ends; 1001 when the gateway stops.
-// The others are those of the protocol.
+// Close codes, in addition to the protocol's own:
+// 1013: the client is too slow or has too many connections, or sessions cannot be looked up.
+// 4403: the session ended.
+// 1001: the gateway is shutting down.
 
 type ConnectionParams = Readonly<Record<string, unknown>>;
 
-/** Any offer is accepted, so that the client can be told with 4406 what is wrong. */
+/** Accepts any subprotocol, so that a client with the wrong one gets the informative close code 4406. */
 export function chooseProtocol(offered: ReadonlySet<string>): string | false {
   return offered.has(GRAPHQL_TRANSPORT_WS_PROTOCOL) ? GRAPHQL_TRANSPORT_WS_PROTOCOL : ([...offered][0] ?? false);
 }
 
-/** One client's side of the protocol. */
-export interface Conversation {
+/** Handles the protocol for one connection. */
+export interface SocketHandler {
   /** Handles a message. Never rejects. */
   receive(data: Buffer, isBinary: boolean): Promise<void>;
   closed(code: number, reason: string): Promise<void>;
@@ -33,21 +35,21 @@ export function createProtocol(options: { services: GatewayServices; operations:
   const { services } = options;
   const server = makeServer(serverOptions(options));
 
-  function failed(client: Client, error: unknown): void {
-    // The library throws over messages that only a server sends.
-    if (/^Unexpected message of type \w+ received$/.test((error as Error).message)) return refuseMessage(client);
-    // Clients of graphql-ws do not come again after 4500, but they do after 1013.
+  function handleError(client: Client, error: unknown): void {
+    // The library throws if a client sends a server-only message type.
+    if (/^Unexpected message of type \w+ received$/.test((error as Error).message)) return rejectMessage(client);
+    // graphql-ws clients reconnect after 1013, but not after 4500.
     if (error instanceof DatabaseUnavailable) {
-      // For the log.
+      // Called only to log the outage.
       services.maskError(error);
       return client.socket.close(tryAgainCode, 'OVERLOADED');
     }
-    services.logger.error({ err: error }, 'a message over a WebSocket could not be handled');
+    services.logger.error({ err: error }, 'could not handle a WebSocket message');
     client.socket.close(CloseCode.InternalServerError, 'Internal server error');
   }
 
   return {
-    open(client: Client): Conversation {
+    open(client: Client): SocketHandler {
       let handle: (message: string) => Promise<void> = async () => undefined;
       const closed = server.opened(
         {
@@ -61,9 +63,9 @@ export function createProtocol(options: { services: GatewayServices; operations:
       return {
         async receive(data, isBinary) {
           if (!client.isOpen) return;
-          if (isBinary) return refuseMessage(client);
+          if (isBinary) return rejectMessage(client);
           client.messageBytes = data.length;
-          await handle(data.toString()).catch((error: unknown) => failed(client, error));
+          await handle(data.toString()).catch((error: unknown) => handleError(client, error));
         },
         async closed(code, reason) {
           await closed(code, reason);
@@ -87,17 +89,17 @@ function serverOptions({
     connectionInitWaitTimeout: connectionInitMs,
     async onConnect(context) {
       const { connectionParams, extra } = context;
-      // The library would keep them as long as the connection.
+      // The library would retain these for the life of the connection.
       Reflect.deleteProperty(context, 'connectionParams');
-      if (!(await signIn(services, extra, connectionParams))) return false;
+      if (!(await authenticate(services, extra, connectionParams))) return false;
       if (!extra.session || (await admit(extra.session.userId, extra.whenClosed()))) return true;
       extra.socket.close(tryAgainCode, 'RATE_LIMITED');
       return false;
     },
-    onClose: ({ extra }) => extra.forgetSession(),
+    onClose: ({ extra }) => extra.unwatchSession(),
     onSubscribe({ extra, subscriptions }, id, payload) {
       const { query, variables, operationName } = payload;
-      // The library would keep them as long as the operation.
+      // The library would retain these for the life of the operation.
       Reflect.deleteProperty(payload, 'variables');
       const request = { query, ...(variables ? { variables } : {}), ...(operationName ? { operationName } : {}) };
       return operations.prepare(extra, id, request, Object.keys(subscriptions).length);
@@ -109,17 +111,20 @@ function serverOptions({
   };
 }
 
-/** False closes with 4403. A client without a token is signed out. One whose token opens no session is refused, so that it notices. */
-async function signIn(services: GatewayServices, client: Client, params: ConnectionParams | undefined): Promise<boolean> {
+/**
+ * Returning false closes the socket with 4403. A client without a token is anonymous. An invalid token is rejected, so that the client
+ * notices.
+ */
+async function authenticate(services: GatewayServices, client: Client, params: ConnectionParams | undefined): Promise<boolean> {
   const authorization = params?.['authorization'] ?? params?.['Authorization'];
   if (authorization === undefined || authorization === null) return true;
   if (typeof authorization !== 'string') return false;
   try {
     const session = await findSession(services.sessions, authorization);
-    // The client may have gone while the session was looked up.
+    // The client may have disconnected during the lookup.
     if (session === null || !client.isOpen) return session === null;
     client.session = session;
-    client.forgetSession = services.sessions.onEnd(session, () => client.socket.close(CloseCode.Forbidden, 'Forbidden'));
+    client.unwatchSession = services.sessions.onEnd(session, () => client.socket.close(CloseCode.Forbidden, 'Forbidden'));
     return true;
   } catch (error) {
     if (hasCode(error, 'UNAUTHENTICATED') || hasCode(error, 'FORBIDDEN')) return false;
@@ -127,6 +132,6 @@ async function signIn(services: GatewayServices, client: Client, params: Connect
   }
 }
 
-function refuseMessage(client: Client): void {
+function rejectMessage(client: Client): void {
   client.socket.close(CloseCode.BadRequest, 'Invalid message received');
 }

@@ -1,12 +1,12 @@
 import { hasCode } from '../errors.ts';
 import type { ErrorMask } from '../error-mask.ts';
-import type { Pushed, Sink } from '../live/live-stream.ts';
+import type { LiveItem, Sink } from '../live/live-stream.ts';
 import type { PendingOperation } from './pending-operation.ts';
 import type { Client } from './client.ts';
 
 export interface SocketSinkOptions {
   readonly client: Client;
-  /** The client's id of the operation. */
+  /** The operation id chosen by the client. */
   readonly id: string;
   readonly group: ExecutionGroup;
   readonly operation: PendingOperation;
@@ -14,8 +14,8 @@ export interface SocketSinkOptions {
   readonly maskError: ErrorMask;
 }
 
-/** Writes the `next` messages of graphql-transport-ws: the client's own id, then the payload that all share. */
-export function createSocketSink({ client, id, group, operation, onPushed, maskError }: SocketSinkOptions): Sink<Pushed> {
+/** Writes graphql-transport-ws `next` messages, each made of the client's operation id and a shared payload. */
+export function createSocketSink({ client, id, group, operation, onPushed, maskError }: SocketSinkOptions): Sink<LiveItem> {
   const prefix = Buffer.from(`{"id":${JSON.stringify(id)},"type":"next","payload":`);
   const write = (message: NextMessage): void => {
     client.write(message.frameFor(prefix));
@@ -23,10 +23,10 @@ export function createSocketSink({ client, id, group, operation, onPushed, maskE
   };
 
   return {
-    room: () => client.room(),
+    whenWritable: () => client.whenWritable(),
     deliver(item, isWanted) {
       const message = group.messageOf(item);
-      if (message instanceof Promise) return message.then((made) => void (isWanted() && write(made)));
+      if (message instanceof Promise) return message.then((resolved) => void (isWanted() && write(resolved)));
       write(message);
       return undefined;
     },
@@ -34,7 +34,7 @@ export function createSocketSink({ client, id, group, operation, onPushed, maskE
       group.leave();
       if (error === undefined) return operation.complete();
       if (!hasCode(error, 'CONSUMER_TOO_SLOW')) return operation.fail(error);
-      // The library would tell it too late: the socket closes right behind it.
+      // Write the error directly, because the socket would close before the library sent it.
       client.write(JSON.stringify({ id, type: 'error', payload: [maskError(error)] }));
       operation.complete();
       client.closeAsTooSlow();
@@ -42,9 +42,9 @@ export function createSocketSink({ client, id, group, operation, onPushed, maskE
   };
 }
 
-/** The payload of a `next` message, serialised once for all clients that get it. */
+/** The payload of a `next` message, serialized once for all recipients. */
 export class NextMessage {
-  /** With the brace that closes the message. */
+  /** Includes the message's closing brace. */
   readonly #payload: Buffer;
   #prefix: Buffer | undefined;
   #frame: Buffer | undefined;
@@ -53,7 +53,10 @@ export class NextMessage {
     this.#payload = Buffer.from(`${json}}`);
   }
 
-  /** The whole message. `prefix` holds the client's id of the operation. Many clients count theirs from 1, and then share the whole frame. */
+  /**
+   * Returns the full message. `prefix` contains the operation id. Many clients number their operations from 1, so they can share the whole
+   * frame.
+   */
   frameFor(prefix: Buffer): Buffer {
     if (this.#frame === undefined || !this.#prefix?.equals(prefix)) {
       this.#frame = Buffer.concat([prefix, this.#payload]);
@@ -63,8 +66,8 @@ export class NextMessage {
   }
 }
 
-/** A subscriber's place in a group. */
+/** A subscriber's membership in a shared execution. */
 export interface ExecutionGroup {
-  messageOf(item: Pushed): NextMessage | Promise<NextMessage>;
+  messageOf(item: LiveItem): NextMessage | Promise<NextMessage>;
   leave(): void;
 }

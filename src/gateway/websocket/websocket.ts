@@ -13,38 +13,38 @@ import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
 import { shareOf } from '../siblings.ts';
 import { Client } from './client.ts';
 import { createOutbox } from './outbox.ts';
-import { ignoreOffer, takeOnlyWebSockets, wantsWebSocket } from './offered-upgrades.ts';
+import { ignoreUpgrade, upgradeOnlyWebSockets, wantsWebSocket } from './upgrades.ts';
 import { Operations } from './operations.ts';
 import { startPings } from './pings.ts';
 import { chooseProtocol, createProtocol } from './protocol.ts';
-import type { Conversation } from './protocol.ts';
+import type { SocketHandler } from './protocol.ts';
 
-/** How long a closing WebSocket may take to say goodbye. */
+/** The timeout for the closing handshake. */
 const socketCloseMs = 2_000;
 
-type Begin = (client: Client) => Conversation;
+type HandlerFactory = (client: Client) => SocketHandler;
 
-/** Another protocol than GraphQL's, open to pages of every origin. */
+/** A WebSocket endpoint for a non-GraphQL protocol. It accepts any origin. */
 export interface SocketRoute {
   readonly path: RegExp;
-  /** Before the upgrade. A number is the status that refuses it. Never rejects. */
-  accept(request: IncomingMessage): Promise<Begin | number>;
+  /** Runs before the upgrade. Returns an HTTP status code to deny it. The promise never rejects. */
+  accept(request: IncomingMessage): Promise<HandlerFactory | number>;
 }
 
 export interface WebSocketOptions {
   readonly path: string;
   readonly schema: GraphQLSchema;
   readonly services: GatewayServices;
-  /** Proxies whose X-Forwarded-For is believed; by default none. */
+  /** Proxies whose X-Forwarded-For header is trusted. Defaults to none. */
   readonly trustedProxies?: TrustedProxies;
-  /** Pages that may open a WebSocket; by default all. */
+  /** Origins that may open a WebSocket. Defaults to all. */
   readonly origins?: Origins;
   readonly socketRoute?: SocketRoute | undefined;
-  /** Milliseconds; for tests that do not want to wait. */
+  /** Overrides for tests. */
   readonly timings?: { readonly connectionInitMs?: number; readonly pingMs?: number };
 }
 
-/** Takes WebSockets on a server that HTTP has already. */
+/** Adds WebSocket support to an existing HTTP server. */
 export function attachWebSocket(server: Server, options: WebSocketOptions): { close(): Promise<void> } {
   const { services, timings, socketRoute } = options;
   const { clock, logger, metrics } = services;
@@ -56,54 +56,55 @@ export function attachWebSocket(server: Server, options: WebSocketOptions): { cl
   const pings = startPings(() => sockets.clients, { clock, everyMs: timings?.pingMs ?? limits.socketPingMs });
 
   function upgrade(request: IncomingMessage, stream: Duplex, head: Buffer): void {
-    if (!wantsWebSocket(request)) return ignoreOffer(server, request, stream, head);
+    if (!wantsWebSocket(request)) return ignoreUpgrade(server, request, stream, head);
     stream.on('error', () => stream.destroy());
     const clientInfo = {
       address: clientAddress(request, options.trustedProxies),
       publicUrl: publicUrlOf(request, services.publicUrl),
       userAgent: request.headers['user-agent'],
     };
-    const answer = (begin: Begin | number) => {
-      if (typeof begin === 'number') refuse(stream, begin);
-      else if (sockets.clients.size >= shareOf(limits.socketsMax, services.siblings)) refuse(stream, 503);
-      else sockets.handleUpgrade(request, stream, head, (socket) => open(socket, stream, clientInfo, begin));
+    const finishUpgrade = (createHandler: HandlerFactory | number) => {
+      if (typeof createHandler === 'number') rejectUpgrade(stream, createHandler);
+      else if (sockets.clients.size >= shareOf(limits.socketsMax, services.siblings)) rejectUpgrade(stream, 503);
+      else sockets.handleUpgrade(request, stream, head, (socket) => open(socket, stream, clientInfo, createHandler));
     };
-    if (socketRoute?.path.test(pathOf(request))) return void socketRoute.accept(request).then(answer);
-    if (pathOf(request) !== options.path) return refuse(stream, 404);
-    if (options.origins?.mayOpenWebSocket(request) === false) return refuseOrigin(request, stream);
-    answer((client) => protocol.open(client));
+    if (socketRoute?.path.test(pathOf(request))) return void socketRoute.accept(request).then(finishUpgrade);
+    if (pathOf(request) !== options.path) return rejectUpgrade(stream, 404);
+    if (options.origins?.canOpenWebSocket(request) === false) return rejectOrigin(request, stream);
+    finishUpgrade((client) => protocol.open(client));
   }
 
-  /** The page learns no reason from its browser, so the log has it. */
-  function refuseOrigin({ headers: { origin } }: IncomingMessage, stream: Duplex): void {
+  /** Browsers do not tell a page why its handshake failed, so the reason is logged. */
+  function rejectOrigin({ headers: { origin } }: IncomingMessage, stream: Duplex): void {
     rarely((skipped) => {
-      const cure = 'allow its origin with STARLING_ORIGINS, or name the address of this gateway with STARLING_PUBLIC_URL';
-      logger.warn({ origin, skipped }, `a web page may not open a WebSocket: ${cure}`);
+      const hint = 'add the origin to STARLING_ORIGINS, or set STARLING_PUBLIC_URL to the URL of this site';
+      logger.warn({ origin, skipped }, `rejected a cross-origin WebSocket; ${hint}`);
     });
-    refuse(stream, 403);
+    rejectUpgrade(stream, 403);
   }
 
-  function open(socket: WebSocket, stream: Duplex, clientInfo: ClientInfo, begin: Begin): void {
+  function open(socket: WebSocket, stream: Duplex, clientInfo: ClientInfo, createHandler: HandlerFactory): void {
     const client = new Client({ socket, stream, clientInfo, outbox, onTooSlow: () => metrics.slowSubscribers.inc() });
-    const conversation = begin(client);
+    const handler = createHandler(client);
     pings.watch(socket);
-    // ws itself closes the socket, with a code that says what was wrong: a message too large, a broken frame, text that is not UTF-8.
-    socket.on('error', (error) => logger.debug({ code: (error as { code?: string }).code }, 'a WebSocket failed'));
-    // ws itself answers each ping. A client that sends pings and does not read the answers would fill the memory.
+    // ws closes the socket itself, with the right code for an oversized message, a malformed frame or invalid UTF-8.
+    socket.on('error', (error) => logger.debug({ code: (error as { code?: string }).code }, 'WebSocket error'));
+    // ws sends a pong for every ping. A client that pings without reading could exhaust memory.
     socket.on('ping', () => client.writeOrClose(undefined));
-    // By default ws gives each message as one buffer.
-    socket.on('message', (data, isBinary) => void conversation.receive(data as Buffer, isBinary));
+    // By default, ws delivers each message as a single Buffer.
+    socket.on('message', (data, isBinary) => void handler.receive(data as Buffer, isBinary));
     socket.once('close', (code, reason) => {
-      conversation
+      handler
         .closed(code, reason.toString())
-        .catch((error: unknown) => logger.error({ err: error }, 'the end of a WebSocket could not be handled'));
+        .catch((error: unknown) => logger.error({ err: error }, 'could not clean up a closed WebSocket'));
     });
   }
 
-  takeOnlyWebSockets(server);
+  upgradeOnlyWebSockets(server);
   server.on('upgrade', upgrade);
   return {
-    // `upgrade` stays: the server still listens, and `sockets` answers new WebSockets with 503. Without it they would get the 405 of a GET.
+    // The `upgrade` listener stays while the server is listening, so that new WebSockets get a 503 instead of being handled as plain GET
+    // requests.
     async close() {
       pings.stop();
       for (const socket of sockets.clients) socket.close(1001, 'Going away');
@@ -120,12 +121,13 @@ export function attachWebSocket(server: Server, options: WebSocketOptions): { cl
 function createSocketServer(): WebSocketServer {
   return new WebSocketServer({
     noServer: true,
-    // Compression would cost 300 KB for each client, and more time for each message than all else.
+    // Compression would cost 300 KB per client and dominate the time per message.
     perMessageDeflate: false,
     maxPayload: limits.bodyBytesMax,
     maxFragments: limits.messagePartsMax,
     maxBufferedChunks: limits.messagePartsMax,
-    // One message in each turn of the event loop. Otherwise a client that completes an operation and reuses its id at once would get the end of the old one.
+    // Handle one message per event loop turn. Otherwise, a client that completes an operation and immediately reuses its id would receive
+    // the old operation's completion.
     allowSynchronousEvents: false,
     handleProtocols: chooseProtocol,
     // Missing in the type definitions.
@@ -137,8 +139,8 @@ function pathOf(request: IncomingMessage): string {
   return (request.url ?? '').split('?', 1)[0] ?? '';
 }
 
-/** Destroys the connection after the answer. HTTP has given it away with all its time limits, so a client could hold it for ever. */
-function refuse(stream: Duplex, status: number): void {
+/** Destroys the socket after the response. HTTP timeouts no longer apply to it, so the client could otherwise hold it open forever. */
+function rejectUpgrade(stream: Duplex, status: number): void {
   stream.once('finish', () => stream.destroy());
   stream.end(`HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
 }

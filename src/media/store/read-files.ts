@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { addAbortSignal, Readable } from 'node:stream';
-import { variants } from '../picture.ts';
-import type { Variant } from '../picture.ts';
-import { diskFailure } from './in-files.ts';
+import { variants } from '../image.ts';
+import type { Variant } from '../image.ts';
+import { diskFailure } from './file-store.ts';
 import type { MediaKey, MediaStore } from './media-store.ts';
 
 /** Files under way at once: S3 takes its time for each. */

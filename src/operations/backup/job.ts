@@ -24,7 +24,7 @@ import { saveSessions, savedSessionsName } from './saved-sessions.ts';
 import { backUpInBackground } from '../jobs/background.ts';
 import { aPath, aSwitch, job, readSideOf } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
-import { listPictures, storeAt } from '../../media/storage.ts';
+import { listImageIds, storeAt } from '../../media/storage.ts';
 import { nameOfStore } from '../../config/addresses/media-store.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { pictureEntries, saveUploads } from './saved-pictures.ts';
@@ -96,7 +96,7 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
 
 /** Saves the rows of uploads. The files are read later, while they are packed. @throws {MediaStoreUnavailable} */
 async function gatherPictures(node: Node, media: Node['media'], folder: string, context: JobContext) {
-  const listed = media && (await listPictures(media, node.clock, context.signal));
+  const listed = media && (await listImageIds(media, node.clock, context.signal));
   const { rows, unlisted } = await saveUploads(readSideOf(node).database, join(folder, savedSessionsName), listed);
   if (!media || !listed) return { rows, pictures: 0, lacking: 0, more: undefined };
   const store = storeAt(media, node.clock, context);

@@ -2,10 +2,10 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import type { UserId } from '../../events/ids.ts';
-import { listPictures, openStorage, picturesOfFiles, storeAt } from '../../media/storage.ts';
+import { listImageIds, openStorage, scanImageIds, storeAt } from '../../media/storage.ts';
 import { nameOfStore } from '../../config/addresses/media-store.ts';
 import type { StoreAddress } from '../../config/addresses/media-store.ts';
-import { variants } from '../../media/picture.ts';
+import { variants } from '../../media/image.ts';
 import { readFiles } from '../../media/store/read-files.ts';
 import { uploadsState } from '../../network/instance/media/feature.ts';
 import { readRows } from '../backup/saved-tables.ts';
@@ -21,7 +21,7 @@ export async function copyPictures(plan: CopyPlan, snapshot: TableSnapshot | und
   const { from, to, media, forgotten, ports, job } = plan;
   const source = from.engine === 'lmdb' ? { folder: join(from.directory, 'media') } : media;
   const target = to.engine === 'lmdb' ? { folder: join(to.directory, 'media') } : media;
-  const listed = source && source !== target ? await listPictures(source, ports.clock, job.signal) : new Set<string>();
+  const listed = source && source !== target ? await listImageIds(source, ports.clock, job.signal) : new Set<string>();
   const owners = await readOwners(snapshot);
 
   if (!source || listed.size === 0) {
@@ -48,7 +48,7 @@ export async function copyPictures(plan: CopyPlan, snapshot: TableSnapshot | und
 }
 
 async function hasPictures(address: StoreAddress, { ports, job }: CopyPlan): Promise<boolean> {
-  const ids = picturesOfFiles(address, ports.clock, job.signal);
+  const ids = scanImageIds(address, ports.clock, job.signal);
   const { done } = await ids.next();
   await ids.return(undefined);
   return !done;

@@ -3,9 +3,9 @@ import type { DomainEvent } from '../../events/event-types.ts';
 import { placeOfEvent } from '../../events/position.ts';
 import { userStreamOf } from '../../events/ids.ts';
 import type { StreamName } from '../../events/ids.ts';
-import { variants } from '../../media/picture.ts';
-import type { Encoded } from '../../media/picture.ts';
-import { picturesOfFiles, storeAt } from '../../media/storage.ts';
+import { variants } from '../../media/image.ts';
+import type { Encoded } from '../../media/image.ts';
+import { scanImageIds, storeAt } from '../../media/storage.ts';
 import type { StoreAddress } from '../../config/addresses/media-store.ts';
 import { readFiles } from '../../media/store/read-files.ts';
 import { profileImageKinds } from '../../network/identity/accounts/events.ts';
@@ -88,7 +88,7 @@ export function createMediaCheck(address: StoreAddress, database: Database | und
       for (const [index, event] of events.entries()) note(event, stream, placeOfEvent(commit, index));
     },
     async finish() {
-      for await (const id of picturesOfFiles(address, systemClock, sorting.signal)) pictures.add(id, 0, { isStored: true });
+      for await (const id of scanImageIds(address, systemClock, sorting.signal)) pictures.add(id, 0, { isStored: true });
       const hasRows = Boolean((await database?.query({ text: `select where to_regclass('starling.uploads') is not null` }))?.length);
       for await (const page of hasRows ? readUploads(database!) : []) for (const { id, files } of page) pictures.add(id, 0, { files });
       await noteShown();

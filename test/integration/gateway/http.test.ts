@@ -382,7 +382,7 @@ describe('beside GraphQL', () => {
     });
     const port = Number(new URL(system.url).port);
     await expect(gateway.listen({ host: '127.0.0.1', port })).rejects.toThrow(
-      `Port ${port} of 127.0.0.1 is taken by another program. Choose another port, or stop that program.`,
+      `Port ${port} on 127.0.0.1 is already in use. Choose another port, or stop the program that is using it.`,
     );
     await gateway.close();
   });

@@ -5,7 +5,7 @@ import type { Clock } from '../../../src/platform/clock.ts';
 import { newLogId } from '../../../src/events/ids.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { createPostgresAttemptLimits, deleteOldAttempts } from '../../../src/gateway/attempts/attempt-limits-postgres.ts';
-import { closeRegistration, liftLocks, openRegistration } from '../../../src/gateway/sessions/operator-locks.ts';
+import { closeRegistration, clearLockouts, openRegistration } from '../../../src/gateway/sessions/operator-locks.ts';
 import { createPostgresSessions } from '../../../src/gateway/sessions/sessions-postgres.ts';
 import type { SignedIn } from '../../../src/gateway/sessions/sessions.ts';
 import { limits } from '../../../src/config/limits.ts';
@@ -371,7 +371,7 @@ describe('attempts', () => {
     await deleteOldAttempts(databases[0]!, Date.now() + limits.logInWindowMs + 1_000);
     expect([await count(), await here.isRegistrationOpen()]).toEqual([1, false]);
     await here.logIn('ada', '192.0.2.1');
-    expect(await liftLocks(databases[0]!, Date.now())).toBe(false);
+    expect(await clearLockouts(databases[0]!, Date.now())).toBe(false);
     expect([await count(), await here.isRegistrationOpen()]).toEqual([1, false]);
     await openRegistration(databases[0]!);
     expect(await here.isRegistrationOpen()).toBe(true);

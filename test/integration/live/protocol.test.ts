@@ -346,7 +346,7 @@ test.each([
   'subscription { ...f } fragment f on Subscription { homeTimeline @skip(if: true) { cursor } }',
 ])('a subscription that could leave out its field is refused: %s', async (query) => {
   expect(await answerTo(subscribe('1', query))).toEqual(
-    failure('BAD_USER_INPUT', 'The field of a subscription cannot be left out by @skip or @include.'),
+    failure('BAD_USER_INPUT', 'The root field of a subscription cannot use @skip or @include.'),
   );
 });
 

@@ -139,7 +139,7 @@ test.each(['unfollow', 'removeFollower', 'block'])('what waits for a slow client
   // A post that came during the hand-over waits unread, and is checked when its turn comes.
   const sent: string[] = [];
   for (const stream of streams)
-    stream.attach({ room: () => undefined, deliver: ({ postId }) => void sent.push(postId), ended: () => undefined });
+    stream.attach({ whenWritable: () => undefined, deliver: ({ postId }) => void sent.push(postId), ended: () => undefined });
   await expect.poll(waiting).toBe(0);
   expect(sent).toEqual([]);
 });

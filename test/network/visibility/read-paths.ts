@@ -76,7 +76,7 @@ function drain(stream: PostStream): Promise<string[]> {
   stream.push(endMarker);
   return new Promise((resolve, reject) => {
     stream.attach({
-      room: () => undefined,
+      whenWritable: () => undefined,
       deliver: (item) => void (item === endMarker ? stream.end() : delivered.push(item.postId)),
       ended: (error) => (error ? reject(error) : resolve(delivered)),
     });

@@ -13,7 +13,7 @@ import { isSameLog } from '../../../src/operations/log-copy/log-address.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { pictureEntries } from '../../../src/operations/backup/saved-pictures.ts';
-import { openFileStore } from '../../../src/media/store/in-files.ts';
+import { openFileStore } from '../../../src/media/store/file-store.ts';
 
 const about = { format: 1, createdAt: '2026-01-01T00:00:00.000Z', logId: 'id', commits: 3, position: null, sessions: 1 };
 

@@ -37,25 +37,25 @@ test('the public address may have a path, and nothing else', () => {
 describe('a WebSocket may be opened', () => {
   const own = new Origins({ origins: [] });
   test('by pages of the gateway itself, and by all that is no page', () => {
-    expect(own.mayOpenWebSocket(request({ host: 'localhost:8080' }))).toBe(true);
-    expect(own.mayOpenWebSocket(request({ host: 'localhost:8080', origin: 'http://localhost:8080' }))).toBe(true);
+    expect(own.canOpenWebSocket(request({ host: 'localhost:8080' }))).toBe(true);
+    expect(own.canOpenWebSocket(request({ host: 'localhost:8080', origin: 'http://localhost:8080' }))).toBe(true);
     // A proxy that ends TLS.
-    expect(own.mayOpenWebSocket(request({ host: 'example.org:443', origin: 'https://example.org' }))).toBe(true);
-    expect(own.mayOpenWebSocket(request({ host: 'localhost:8080', origin: 'http://localhost:5173' }))).toBe(false);
-    expect(own.mayOpenWebSocket(request({ host: 'localhost:8080', origin: 'null' }))).toBe(false);
+    expect(own.canOpenWebSocket(request({ host: 'example.org:443', origin: 'https://example.org' }))).toBe(true);
+    expect(own.canOpenWebSocket(request({ host: 'localhost:8080', origin: 'http://localhost:5173' }))).toBe(false);
+    expect(own.canOpenWebSocket(request({ host: 'localhost:8080', origin: 'null' }))).toBe(false);
   });
 
   test('by pages of the public address, also where a proxy has changed Host', () => {
     const behindProxy = new Origins({ origins: [], publicUrl: 'https://example.org/starling' });
-    expect(behindProxy.mayOpenWebSocket(request({ host: '10.0.0.7:8080', origin: 'https://example.org' }))).toBe(true);
-    expect(behindProxy.mayOpenWebSocket(request({ host: '10.0.0.7:8080', origin: 'https://example.com' }))).toBe(false);
+    expect(behindProxy.canOpenWebSocket(request({ host: '10.0.0.7:8080', origin: 'https://example.org' }))).toBe(true);
+    expect(behindProxy.canOpenWebSocket(request({ host: '10.0.0.7:8080', origin: 'https://example.com' }))).toBe(false);
   });
 
   test('by pages of the allowed origins', () => {
     const two = new Origins({ origins: ['https://app.example.org', 'null'] });
-    expect(two.mayOpenWebSocket(request({ host: 'x', origin: 'https://app.example.org' }))).toBe(true);
-    expect(two.mayOpenWebSocket(request({ host: 'x', origin: 'null' }))).toBe(true);
-    expect(two.mayOpenWebSocket(request({ host: 'x', origin: 'http://app.example.org' }))).toBe(false);
-    expect(new Origins({ origins: ['*'] }).mayOpenWebSocket(request({ host: 'x', origin: 'https://anything.example' }))).toBe(true);
+    expect(two.canOpenWebSocket(request({ host: 'x', origin: 'https://app.example.org' }))).toBe(true);
+    expect(two.canOpenWebSocket(request({ host: 'x', origin: 'null' }))).toBe(true);
+    expect(two.canOpenWebSocket(request({ host: 'x', origin: 'http://app.example.org' }))).toBe(false);
+    expect(new Origins({ origins: ['*'] }).canOpenWebSocket(request({ host: 'x', origin: 'https://anything.example' }))).toBe(true);
   });
 });

@@ -7,7 +7,7 @@ test('an outage writes one line a second with how many requests met it, and begi
   const clock = createManualClock();
   const lines: unknown[] = [];
   const report = createOutageLog({ clock, logger: { ...silentLogger, warn: (fields, message) => lines.push([message, fields]) } });
-  const line = (part: string, requests: number) => [`requests found the ${part} unavailable`, { requests, error: 'gone' }];
+  const line = (part: string, requests: number) => [`requests failed: ${part} unavailable`, { requests, error: 'gone' }];
   for (let request = 0; request < 1_000; request++) report('read models', new Error('gone'));
   report('event log', new Error('gone'));
   expect(lines.splice(0)).toEqual([line('read models', 1), line('event log', 1)]);

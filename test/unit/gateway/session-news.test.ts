@@ -23,7 +23,7 @@ test('a connection that is lost as it begins to listen is replaced with the next
   } as unknown as Database;
   const news = startSessionInvalidations(
     { database, clock, random: systemRandom, logger: silentLogger },
-    { isNeeded: () => true, ended: () => undefined, missed: () => undefined, beat: async () => undefined },
+    { isNeeded: () => true, ended: () => undefined, missed: () => undefined, onHeartbeat: async () => undefined },
   );
   await clock.advance(sessionHeartbeatMs);
   expect(connections).toBe(2);

@@ -11,7 +11,7 @@ const commits = (count: number, type: string): RecordedCommit[] =>
 
 function collect(stream: ThroughputStream): ThroughputSample[] {
   const samples: ThroughputSample[] = [];
-  stream.attach({ deliver: ({ throughput }) => void samples.push(throughput), room: () => undefined, ended: () => undefined });
+  stream.attach({ deliver: ({ throughput }) => void samples.push(throughput), whenWritable: () => undefined, ended: () => undefined });
   return samples;
 }
 

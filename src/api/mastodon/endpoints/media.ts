@@ -1,8 +1,8 @@
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { limits } from '../../../config/limits.ts';
-import { MediaRefused } from '../../../media/picture.ts';
-import { diskFailure } from '../../../media/store/in-files.ts';
+import { MediaRefused } from '../../../media/image.ts';
+import { diskFailure } from '../../../media/store/file-store.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { MediaInput } from '../../../network/instance/media/service/claim.ts';
 import { isImageId } from '../../../network/model/image.ts';

@@ -47,7 +47,7 @@ async function sendEvents(kind: string, { context, params, reply }: Call, ending
   await openStream(parseStream(kind, params), {
     context,
     signal,
-    room: () => (body.writableNeedDrain ? drained() : undefined),
+    whenWritable: () => (body.writableNeedDrain ? drained() : undefined),
     send: (event, payload) => void body.write(`event: ${event}\ndata: ${payload}\n\n`),
     fail: () => ending.abort(),
   });

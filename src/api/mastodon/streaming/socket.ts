@@ -3,7 +3,7 @@ import { findScopedSession } from '../../../gateway/sessions/find-session.ts';
 import type { SignedIn } from '../../../gateway/sessions/sessions.ts';
 import { tryAgainCode } from '../../../gateway/websocket/client.ts';
 import type { Client } from '../../../gateway/websocket/client.ts';
-import type { Conversation } from '../../../gateway/websocket/protocol.ts';
+import type { SocketHandler } from '../../../gateway/websocket/protocol.ts';
 import type { SocketRoute } from '../../../gateway/websocket/websocket.ts';
 import { limits } from '../../../config/limits.ts';
 import type { NetworkServices } from '../../../network/model/context.ts';
@@ -36,7 +36,7 @@ export function streamingSocket(services: NetworkServices): SocketRoute {
   };
 }
 
-function converse(services: NetworkServices, client: Client, session: SignedIn, query: Params): Conversation {
+function converse(services: NetworkServices, client: Client, session: SignedIn, query: Params): SocketHandler {
   /** By the JSON of their names. */
   const open = new Map<string, AbortController>();
   /** Also those that were given up meanwhile: they still cost work. */
@@ -64,7 +64,7 @@ function converse(services: NetworkServices, client: Client, session: SignedIn, 
       await openStream(name, {
         context: createNetworkContext(services, session, client.clientInfo),
         signal: ending.signal,
-        room: () => client.room(),
+        whenWritable: () => client.whenWritable(),
         send: (event, payload) => client.write(JSON.stringify({ stream: name, event, payload })),
         fail: comeAgain,
       });

@@ -1,7 +1,7 @@
 import { numberOf } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import { createNetworkContext } from '../../context.ts';
-import type { LiveStream, Pushed } from '../../../gateway/live/live-stream.ts';
+import type { LiveStream, LiveItem } from '../../../gateway/live/live-stream.ts';
 import { waitForPosition } from '../../../network/model/read-your-writes.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { notificationOf } from '../entities/notification.ts';
@@ -21,8 +21,8 @@ export interface Listener {
   readonly context: Context;
   /** Ends all its sources. */
   readonly signal: AbortSignal;
-  /** As `Sink.room`. */
-  room(): Promise<void> | undefined;
+  /** As `Sink.whenWritable`. */
+  whenWritable(): Promise<void> | undefined;
   /** `payload`: JSON, or a bare id. */
   send(event: string, payload: string): void;
   /** A source ended unexpectedly. The client must reconnect and fetch what it missed. */
@@ -59,7 +59,7 @@ export function relayFilterChanges(listener: Listener): void {
   const { context, signal } = listener;
   async function announce(position: Position): Promise<void> {
     await waitForPosition(context.services, ['network'], position);
-    await listener.room();
+    await listener.whenWritable();
     // The event has no data, but clients may parse the payload of every event.
     if (!signal.aborted) listener.send('filters_changed', '{}');
   }
@@ -67,7 +67,7 @@ export function relayFilterChanges(listener: Listener): void {
 }
 
 /** `field`: of the Subscription type, for the metrics. */
-export function relay<Item extends Pushed>(
+export function relay<Item extends LiveItem>(
   listener: Listener,
   field: string,
   stream: LiveStream<Item>,
@@ -78,7 +78,7 @@ export function relay<Item extends Pushed>(
   if (signal.aborted) return stream.end();
   signal.addEventListener('abort', () => stream.end());
   stream.attach({
-    room: () => listener.room(),
+    whenWritable: () => listener.whenWritable(),
     async deliver(item, isWanted) {
       // A new context each time, since loaders remember what they have read.
       for (const [name, payload] of await eventsOf(item, createNetworkContext(services, session, clientInfo))) {

@@ -5,7 +5,7 @@ import { Busboy } from '@fastify/busboy';
 import { readText } from '../../../gateway/http/bodies.ts';
 import { parseForm, tooManyFields } from '../../../gateway/http/forms.ts';
 import { limits } from '../../../config/limits.ts';
-import { MediaRefused } from '../../../media/picture.ts';
+import { MediaRefused } from '../../../media/image.ts';
 import { parseJsonFields } from './json-fields.ts';
 import type { Field, NullableField } from './params.ts';
 import { Refusal } from './refusal.ts';

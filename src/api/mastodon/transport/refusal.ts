@@ -1,7 +1,7 @@
 import type { ErrorMask } from '../../../gateway/error-mask.ts';
 import { statusOf } from '../../../gateway/errors.ts';
-import { describeFault } from '../../../gateway/http/faults.ts';
-import { MediaRefused } from '../../../media/picture.ts';
+import { describeRequestError } from '../../../gateway/http/request-errors.ts';
+import { MediaRefused } from '../../../media/image.ts';
 import { MediaStoreUnavailable } from '../../../media/store/media-store.ts';
 
 /** A "no" as apps know it: `{"error": message}`, with `more` beside it. They show the message to people. */
@@ -35,7 +35,7 @@ export function refusalOf(thrown: unknown, maskError: ErrorMask): Refusal {
   if (thrown instanceof Refusal) return thrown;
   if (thrown instanceof MediaStoreUnavailable) return new Refusal(503, new MediaRefused('media-unavailable').message);
   if (thrown instanceof MediaRefused) return new Refusal(thrown.status < 429 ? 422 : thrown.status, thrown.message);
-  const { error, status } = describeFault(thrown);
+  const { error, status } = describeRequestError(thrown);
   const { message, extensions: { code, retryAfterMs, errorId } = {} } = maskError(error);
   if (code === 'UNAUTHENTICATED') return invalidToken();
   if (code === 'TIMEOUT') return new Refusal(503, 'No answer came in time, so it may or may not have happened. Try again.');

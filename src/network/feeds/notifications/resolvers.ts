@@ -1,6 +1,6 @@
 import { comparePositions, numberOf } from '../../../events/position.ts';
 import { connectionOf, pageRange } from '../../../gateway/connections.ts';
-import { parseCursor, startOf } from '../../../gateway/cursors.ts';
+import { parseCursor, resumePosition } from '../../../gateway/cursors.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
@@ -42,6 +42,6 @@ export const resolvers = {
     post: ({ postId }, _, { loaders }) => (postId === null ? null : loaders.posts.load(postId)),
     group: ({ kind, postId }) => (kind === 'LIKE' || kind === 'REPOST' ? `${kind}-${postId}` : null),
     isNew: async ({ position }, { since = null }, context) =>
-      comparePositions(position, startOf({ since }, 'notifications', context.services) ?? (await getReadMarker(context))) > 0,
+      comparePositions(position, resumePosition({ since }, 'notifications', context.services) ?? (await getReadMarker(context))) > 0,
   },
 } satisfies Resolvers;

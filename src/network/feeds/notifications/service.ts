@@ -1,9 +1,9 @@
 import { limits } from '../../../config/limits.ts';
 import { comparePositions, positionOf, placeText } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
-import { startOf } from '../../../gateway/cursors.ts';
+import { resumePosition } from '../../../gateway/cursors.ts';
 import { startOfLog } from '../../../gateway/connections.ts';
-import type { Since } from '../../../gateway/cursors.ts';
+import type { ResumeArguments } from '../../../gateway/cursors.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
@@ -53,9 +53,9 @@ export async function countUnreadNotifications(context: Context, { only, atLeast
   return countNotifications(context.services.database, viewerId, await getReadMarker(context), unreadMax, only ?? 'ALL');
 }
 
-export function watchNotifications(context: Context, args: Since): LiveStream<NotificationItem> {
+export function watchNotifications(context: Context, args: ResumeArguments): LiveStream<NotificationItem> {
   const { services } = context;
-  return services.liveFeed.notifications(viewerOf(context), startOf(args, 'notifications', services));
+  return services.liveFeed.notifications(viewerOf(context), resumePosition(args, 'notifications', services));
 }
 
 /** The position up to which the viewer has read their notifications. */

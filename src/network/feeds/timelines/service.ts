@@ -2,10 +2,10 @@ import type { UserId } from '../../../events/ids.ts';
 import type { ProfileFilter } from './queries.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { connectionOf, pageRange } from '../../../gateway/connections.ts';
-import { startOf } from '../../../gateway/cursors.ts';
+import { resumePosition } from '../../../gateway/cursors.ts';
 import { postEdge } from '../../model/edges.ts';
 import type { Connection, PageArguments } from '../../../gateway/connections.ts';
-import type { CursorKind, Since } from '../../../gateway/cursors.ts';
+import type { CursorKind, ResumeArguments } from '../../../gateway/cursors.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { apiError, badUserInput } from '../../../gateway/errors.ts';
@@ -95,24 +95,24 @@ export function getUserTimeline(
   return pages.load(userId, pageRange(input, `user/${userId}`, services.logId));
 }
 
-export function watchHomeTimeline(context: Context, input: Since, { counts }: CountsOption = {}): PostStream {
+export function watchHomeTimeline(context: Context, input: ResumeArguments, { counts }: CountsOption = {}): PostStream {
   const { services } = context;
-  return services.liveFeed.homeTimeline(viewerOf(context), startOf(input, 'home', services), counts);
+  return services.liveFeed.homeTimeline(viewerOf(context), resumePosition(input, 'home', services), counts);
 }
 
 /** Also delivers removals and resets. Those have no cursors, so clients resume from a position. */
 export function watchHomeTimelineChanges(
   context: Context,
-  { since = null }: Pick<Since, 'since'>,
+  { since = null }: Pick<ResumeArguments, 'since'>,
   { counts }: CountsOption = {},
 ): LiveStream<FeedItem> {
   const { services } = context;
-  return services.liveFeed.homeTimelineChanges(viewerOf(context), startOf({ since }, 'home', services), counts);
+  return services.liveFeed.homeTimelineChanges(viewerOf(context), resumePosition({ since }, 'home', services), counts);
 }
 
 export async function watchUserTimeline(
   context: Context,
-  input: Since & { readonly handle: string },
+  input: ResumeArguments & { readonly handle: string },
   { counts }: CountsOption = {},
 ): Promise<PostStream> {
   const { services, viewerId } = context;
@@ -120,20 +120,20 @@ export async function watchUserTimeline(
   if (viewerId !== null) await loadViewer({ ...context, viewerId });
   const authorId = await findUserId(input.handle, context);
   if (authorId === undefined) throw badUserInput('There is no user of that handle.');
-  return services.liveFeed.userTimeline(viewerId, authorId, startOf(input, `user/${authorId}`, services), counts);
+  return services.liveFeed.userTimeline(viewerId, authorId, resumePosition(input, `user/${authorId}`, services), counts);
 }
 
-export function watchPublicTimeline({ services, viewerId }: Context, input: Since, { counts }: CountsOption = {}): PostStream {
-  return services.liveFeed.publicTimeline(viewerId, null, startOf(input, 'public', services), counts);
+export function watchPublicTimeline({ services, viewerId }: Context, input: ResumeArguments, { counts }: CountsOption = {}): PostStream {
+  return services.liveFeed.publicTimeline(viewerId, null, resumePosition(input, 'public', services), counts);
 }
 
 export function watchHashtagTimeline(
   { services, viewerId }: Context,
-  input: Since & { readonly tag: string },
+  input: ResumeArguments & { readonly tag: string },
   { counts }: CountsOption = {},
 ): PostStream {
   const { key, name } = readTag(input.tag);
-  return services.liveFeed.publicTimeline(viewerId, key, startOf(input, `tag/${name}`, services), counts);
+  return services.liveFeed.publicTimeline(viewerId, key, resumePosition(input, `tag/${name}`, services), counts);
 }
 
 function readTag(typed: string): Hashtag {

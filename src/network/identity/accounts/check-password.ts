@@ -70,7 +70,7 @@ export async function attempt(
   counted: Counted,
   check: () => Promise<Credentials | null>,
 ): Promise<Credentials | null> {
-  return attempts.inTurn(counted[1], async () => {
+  return attempts.enqueue(counted[1], async () => {
     const allowed = await attempts.logIn(...counted);
     if (!allowed.allowed) metrics.logInAttempts.inc({ outcome: 'rate-limited' });
     allowAttempt(allowed);
@@ -79,7 +79,7 @@ export async function attempt(
       found = await check();
     } catch (error) {
       // The password was not looked at: a system that is too busy must not lock out a user who tries again.
-      await attempts.notTried(...counted).catch(() => undefined);
+      await attempts.refund(...counted).catch(() => undefined);
       throw error;
     }
     metrics.logInAttempts.inc({ outcome: found === null ? 'wrong-credentials' : 'succeeded' });

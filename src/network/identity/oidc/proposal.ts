@@ -14,7 +14,7 @@ export async function proposeHandle({ database, operators, namespace }: NetworkS
     text: `select handle from ${live}.users where handle = any($1)`,
     values: [handles],
   });
-  return handles.find((handle) => !given.some((user) => user.handle === handle) && !operators.reserve(userIdOf(handle, namespace)));
+  return handles.find((handle) => !given.some((user) => user.handle === handle) && !operators.isReserved(userIdOf(handle, namespace)));
 }
 
 /** Handles that may suit, the best first: `maría.jo@uni` gives `maria_jo`, `maria_jo2` and so on. None where no Latin letter or digit is known. */

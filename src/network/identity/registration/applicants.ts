@@ -13,7 +13,7 @@ export async function loginFailureCode({ services, clientInfo }: Context, typedH
   const application = handle && (await findApplication(services, handle));
   if (!application || !(await isPasswordOf(services, application, password))) return 'wrong-credentials';
   // Who looks often is not locked out. The handle of a refused one may be somebody else's by now, whose count must stay.
-  await services.attempts.notTried(application.handle, clientInfo.address);
+  await services.attempts.refund(application.handle, clientInfo.address);
   return application.state === 'refused' ? 'application-refused' : 'application-pending';
 }
 

@@ -3,7 +3,7 @@ import { limits } from '../../../config/limits.ts';
 import { userIdOf } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { parseChosenId, sendCommand } from '../../../gateway/send-command.ts';
+import { parseClientCommandId, sendCommand } from '../../../gateway/send-command.ts';
 import { parseText } from '../../instance/about/typed-text.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
@@ -46,7 +46,7 @@ export async function signUp(context: Context, newcomer: SignUpRequest): Promise
   const { handle, name, invitation, commandId, mailbox = null } = newcomer;
   const reason = parseText(newcomer.reason ?? '', 'reason', limits.siteTextLengthMax);
   // Validated first, so that a malformed id does not use up an invitation.
-  parseChosenId(commandId);
+  parseClientCommandId(commandId);
   const userId = userIdOf(handle, services.namespace);
   const [mode, application] = await Promise.all([
     newcomer.admitted ? 'OPEN' : services.registrationMode.read(),
@@ -55,7 +55,7 @@ export async function signUp(context: Context, newcomer: SignUpRequest): Promise
   const code = invitation && mode !== 'CLOSED' && (await isInvited(services, invitation, userId)) ? invitation : undefined;
   // Invitations have their own limit, and a whole school may share one IP address.
   const countAttempt = async () => code || newcomer.admitted || allowAttempt(await services.attempts.register(context.clientInfo.address));
-  const isReserved = services.operators.reserve(userId);
+  const isReserved = services.operators.isReserved(userId);
 
   // The actor decides for an existing user, because a client may retry a command whose response was lost.
   if ((mode === 'OPEN' && !isReserved && !code && !application) || (await isRegistered(services, userId))) {

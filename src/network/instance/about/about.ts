@@ -4,7 +4,7 @@ import type { Clock } from '../../../platform/clock.ts';
 import { WrongExpectedVersion } from '../../../events/event-log.ts';
 import type { EventLog, ExpectedVersion } from '../../../events/event-log.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { alone } from '../../../gateway/siblings.ts';
+import { noSiblings } from '../../../gateway/siblings.ts';
 import type { Siblings } from '../../../gateway/siblings.ts';
 import { siteStream } from './events.ts';
 import type { Description } from './events.ts';
@@ -29,7 +29,7 @@ const patienceMs = 500;
 
 /** Asks the log only when it is asked itself, and needs no read model. */
 export function createAbout(ports: { readonly log: EventLog; readonly clock: Clock; readonly siblings?: Siblings }): AboutSite {
-  const { log, clock, siblings = alone } = ports;
+  const { log, clock, siblings = noSiblings } = ports;
   const tellAll = siblings.inEach('site described', remember);
   let known = undescribed;
   let askedAt = -Infinity;

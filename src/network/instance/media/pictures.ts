@@ -6,9 +6,9 @@ import { createSlots } from '../../../gateway/siblings.ts';
 import type { Siblings } from '../../../gateway/siblings.ts';
 import { limits } from '../../../config/limits.ts';
 import { Decoder } from '../../../media/decoder.ts';
-import { createSignatures } from '../../../media/links.ts';
-import { MediaRefused, variants } from '../../../media/picture.ts';
-import type { Variant } from '../../../media/picture.ts';
+import { createUrlSigner } from '../../../media/signed-urls.ts';
+import { MediaRefused, variants } from '../../../media/image.ts';
+import type { Variant } from '../../../media/image.ts';
 import { openStorage } from '../../../media/storage.ts';
 import type { StoreAddress } from '../../../config/addresses/media-store.ts';
 import type { StoreJob } from '../../../media/store/media-store.ts';
@@ -86,7 +86,7 @@ export async function startPictures(ports: PicturePorts, { media, mediaUrl }: Pi
     storage,
     requireStorage,
     // All nodes know the name space, no client does, and it outlives PostgreSQL.
-    signatures: createSignatures(log.namespace, clock),
+    signatures: createUrlSigner(log.namespace, clock),
     urlOf: (id: string, variant: Variant, publicUrl: string) => `${mediaUrl ?? publicUrl}/media/${id}/${variant}`,
 
     /** Resolves when its files are stored. @throws {MediaRefused} @throws {MediaStoreUnavailable} */

@@ -1,7 +1,7 @@
 import type { EventLog } from '../../../events/event-log.ts';
 import { positionOf } from '../../../events/position.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
-import type { Variant } from '../../../media/picture.ts';
+import type { Variant } from '../../../media/image.ts';
 import type { MediaStore } from '../../../media/store/media-store.ts';
 import { readFiles } from '../../../media/store/read-files.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';

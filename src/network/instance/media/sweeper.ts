@@ -2,7 +2,7 @@ import type { Clock } from '../../../platform/clock.ts';
 import type { EventLog } from '../../../events/event-log.ts';
 import { limits } from '../../../config/limits.ts';
 import type { Logger } from '../../../platform/logger.ts';
-import { variants } from '../../../media/picture.ts';
+import { variants } from '../../../media/image.ts';
 import type { MediaStore } from '../../../media/store/media-store.ts';
 import type { Metrics } from '../../../platform/metrics.ts';
 import { placeText } from '../../../events/position.ts';

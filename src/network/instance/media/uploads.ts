@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
-import type { Encoded } from '../../../media/picture.ts';
+import type { Encoded } from '../../../media/image.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Database, Session } from '../../../projections/postgres/database.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';

@@ -1,4 +1,4 @@
-import type { Variant } from '../../../media/picture.ts';
+import type { Variant } from '../../../media/image.ts';
 import type { Context } from '../../model/context.ts';
 import type { Image } from '../../model/image.ts';
 

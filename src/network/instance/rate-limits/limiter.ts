@@ -4,7 +4,7 @@ import type { RateName, RateSettings } from '../../../config/rate-settings.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { CommandGate, CommandResult, GatewayContext } from '../../../gateway/context.ts';
 import { apiError, hasCode } from '../../../gateway/errors.ts';
-import { alone } from '../../../gateway/siblings.ts';
+import { noSiblings } from '../../../gateway/siblings.ts';
 import type { Siblings } from '../../../gateway/siblings.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { chargeOf } from './charges.ts';
@@ -78,7 +78,7 @@ export function startRateLimiter(ports: Ports, { rates, publicUrl }: Settings): 
   // Local trials and benchmarks should not be limited. With a public URL, however, a local proxy may be forwarding everyone's requests.
   const exemptsLoopback = rates === undefined && publicUrl === undefined;
   const tally = new Tally(ports.clock);
-  const { siblings = alone } = ports;
+  const { siblings = noSiblings } = ports;
   // A node with several gateways is the only node.
   const replication = siblings.count === 1 ? startReplication(ports, tally) : undefined;
 

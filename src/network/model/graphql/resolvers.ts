@@ -1,5 +1,5 @@
 import type { GraphQLResolveInfo } from 'graphql';
-import type { Pushed } from '../../../gateway/live/live-stream.ts';
+import type { LiveItem } from '../../../gateway/live/live-stream.ts';
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { Context } from '../context.ts';
 import type { FieldArguments, ObjectTypes, Source } from './schema.generated.ts';
@@ -14,6 +14,6 @@ export type Resolver<Type extends keyof ObjectTypes, Field extends keyof ObjectT
   args: ArgumentsOf<`${Type}.${Field & string}`>,
   context: Context,
   info: GraphQLResolveInfo,
-) => MaybePromise<Type extends 'Subscription' ? AsyncIterable<Pushed> : ObjectTypes[Type][Field]>;
+) => MaybePromise<Type extends 'Subscription' ? AsyncIterable<LiveItem> : ObjectTypes[Type][Field]>;
 
 type ArgumentsOf<Name> = Name extends keyof FieldArguments ? FieldArguments[Name] : object;

@@ -1,5 +1,5 @@
 import type { Position } from '../../../events/position.ts';
-import type { Pushed } from '../../../gateway/live/live-stream.ts';
+import type { LiveItem } from '../../../gateway/live/live-stream.ts';
 
 /** The changes in a batch of events that may affect queued items. */
 export interface Invalidations {
@@ -12,7 +12,7 @@ export interface Invalidations {
 }
 
 /** An item that the live feed delivers. It has a property for each field of the Subscription type that can return it. */
-export interface FeedItem extends Pushed {
+export interface FeedItem extends LiveItem {
   /** The position of the event that caused it. */
   readonly position: Position;
   /** Called while the item is queued for a slow subscriber. */

@@ -28,7 +28,7 @@ export interface ClusterSummary {
 /** It reads only the gateway's memory, because operators need it most while a dependency is down. @throws FORBIDDEN */
 export function getDashboard(context: Context): DashboardView {
   const { dashboard, operators, clock, cluster } = context.services;
-  operators.admit(context.viewerId);
+  operators.authorize(context.viewerId);
   const { activities, happenings, posts } = dashboard;
   return {
     at: clock.now(),
@@ -43,7 +43,7 @@ export function getDashboard(context: Context): DashboardView {
 
 /** @throws FORBIDDEN */
 export async function getPictureStatus({ services, viewerId }: Context): Promise<PictureStatus> {
-  services.operators.admit(viewerId);
+  services.operators.authorize(viewerId);
   return readPictureStatus(services.database, services.pictures.storage?.address, services.clock);
 }
 

@@ -9,11 +9,11 @@ import type { Context } from '../../model/context.ts';
 import { pageRange, startOfLog } from '../../../gateway/connections.ts';
 import { parseCursor } from '../../../gateway/cursors.ts';
 import type { Connection, PageArguments } from '../../../gateway/connections.ts';
-import type { CursorKind, Since } from '../../../gateway/cursors.ts';
+import type { CursorKind, ResumeArguments } from '../../../gateway/cursors.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { Loaders } from '../../model/loaders.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
-import { parseChosenId } from '../../../gateway/send-command.ts';
+import { parseClientCommandId } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { connectionOfRows, numberRange, rowEdge } from './pages.ts';
@@ -88,7 +88,10 @@ export async function listTrackedMessages(context: Context, { id }: TrackerRow, 
   return connectionOfRows(rows, range, kind, await positionNow(context));
 }
 
-export async function watchTracker(context: Context, args: { readonly trackerId: string } & Since): Promise<LiveStream<PushedMessage>> {
+export async function watchTracker(
+  context: Context,
+  args: { readonly trackerId: string } & ResumeArguments,
+): Promise<LiveStream<PushedMessage>> {
   const { trackers: store, clock, logId } = context.services;
   if (typeof args.after === 'string' && args.since) throw badUserInput('Resume "after" a cursor or "since" a position, not both.');
   const tracker = await getTracker(context, args.trackerId);
@@ -116,7 +119,7 @@ function isUuid(text: string): boolean {
 }
 
 function readCommandId(typed: string | null | undefined, { services }: Context): CommandId {
-  return parseChosenId(typed).commandId ?? newCommandId(services.random);
+  return parseClientCommandId(typed).commandId ?? newCommandId(services.random);
 }
 
 /** Trackers are not in the log: their position is that of everything else. */

@@ -1,7 +1,7 @@
 import type { Clock } from '../../../platform/clock.ts';
 import type { TrackedMessage, TrackerStore } from './store.ts';
 import { LiveStream } from '../../../gateway/live/live-stream.ts';
-import type { Pushed } from '../../../gateway/live/live-stream.ts';
+import type { LiveItem } from '../../../gateway/live/live-stream.ts';
 import type { Edge } from '../../../gateway/connections.ts';
 
 /** How often a subscriber's tracker is asked for more. Any node may have kept it. */
@@ -9,7 +9,7 @@ const lookEveryMs = 300;
 const messagesAtOnce = 100;
 
 /** One that has waited for a slow subscriber is looked at again: its post may be gone or hidden by now. */
-export class PushedMessage implements Pushed {
+export class PushedMessage implements LiveItem {
   readonly message: TrackedMessage;
   readonly trackedMessages: Edge<TrackedMessage>;
   readonly #clock: Clock;

@@ -4,7 +4,7 @@ import { pipeline } from 'node:stream';
 import { crc32, createInflateRaw } from 'node:zlib';
 import { type Entry, getFileNameLowLevel, openPromise, validateFileName } from 'yauzl';
 import { limits } from '../../../config/limits.ts';
-import { MediaRefused } from '../../../media/picture.ts';
+import { MediaRefused } from '../../../media/image.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import type { PackedFile } from '../text/input-file.ts';
 import { quote } from '../users.ts';

@@ -1,5 +1,5 @@
 import { type UserId, userIdOf } from '../../../events/ids.ts';
-import { MediaRefused } from '../../../media/picture.ts';
+import { MediaRefused } from '../../../media/image.ts';
 import { isInactive } from '../../../network/visibility/accounts-sql.ts';
 import { live } from '../../../network/model/live-schema.ts';
 import type { Image } from '../../../network/model/image.ts';

@@ -1,5 +1,5 @@
 import { type UserId, userIdOf } from '../../../events/ids.ts';
-import { MediaRefused } from '../../../media/picture.ts';
+import { MediaRefused } from '../../../media/image.ts';
 import { profileImageKinds } from '../../../network/identity/accounts/events.ts';
 import { parseBio, parseName } from '../../../network/identity/accounts/names.ts';
 import { live } from '../../../network/model/live-schema.ts';

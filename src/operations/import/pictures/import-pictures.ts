@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import type { UserId } from '../../../events/ids.ts';
-import { MediaRefused } from '../../../media/picture.ts';
+import { MediaRefused } from '../../../media/image.ts';
 import type { Image } from '../../../network/model/image.ts';
 import type { PostId } from '../../../network/model/post-id.ts';
 import { isVisible } from '../../../text/visible-text.ts';

@@ -91,7 +91,7 @@ async function start({ bytesMax = 2 ** 26, counts = false, isLoading = false, is
   const pushed: PostRow[] = [];
   liveFeed
     .homeTimeline(writer.userId(0), since, counts)
-    .attach({ deliver: ({ entry }) => void pushed.push(entry!.row), room: () => gates.client.opened, ended() {} });
+    .attach({ deliver: ({ entry }) => void pushed.push(entry!.row), whenWritable: () => gates.client.opened, ended() {} });
   await eventually(() => pushed.pop(), 'the first post is pushed');
   return {
     writer,

@@ -108,7 +108,7 @@ test('a session that the log has ended is void, whatever the table of sessions s
   // As when the gateway dies between the event and the end of the sessions.
   const position = await operate('eve', { type: 'EndSessions' });
   await system.gql('query ($atLeast: Position) { user(handle: "eve", atLeast: $atLeast) { id } }', { atLeast: position });
-  system.services.sessions.checkAgain(new Set([people.get('eve')!.id as UserId]));
+  system.services.sessions.revalidate(new Set([people.get('eve')!.id as UserId]));
   expect([await isSignedIn(tokenOf('eve')), await isSignedIn(elsewhere)]).toEqual([false, false]);
   const { token } = await logIn('eve');
   expect(await isSignedIn(token)).toBe(true);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import sharp from 'sharp';
 import { expect, onTestFinished, test } from 'vitest';
 import { encode } from '../../../../src/media/encode.ts';
-import type { Size } from '../../../../src/media/picture.ts';
+import type { Size } from '../../../../src/media/image.ts';
 import { sample } from '../../../support/pictures.ts';
 import { makeTempDir } from '../../../support/temp-dir.ts';
 

@@ -1,8 +1,8 @@
 import { userIdOf } from '../../../../events/ids.ts';
 import { connectionOf, pageRange } from '../../../../gateway/connections.ts';
-import { startOf } from '../../../../gateway/cursors.ts';
+import { resumePosition } from '../../../../gateway/cursors.ts';
 import type { PageArguments, Connection } from '../../../../gateway/connections.ts';
-import type { Since } from '../../../../gateway/cursors.ts';
+import type { ResumeArguments } from '../../../../gateway/cursors.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
@@ -55,12 +55,12 @@ export async function getListTimeline(
 
 export async function watchListTimeline(
   context: Context,
-  args: { readonly id: string } & Since,
+  args: { readonly id: string } & ResumeArguments,
   withCounts: boolean,
 ): Promise<LiveStream<PostItem>> {
   const { services } = context;
   const listId = await requireList(args.id, context);
-  return services.liveFeed.listTimeline(viewerOf(context), listId, startOf(args, 'home', services), withCounts);
+  return services.liveFeed.listTimeline(viewerOf(context), listId, resumePosition(args, 'home', services), withCounts);
 }
 
 export function listMembers(context: Context, { id }: ListRow, range: PageRange): Promise<Page<RelatedUserRow>> {

@@ -15,7 +15,7 @@ export interface TimelinePorts {
   readonly caughtUp: CaughtUp;
   /** Counts the events. */
   readonly throughput?: Pick<Throughput, 'countCommits' | 'fail'>;
-  readonly sessions?: Pick<Sessions, 'checkAgain'>;
+  readonly sessions?: Pick<Sessions, 'revalidate'>;
   readonly mutedWords?: MutedWords;
   /** The memory limit for the index. 0 disables it. */
   readonly bytesMax: number;

@@ -68,7 +68,7 @@ export class LogSubscriber {
     this.#running = started.then(() =>
       Promise.all([
         // A session may have been revoked just before the starting position, and cached before the read model showed that.
-        this.reader.waitForReadModel(this.#position).then(() => sessions?.checkAgain()),
+        this.reader.waitForReadModel(this.#position).then(() => sessions?.revalidate()),
         this.indexUpdater.keepLoaded(),
         this.reader
           .waitForReadModel(this.#position)
@@ -124,7 +124,7 @@ export class LogSubscriber {
 
     // 2. Revalidate the sessions that these events may have revoked.
     const revocations = events.filter(({ event }) => endsSessions.has(event.type));
-    if (revocations.length > 0) sessions?.checkAgain(new Set(revocations.map(({ user }) => user)));
+    if (revocations.length > 0) sessions?.revalidate(new Set(revocations.map(({ user }) => user)));
 
     // 3. Update the in-memory state: muted words, the hydration cache (counts, authors and reactions) and the timeline index.
     this.#position = end;

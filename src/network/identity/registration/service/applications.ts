@@ -64,7 +64,7 @@ async function openApprovedAccount(context: Context, { id, handle, command }: Ap
   const { services } = context;
   const userId = userIdOf(handle, services.namespace);
   // The handle may have been added to `--operators` since the application was filed.
-  if (services.operators.reserve(userId)) return fail('handle-taken');
+  if (services.operators.isReserved(userId)) return fail('handle-taken');
   const open = async (owner?: UserId): Promise<SignUpResult> =>
     owner && owner !== userId ? fail('identity-taken') : openAccount(context, userId, command, id);
   return command.identity === undefined ? open() : withIdentity(services, command.identity, open);

@@ -15,10 +15,10 @@ export function createDownloadAuthorizer(services: NetworkServices): AuthorizeDo
 
   return async (id, signature) => {
     if (!isImageId(id)) return undefined;
-    if (signatures.holds(asEvidence(id), signature)) return 'private';
+    if (signatures.verify(asEvidence(id), signature)) return 'private';
     let access = await accesses.load(id);
-    if (signatures.holds(forRedraft(id), signature)) return access === 'none' ? undefined : 'private';
-    if (signatures.holds(id, signature)) return access === 'none' || access === 'redraft' ? undefined : 'private';
+    if (signatures.verify(forRedraft(id), signature)) return access === 'none' ? undefined : 'private';
+    if (signatures.verify(id, signature)) return access === 'none' || access === 'redraft' ? undefined : 'private';
     if (access === 'claimed') {
       // Its post may not have reached the read model yet.
       await waitForLogTail(services);

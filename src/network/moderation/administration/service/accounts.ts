@@ -2,7 +2,7 @@ import type { Command } from '../../../../actors/decider.ts';
 import { userIdOf } from '../../../../events/ids.ts';
 import type { Handle } from '../../../../platform/handle.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { liftLocks } from '../../../../gateway/sessions/operator-locks.ts';
+import { clearLockouts } from '../../../../gateway/sessions/operator-locks.ts';
 import { hashPassword } from '../../../../gateway/sessions/passwords.ts';
 import { parseName } from '../../../identity/accounts/names.ts';
 import { forgetAddress, revokeUndoLinks } from '../../../identity/email/confirm.ts';
@@ -96,7 +96,7 @@ export function deleteAnyAccount(caller: CommandLine, handle: Handle): Promise<A
 
 /** Ends all lockouts after failed logins. Returns false if certainly nobody was locked out. */
 export function unlockLogins({ services }: CommandLine): Promise<boolean> {
-  return liftLocks(services.database, services.clock.now());
+  return clearLockouts(services.database, services.clock.now());
 }
 
 async function send(caller: CommandLine, handle: Handle, command: Command): Promise<AccountResult> {

@@ -52,7 +52,7 @@ function createFeed() {
 
 function told(stream: PostStream | ThroughputStream): () => Error | undefined {
   let failure: Error | undefined;
-  stream.attach({ deliver: () => undefined, room: () => undefined, ended: (error) => (failure = error) });
+  stream.attach({ deliver: () => undefined, whenWritable: () => undefined, ended: (error) => (failure = error) });
   return () => failure;
 }
 

@@ -26,7 +26,7 @@ test('a change that waits is not sent if its post is hidden before its turn', as
   const stream = await watchers.watch(user, ids, {
     postsById: async (wanted) => wanted.map(({ id }) => (id === 'b' && sent.length > 0 ? null : rowOf(id))),
   });
-  stream.attach({ deliver: ({ postId }) => void sent.push(postId), room: () => undefined, ended: () => undefined });
+  stream.attach({ deliver: ({ postId }) => void sent.push(postId), whenWritable: () => undefined, ended: () => undefined });
   await breathe();
   expect(sent).toEqual(['a', 'c']);
 });

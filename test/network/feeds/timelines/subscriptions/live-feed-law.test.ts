@@ -76,7 +76,7 @@ async function check(seed: number): Promise<number> {
         if (!client.slow || random.float() < 0.5) return undefined;
         return new Promise((resolve) => toRelease.push(resolve));
       },
-      room: () => undefined,
+      whenWritable: () => undefined,
       ended(error) {
         if (client.stream === stream) client.failed = error;
       },

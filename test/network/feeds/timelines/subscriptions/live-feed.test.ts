@@ -20,7 +20,7 @@ function collect(stream: PostStream, onDeliver: () => void = () => undefined): {
       onDeliver();
       return undefined;
     },
-    room: () => undefined,
+    whenWritable: () => undefined,
     ended: (error) => (collected.error = error),
   });
   return collected;
@@ -233,7 +233,7 @@ test('clients that resume at the same state share the entries', async () => {
   const entries = new Set<unknown>();
   for (let client = 0; client < 10; client += 1) {
     const stream = world.feed.userTimeline(null, ann, { ...(await world.tail()), commit: 0 });
-    stream.attach({ deliver: (entry) => void entries.add(entry), room: () => undefined, ended: () => undefined });
+    stream.attach({ deliver: (entry) => void entries.add(entry), whenWritable: () => undefined, ended: () => undefined });
   }
   await breathe(10);
   expect(entries.size).toBe(1);
@@ -243,7 +243,7 @@ test('more than can be kept is CONSUMER_TOO_SLOW, and what waited is let go', as
   world = createWorld();
   const stream = world.feed.homeTimeline(ann, undefined);
   let error: Error | undefined;
-  stream.attach({ deliver: () => undefined, room: () => new Promise(() => undefined), ended: (cause) => (error = cause) });
+  stream.attach({ deliver: () => undefined, whenWritable: () => new Promise(() => undefined), ended: (cause) => (error = cause) });
   await breathe();
   for (let post = 0; post < limits.subscriberBufferEntriesMax; post += 1) await world.post(ann);
   await breathe(20);
@@ -262,7 +262,7 @@ test('who asks for fields that take us time gets a whole burst, and the line is 
   let read = () => {};
   const stream = new LiveStream({ onEnd: () => undefined });
   const deliver = () => new Promise<void>((resolve) => (read = resolve)).then(() => void (delivered += 1));
-  stream.attach({ deliver, room: () => undefined, ended: (cause) => (error = cause) });
+  stream.attach({ deliver, whenWritable: () => undefined, ended: (cause) => (error = cause) });
   for (let push = 0; push < 3 * limits.subscriberBufferEntriesMax; push += 1) stream.push(item);
   while (delivered < 3 * limits.subscriberBufferEntriesMax) {
     read();
@@ -279,7 +279,7 @@ test('a stream ends with the feed, and is told so once', async () => {
   world = createWorld();
   const ends: unknown[] = [];
   const stream = world.feed.homeTimeline(ann, undefined);
-  stream.attach({ deliver: () => undefined, room: () => undefined, ended: (error) => ends.push(error) });
+  stream.attach({ deliver: () => undefined, whenWritable: () => undefined, ended: (error) => ends.push(error) });
   await breathe();
   await world.feed.close();
   stream.end();
@@ -293,7 +293,7 @@ test('what comes before anybody listens is there when somebody does', async () =
   stream.push(items[2]!);
   await breathe();
   const delivered: object[] = [];
-  stream.attach({ deliver: (item) => void delivered.push(item), room: () => undefined, ended: () => undefined });
+  stream.attach({ deliver: (item) => void delivered.push(item), whenWritable: () => undefined, ended: () => undefined });
   await breathe();
   expect(delivered).toEqual(items);
 });
@@ -302,7 +302,7 @@ test('what was missed waits, as the rest does, until the receiver has room', asy
   const stream = new LiveStream({ onEnd: () => undefined });
   let delivered = 0;
   const receiver = slowReceiver();
-  stream.attach({ deliver: () => receiver.take(() => (delivered += 1)), room: receiver.room, ended: () => undefined });
+  stream.attach({ deliver: () => receiver.take(() => (delivered += 1)), whenWritable: receiver.room, ended: () => undefined });
   stream.begin(Array.from({ length: 3 }, () => ({ loaded: true, gone: false })));
   for (const sofar of [0, 1, 2, 3]) {
     await breathe();
@@ -316,7 +316,7 @@ test('what waits for a slow subscriber goes when the viewer unfollows its author
   const ids: string[] = [];
   const receiver = slowReceiver();
   const stream = world.feed.homeTimeline(ann, undefined);
-  stream.attach({ deliver: ({ postId }) => receiver.take(() => ids.push(postId)), room: receiver.room, ended: () => undefined });
+  stream.attach({ deliver: ({ postId }) => receiver.take(() => ids.push(postId)), whenWritable: receiver.room, ended: () => undefined });
   await breathe();
   await world.follow(ann, ben);
   await world.post(ben);
@@ -339,7 +339,7 @@ test('a sink that throws ends its own stream and no other', async () => {
     deliver() {
       throw new Error('broken');
     },
-    room: () => undefined,
+    whenWritable: () => undefined,
     ended: (cause) => (error = cause),
   });
   const other = collect(world.feed.userTimeline(null, ann, undefined));

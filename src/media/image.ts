@@ -5,21 +5,21 @@ export interface Size {
   readonly height: number;
 }
 
-/** What is known of a picture that our encoder wrote. The size is that of its original. */
+/** Metadata of a re-encoded image. The dimensions are those of the `original` variant. */
 export interface Encoded extends Size {
   readonly animated: boolean;
   readonly blurhash: string;
   readonly files: { readonly [Name in Variant]: { readonly bytes: number; readonly sha256: string } };
 }
 
-/** The files of each picture. `small` is always still. */
+/** The files stored for each image. `small` is never animated. */
 export const variants = ['original', 'small'] as const;
 export type Variant = (typeof variants)[number];
 
 const formats = 'JPEG, PNG, WebP, GIF or AVIF';
 const megapixels = (pixels: number) => `${pixels / 1e6} megapixels`;
 
-/** Why a picture is not taken or not served: the status of HTTP, and what helps. */
+/** The HTTP status and message for each upload or download error. */
 const refusals = {
   'media-form-invalid': [400, 'Send a whole form of the type multipart/form-data, with the picture as "file".'],
   'media-not-found': [404, 'There is no such picture.'],
@@ -45,7 +45,7 @@ const refusals = {
 } as const;
 export type RefusalCode = keyof typeof refusals;
 
-/** Its message is for the client, its cause for the log. */
+/** The message is sent to the client. The cause is only logged. */
 export class MediaRefused extends Error {
   override readonly name = 'MediaRefused';
   readonly code: RefusalCode;

@@ -22,7 +22,7 @@ export function openS3Store(bucket: Bucket, clock: Clock, job?: StoreJob, keysPe
     throw new S3Failure('the server ignored a Range header', { isTransient: false });
   }
 
-  /** After a broken connection, the download resumes at the first missing byte. `response` is one that has already begun. */
+  /** After a connection failure, the download resumes at the first missing byte. Pass `response` to continue from an open response. */
   function download(key: MediaKey, { start, end }: ByteRange, response?: S3Response): Readable {
     async function nextChunk(): Promise<Uint8Array> {
       try {
@@ -77,7 +77,7 @@ export function openS3Store(bucket: Bucket, clock: Clock, job?: StoreJob, keysPe
       const query = new URLSearchParams({ 'list-type': '2', 'max-keys': String(keysPerPage), ...(prefix && { prefix }) });
       for (;;) {
         const page = await fetchText(`?${query.toString()}`);
-        // Any other page would pass for an empty bucket.
+        // Any other response would be mistaken for an empty bucket.
         if (!page.includes('<ListBucketResult'))
           throw new S3Failure(`${bucket.url} is not a bucket; add bucket=NAME to STARLING_MEDIA`, { isTransient: false });
         for (const entry of page.split('<Contents>').slice(1)) {
@@ -101,7 +101,7 @@ function typeOf({ headers }: S3Response): StoredFile['type'] {
   return headers.get('content-type') === 'image/webp' ? 'image/webp' : 'image/jpeg';
 }
 
-/** A missing bucket remains an error, because it says nothing about its files. */
+/** A missing bucket remains an error, because it does not prove that the file was deleted. */
 function ignoreMissingKey(error: unknown): undefined {
   if (error instanceof S3Failure && error.reason === 'NoSuchKey') return undefined;
   throw error;

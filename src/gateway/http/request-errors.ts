@@ -1,22 +1,22 @@
 import { limits } from '../../config/limits.ts';
 import { badUserInput } from '../errors.ts';
 
-/** The client accepts no media type that an answer could have. */
+/** The Accept header allows none of the supported media types. */
 export class NotAcceptable extends Error {
   readonly code = 'NOT_ACCEPTABLE';
   readonly statusCode = 406;
   override readonly name = 'NotAcceptable';
 }
 
-/** A body is taken only as it is: a small one could unfold to any size. */
+/** Compressed bodies are rejected, because a small one could expand to any size. */
 export class CompressedBody extends Error {
   readonly code = 'COMPRESSED_BODY';
   readonly statusCode = 415;
   override readonly name = 'CompressedBody';
 }
 
-/** Errors about a request by their code, most of them from Fastify. */
-const sentences: Readonly<Record<string, string>> = {
+/** Messages by error code. Most of the codes are Fastify's. */
+const messages: Readonly<Record<string, string>> = {
   NOT_ACCEPTABLE: 'Answers are JSON: accept "application/graphql-response+json". Subscriptions go over a WebSocket.',
   COMPRESSED_BODY: 'Send the body without compression, and without the header "Content-Encoding".',
   FST_ERR_CTP_INVALID_MEDIA_TYPE: 'Send JSON, with the header "Content-Type: application/json".',
@@ -26,12 +26,12 @@ const sentences: Readonly<Record<string, string>> = {
   FST_ERR_CTP_INVALID_CONTENT_LENGTH: 'The body is not as long as its Content-Length says.',
 };
 
-/** What went wrong before there was an operation. `status`: as the framework has it. */
-export function describeFault(error: unknown): { readonly error: unknown; readonly status?: number } {
+/** Maps an error that occurred before the operation was parsed. `status` is the status code that Fastify assigned. */
+export function describeRequestError(error: unknown): { readonly error: unknown; readonly status?: number } {
   const { code = '', statusCode } = error as { code?: string; statusCode?: unknown };
   const status = typeof statusCode === 'number' && statusCode >= 400 ? { status: statusCode } : {};
-  const sentence = Object.hasOwn(sentences, code) ? sentences[code] : error instanceof SyntaxError ? 'The body is not JSON.' : undefined;
-  if (sentence !== undefined) return { error: badUserInput(sentence), ...status };
-  const isOfClient = status.status !== undefined && status.status < 500;
-  return { error: isOfClient ? badUserInput('This request cannot be understood.') : error, ...status };
+  const message = Object.hasOwn(messages, code) ? messages[code] : error instanceof SyntaxError ? 'The body is not JSON.' : undefined;
+  if (message !== undefined) return { error: badUserInput(message), ...status };
+  const isClientError = status.status !== undefined && status.status < 500;
+  return { error: isClientError ? badUserInput('This request cannot be understood.') : error, ...status };
 }

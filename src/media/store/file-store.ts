@@ -6,23 +6,23 @@ import { checkKey, isMediaKey, MediaStoreUnavailable, typeOfContent } from './me
 import type { MediaKey, MediaStore, StoredFile } from './media-store.ts';
 
 /**
- * Files in a folder, which several gateways may share. They are spread over folders that are named by the first two letters.
- * What is put must be on the same file system.
+ * Stores media in a folder, which gateways can share. Files go into subfolders named after the first two characters of the key. The source
+ * of `put` must be on the same file system.
  */
 export async function openFileStore(folder: string): Promise<MediaStore> {
   await mkdir(folder, { recursive: true, mode: 0o700 });
   return fileStoreAt(folder);
 }
 
-/** Does not make the folder. */
+/** Does not create the folder. */
 export function fileStoreAt(folder: string): MediaStore {
   const pathOf = (key: MediaKey): string => join(folder, key.slice(0, 2), checkKey(key));
 
-  /** A folder that has gone, as with a disk that is not mounted, says nothing about its files. */
-  async function missing(cause: unknown): Promise<undefined> {
+  /** A missing file returns undefined. A missing root folder, such as an unmounted disk, is an error because the file may still exist. */
+  async function ignoreMissingFile(cause: unknown): Promise<undefined> {
     if ((cause as NodeJS.ErrnoException).code !== 'ENOENT') throw diskFailure(cause);
-    await access(folder).catch((gone: unknown) => {
-      throw diskFailure(gone);
+    await access(folder).catch((error: unknown) => {
+      throw diskFailure(error);
     });
   }
 
@@ -32,7 +32,7 @@ export function fileStoreAt(folder: string): MediaStore {
       const [{ size: bytes }, type] = await Promise.all([stat(path), typeOf(path)]);
       return { bytes, type, read: (range) => createReadStream(path, range) };
     } catch (cause) {
-      return missing(cause);
+      return ignoreMissingFile(cause);
     }
   }
 
@@ -45,7 +45,7 @@ export function fileStoreAt(folder: string): MediaStore {
           if (cause.code !== 'EEXIST') throw cause;
         });
         await rename(path, target);
-        // Another process may have made the inner folder just now.
+        // Always sync the root too, because another process may have just created the subfolder.
         await Promise.all([syncPath(dirname(target)), syncPath(folder)]);
       } catch (cause) {
         throw diskFailure(cause);
@@ -57,13 +57,13 @@ export function fileStoreAt(folder: string): MediaStore {
       return file && { bytes: file.bytes, type: file.type, body: file.read() };
     },
     async delete(key) {
-      await rm(pathOf(key)).catch(missing);
+      await rm(pathOf(key)).catch(ignoreMissingFile);
     },
     async *list() {
       try {
         for await (const { name, parentPath } of await opendir(folder, { recursive: true })) {
           if (!isMediaKey(name)) continue;
-          const found = await stat(join(parentPath, name)).catch(missing);
+          const found = await stat(join(parentPath, name)).catch(ignoreMissingFile);
           if (found) yield { key: name, bytes: found.size };
         }
       } catch (cause) {
@@ -73,7 +73,7 @@ export function fileStoreAt(folder: string): MediaStore {
   };
 }
 
-/** By its first bytes, so that nothing has to be kept beside the files. */
+/** Detects the type from the magic bytes, so no separate metadata is needed. */
 async function typeOf(path: string): Promise<StoredFile['type']> {
   const file = await open(path);
   try {
@@ -87,5 +87,5 @@ async function typeOf(path: string): Promise<StoredFile['type']> {
 export function diskFailure(cause: unknown): MediaStoreUnavailable {
   if (cause instanceof MediaStoreUnavailable) return cause;
   const { code, message } = cause as NodeJS.ErrnoException;
-  return new MediaStoreUnavailable(code === 'ENOSPC' || code === 'EDQUOT' ? 'the disk of the pictures is full' : message, { cause });
+  return new MediaStoreUnavailable(code === 'ENOSPC' || code === 'EDQUOT' ? 'the media disk is full' : message, { cause });
 }

@@ -1,0 +1,27 @@
+import { Semaphore } from '../../platform/semaphore.ts';
+import { apiError, retryAfterMs } from '../errors.ts';
+import { shareOf } from '../siblings.ts';
+import type { Siblings } from '../siblings.ts';
+import { networkOf } from './client-network.ts';
+
+/** Concurrent logins per IP address and node. Below `limits.logInAttemptsPerHandleMax`, but enough to saturate password hashing. */
+const concurrentPerAddress = 4;
+
+/** Running and queued logins per IP address. Further clients must retry later. */
+const logInsPerAddressMax = 500;
+
+export function createLoginQueue(siblings?: Siblings): <T>(address: string, logIn: () => Promise<T>) => Promise<T> {
+  const semaphores = new Map<string, Semaphore>();
+  return async (address, logIn) => {
+    const network = networkOf(address);
+    const semaphore = semaphores.get(network) ?? new Semaphore(shareOf(concurrentPerAddress, siblings));
+    if (semaphore.size >= shareOf(logInsPerAddressMax, siblings))
+      throw apiError('OVERLOADED', 'Too many are logging in at the moment. Try again.', { retryAfterMs });
+    semaphores.set(network, semaphore);
+    try {
+      return await semaphore.run(logIn);
+    } finally {
+      if (semaphore.size === 0) semaphores.delete(network);
+    }
+  };
+}
