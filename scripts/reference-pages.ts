@@ -42,9 +42,9 @@ async function commandsPage(): Promise<string> {
 
 function commandSection({ name, summary, positionals = [], options = {} }: CommandSpec): string[] {
   const words = positionals.map((each) => (each.optional ? `[${each.name}]` : each.name));
-  const flags = Object.entries(options).map(([flag, { placeholder, needed }]) => {
+  const flags = Object.entries(options).map(([flag, { placeholder, required }]) => {
     const text = placeholder === undefined ? `--${flag}` : `--${flag} ${placeholder}`;
-    return needed ? text : `[${text}]`;
+    return required ? text : `[${text}]`;
   });
   const usage = code(['starling', name, ...words, ...flags].join(' '));
   return [`## ${name}`, usage, escaped(summary)];

@@ -11,39 +11,42 @@ import { openTerminal } from './terminal/terminal.ts';
 import { lineByLine } from '../text/control-characters.ts';
 
 export const commands: Readonly<Record<string, { readonly summary: string; load(): Promise<CommandModule | CommandGroup> }>> = {
-  start: { summary: 'run everything in one process, or some roles of a cluster', load: () => import('./commands/start.ts') },
-  actors: { summary: 'join one more actor node to a running cluster', load: () => import('./commands/actors.ts') },
+  start: { summary: 'start a complete server, or one node of a cluster', load: () => import('./commands/start.ts') },
+  actors: { summary: 'add an actor node to a running cluster', load: () => import('./commands/actors.ts') },
   cluster: { summary: 'run a whole cluster on this machine', load: () => import('./commands/cluster.ts') },
-  import: { summary: 'load a follower network and posts from files', load: () => import('./commands/import.ts') },
-  replay: { summary: 'build read models again from the log, compare, swap', load: () => import('./commands/replay.ts') },
-  backup: { summary: 'write a consistent copy of the log and the sessions into one file', load: () => import('./commands/backup.ts') },
-  restore: { summary: 'make a data directory of a backup', load: () => import('./commands/restore.ts') },
-  log: { summary: 'copy the event log to another place or engine', load: () => import('./commands/log-copy.ts') },
-  verify: { summary: 'count faults in the log and the read models', load: () => import('./commands/verify.ts') },
+  import: { summary: 'import archives, follows and posts from files', load: () => import('./commands/import.ts') },
+  replay: { summary: 'rebuild the read models from the event log', load: () => import('./commands/replay.ts') },
+  backup: { summary: 'back up the event log, state tables, images and site key to one file', load: () => import('./commands/backup.ts') },
+  restore: { summary: 'restore a backup into an empty data directory', load: () => import('./commands/restore.ts') },
+  log: {
+    summary: 'copy the event log to another location or engine, or erase deleted content',
+    load: () => import('./commands/log-copy.ts'),
+  },
+  verify: { summary: 'check the event log and the read models for inconsistencies', load: () => import('./commands/verify.ts') },
   user: {
-    summary: 'list users, open accounts, give passwords, suspend, delete',
+    summary: 'list, create, suspend, export and delete accounts, and reset passwords',
     load: async () => (await import('./commands/user.ts')).group,
   },
-  post: { summary: 'delete posts of anybody', load: async () => (await import('./commands/post.ts')).group },
+  post: { summary: "delete any user's post", load: async () => (await import('./commands/post.ts')).group },
   report: {
-    summary: 'list and close what users have reported',
+    summary: 'list and close reports',
     load: async () => (await import('./commands/report.ts')).group,
   },
-  registration: { summary: 'say who may open an account', load: () => import('./commands/registration.ts') },
+  registration: { summary: 'set who can sign up', load: () => import('./commands/registration.ts') },
   invitation: {
-    summary: 'make, list and end links by which people join',
+    summary: 'create, list and revoke invitation links',
     load: async () => (await import('./commands/invitation.ts')).group,
   },
-  unlock: { summary: 'lift all locks on log-ins', load: () => import('./commands/unlock.ts') },
-  load: { summary: 'drive a running system as many people would, and measure', load: () => import('./commands/load.ts') },
-  track: { summary: 'follow a stream of messages and show those with some words', load: () => import('./commands/track.ts') },
-  schema: { summary: 'print the GraphQL schema for clients', load: () => import('./commands/schema.ts') },
-  status: { summary: 'show what runs and how far behind it is', load: () => import('./commands/status.ts') },
+  unlock: { summary: 'clear all login lockouts', load: () => import('./commands/unlock.ts') },
+  load: { summary: 'run a load test against a running server', load: () => import('./commands/load.ts') },
+  track: { summary: 'print live posts that match keywords', load: () => import('./commands/track.ts') },
+  schema: { summary: 'print the GraphQL schema', load: () => import('./commands/schema.ts') },
+  status: { summary: 'show the health of the nodes, the event log and the read models', load: () => import('./commands/status.ts') },
 };
 
 export async function runCommandLine(argv: readonly string[]): Promise<number> {
   const terminal = openTerminal();
-  // The reader of our output may stop early (`| head`). That is no failure.
+  // A closed pipe, as with `| head`, is not an error.
   process.stdout.on('error', () => undefined);
   process.stderr.on('error', () => undefined);
   const [first] = argv;
@@ -70,7 +73,7 @@ export async function runCommandLine(argv: readonly string[]): Promise<number> {
       terminal,
       clock: systemClock,
       interrupts,
-      // Handed to commands, since a node loads their files for the jobs in them.
+      // Injected rather than imported by each command, so that the code is loaded only when a command runs a job.
       doJob: async ({ name }, args, where) => (await import('./do-job.ts')).doJob({ job: name, arguments: args }, where, context) as never,
     };
     try {
@@ -98,20 +101,20 @@ async function help(argv: readonly string[], terminal: Terminal): Promise<number
   return 0;
 }
 
-/** The command that the first words name, and what follows them. A group where no second word chooses one of its commands. */
+/** Finds the command that `argv` starts with, and returns the remaining arguments. Returns the group if no subcommand is given. */
 async function find([name, ...rest]: readonly string[]): Promise<{ command: CommandModule | CommandGroup; rest: readonly string[] }> {
   const command = await load(name!);
   const [action, ...others] = rest;
   if (!('actions' in command) || action === undefined || action.startsWith('-')) return { command, rest };
   if (Object.hasOwn(command.actions, action)) return { command: command.actions[action]!, rest: others };
-  throw new UsageError(`there is no command "${name} ${action}"${hint(action, Object.keys(command.actions), `${name} `)}`);
+  throw new UsageError(`unknown command "${name} ${action}"${hint(action, Object.keys(command.actions), `${name} `)}`);
 }
 
 async function load(name: string): Promise<CommandModule | CommandGroup> {
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
   if (command !== undefined) return command.load();
-  if (name.startsWith('-')) throw new UsageError(`the command comes first, then ${name}: starling start ${name}`);
-  throw new UsageError(`there is no command "${name}"${hint(name, Object.keys(commands))}`);
+  if (name.startsWith('-')) throw new UsageError(`put the command before ${name}, as in: starling start ${name}`);
+  throw new UsageError(`unknown command "${name}"${hint(name, Object.keys(commands))}`);
 }
 
 function overview(): string {
@@ -120,7 +123,7 @@ function overview(): string {
     'Starling: an actor-based, event-sourced backend for Twitter-like networks.',
     '',
     'Usage: starling COMMAND [OPTIONS]',
-    ...section('Commands', [...rows, ['help [COMMAND]', 'show what a command takes; or COMMAND --help']]),
+    ...section('Commands', [...rows, ['help [COMMAND]', "show a command's options; the same as COMMAND --help"]]),
     ...section('Options', [
       ['--version', 'show the version'],
       ['--help', 'show this help'],
@@ -137,7 +140,7 @@ function groupText({ name, summary, actions }: CommandGroup): string {
     `Usage: starling ${name} ${Object.keys(actions).join('|')} [OPTIONS]`,
     ...section('Commands', rows),
     '',
-    'Each shows its options with --help.',
+    'Add --help to a command to see its options.',
   ].join('\n');
 }
 
@@ -147,9 +150,9 @@ function printVersion(terminal: Terminal): number {
   return 0;
 }
 
-/** The message of our own errors says everything. Of others the stack helps. */
+/** Returns the message of an expected error, and the stack trace of an unexpected one. */
 function describeError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
-  const ours = error.name !== 'Error' && error.name !== 'TypeError' && 'code' in error;
-  return ours || 'syscall' in error || error.name === 'Error' ? error.message : (error.stack ?? error.message);
+  const isExpected = error.name !== 'Error' && error.name !== 'TypeError' && 'code' in error;
+  return isExpected || 'syscall' in error || error.name === 'Error' ? error.message : (error.stack ?? error.message);
 }

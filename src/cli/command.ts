@@ -11,56 +11,55 @@ import type { Interrupts } from './terminal/interrupts.ts';
 import type { Terminal } from './terminal/terminal.ts';
 import { jsonDocument } from '../text/control-characters.ts';
 
-/** What every command can use. */
 export interface CommandContext {
   readonly terminal: Terminal;
   readonly clock: Clock;
   readonly interrupts: Interrupts;
-  /** Does a job in the node that runs on the data directory. @throws {JobFailed} and the errors of a node that cannot start. */
-  doJob<Result>(job: Job<Result>, given: ControlRequest['arguments'], where: JobPlace): Promise<Result>;
+  /** Runs a job in the node that owns the data directory. @throws {JobFailed}, or a startup error if a temporary node cannot start. */
+  doJob<Result>(job: Job<Result>, given: ControlRequest['arguments'], where: JobTarget): Promise<Result>;
 }
 
-export interface JobPlace {
+export interface JobTarget {
   readonly config: Config;
-  /** Where no node runs, one with these roles is started for the time of the job. */
+  /** If no node is running, a temporary node with these roles runs the job. */
   readonly roles?: readonly Role[];
-  /** May throw to prevent that. */
-  readonly beforeOwnNode?: (config: Config) => Promise<void>;
+  /** Called before the temporary node starts. It can throw to prevent the start. */
+  readonly beforeTemporaryNode?: (config: Config) => Promise<void>;
 }
 
 export interface CommandModule {
   readonly spec: CommandSpec;
-  /** Resolves with the exit code: 0 done, 1 failed, 2 wrong arguments, 130 interrupted. */
+  /** Returns the exit code: 0 success, 1 failure, 2 invalid arguments, 130 interrupted. */
   run(given: Arguments, context: CommandContext): Promise<number>;
 }
 
-/** Commands of two words, such as `user list`. */
+/** A command with subcommands, such as `user list`. */
 export interface CommandGroup {
   readonly name: string;
   readonly summary: string;
-  /** By the second word. */
+  /** The subcommands, by name. */
   readonly actions: Readonly<Record<string, CommandModule>>;
 }
 
-/** What says which system a command is for. */
+/** The settings that select the system on which a command operates. */
 export const systemSettings = { settings: ['data', 'log', 'space', 'logLevel'], environment: serverSettings } as const;
 
-export const jsonOption = { json: { description: 'as JSON, for programs' } } as const;
+export const jsonOption = { json: { description: 'print the result as JSON' } } as const;
 
-/** The system that the arguments name. With the log on servers, it needs no data directory on this machine. */
-export async function existingSystem({ flags }: Arguments, defaults?: { readonly logLevel: string }): Promise<JobPlace> {
+/** Resolves the system that the arguments select. A local data directory is required only for an embedded log. */
+export async function existingSystem({ flags }: Arguments, defaults?: { readonly logLevel: string }): Promise<JobTarget> {
   const config = readConfig(flags, undefined, undefined, defaults);
   if (config.logEngine === 'lmdb') await requireDataDirectory(config.dataDirectory);
   return { config };
 }
 
-/** The same for jobs about users, posts and reports. Beside their answer only warnings are worth a line. */
-export async function moderated(given: Arguments): Promise<JobPlace> {
+/** Like `existingSystem`, for jobs that manage users, posts and reports. Only warnings are logged, so that the result stands out. */
+export async function adminJobTarget(given: Arguments): Promise<JobTarget> {
   return { ...(await existingSystem(given, { logLevel: 'warn' })), roles: ['actors', 'projections'] };
 }
 
-/** Prints the sentence, or with --json the result. Returns the exit code. */
-export function answer({ switches }: Arguments, { terminal }: CommandContext, result: object, sentence: string): number {
+/** Prints `sentence`, or `result` if --json was given. Returns the exit code. */
+export function printResult({ switches }: Arguments, { terminal }: CommandContext, result: object, sentence: string): number {
   terminal.print(switches.has('json') ? jsonDocument(result) : sentence);
   return 0;
 }

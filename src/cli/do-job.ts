@@ -1,16 +1,16 @@
 import { controlSocketOf } from '../platform/disk/data-directory.ts';
 import { DirectoryInUse } from '../platform/disk/directory-lock.ts';
 import { createLogger } from '../platform/logger.ts';
-import type { CommandContext, JobPlace } from './command.ts';
+import type { CommandContext, JobTarget } from './command.ts';
 import { NotRunning, requestJob } from '../operations/control/client.ts';
 import type { ControlRequest } from '../operations/control/protocol.ts';
 import { JobFailed } from '../operations/jobs/job-failed.ts';
 import { createProgressDisplay } from './terminal/progress.ts';
 
-/** Asks the node that runs on the data directory. Where none runs, it starts one for the time of the job. */
+/** Sends a job to the node that is running on the data directory. If there is none, starts a temporary node for the job. */
 export async function doJob(
   request: ControlRequest,
-  { config, roles = [], beforeOwnNode }: JobPlace,
+  { config, roles = [], beforeTemporaryNode }: JobTarget,
   { terminal, clock, interrupts }: CommandContext,
 ): Promise<unknown> {
   const display = createProgressDisplay(terminal, clock);
@@ -23,21 +23,23 @@ export async function doJob(
   } finally {
     display.finish();
   }
-  await beforeOwnNode?.(config);
+  await beforeTemporaryNode?.(config);
   const { runNode } = await import('../operations/run-node.ts');
-  // In a cluster other nodes have the roles, and ours only talks to them.
-  const own = await runNode(config, config.logEngine === 'lmdb' ? roles : [], createLogger(config.logLevel)).catch((error: unknown) => {
-    if (error instanceof DirectoryInUse)
-      throw new JobFailed(
-        'STARTING',
-        `the Starling with pid ${error.pid} is starting or stopping on ${config.dataDirectory}: try again in a moment`,
-      );
-    throw error;
-  });
+  // In a cluster, the temporary node takes no roles and only sends requests to the other nodes.
+  const temporary = await runNode(config, config.logEngine === 'lmdb' ? roles : [], createLogger(config.logLevel)).catch(
+    (error: unknown) => {
+      if (error instanceof DirectoryInUse)
+        throw new JobFailed(
+          'STARTING',
+          `Starling (pid ${error.pid}) is starting or stopping on ${config.dataDirectory}: try again in a moment`,
+        );
+      throw error;
+    },
+  );
   try {
-    return await own.runJob(request, options);
+    return await temporary.runJob(request, options);
   } finally {
     display.finish();
-    await own.stop();
+    await temporary.stop();
   }
 }

@@ -2,7 +2,7 @@ import type { Starling, StarlingSettings } from '../../bin/embed.d.ts';
 import { readConfig } from '../config/config.ts';
 import { createLogger } from '../platform/logger.ts';
 
-// What programs get that import the package `starling`, to run it inside their own process. `bin/embed.d.ts` describes it for them.
+// The entry point for programs that import `starling` to run it in their own process. `bin/embed.d.ts` declares its public types.
 
 export async function startStarling(settings: StarlingSettings = {}): Promise<Starling> {
   const { port = 0, logLevel = 'warn', ...texts } = settings;

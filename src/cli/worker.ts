@@ -1,7 +1,7 @@
-// A worker process of `starling start` begins here. Node ends it when the main process is gone.
+// The entry point of the worker processes of `starling start`. Node.js ends a worker when the main process exits.
 import { collectLargeHeapRarely } from '../platform/machine-memory.ts';
 
-// Terminals and supervisors signal all processes at once. The main process stops us in order.
+// Terminals and supervisors signal the whole process group. Workers ignore the signal, so that the main process can stop them in order.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => undefined);
 
 const [{ runWorker }, { network }] = await Promise.all([import('../node/cores/worker.ts'), import('../node/network.ts')]);

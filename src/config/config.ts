@@ -12,8 +12,8 @@ import { parseRates } from './rate-settings.ts';
 import type { RateSettings } from './rate-settings.ts';
 import { roles, settings } from './settings.ts';
 import { parseSiteKey } from '../platform/site-key.ts';
-import { parseOutsideSources } from './addresses/sources.ts';
-import type { OutsideSource } from './addresses/sources.ts';
+import { parseExternalSources } from './addresses/sources.ts';
+import type { ExternalSource } from './addresses/sources.ts';
 import type { LogEngine, Role, Setting, SettingName } from './settings.ts';
 import { parseMailServer } from './addresses/mail-server.ts';
 import type { MailServer } from './addresses/mail-server.ts';
@@ -46,74 +46,74 @@ import {
   parseSpace,
 } from './parse-settings.ts';
 
-/** The settings of the operator. Only this file reads the environment. */
+/** The parsed settings. Only this file reads the environment. */
 export interface Config {
   /** Absolute path. */
   readonly dataDirectory: string;
-  /** False where it is the default: a node that keeps nothing then takes a temporary directory. */
+  /** False if `dataDirectory` is the default. A node that stores no files then uses a temporary directory. */
   readonly dataDirectoryGiven: boolean;
   readonly roles: readonly Role[];
-  /** Undefined: `starling start` asks the machine, and all else stays in one process. */
+  /** If this is undefined, `starling start` detects the number of cores, and other commands run in one process. */
   readonly cores: number | undefined;
   readonly logEngine: LogEngine;
-  /** Copies of a JetStream log, each on a server of its own. */
+  /** The number of replicas of a JetStream log. */
   readonly logReplicas: number;
-  /** May have a password, so it is never shown. */
+  /** Never log this: it may contain a password. */
   readonly eventStoreDbUrl: string | undefined;
   readonly host: string;
-  /** 0: any free port. */
+  /** 0 means any free port. */
   readonly port: number;
-  /** An existing PostgreSQL instead of the embedded one. May have a password, so it is never shown. */
+  /** An external PostgreSQL server to use instead of the embedded one. Never log this: it may contain a password. */
   readonly databaseUrl: string | undefined;
-  /** The most connections of this node to PostgreSQL; undefined where the operator has said nothing. */
+  /** The maximum number of connections from this node to PostgreSQL, if the operator has set it. */
   readonly databaseConnections: number | undefined;
-  /** NATS instead of the transport inside the process: one or more servers. May have a password, so it is never shown. */
+  /** The NATS servers to use instead of the in-process transport. Never log this: it may contain a password. */
   readonly natsUrl: readonly string[] | undefined;
   readonly natsFiles: NatsFiles;
-  /** Separates systems that share a NATS or EventStoreDB. Undefined: the id of an embedded log, otherwise `starling`. */
+  /** Separates systems that share NATS or EventStoreDB servers. Defaults to the id of an embedded log, or else to `starling`. */
   readonly space: string | undefined;
   readonly logLevel: LogLevel;
-  /** What people call this node. */
+  /** The node's display name. */
   readonly name: string;
-  /** Who may see the machine room. */
+  /** The accounts that have the operator role. `everybody` makes the operations dashboard public, but gives nobody the role. */
   readonly operators: readonly Handle[] | 'everybody';
-  /** Name of the run in the statistics. */
+  /** The name of this run in the statistics. */
   readonly label: string;
-  /** Addresses and networks of the reverse proxies whose X-Forwarded-For is believed. */
+  /** The IP addresses and networks of the reverse proxies whose X-Forwarded-For header is trusted. */
   readonly trustedProxies: readonly string[];
-  /** The identity provider. Has a secret, so it is never shown. */
+  /** The identity provider. Never log this: it contains a secret. */
   readonly oidc: ProviderAddress | undefined;
-  /** Web pages of other origins that may use the gateway; `*` for all. */
+  /** The origins that CORS allows. `*` allows all. */
   readonly origins: readonly string[];
   readonly pushServices: readonly string[];
-  /** The address where people reach the gateway, without a slash at its end. Undefined: the one that it listens on. */
+  /** The site's public URL, without a trailing slash. Defaults to the address that the gateway listens on. */
   readonly publicUrl: string | undefined;
   readonly mail: MailServer | undefined;
-  /** Undefined in a cluster without STARLING_SITE_KEY. It is secret, so it is never shown. */
+  /** Undefined in a cluster without STARLING_SITE_KEY. Never log this. */
   readonly siteKey: SiteKeySource | undefined;
   /** How long an idle HTTP connection stays open. */
   readonly keepAliveMs: number;
-  /** How long a gateway that stops goes on while it already counts as not ready. */
+  /** How long a stopping gateway continues to serve after it starts reporting that it is not ready. */
   readonly stopDelayMs: number;
-  /** Streams outside of this system that trackers may follow. */
-  readonly sources: readonly OutsideSource[];
-  /** Days after which what came from them is deleted. */
+  /** The external streams that trackers can follow. */
+  readonly sources: readonly ExternalSource[];
+  /** The retention period for messages from external streams. */
   readonly keepDays: number;
-  /** What one account may do in an hour; undefined where the operator has said nothing. */
+  /** The hourly rate limits per account, if the operator has set them. */
   readonly rates: RateSettings | 'off' | undefined;
-  /** Whom newcomers might follow. */
+  /** The accounts to suggest to new users. */
   readonly suggested: readonly Handle[] | undefined;
-  /** Room for the home timelines that a gateway keeps in memory, in megabytes; 0: none. */
+  /** The memory budget for in-memory timelines. 0 disables them. */
   readonly timelineMemoryMb: number;
-  /** The most of it that posts take. */
+  /** The part of `timelineMemoryMb` that posts can use. */
   readonly postsMemoryMb: number;
-  /** Where pictures are kept; undefined: nowhere. May have a password, so it is never shown. */
+  /** The media store. Uploads are disabled without one. Never log this: it may contain a secret. */
   readonly media: StoreAddress | undefined;
-  /** Stands in links to pictures instead of `publicUrl`. */
+  /** Replaces `publicUrl` in image URLs. */
   readonly mediaUrl: string | undefined;
-  /** Pictures of unknown posts that one sweep may delete. */
+  /** How many images that belong to unknown posts one cleanup run can delete. */
   readonly sweepMax: number | undefined;
-  /** Port for metrics and health alone. */
+  /** A separate port that serves only metrics and health checks. */
   readonly metricsPort: number | undefined;
 }
 
@@ -131,23 +131,24 @@ export class ConfigError extends Error {
   override readonly name = 'ConfigError';
 }
 
-/** Settings as text, by their name. */
-type Texts = Partial<Record<SettingName, string | undefined>>;
+/** The unparsed values, by setting name. */
+type RawSettings = Partial<Record<SettingName, string | undefined>>;
 
 /**
- * `interactive`: somebody watches standard error, so it should show little. `defaults`: of a command that has its own.
+ * Reads the settings. Flags override the environment, which overrides the command's own `defaults`. If `interactive` is true, the default
+ * log level is quieter.
  * @throws {ConfigError}
  */
 export function readConfig(
-  flags: Texts = {},
+  flags: RawSettings = {},
   environment: NodeJS.ProcessEnv = process.env,
   interactive = process.stderr.isTTY,
-  defaults: Texts = {},
+  defaults: RawSettings = {},
 ): Config {
   const given = (name: SettingName) => flags[name] ?? fromEnvironment(environment, name);
   const textOf = (name: SettingName) => given(name) ?? defaults[name];
 
-  function refuse(name: SettingName, problem: string): never {
+  function reject(name: SettingName, problem: string): never {
     const { flag, environment: variable }: Setting = settings[name];
     throw new ConfigError(`${flags[name] === undefined || flag === undefined ? variable : `--${flag}`}: ${problem}`);
   }
@@ -157,7 +158,7 @@ export function readConfig(
     try {
       return text === undefined ? undefined : parse(text);
     } catch (cause) {
-      return refuse(name, (cause as Error).message);
+      return reject(name, (cause as Error).message);
     }
   }
 
@@ -174,7 +175,7 @@ export function readConfig(
     databaseUrl: read('database', (text) => completeDatabaseAddress(parseDatabaseUrl(text), environment)),
     databaseConnections: read('databaseConnections', parseDatabaseConnections),
     natsUrl: read('nats', parseNatsUrls),
-    natsFiles: onlyGiven({
+    natsFiles: omitUndefined({
       nkeyFile: read('natsNkey', parsePath),
       caFile: read('natsCa', parsePath),
       certFile: read('natsCert', parsePath),
@@ -194,7 +195,7 @@ export function readConfig(
     siteKey: read('siteKey', (text) => ({ hex: parseSiteKey(text) })),
     keepAliveMs: read('keepAlive', parseSeconds) ?? limits.keepAliveTimeoutMs,
     stopDelayMs: read('stopDelay', parseSeconds) ?? 0,
-    sources: read('sources', parseOutsideSources) ?? [],
+    sources: read('sources', parseExternalSources) ?? [],
     keepDays: read('keepDays', parseDays) ?? 30,
     rates: read('rates', parseRates),
     suggested: read('suggest', parseNamedHandles),
@@ -206,16 +207,16 @@ export function readConfig(
     metricsPort: read('metricsPort', parsePort),
   };
 
-  // What belongs together.
+  // Validate the settings that depend on each other.
   if (config.logEngine === 'jetstream' && config.natsUrl === undefined) {
-    if (given('log') === undefined) refuse('nats', 'is needed: the address of the NATS servers of the cluster');
-    refuse('log', 'jetstream needs NATS_URL, the address of its servers');
+    if (given('log') === undefined) reject('nats', "this setting is required: set it to the URLs of the cluster's NATS servers");
+    reject('log', 'jetstream requires NATS_URL to be set');
   }
   if (config.logEngine === 'eventstoredb' && config.eventStoreDbUrl === undefined)
-    refuse('log', 'eventstoredb needs EVENTSTOREDB_URL, the address of its server');
+    reject('log', 'eventstoredb requires EVENTSTOREDB_URL to be set');
   if ((config.natsFiles.certFile === undefined) !== (config.natsFiles.keyFile === undefined))
-    refuse('natsCert', 'a certificate and its key belong together: NATS_KEY_FILE');
-  // Where log and database are on servers there may be other gateways, which would not find the files of this one.
+    reject('natsCert', 'this setting and NATS_KEY_FILE must be set together');
+  // If both the log and the database are external, there may be other gateways, which could not read this gateway's files.
   const isOnlyGateway = config.logEngine === 'lmdb' || config.databaseUrl === undefined;
   if (!isOnlyGateway) return config;
   const { dataDirectory: directory, media = { folder: resolve(directory, 'media') }, siteKey = { directory } } = config;
@@ -232,7 +233,7 @@ function fromEnvironment(environment: NodeJS.ProcessEnv, name: SettingName): str
   return text || undefined;
 }
 
-/** Kubernetes sets STARLING_PORT to it beside a Service that is called "starling". It is not our setting. */
+/** Kubernetes sets STARLING_PORT to such a URL if a Service is named "starling". That value is not meant as a setting. */
 const isServiceAddress = (text: string): boolean => /^(?:tcp|udp|sctp):\/\//.test(text);
 
 const machineName = (): string =>
@@ -240,52 +241,54 @@ const machineName = (): string =>
     .replaceAll(/[^\w.-]/g, '-')
     .slice(0, 64) || 'starling';
 
-/** Without the entries that are undefined. */
-function onlyGiven<T extends object>(values: { [K in keyof T]: T[K] | undefined }): T {
+function omitUndefined<T extends object>(values: { [K in keyof T]: T[K] | undefined }): T {
   return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined)) as T;
 }
 
-/** The variables that say where programs are. */
+/** Returns the variables that are used to locate executables. */
 export function readProgramSearch(environment: NodeJS.ProcessEnv = process.env): NodeJS.ProcessEnv {
   return Object.fromEntries(['PATH', 'STARLING_NATS_SERVER', 'STARLING_POSTGRES_BIN'].map((name) => [name, environment[name]]));
 }
 
-/** What else begins like a setting: variables for programs, examples and tests, and those that Kubernetes sets beside a Service called "starling…". */
+/**
+ * Variables that look like settings but are not: those for executables, examples and tests, and those that Kubernetes sets for a Service
+ * named "starling…".
+ */
 const otherVariables = [
   /^STARLING_(?:NATS_SERVER|POSTGRES_BIN|URL|SEEDS?|SOAK_MINUTES|OPERATIONS|TEST_DATA|LAB_FOLDER)$/,
   /_(?:SERVICE_HOST|SERVICE_PORT(?:_\w+)?|PORT_\d+_(?:TCP|UDP|SCTP)(?:_\w+)?)$/,
 ];
 
-/** Names of variables that somebody may take for settings. */
+/** Returns the STARLING_ variables that are set but not recognized, which are probably typos. */
 export function unknownVariables(environment: NodeJS.ProcessEnv = process.env): readonly string[] {
   const known = new Set<string>(Object.values(settings).map((setting) => setting.environment));
   return Object.entries(environment).flatMap(([name, text]) => {
-    const isOurs = !name.startsWith('STARLING_') || known.has(name) || otherVariables.some((others) => others.test(name));
-    return isOurs || !text || isServiceAddress(text) ? [] : [name];
+    const isRecognized = !name.startsWith('STARLING_') || known.has(name) || otherVariables.some((others) => others.test(name));
+    return isRecognized || !text || isServiceAddress(text) ? [] : [name];
   });
 }
 
-/** The environment without the settings that are not in `names`. `unused`: those of them that have a value. */
+/** Removes all settings except `names` from the environment. `unused` lists the removed settings that had a value. */
 export function narrowEnvironment(
   names: readonly SettingName[],
   environment: NodeJS.ProcessEnv = process.env,
 ): { readonly environment: NodeJS.ProcessEnv; readonly unused: readonly string[] } {
-  const kept = new Set<string>(names.map((name) => settings[name].environment));
+  const allowed = new Set<string>(names.map((name) => settings[name].environment));
   const others = new Set<string>(
-    Object.values(settings).flatMap((setting) => (kept.has(setting.environment) ? [] : [setting.environment])),
+    Object.values(settings).flatMap((setting) => (allowed.has(setting.environment) ? [] : [setting.environment])),
   );
   const unknown = new Set(unknownVariables(environment));
-  // Those of PostgreSQL's own tools complete DATABASE_URL.
-  const isOfDatabase = (name: string) => /^PG[A-Z]+$/.test(name) && !kept.has(settings.database.environment);
+  // libpq's variables count as part of DATABASE_URL.
+  const isUnusedLibpqVariable = (name: string) => /^PG[A-Z]+$/.test(name) && !allowed.has(settings.database.environment);
   return {
     environment: Object.fromEntries(
-      Object.entries(environment).filter(([name]) => !others.has(name) && !unknown.has(name) && !isOfDatabase(name)),
+      Object.entries(environment).filter(([name]) => !others.has(name) && !unknown.has(name) && !isUnusedLibpqVariable(name)),
     ),
     unused: [...others].filter((name) => environment[name]),
   };
 }
 
-/** Colours and moving bars, unless the user wants none (https://no-color.org) or nobody watches. */
+/** Disables colors on request (https://no-color.org), animation in CI, and both on a dumb terminal. */
 export function readTerminalPreferences(environment: NodeJS.ProcessEnv = process.env): {
   readonly color: boolean;
   readonly motion: boolean;

@@ -9,66 +9,66 @@ import { logEngines, roles } from './settings.ts';
 import { handleMeantBy } from '../text/handles.ts';
 import { parseUrl } from '../text/parse-url.ts';
 
-// How the text of a setting becomes its value. Each throws an error whose message ends the sentence "SETTING: …".
-// No message repeats an address: it may have a password.
+// Parsers for setting values. The caller prefixes each error message with the setting's name. No message repeats a server URL, because it
+// may contain a password.
 
 export function parsePath(text: string): string {
-  if (text.trim() === '' || text.includes('\0')) throw new Error('a path is wanted');
+  if (text.trim() === '' || text.includes('\0')) throw new Error('expected a path');
   return resolve(text);
 }
 
 export function parsePort(text: string): number {
   const port = /^\d{1,5}$/.test(text) ? Number(text) : Number.NaN;
   if (port <= 65_535) return port;
-  throw new Error(`"${text}" is not a port: a whole number from 0 (any free one) to 65535 is`);
+  throw new Error(`"${text}" is not a port: use a number from 1 to 65535, or 0 for any free port`);
 }
 
-/** Whole seconds as milliseconds. */
+/** Parses whole seconds and returns milliseconds. */
 export function parseSeconds(text: string): number {
   if (/^\d{1,4}$/.test(text) && Number(text) <= 3_600) return Number(text) * 1_000;
-  throw new Error(`"${text}" is not a time: whole seconds from 0 to 3600 are`);
+  throw new Error(`"${text}" is not a number of seconds from 0 to 3600`);
 }
 
 export function parseMegabytes(text: string): number {
   if (/^\d{1,6}$/.test(text)) return Number(text);
-  throw new Error(`"${text}" is not a number of megabytes: 0 to 999999 are`);
+  throw new Error(`"${text}" is not a number of megabytes from 0 to 999999`);
 }
 
 export function parseDays(text: string): number {
   if (/^\d{1,4}$/.test(text) && Number(text) > 0) return Number(text);
-  throw new Error(`"${text}" is not a number of days: 1 to 9999 are`);
+  throw new Error(`"${text}" is not a number of days from 1 to 9999`);
 }
 
 export function parseHost(text: string): string {
   if (/^[A-Za-z0-9.:%_-]{1,253}$/.test(text)) return text;
-  throw new Error(`"${text}" is not an address to listen on: a name or an IP address is, such as 127.0.0.1, ::1 or 0.0.0.0`);
+  throw new Error(`"${text}" is not a host name or an IP address, such as 127.0.0.1, ::1 or 0.0.0.0`);
 }
 
 export function parseLabel(text: string): string {
   if (/^[^\p{C}]{1,100}$/u.test(text)) return text;
-  throw new Error('1 to 100 printable characters are wanted');
+  throw new Error('expected 1 to 100 printable characters');
 }
 
 export function parseSpace(text: string): string {
   if (/^[A-Za-z0-9_-]{1,64}$/.test(text)) return text;
-  throw new Error(`"${text}" is no name of a space: 1 to 64 of A-Z a-z 0-9 _ - are`);
+  throw new Error(`"${text}" is not a valid space name: use 1 to 64 letters, digits, hyphens and underscores`);
 }
 
 export function parseReplicas(text: string): number {
   if (/^[135]$/.test(text)) return Number(text);
-  throw new Error(`"${text}" is not a number of copies: 1, 3 or 5 are`);
+  throw new Error(`"${text}" is not a valid number of replicas: use 1, 3 or 5`);
 }
 
 export function parseDatabaseConnections(text: string): number {
   if (/^\d{1,4}$/.test(text) && Number(text) >= limits.databaseConnectionsMin) return Number(text);
-  throw new Error(`"${text}" is not a number of connections: whole numbers from ${limits.databaseConnectionsMin} on are`);
+  throw new Error(`"${text}" is not a valid number of connections: use ${limits.databaseConnectionsMin} or more`);
 }
 
-export const parseLogLevel = oneOf(logLevels, 'a level');
-export const parseLogEngine = oneOf(logEngines, 'an event log');
+export const parseLogLevel = oneOf(logLevels, 'a log level');
+export const parseLogEngine = oneOf(logEngines, 'an event log engine');
 
 export function parseRoles(text: string): (typeof roles)[number][] {
-  const parseRole = oneOf(roles, 'a role', ', with commas between');
+  const parseRole = oneOf(roles, 'a role', ', or several separated by commas');
   const chosen = parseList(text).map(parseRole);
   return roles.filter((role) => chosen.includes(role));
 }
@@ -92,7 +92,7 @@ export function parseDatabaseUrl(text: string): string {
 
 export function parseNodeName(text: string): string {
   if (/^[\w.-]{1,64}$/.test(text)) return text;
-  throw new Error(`"${text}" is no name for a node: 1 to 64 letters, digits, dots, hyphens and underscores are`);
+  throw new Error(`"${text}" is not a valid node name: use 1 to 64 letters, digits, dots, hyphens and underscores`);
 }
 
 export function parseHandles(text: string): Handle[] | 'everybody' {
@@ -101,21 +101,15 @@ export function parseHandles(text: string): Handle[] | 'everybody' {
 }
 
 export function parseNamedHandles(text: string): Handle[] {
-  return parseList(text).map((typed) => {
-    const handle = handleMeantBy(typed);
-    if (handle === undefined) throw new Error(`"${typed}" is not a handle: ada is, and several with commas between`);
+  return parseList(text).map((entry) => {
+    const handle = handleMeantBy(entry);
+    if (handle === undefined) throw new Error(`"${entry}" is not a handle: use a comma-separated list, such as ada,ben`);
     return handle as Handle;
   });
 }
 
-export const parseEventStoreDbUrl = addressWith(
-  /^esdb(\+discover)?:$/,
-  'not the address of an EventStoreDB: esdb://USER:PASSWORD@HOST:2113 is the form',
-);
-const parseNatsUrl = addressWith(
-  /^(nats|tls):$/,
-  'not the address of a NATS server: nats://HOST:4222 or tls://USER:PASSWORD@HOST:4222 is the form, several with commas between',
-);
+export const parseEventStoreDbUrl = urlParser(/^esdb(\+discover)?:$/, 'expected an EventStoreDB URL: esdb://USER:PASSWORD@HOST:2113');
+const parseNatsUrl = urlParser(/^(nats|tls):$/, 'expected comma-separated NATS URLs: nats://HOST:4222 or tls://USER:PASSWORD@HOST:4222');
 
 export function parseNatsUrls(text: string): string[] {
   return parseList(text).map(parseNatsUrl);
@@ -125,15 +119,15 @@ function parseList(text: string): string[] {
   return text.split(',').map((entry) => entry.trim());
 }
 
-function oneOf<Value extends string>(values: readonly Value[], what: string, more = ''): (text: string) => Value {
+function oneOf<Value extends string>(values: readonly Value[], what: string, suffix = ''): (text: string) => Value {
   return (text) => {
     const found = values.find((value) => value === text);
     if (found !== undefined) return found;
-    throw new Error(`"${text}" is not ${what}: ${values.join(', ')} are${more}`);
+    throw new Error(`"${text}" is not ${what}: use one of ${values.join(', ')}${suffix}`);
   };
 }
 
-function addressWith(protocol: RegExp, problem: string): (text: string) => string {
+function urlParser(protocol: RegExp, problem: string): (text: string) => string {
   return (text) => {
     if (protocol.test(parseUrl(text)?.protocol ?? '')) return text;
     throw new Error(problem);
@@ -142,7 +136,7 @@ function addressWith(protocol: RegExp, problem: string): (text: string) => strin
 
 export function parseCores(text: string): number {
   if (/^[1-9]\d{0,3}$/.test(text)) return Number(text);
-  throw new Error(`"${text}" is not a number of cores: whole numbers from 1 on are`);
+  throw new Error(`"${text}" is not a valid number of cores: use 1 or more`);
 }
 
 export function parseCount(text: string): number {

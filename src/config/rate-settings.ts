@@ -1,28 +1,31 @@
-/** How often one account may do something within an hour, and how often a new one. */
+/** An hourly rate limit, for an established account and for a new account. */
 export type Rate = readonly [usual: number, whileNew: number];
 
 const defaults = {
-  /** With answers and reposts: one every twelve seconds. */
+  /** Posts, including replies and reposts. This allows one every twelve seconds. */
   posts: [300, 60],
-  /** People who are mentioned or answered. */
+  /** Users who are mentioned or replied to. */
   mentions: [600, 120],
-  /** Posts to one person who neither follows the writer nor has written back within the hour. */
+  /** Posts addressed to one user who neither follows the author nor has written back within the hour. */
   unanswered: [30, 10],
   follows: [400, 100],
-  /** They also count as `unanswered` for each recipient who has not written in the conversation, and as `mentions` until anyone has. */
+  /**
+   * Direct messages. They also count as `unanswered` for each recipient who has not written in the conversation, and as `mentions` until
+   * any recipient has.
+   */
   messages: [1_200, 300],
-  /** Pictures, including avatars and header images. Unless it is set, it rises with `posts`. */
+  /** Images, including avatars and header images. Unless it is set explicitly, this limit rises with `posts`. */
   uploads: [1_200, 120],
   /** Profile changes. A bot may update its name every minute. */
   profile: [300, 150],
-  /** All other commands, such as likes, because each one stays in the log for ever. This allows one per second. */
+  /** All other commands, such as likes, because each one stays in the log forever. This allows one per second. */
   commands: [3_600, 1_200],
 } satisfies Record<string, Rate>;
 export type RateName = keyof typeof defaults;
 
 export interface RateSettings {
   readonly perHour: Readonly<Record<RateName, Rate>>;
-  /** For so many days an account is new. */
+  /** How many days an account counts as new. */
   readonly newDays: number;
 }
 
@@ -33,7 +36,7 @@ export const defaultRatesText = [
   `new-days=${defaultRates.newDays}`,
 ].join(',');
 
-/** What is not named keeps its default. */
+/** Parses `--rates`. Limits that are not listed keep their defaults. */
 export function parseRates(text: string): RateSettings | 'off' {
   if (text === 'off') return 'off';
   const rates = { ...defaultRates, perHour: { ...defaultRates.perHour } };
@@ -42,9 +45,10 @@ export function parseRates(text: string): RateSettings | 'off' {
     if (name === 'new-days' && whileNew === undefined) rates.newDays = Number(usual);
     else if (isRateName(name)) {
       const lower = Number(whileNew ?? Math.min(Number(usual), defaults[name][1]));
-      if (lower < 1 || lower > Number(usual)) throw new Error(`"${part}": a rate is at least 1, and that of new accounts is the lower one`);
+      if (lower < 1 || lower > Number(usual))
+        throw new Error(`"${part}": a rate limit must be at least 1, and the limit for new accounts cannot be the higher one`);
       rates.perHour[name] = [Number(usual), lower];
-    } else throw new Error(`"${part}" is no rate: write on, off, or some of ${defaultRatesText}`);
+    } else throw new Error(`"${part}" is not a rate limit: use on, off, or any of ${defaultRatesText}`);
   }
   if (rates.perHour.uploads === defaults.uploads) rates.perHour.uploads = uploadsFor(rates.perHour.posts);
   return rates;
@@ -52,7 +56,7 @@ export function parseRates(text: string): RateSettings | 'off' {
 
 const isRateName = (name: string): name is RateName => Object.hasOwn(defaults, name);
 
-/** An operator who allows more posts expects their pictures to be accepted too. */
+/** An operator who allows more posts expects their images to be accepted too. */
 function uploadsFor(posts: Rate): Rate {
   const scaled = (index: 0 | 1) => Math.round(defaults.uploads[index] * Math.max(1, posts[index] / defaults.posts[index]));
   return [scaled(0), scaled(1)];

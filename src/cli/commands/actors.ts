@@ -6,17 +6,17 @@ import { runUntilStopped } from './run-until-stopped.ts';
 
 export const spec: CommandSpec = {
   name: 'actors',
-  summary: 'Join one more actor node to a running cluster.',
+  summary: 'Add an actor node to a running cluster.',
   settings: ['data', 'host', 'metricsPort', 'log', 'space', 'logLevel', 'label', 'name'],
-  meanings: {
-    data: 'data directory (default: a temporary one, since nothing has to be kept on this machine)',
-    log: `event log: ${logEngines.slice(1).join(', ')} (default jetstream)`,
-    space: 'keeps systems apart that share servers (default "starling")',
-    nats: `${settings.nats.description} (needed)`,
-    eventStoreDb: `${settings.eventStoreDb.description}, with --log eventstoredb`,
+  settingDescriptions: {
+    data: 'data directory (default: a temporary directory, because an actor node stores nothing locally)',
+    log: `event log engine: ${logEngines.slice(1).join(', ')} (default jetstream)`,
+    space: 'name that separates this system from others on the same servers (default "starling")',
+    nats: `${settings.nats.description} (required)`,
+    eventStoreDb: `${settings.eventStoreDb.description}; required with --log eventstoredb`,
   },
   environment: serverSettings.filter((name) => name !== 'database'),
-  notes: ['Ctrl-C or SIGTERM: hand the shards over, finish what waits, then stop.'],
+  notes: ['On Ctrl-C or SIGTERM, the node hands its shards over to the other nodes, finishes its queued commands and exits.'],
 };
 
 export async function run(given: Arguments, context: CommandContext): Promise<number> {

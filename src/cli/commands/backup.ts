@@ -7,27 +7,26 @@ import { backupJob, requireSessions } from '../../operations/backup/job.ts';
 
 export const spec: CommandSpec = {
   name: 'backup',
-  summary:
-    'Write a consistent copy of the event log, the tables outside it, the pictures and the site key into one file, while Starling runs or not.',
-  positionals: [{ name: 'FILE', description: 'where to; a .tar.gz that only its owner can read' }],
-  options: { force: { description: 'replace FILE when it exists' }, 'without-media': { description: 'leave out the files of pictures' } },
+  summary: 'Back up the event log, state tables, images and site key to one file. The backup is consistent even while Starling is running.',
+  positionals: [{ name: 'FILE', description: 'the .tar.gz file to write; only its owner will be able to read it' }],
+  options: { force: { description: 'overwrite FILE if it exists' }, 'without-media': { description: 'leave out the image files' } },
   settings: ['data', 'logLevel'],
   environment: ['database', 'media', 'siteKey'],
-  meanings: {
-    database: 'the PostgreSQL that has the tables, where it is not the embedded one; needed while nothing runs',
-    media: 'where the pictures are, if not in the data directory; needed while nothing runs',
+  settingDescriptions: {
+    database: 'the external PostgreSQL database, if you use one; required only when Starling is not running',
+    media: 'the media store, if it is outside the data directory; required only when Starling is not running',
   },
   notes: [
-    'The first start after a restore rebuilds the read models from the log. docs/reference/data.md lists the tables that a backup includes.',
-    'The command refuses to begin if the backup would not fit, or would nearly fill the disk of the data directory.',
-    'A log on servers is backed up with the tools of its servers: docs/running/installation.md shows how.',
+    'Read models are not included, because the first start after a restore rebuilds them from the event log. docs/reference/data.md lists everything that a backup includes.',
+    'The command fails before writing anything if the backup would not fit, or would nearly fill the disk that holds the data directory.',
+    "To back up a JetStream or EventStoreDB event log, use that server's own tools. See docs/running/installation.md.",
   ],
 };
 
 export async function run(given: Arguments, context: CommandContext): Promise<number> {
   const file = resolve(given.positionals[0]!);
   const system = { ...(await existingSystem(given)), beforeOwnNode: requireSessions };
-  // A running Starling of an older version would refuse the argument.
+  // The argument is omitted unless it is set, because a running node of an older version would reject it.
   const withoutMedia = given.switches.has('without-media') && { withoutMedia: true };
   const { commits, sessions, pictures, lacking } = await context.doJob(
     backupJob,
@@ -35,8 +34,9 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     system,
   );
   context.terminal.print(
-    `Saved ${counted(commits, 'commit')}${pictures ? `, ${counted(pictures, 'picture')}` : ''} and ${counted(sessions, 'session')} to ${file}.`,
+    `Saved ${counted(commits, 'commit')}${pictures ? `, ${counted(pictures, 'image')}` : ''} and ${counted(sessions, 'session')} to ${file}.`,
   );
-  if (lacking) context.terminal.print(`The store lacks ${counted(lacking, 'picture')}: see "starling verify --media".`);
+  if (lacking)
+    context.terminal.print(`The media store is missing ${counted(lacking, 'image')}. Run "starling verify --media" for details.`);
   return 0;
 }

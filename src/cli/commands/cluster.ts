@@ -24,33 +24,41 @@ const settings: readonly SettingName[] = ['data', 'port', 'host', 'logLevel', 'l
 
 export const spec: CommandSpec = {
   name: 'cluster',
-  summary: 'Run a whole cluster on this machine: NATS with JetStream, PostgreSQL, gateways behind a balancer, actor and projection nodes.',
+  summary:
+    'Run a whole cluster on this machine: NATS with JetStream, PostgreSQL, a load balancer, gateways, actor nodes and projection nodes.',
   options: {
-    demo: { description: 'let a small lively population live in it; everybody may then see the machine room' },
-    gateways: { placeholder: 'NUMBER', description: 'gateways behind the balancer (default 2)' },
-    actors: { placeholder: 'NUMBER', description: 'actor nodes (default 3)' },
-    projections: { placeholder: 'NUMBER', description: 'projection nodes, of which one is active for each projection (default 2)' },
+    demo: { description: 'add simulated users who post and follow each other, and make the operations dashboard public' },
+    gateways: { placeholder: 'NUMBER', description: 'number of gateways behind the load balancer (default 2)' },
+    actors: { placeholder: 'NUMBER', description: 'number of actor nodes (default 3)' },
+    projections: {
+      placeholder: 'NUMBER',
+      description: 'number of projection nodes; each projection runs on one of them at a time (default 2)',
+    },
     'nats-servers': {
       placeholder: 'NUMBER',
-      description: 'NATS servers with a copy of the log each: 3, or 1, which may be older (default 3)',
+      description:
+        'number of NATS servers, each with a replica of the event log: 1 or 3; a single server can be an older NATS version (default 3)',
     },
-    'nats-port': { placeholder: 'PORT', description: 'of the first NATS server, the others follow; 0 takes any free ones (default 4222)' },
+    'nats-port': {
+      placeholder: 'PORT',
+      description: 'port of the first NATS server; the others use the following ports, and 0 picks free ports (default 4222)',
+    },
   },
   settings,
   environment: ['siteKey'],
-  meanings: { data: 'data directory (default ./data-cluster)' },
+  settingDescriptions: { data: 'data directory (default ./data-cluster)' },
   notes: [
-    'It brings its own servers, and takes no other settings. nats-server is looked for on PATH, or where STARLING_NATS_SERVER says.',
-    'Each process is shown with its pid: kill one and watch the others take over. It is started again a few seconds later.',
-    'A data directory keeps its number of NATS servers. Ctrl-C stops all, in order.',
+    'The command starts its own NATS and PostgreSQL servers, and ignores settings that are not listed here. It needs nats-server on PATH, or its path in STARLING_NATS_SERVER.',
+    'The output shows the pid of each process. To see a failover, kill one of them: the others take over, and it is restarted a few seconds later.',
+    'You cannot change the number of NATS servers for an existing data directory. Ctrl-C shuts the whole cluster down gracefully.',
   ],
 };
 
 export async function run(given: Arguments, { terminal, clock, interrupts }: CommandContext): Promise<number> {
   const { environment, unused } = narrowEnvironment([...settings, 'siteKey']);
   const config = readConfig(given.flags, environment, undefined, { data: './data-cluster' });
-  if (unused.length > 0) terminal.say(`not used here, since a cluster brings its own servers: ${unused.join(', ')}`);
-  const count = (name: string, otherwise: number): number => wholeNumber(given, name, otherwise, 1, limits.clusterNodesMax);
+  if (unused.length > 0) terminal.say(`ignoring settings that "starling cluster" does not use: ${unused.join(', ')}`);
+  const count = (name: string, fallback: number): number => wholeNumber(given, name, fallback, 1, limits.clusterNodesMax);
   const counts = { gateway: count('gateways', 2), actors: count('actors', 3), projections: count('projections', 2) };
   const demo = given.switches.has('demo');
   const natsPort = wholeNumber(given, 'nats-port', 4222, 0, 65_533);
@@ -62,7 +70,7 @@ export async function run(given: Arguments, { terminal, clock, interrupts }: Com
     const directory = await openDataDirectory(config.dataDirectory);
     stack.push('data directory', () => directory.release());
     const started = await openStartedProcesses(directory.inside('processes'), clock);
-    for (const name of await started.endOrphans()) terminal.print(`${name} was left behind by an earlier start, and is ended`);
+    for (const name of await started.endOrphans()) terminal.print(`stopped ${name}, which was left over from an earlier run`);
     const natsPorts = natsPort === 0 ? await freePorts(nats.count) : Array.from({ length: nats.count }, (_, index) => natsPort + index);
     await assertFree(natsPorts, 'choose other ports with --nats-port');
     await assertFree([config.port], 'choose another port with --port', config.host);
@@ -80,20 +88,20 @@ export async function run(given: Arguments, { terminal, clock, interrupts }: Com
         '',
         terminal.bold('The cluster is ready'),
         `  Site       ${address}/  (balancer)`,
-        `  Machines   ${address}/machine-room`,
+        `  Dashboard  ${address}/machine-room`,
         `  GraphQL    ${address}/graphql  (GraphiQL at ${address}/graphiql)`,
         `  Gateways   ${gatewayPorts.map((port) => `http://127.0.0.1:${port}`).join('  ')}`,
         `  NATS_URL=${servers.natsUrl}`,
         `  DATABASE_URL='${servers.databaseUrl}'`,
         '',
-        'One more actor node:   NATS_URL=… npx starling actors',
-        `What runs and where:   npx starling status --data ${directory.inside('gateway-1')}`,
+        'Add an actor node:     NATS_URL=… npx starling actors',
+        `Show the status:       npx starling status --data ${directory.inside('gateway-1')}`,
         'Ctrl-C stops it.',
       ];
       for (const line of lines) terminal.print(line);
     }
     await aborted(interrupts.signal);
-    terminal.print('The cluster stops …');
+    terminal.print('The cluster is stopping …');
   } finally {
     await stack.stop();
   }
@@ -101,19 +109,22 @@ export async function run(given: Arguments, { terminal, clock, interrupts }: Com
   return 0;
 }
 
-/** How many NATS servers, and the program that fits. @throws {UsageError} where the log of the directory is on another number, or there is no program. */
+/**
+ * Determines the number of NATS servers, and finds a suitable executable. @throws {UsageError} if the existing log uses a different number,
+ * or if no executable is suitable.
+ */
 function chooseNatsServers(given: Arguments, dataDirectory: string): { readonly count: number; readonly path: string } {
-  const present = countNatsServers(dataDirectory);
-  const count = wholeNumber(given, 'nats-servers', present ?? 3, 1, 3);
-  if (count === 2) throw new UsageError('--nats-servers: two keep a log no better than one: take 1 or 3');
-  if (present !== undefined && count !== present)
+  const existingCount = countNatsServers(dataDirectory);
+  const count = wholeNumber(given, 'nats-servers', existingCount ?? 3, 1, 3);
+  if (count === 2) throw new UsageError('--nats-servers: use 1 or 3, because two servers tolerate no more failures than one');
+  if (existingCount !== undefined && count !== existingCount)
     throw new UsageError(
-      `--nats-servers: the log in ${dataDirectory} is on ${present}, and stays there: leave the option out, or choose another --data`,
+      `--nats-servers: the cluster in ${dataDirectory} was created with ${existingCount}, which cannot be changed. Omit the option, or use a different --data directory`,
     );
   const environment = readProgramSearch();
-  const fitsAlone = findNatsServer(environment, versionMin);
-  const found = count === 1 ? fitsAlone : findNatsServer(environment);
+  const forSingleServer = findNatsServer(environment, versionMin);
+  const found = count === 1 ? forSingleServer : findNatsServer(environment);
   if ('path' in found) return { count, path: found.path };
-  const cure = 'path' in fitsAlone ? 'run it alone with --nats-servers 1, or install a newer one' : 'install one';
-  throw new UsageError(`${found.problem}: ${cure}, or say where it is with STARLING_NATS_SERVER`);
+  const advice = 'path' in forSingleServer ? 'use --nats-servers 1, install a newer version' : 'install nats-server';
+  throw new UsageError(`${found.problem}: ${advice}, or set STARLING_NATS_SERVER to its path`);
 }

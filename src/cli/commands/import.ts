@@ -16,61 +16,65 @@ export const spec: CommandSpec = {
   options: {
     follows: {
       placeholder: 'FILE',
-      description: 'who follows whom: a table of follower and followee, as handles or numbers, or the following_accounts.csv of one person',
+      description: "follows to import: a table of follower and followee (handles or numbers), or one user's following_accounts.csv",
     },
     posts: {
       placeholder: 'FILE',
-      description: 'an archive (ZIP or folder), a folder of archives, a table with a "text" column, or a text file with one post per line',
+      description:
+        'posts to import: an archive (ZIP or folder), a folder of archives, a table with a "text" column, or a text file with one post per line',
     },
-    author: { placeholder: 'HANDLE', description: 'who wrote the posts, where the file does not say it or has another name' },
+    author: { placeholder: 'HANDLE', description: 'author of the posts, if the file names no author or you want a different handle' },
     'followers-only': {
-      description: 'make the account of an archive private and all its posts followers-only; use it for protected tweets',
+      description: "make an archive's account private and all its posts followers-only; use this for protected tweets",
     },
     server: {
       placeholder: 'HOST',
       description: 'the server that following_accounts.csv or a Misskey export comes from, such as mastodon.social',
     },
-    report: { placeholder: 'FILE', description: 'list everything that was left out in this new CSV file' },
-    'posts-format': { placeholder: 'FORMAT', description: 'lines or table, for a file that could be either: import asks for it then' },
+    report: { placeholder: 'FILE', description: 'write a list of everything that was skipped to this new CSV file' },
+    'posts-format': {
+      placeholder: 'FORMAT',
+      description: 'lines or table; needed only if the import reports that the format of the posts file is ambiguous',
+    },
     reactions: {
       placeholder: 'FILE',
-      description: 'who likes and reposts which post: a table of "user", "post" and, for more than likes, "type"',
+      description: 'likes and reposts to import: a table with the columns "user", "post" and optionally "type" (default type: like)',
     },
     messages: {
       placeholder: 'FOLDER',
       description:
-        "a Starling export (ZIP or folder), or a folder of them: each owner's own messages go to those who have the same handles here",
+        "direct messages to import: a Starling export (ZIP or folder), or a folder of exports. The messages that each export's owner sent are delivered to the users with the same handles on this site",
     },
     password: {
       placeholder: 'TEXT',
-      description: `one password for all of them (${limits.passwordLengthMin} characters or more); without it nobody can log in as them`,
+      description: `password for all new accounts (at least ${limits.passwordLengthMin} characters); without it, they cannot log in`,
     },
-    seed: { placeholder: 'NUMBER', description: 'of the generator that draws the authors of the posts (default 1)' },
+    seed: { placeholder: 'NUMBER', description: 'random seed for assigning authors to posts that have none (default 1)' },
     'in-flight': {
       placeholder: 'NUMBER',
-      description: `commands on their way at once, 1 to ${limits.importInFlightMax} (default ${limits.importInFlightDefault})`,
+      description: `number of concurrent commands, from 1 to ${limits.importInFlightMax} (default ${limits.importInFlightDefault})`,
     },
   },
   settings: ['data', 'log', 'space', 'logLevel', 'label'],
   environment: [...serverSettings, 'media'],
   notes: [
-    `A ZIP may have up to ${limits.importZipBytesMax / 1024 ** 3} GiB. Tweets become public unless the archive shows that the account was protected or you add --followers-only.`,
-    'Files come as spreadsheets, editors and programs save them (CSV, tabs, JSON, UTF-8 or UTF-16), plain or gzip. docs/running/import.md shows the forms.',
-    'Number 1117 becomes the user u1117. Posts without an author get one at random, more often someone with many followers.',
-    'Pictures go where the running Starling keeps them. If none runs, set STARLING_MEDIA as for its start.',
-    'All files are checked to the end first: a wrong line is named, and nothing is imported. An import that was interrupted goes on where it was when it is run again with the same files and seed, and nothing is doubled. Other follows, or another seed, draw other authors: posts of an earlier import come once more, from them.',
+    `A ZIP file can be up to ${limits.importZipBytesMax / 1024 ** 3} GiB. Tweets become public unless the archive shows that the account was protected or you add --followers-only.`,
+    'Tables can be CSV, TSV or JSON, in UTF-8 or UTF-16, and optionally gzipped. docs/running/import.md describes the formats.',
+    'Numeric user ids become handles: 1117 becomes u1117. Posts without an author are assigned to random users, favoring users with many followers.',
+    'Images are saved to the media store of the running server. If Starling is not running, set STARLING_MEDIA as you do for "starling start".',
+    'All files are validated first. If a line is invalid, the command reports it and imports nothing. To resume an interrupted import, run it again with the same files and seed; nothing is duplicated. With different follows or a different seed, posts without an author get different authors and are imported a second time.',
   ],
 };
 
 export async function run(given: Arguments, context: CommandContext): Promise<number> {
   const { follows, posts, author, reactions, messages, password } = given.text;
   if (follows === undefined && posts === undefined && messages === undefined)
-    throw new UsageError('--follows FILE is needed: it says who the users are; or --posts FILE with posts whose authors are known');
+    throw new UsageError('nothing to import: pass --follows FILE, --posts FILE or --messages FOLDER');
   const seed = wholeNumber(given, 'seed', 1, 0, 2 ** 32 - 1);
   const inFlight = wholeNumber(given, 'in-flight', limits.importInFlightDefault, 1, limits.importInFlightMax);
   const length = password === undefined ? undefined : [...password].length;
   if (length !== undefined && (length < limits.passwordLengthMin || length > limits.passwordLengthMax)) {
-    throw new UsageError(`--password: ${limits.passwordLengthMin} to ${limits.passwordLengthMax} characters are wanted`);
+    throw new UsageError(`--password: expected ${limits.passwordLengthMin} to ${limits.passwordLengthMax} characters`);
   }
   const postsFormat = given.text['posts-format'];
   if (postsFormat !== undefined && !postsFormats.some((format) => format === postsFormat))

@@ -1,5 +1,5 @@
 import { limits } from '../../config/limits.ts';
-import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
+import { printResult, jsonOption, adminJobTarget, systemSettings } from '../command.ts';
 import type { CommandGroup, CommandModule } from '../command.ts';
 import { minuteOf } from '../../text/minute.ts';
 import { onOneLine } from '../../text/control-characters.ts';
@@ -11,38 +11,38 @@ const create: CommandModule = {
     ...systemSettings,
     settings: [...systemSettings.settings, 'publicUrl'],
     name: 'invitation create',
-    summary: 'Print a link by which people join.',
+    summary: 'Create an invitation and print its link.',
     options: {
-      uses: { placeholder: 'NUMBER', description: 'how many people (default 1)' },
-      days: { placeholder: 'NUMBER', description: 'how long it lasts (default 7)' },
-      note: { placeholder: 'TEXT', description: 'whom it is for' },
+      uses: { placeholder: 'NUMBER', description: 'how many people can sign up with the link (default 1)' },
+      days: { placeholder: 'NUMBER', description: 'days until the link expires (default 7)' },
+      note: { placeholder: 'TEXT', description: 'a note for your own reference, such as who the link is for' },
       ...jsonOption,
     },
   },
   async run(given, context) {
     const uses = wholeNumber(given, 'uses', 1, 1, limits.invitationUsesMax);
     const days = wholeNumber(given, 'days', 7, 1, limits.invitationDaysMax);
-    const place = await moderated(given);
-    const { isClosed, ...made } = await context.doJob(
+    const target = await adminJobTarget(given);
+    const { isClosed, ...invitation } = await context.doJob(
       createInvitationJob,
-      { uses, days, note: given.text['note'], publicUrl: place.config.publicUrl },
-      place,
+      { uses, days, note: given.text['note'], publicUrl: target.config.publicUrl },
+      target,
     );
-    if (isClosed) context.terminal.say('Registration is closed: the link works after "starling registration invited".');
-    return answer(given, context, made, made.url);
+    if (isClosed) context.terminal.say('Registration is closed, so the link will not work until you run "starling registration invited".');
+    return printResult(given, context, invitation, invitation.url);
   },
 };
 
 const list: CommandModule = {
-  spec: { ...systemSettings, name: 'invitation list', summary: 'List the invitations that have not ended.', options: jsonOption },
+  spec: { ...systemSettings, name: 'invitation list', summary: 'List the active invitations.', options: jsonOption },
   async run(given, context) {
-    const found = await context.doJob(listInvitationsJob, {}, await moderated(given));
+    const found = await context.doJob(listInvitationsJob, {}, await adminJobTarget(given));
     const lines = found.invitations.map(
       (each) =>
         `${each.code}  until ${minuteOf(each.expiresAt)} UTC  ${each.used} of ${each.uses} used  ${onOneLine(each.note)}${each.createdBy ? `  by ${each.createdBy}` : ''}`,
     );
     const invitations = found.invitations.map((each) => ({ ...each, expiresAt: new Date(each.expiresAt).toISOString() }));
-    return answer(given, context, { invitations }, lines.join('\n') || 'There are no invitations.');
+    return printResult(given, context, { invitations }, lines.join('\n') || 'There are no invitations.');
   },
 };
 
@@ -50,20 +50,20 @@ const end: CommandModule = {
   spec: {
     ...systemSettings,
     name: 'invitation end',
-    summary: 'End an invitation. People who used it keep their accounts.',
-    positionals: [{ name: 'CODE', description: 'or the whole link' }],
+    summary: 'Revoke an invitation. People who have already used it keep their accounts.',
+    positionals: [{ name: 'CODE', description: 'the invitation code, or the whole link' }],
   },
   run: async (given, context) =>
-    answer(
+    printResult(
       given,
       context,
-      await context.doJob(endInvitationJob, { code: given.positionals[0] }, await moderated(given)),
-      'The invitation has ended.',
+      await context.doJob(endInvitationJob, { code: given.positionals[0] }, await adminJobTarget(given)),
+      'Revoked the invitation.',
     ),
 };
 
 export const group: CommandGroup = {
   name: 'invitation',
-  summary: 'Make, list and end links by which people join.',
+  summary: 'Create, list and revoke invitation links.',
   actions: { create, list, end },
 };

@@ -5,9 +5,9 @@ import { ScenarioFailed, runLoad } from '../../operations/load/run-load.ts';
 import type { LoadOptions, LoadResult, Second } from '../../operations/load/run-load.ts';
 import { loadScenario, placeOf, scenarios } from '../../operations/load/load-scenario.ts';
 import { checkReachable } from '../../operations/load/target.ts';
-import { readUrl } from '../terminal/gateway-url.ts';
+import { parseGatewayUrl } from '../terminal/gateway-url.ts';
 import { openRecords } from '../../operations/load/records.ts';
-import { secondLine, summaryLines } from '../output/load-report.ts';
+import { progressLine, summaryLines } from '../output/load-report.ts';
 import type { CommandContext } from '../command.ts';
 import { createProgressDisplay } from '../terminal/progress.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
@@ -16,34 +16,34 @@ import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 
 export const spec: CommandSpec = {
   name: 'load',
-  summary: 'Drive a running system as many people would, and measure what they see.',
+  summary: 'Run a load test: simulate users against a running server, and measure latency and errors.',
   options: {
-    url: { placeholder: 'URL', description: 'of a gateway (default http://localhost:8080)' },
-    scenario: { placeholder: 'NAME', description: 'one of those below, or a file of your own (default mix)' },
-    follows: { placeholder: 'FILE', description: 'who follows whom, for the scenario replay: as starling import takes it' },
-    posts: { placeholder: 'FILE', description: 'what people write, for the scenario replay' },
-    users: { placeholder: 'NUMBER', description: 'who sign up (default 100)' },
-    rate: { placeholder: 'NUMBER', description: 'turns per second of all users together (default as many as users)' },
-    duration: { placeholder: 'SECONDS', description: 'after all have signed up (default 30)' },
-    ramp: { placeholder: 'SECONDS', description: 'until the rate is reached (default a fifth of the duration)' },
-    seed: { placeholder: 'NUMBER', description: 'the same seed gives the same people and turns (default 1)' },
-    out: { placeholder: 'FILE', description: 'writes the results there, as JSON' },
+    url: { placeholder: 'URL', description: 'URL of a gateway (default http://localhost:8080)' },
+    scenario: { placeholder: 'NAME', description: 'a built-in scenario (see below), or the path of your own scenario file (default mix)' },
+    follows: { placeholder: 'FILE', description: 'follows for the replay scenario, in a format that "starling import" accepts' },
+    posts: { placeholder: 'FILE', description: 'posts for the replay scenario' },
+    users: { placeholder: 'NUMBER', description: 'number of simulated users (default 100)' },
+    rate: { placeholder: 'NUMBER', description: 'total turns per second; a turn is one action by one user (default: one per user)' },
+    duration: { placeholder: 'SECONDS', description: 'length of the test, starting when all users have signed up (default 30)' },
+    ramp: { placeholder: 'SECONDS', description: 'time to ramp up to the full rate (default: a fifth of the duration)' },
+    seed: { placeholder: 'NUMBER', description: 'random seed; the same seed produces the same users and turns (default 1)' },
+    out: { placeholder: 'FILE', description: 'write the results to this JSON file' },
     records: {
       placeholder: 'FOLDER',
-      description: 'writes down what clients were told there, for starling verify --acknowledged … --pushes …',
+      description: 'record responses and subscription events in this folder, for "starling verify --acknowledged FILE --pushes FILE"',
     },
     part: {
       placeholder: 'PART',
       description:
-        'such as 2/10: plays the second tenth of the users and the rate, and waits for a line on standard input after signing up, and before the turns begin',
+        'run one part of a distributed test: 2/10 runs the second tenth of the users at a tenth of the rate. To let you synchronize the parts, the command waits for a line on standard input after sign-up and again before the test',
     },
-    json: { description: 'prints the results as JSON' },
+    json: { description: 'print the results as JSON' },
   },
   notes: [
     ...Object.entries(scenarios).map(([name, { says }]) => `Scenario ${name}: ${says}.`),
-    'Scenario replay: a network and posts out of your own files.',
-    'Start a gateway on another machine, or one with --public-url, with --rates off: it would take these users for spammers.',
-    'Turns come by a schedule, and latency counts from when a turn was due. Exit code: 0 measured, also with errors of the servers; 1 the scenario or the target failed.',
+    'Scenario replay: uses the follows and posts from your own files.',
+    'If the gateway is on another machine or has --public-url, start it with --rates off. Otherwise the simulated users hit its rate limits.',
+    'Turns start on a fixed schedule, and latency is measured from the scheduled time. The exit code is 0 if the test ran, even if the server returned errors, and 1 if the scenario failed or the server was unreachable.',
   ],
 };
 
@@ -53,23 +53,23 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const name = given.text['scenario'] ?? 'mix';
   const users = wholeNumber(given, 'users', 100, 1, 100_000);
   const seconds = wholeNumber(given, 'duration', 30, 1, 86_400);
-  const about = {
+  const parameters = {
     scenario: name,
-    url: readUrl(given.text['url'] ?? 'http://localhost:8080'),
+    url: parseGatewayUrl(given.text['url'] ?? 'http://localhost:8080'),
     users,
     rate: wholeNumber(given, 'rate', users, 1, 100_000),
     seed: wholeNumber(given, 'seed', 1, 0, 1_000_000),
   };
-  const [part, parts] = readPart(given.text['part']);
+  const [part, parts] = parsePart(given.text['part']);
   const first = Math.floor((users * (part - 1)) / parts);
   const scenario = await loadScenario(name, given.text, users);
-  await checkReachable(about.url);
+  await checkReachable(parameters.url);
   const records = await openRecords(given.text['records']);
   const options: LoadOptions = {
-    ...about,
+    ...parameters,
     scenario,
     records,
-    rate: about.rate / parts,
+    rate: parameters.rate / parts,
     part: { first, count: Math.floor((users * part) / parts) - first },
     durationMs: seconds * 1_000,
     rampMs: wholeNumber(given, 'ramp', Math.ceil(seconds / 5), 0, seconds) * 1_000,
@@ -80,14 +80,14 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     display.finish();
     if (given.text['part'] === undefined) return;
     terminal.say(line);
-    await lineOfInput(signal);
+    await waitForInputLine(signal);
   };
-  const everybodyHasSignedUp = () => waitForOthers('Everybody has signed up. It goes on with a line on standard input.');
-  const everybodyIsThere = () => waitForOthers('Everybody is there. The turns begin with a line on standard input.');
+  const everybodyHasSignedUp = () => waitForOthers('Everybody has signed up. Press Enter to continue.');
+  const everybodyIsThere = () => waitForOthers('Everybody is there. Press Enter to start the test.');
   const onSecond = (second: Second) => {
     records?.second(second);
     display.finish();
-    if (terminal.motion || second.at % 5 === 0) terminal.say(secondLine(second));
+    if (terminal.motion || second.at % 5 === 0) terminal.say(progressLine(second));
   };
   let result: LoadResult;
   try {
@@ -100,22 +100,22 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     display.finish();
     await records?.close();
   }
-  const whole = { ...about, ...(signal.aborted && { stoppedEarly: true }), ...result };
-  if (given.text['out'] !== undefined) await writeFile(given.text['out'], `${JSON.stringify(whole, undefined, 2)}\n`);
-  if (given.switches.has('json')) terminal.print(JSON.stringify(whole, undefined, 2));
+  const report = { ...parameters, ...(signal.aborted && { stoppedEarly: true }), ...result };
+  if (given.text['out'] !== undefined) await writeFile(given.text['out'], `${JSON.stringify(report, undefined, 2)}\n`);
+  if (given.switches.has('json')) terminal.print(JSON.stringify(report, undefined, 2));
   else for (const line of summaryLines(result, terminal)) terminal.print(line);
   return signal.aborted ? 130 : 0;
 }
 
 /** @throws {UsageError} */
-function readPart(text = '1/1'): [part: number, parts: number] {
+function parsePart(text = '1/1'): [part: number, parts: number] {
   const [, part, parts] = (/^(\d{1,5})\/(\d{1,5})$/.exec(text) ?? []).map(Number);
   if (part === undefined || parts === undefined || part < 1 || part > parts)
-    throw new UsageError(`--part: "${text}" is no part such as 2/10`);
+    throw new UsageError(`--part: "${text}" must have the form PART/TOTAL, such as 2/10`);
   return [part, parts];
 }
 
-async function lineOfInput(signal: AbortSignal): Promise<void> {
+async function waitForInputLine(signal: AbortSignal): Promise<void> {
   const lines = createInterface({ input: process.stdin });
   await once(lines, 'line', { signal }).catch(() => undefined);
   lines.close();

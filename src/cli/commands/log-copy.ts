@@ -21,45 +21,46 @@ import { createProgressDisplay } from '../terminal/progress.ts';
 
 export const spec: CommandSpec = {
   name: 'log',
-  summary: 'Copy an event log to another place, with the tables outside the log, the pictures and the site key.',
+  summary: 'Copy an event log to another location or engine, together with the state tables, images and site key.',
   positionals: [
-    { name: 'copy', description: 'the only thing that can be done with a log' },
-    { name: 'FROM', description: `${addressForms}; Starling may run on it` },
-    { name: 'TO', description: 'the same form; empty, or begun by an earlier copy of FROM' },
+    { name: 'copy', description: 'the subcommand; copy is the only one' },
+    { name: 'FROM', description: `the source, which can be in use: ${addressForms}` },
+    { name: 'TO', description: 'the target, in the same format; it must be empty or contain an earlier copy of FROM' },
   ],
   options: {
-    verify: { description: 'compare the two logs event by event afterwards' },
+    verify: { description: 'compare the two logs event by event after copying' },
     forget: {
       description:
-        'leave out what was written in deleted posts and by deleted accounts, and former avatars and headers, unless an open report names it; TO must be empty',
+        'erase deleted content from the copy: the text of deleted posts, everything that deleted accounts wrote, and previous avatars and header images. Content under an open report is kept. TO must be empty',
     },
-    'log-only': { description: 'copy only the log, without tables, pictures and site key' },
-    'verify-only': { description: 'compare, and copy nothing; also where Starling runs on TO' },
+    'log-only': { description: 'copy only the event log, without the state tables, images and site key' },
+    'verify-only': { description: 'compare the logs without copying; TO can be in use' },
   },
   settings: ['replicas', 'logLevel'],
   environment: [...serverSettings, 'media', 'siteKey'],
-  meanings: {
-    database: 'the database of FROM, if it is not embedded; otherwise, for a TO on servers, the empty database that receives the tables',
+  settingDescriptions: {
+    database:
+      "FROM's external database. If FROM uses the embedded PostgreSQL and TO is on JetStream or EventStoreDB, this is instead the empty database that receives the state tables",
     media:
-      'the picture store of FROM, if it is not in its data directory; otherwise, for a TO on servers, the store that receives the pictures',
-    siteKey: 'the site key of FROM, if it is not in its data directory',
-    nats: 'servers of jetstream:SPACE; several with commas between',
-    eventStoreDb: 'server of eventstoredb:SPACE, as esdb://HOST:2113?tls=false',
+      "FROM's media store. If FROM has its images in its data directory and TO is on JetStream or EventStoreDB, this is instead the store that receives the images",
+    siteKey: "FROM's site key, if it is not in the data directory",
+    nats: 'comma-separated URLs of the NATS servers for jetstream:SPACE',
+    eventStoreDb: 'the server for eventstoredb:SPACE, such as esdb://HOST:2113?tls=false',
   },
   notes: [
-    'Deleted content stays in the log and in its backups. To erase it: stop Starling, copy the data directory with --forget into an empty one, and start on the copy. If you use DATABASE_URL, start the copy with a new, empty database. Check the copy with "starling verify --media", then remove the old directory, database and backups. Positions, ids, handles and times remain, and so does whatever an open report names: close it first.',
-    `The tables outside the log hold: ${describeState()}. Each run replaces the tables of the previous run. A database that nodes have used is never changed.`,
-    'Anything that could not be copied is listed after "NOT COPIED", with what to do. Keep FROM until you have dealt with these lines.',
-    'Interrupted and run again, it goes on. Run again later, it adds what FROM has got since. Until it is complete, nothing starts on TO.',
-    'Let only one of the two go on afterwards: where positions are kept, the same position would else name two events.',
-    'Positions are kept between data directories and JetStream, so that cursors and read models stay valid. EventStoreDB gives positions of its own.',
-    'Exit code: 0 done, also if a part was not copied for lack of a setting; 1 failed or, with --verify, different or missing in TO.',
+    'The event log is append-only, so deleted content remains in it and in backups. To erase that content, stop Starling, run "starling log copy OLD NEW --forget" with an empty directory NEW, and start Starling on NEW. If you use DATABASE_URL, give the copy a new, empty database. Check the copy with "starling verify --media", then remove the old directory, database and backups. Positions, ids, handles and timestamps are not erased. Neither is content under an open report, so close those reports first.',
+    `The state tables contain: ${describeState()}. Each run replaces the tables that the previous run copied. The command never changes a database that a node has used.`,
+    'Anything that could not be copied is listed after "NOT COPIED", with instructions. Keep FROM until you have dealt with these lines.',
+    'Run the command again to resume an interrupted copy, or to add the commits that FROM has received since. Starling does not start on an incomplete copy.',
+    'After the final copy, write to only one of the two logs. Otherwise the same position could refer to two different events.',
+    'Copies between data directories and JetStream preserve positions, so cursors and read models stay valid. EventStoreDB assigns its own positions.',
+    'The exit code is 0 on success, even if a part was skipped because a setting was missing. It is 1 if the copy failed, or if the comparison found different or missing commits.',
   ],
 };
 
 export async function run(given: Arguments, context: CommandContext): Promise<number> {
   const [action, from, to] = given.positionals;
-  if (action !== 'copy') throw new UsageError(`a log can be copied: starling log copy FROM TO, not "${action}"`);
+  if (action !== 'copy') throw new UsageError(`unknown command "log ${action}": use starling log copy FROM TO`);
   const config = readConfig(given.flags);
   const [source, target] = [parseLogAddress(from!, config), parseLogAddress(to!, config)];
   if (await isSameLog(source, target)) throw new UsageError('FROM and TO are the same log');
@@ -67,10 +68,10 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const ports: LogPorts = { clock, random: systemRandom, logger: createLogger(config.logLevel) };
   const display = createProgressDisplay(terminal, clock);
   const job: JobContext = { signal: interrupts.signal, report: display.show };
-  const { log: whole, dense } = await openLogToRead(source, ports);
+  const { log: original, dense } = await openLogToRead(source, ports);
   try {
-    const redacted = given.switches.has('forget') ? await forgetDeleted(whole, job) : undefined;
-    const log = redacted ?? whole;
+    const redacted = given.switches.has('forget') ? await forgetDeleted(original, job) : undefined;
+    const log = redacted ?? original;
     let upTo = (await log.tail())?.position;
     if (!given.switches.has('verify-only')) {
       const plan = {
@@ -100,7 +101,7 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     return comparison.different + comparison.missing === 0 ? 0 : 1;
   } finally {
     display.finish();
-    await whole.close();
+    await original.close();
   }
 }
 
@@ -122,20 +123,29 @@ async function compareWith(
 function describeCopy({ copied, commits, id }: CopiedSystem, sourceId: LogId, forget: boolean): string[] {
   const ids =
     id === sourceId
-      ? `Log id and positions are those of FROM (${id}): cursors and read models stay valid.`
-      : `The copy has a log id of its own (${id}) and numbers its commits anew: cursors of FROM are refused, and read models are to be built anew.`;
-  const what =
-    copied === 0 ? `Complete: all ${count(commits)} commits are there.` : `Copied ${count(copied)} commits; ${count(commits)} are there.`;
-  const again = forget ? 'if it runs, stop it, and copy once more into an empty place' : 'stop it, and run this command once more';
-  const erased = forget ? ['Deleted content was left out, except what open reports name. --verify compares everything else.'] : [];
-  return [what, ...erased, ids, `Whatever is written to FROM from now on is not in the copy: ${again} before TO takes over.`];
+      ? `The copy has the same log id (${id}) and positions as FROM, so cursors and read models stay valid.`
+      : `The copy has a new log id (${id}) and new positions. It rejects cursors from FROM, and its read models must be rebuilt.`;
+  const summary =
+    copied === 0
+      ? `Nothing to copy: TO already has all ${count(commits)} commits.`
+      : `Copied ${count(copied)} commits; TO now has ${count(commits)}.`;
+  const advice = forget ? 'stop it and copy again to an empty target' : 'stop it and run this command again';
+  const erased = forget
+    ? ['Deleted content was erased from the copy, except for content under an open report. --verify compares everything else.']
+    : [];
+  return [
+    summary,
+    ...erased,
+    ids,
+    `Later writes to FROM are not in the copy. If Starling is running on FROM, ${advice} before you switch to TO.`,
+  ];
 }
 
 function describeComparison({ commits, events, different, missing, added, first }: LogComparison): string[] {
-  const same = `Compared ${count(commits)} commits with ${count(events)} events`;
-  const more = added === 0 ? [] : [`TO has ${count(added)} commits more, which came after the copy.`];
-  if (different + missing === 0) return [`${same}: all are equal.`, ...more];
-  return [`${same}: ${count(different)} DIFFER, ${count(missing)} are missing in TO. The first: ${first}.`, ...more];
+  const compared = `Compared ${count(commits)} commits with ${count(events)} events`;
+  const more = added === 0 ? [] : [`TO has ${count(added)} more commits, which were written after the copy.`];
+  if (different + missing === 0) return [`${compared}: all are equal.`, ...more];
+  return [`${compared}: ${count(different)} DIFFER, ${count(missing)} are missing in TO. First mismatch: ${first}.`, ...more];
 }
 
 function count(value: number): string {

@@ -1,4 +1,4 @@
-import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
+import { printResult, jsonOption, adminJobTarget, systemSettings } from '../command.ts';
 import type { CommandGroup, CommandModule } from '../command.ts';
 import { deletePostJob } from '../../operations/admin/moderation.ts';
 
@@ -6,19 +6,19 @@ const remove: CommandModule = {
   spec: {
     ...systemSettings,
     name: 'post delete',
-    summary: 'Delete a post of anybody. Its answers stay.',
-    positionals: [{ name: 'ID', description: 'of the post, as "starling report list" and the API show it' }],
+    summary: "Delete any user's post. Replies to it are not deleted.",
+    positionals: [{ name: 'ID', description: 'the post id, as shown by "starling report list" and the API' }],
     options: jsonOption,
-    notes: ['The text stays in the event log, and in backups.'],
+    notes: ['The text remains in the event log and in backups. To erase it, use "starling log copy --forget".'],
   },
   async run(given, context) {
-    const post = await context.doJob(deletePostJob, { id: given.positionals[0] }, await moderated(given));
-    return answer(given, context, post, `The post of ${post.author} is deleted.`);
+    const post = await context.doJob(deletePostJob, { id: given.positionals[0] }, await adminJobTarget(given));
+    return printResult(given, context, post, `Deleted the post by ${post.author}.`);
   },
 };
 
 export const group: CommandGroup = {
   name: 'post',
-  summary: 'Delete posts of anybody.',
+  summary: "Delete any user's post.",
   actions: { delete: remove },
 };

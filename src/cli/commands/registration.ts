@@ -6,27 +6,41 @@ import { registrationJob } from '../../operations/admin/registration.ts';
 
 export const spec: CommandSpec = {
   name: 'registration',
-  summary: 'Say who may open an account, for all gateways: everybody, the invited, also those whom moderators approve, or nobody.',
-  positionals: [{ name: 'STATE', description: 'open, invited, approval or close' }],
+  summary: 'Set who can sign up. The registration mode applies to all gateways.',
+  positionals: [
+    {
+      name: 'STATE',
+      description:
+        "open (anyone), invited (requires an invitation), approval (requires an invitation or a moderator's approval) or close (nobody)",
+    },
+  ],
   ...systemSettings,
-  notes: ['People who have an account can still log in. The mode is recorded in the event log, so it survives the loss of the database.'],
+  notes: [
+    'Existing users can log in whatever the mode is. The mode is recorded in the event log, so it survives the loss of the database.',
+  ],
 };
 
-/** A running Starling of an older version knows only the argument `open`. */
+/** Open and closed are sent as `open`, because a running node of an older version supports only that argument. */
 const states = new Map([
   ['open', { request: { open: true }, description: 'Registration is open.' }],
-  ['invited', { request: { way: 'INVITED' }, description: 'Registration needs an invitation: "starling invitation create" makes one.' }],
+  [
+    'invited',
+    { request: { way: 'INVITED' }, description: 'Registration requires an invitation. Create one with "starling invitation create".' },
+  ],
   [
     'approval',
-    { request: { way: 'APPROVAL' }, description: 'Registration needs approval: moderators give it on the site, at /settings/joining.' },
+    {
+      request: { way: 'APPROVAL' },
+      description: 'Registration requires approval. Moderators review applications on the website, at /settings/joining.',
+    },
   ],
   ['close', { request: { open: false }, description: 'Registration is closed.' }],
 ]);
 
 export async function run(given: Arguments, context: CommandContext): Promise<number> {
-  const [typed = ''] = given.positionals;
-  const state = states.get(typed === 'closed' ? 'close' : typed);
-  if (state === undefined) throw new UsageError(`registration takes open, invited, approval or close, not "${typed}"`);
+  const [mode = ''] = given.positionals;
+  const state = states.get(mode === 'closed' ? 'close' : mode);
+  if (state === undefined) throw new UsageError(`unknown registration mode "${mode}": use open, invited, approval or close`);
   await context.doJob(registrationJob, state.request, await existingSystem(given));
   context.terminal.print(state.description);
   return 0;

@@ -11,26 +11,30 @@ import { replayJob, rollbackJob } from '../../operations/replay/jobs.ts';
 
 export const spec: CommandSpec = {
   name: 'replay',
-  summary: 'Build read models again from the log. They are compared with the live ones row by row, and then take their place.',
-  positionals: [{ name: 'PROJECTION', optional: true, description: `${projectionNames.join(' or ')}; without it all of them` }],
+  summary: 'Rebuild the read models from the event log, compare them with the live read models row by row, and swap them in.',
+  positionals: [
+    { name: 'PROJECTION', optional: true, description: `the projection to rebuild: ${projectionNames.join(' or ')} (default: all)` },
+  ],
   options: {
-    force: { description: 'swap although rows differ' },
-    rollback: { description: 'put the rows from before the last replay back, brought up to date' },
+    force: { description: 'swap the rebuilt tables in even if their rows differ from the live tables' },
+    rollback: { description: 'switch back to the tables from before the last replay, and bring them up to date' },
   },
   ...systemSettings,
   notes: [
-    'The live read models serve on meanwhile. Where rows differ, every table is named, nothing is swapped and the exit code is 1.',
-    'While the rows of a deleted account are being removed it waits, unless it is forced.',
-    `You do not need a replay after losing the database: the next start rebuilds the read models. But only a backup restores the tables outside the log, which a replay never changes: ${describeState()}.`,
+    'The live read models keep serving requests during the replay. If any rows differ, the command lists the affected tables, swaps nothing and exits with code 1.',
+    'Without --force, the replay waits until the rows of deleted accounts have been removed.',
+    `You do not need a replay after losing the database, because the next start rebuilds the read models. A replay never changes the state tables, and only a backup can restore them. They contain: ${describeState()}.`,
   ],
 };
 
 export async function run(given: Arguments, context: CommandContext): Promise<number> {
   const [projection] = given.positionals;
   if (projection !== undefined && !projectionNames.some((name) => name === projection)) {
-    throw new UsageError(`there is no projection "${projection}"${hint(projection, projectionNames)}: ${projectionNames.join(', ')} are`);
+    throw new UsageError(
+      `unknown projection "${projection}" (available: ${projectionNames.join(', ')})${hint(projection, projectionNames)}`,
+    );
   }
-  if (given.switches.has('rollback') && given.switches.has('force')) throw new UsageError('--rollback and --force do not go together');
+  if (given.switches.has('rollback') && given.switches.has('force')) throw new UsageError('--rollback and --force cannot be used together');
   const system = await existingSystem(given);
   const { terminal } = context;
   if (given.switches.has('rollback')) {
@@ -45,7 +49,7 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   );
   for (const each of report.projections) for (const line of describe(each, count)) terminal.print(line);
   const swapped = report.projections.every((each) => each.swapped);
-  if (!swapped) terminal.say(`${terminal.red('Nothing was swapped.')} The live rows are as they were; --force swaps nevertheless.`);
+  if (!swapped) terminal.say(`${terminal.red('Nothing was swapped.')} The live tables are unchanged. Use --force to swap anyway.`);
   return swapped ? 0 : 1;
 }
 

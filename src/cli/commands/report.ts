@@ -1,5 +1,5 @@
 import type { ListedReport } from '../../network/moderation/reports/service/review.ts';
-import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
+import { printResult, jsonOption, adminJobTarget, systemSettings } from '../command.ts';
 import type { CommandGroup, CommandModule } from '../command.ts';
 import { counted } from '../../text/counted.ts';
 import { jsonDocument, onOneLine } from '../../text/control-characters.ts';
@@ -11,25 +11,25 @@ const list: CommandModule = {
   spec: {
     ...systemSettings,
     name: 'report list',
-    summary: 'List what users have reported: open reports first, and the newest first.',
+    summary: 'List reports, newest first. Open reports come before closed ones.',
     options: {
-      open: { description: 'without those that are closed' },
-      count: { placeholder: 'NUMBER', description: `how many, up to ${countMax} (default ${countDefault})` },
-      after: { placeholder: 'ID', description: 'go on after this one, the last of the page before' },
+      open: { description: 'list only open reports' },
+      count: { placeholder: 'NUMBER', description: `number of reports to list, up to ${countMax} (default ${countDefault})` },
+      after: { placeholder: 'ID', description: 'start after this report, to get the next page' },
       ...jsonOption,
     },
   },
   async run(given, context) {
     const count = wholeNumber(given, 'count', countDefault, 1, countMax);
-    const wanted = { count, onlyOpen: given.switches.has('open'), after: given.text['after'] };
-    const page = await context.doJob(listReportsJob, wanted, await moderated(given));
+    const request = { count, onlyOpen: given.switches.has('open'), after: given.text['after'] };
+    const page = await context.doJob(listReportsJob, request, await adminJobTarget(given));
     const { terminal } = context;
     if (given.switches.has('json')) {
-      terminal.print(jsonDocument({ ...page, reports: page.reports.map(forPrograms) }));
+      terminal.print(jsonDocument({ ...page, reports: page.reports.map(toJson) }));
       return 0;
     }
     for (const report of page.reports) for (const line of describe(report)) terminal.print(line);
-    terminal.say(`${page.open} open, ${page.closed} closed${page.next === null ? '' : `; go on with --after ${page.next}`}`);
+    terminal.say(`${page.open} open, ${page.closed} closed${page.next === null ? '' : `; next page: --after ${page.next}`}`);
     return 0;
   },
 };
@@ -38,23 +38,23 @@ const close: CommandModule = {
   spec: {
     ...systemSettings,
     name: 'report close',
-    summary: 'Close a report that needs nothing more. Closing it again changes nothing.',
-    positionals: [{ name: 'ID', description: 'of the report, as "starling report list" shows it' }],
+    summary: 'Close a report without taking any action. Closing it again has no effect.',
+    positionals: [{ name: 'ID', description: 'the report id, as shown by "starling report list"' }],
     options: jsonOption,
   },
   async run(given, context) {
-    const result = await context.doJob(closeReportJob, { id: given.positionals[0] }, await moderated(given));
-    return answer(given, context, result, result.changed ? 'The report is closed.' : 'The report was closed before.');
+    const result = await context.doJob(closeReportJob, { id: given.positionals[0] }, await adminJobTarget(given));
+    return printResult(given, context, result, result.changed ? 'Closed the report.' : 'The report was already closed.');
   },
 };
 
 export const group: CommandGroup = {
   name: 'report',
-  summary: 'See and close what users have reported.',
+  summary: 'List and close reports.',
   actions: { list, close },
 };
 
-function forPrograms(report: ListedReport) {
+function toJson(report: ListedReport) {
   const { reportedAt, closedAt } = report;
   return {
     ...report,
@@ -65,25 +65,25 @@ function forPrograms(report: ListedReport) {
 
 function describe(report: ListedReport): string[] {
   const { id, reportedAt, closedAt, reporter, user, userDeleted, postId, postText, deletedText } = report;
-  const who = `${user ?? 'a user who is gone'}${userDeleted ? ', who has left' : ''}`;
+  const account = `${user ?? 'a deleted user'}${userDeleted ? ' (account deleted)' : ''}`;
   const kind = report.isMessage ? 'message' : 'post';
-  const what = postId === null ? who : `a ${kind} of ${who}`;
+  const subject = postId === null ? account : `a ${kind} by ${account}`;
   const text = postText === null ? `(deleted) ${onOneLine(deletedText ?? '')}`.trim() : onOneLine(postText).trim() || '(none)';
   const post = postId === null ? [] : [`  ${kind.padEnd(8)} ${postId}`, `  text     ${text}`];
   return [
     `${id}  ${closedAt === null ? 'open' : `closed ${minuteOf(closedAt)} UTC`}`,
-    `  ${minuteOf(reportedAt)} UTC: ${reporter ?? 'a user who is gone'} reports ${what}`,
+    `  ${minuteOf(reportedAt)} UTC: ${reporter ?? 'a deleted user'} reported ${subject}`,
     `  reason   ${onOneLine(report.reason)}`,
     ...post,
-    ...describePictures(report),
+    ...describeImages(report),
     '',
   ];
 }
 
-/** A node of an earlier version sends no pictures. */
-function describePictures({ postText, isMessage, postPictures = [] }: Partial<ListedReport>): string[] {
+/** A node of an earlier version does not send `postPictures`. */
+function describeImages({ postText, isMessage, postPictures = [] }: Partial<ListedReport>): string[] {
   if (postPictures.length === 0) return [];
-  const count = counted(postPictures.length, 'picture');
+  const count = counted(postPictures.length, 'image');
   if (postText === null) return [`  had      ${count}`];
   if (isMessage) return [`  has      ${count}, shown at /moderation`];
   return [`  has      ${count}`, ...postPictures.map((id) => `           /media/${id}/original`)];

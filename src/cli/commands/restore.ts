@@ -8,22 +8,22 @@ import type { CommandContext } from '../command.ts';
 
 export const spec: CommandSpec = {
   name: 'restore',
-  summary: 'Make a data directory of a backup. The directory must be empty or not exist; it is never overwritten.',
-  positionals: [{ name: 'FILE', description: 'written by starling backup' }],
+  summary: 'Restore a backup into a new or empty data directory. Existing data is never overwritten.',
+  positionals: [{ name: 'FILE', description: 'a file created by "starling backup"' }],
   settings: ['data', 'logLevel'],
   environment: ['media'],
-  meanings: { media: 'where the pictures go, if not into the data directory' },
+  settingDescriptions: { media: 'the media store to restore the images to (default: media in the data directory)' },
   notes: [
-    'An interrupted restore is run again. The next start builds the read models from the log: until all is there, /readyz answers 503.',
-    'The restored log is another log: positions and cursors from before are refused, since they might name what was lost. So is a DATABASE_URL with the read models of the former log: take another database, or drop the schemas that the refusal names.',
+    'If a restore is interrupted, run it again. The next start rebuilds the read models from the event log, and /readyz returns 503 until they have caught up.',
+    "The restored event log gets a new id. Starling rejects positions and cursors from before the restore, because they could refer to events that were lost. It also rejects a DATABASE_URL that contains the old log's read models: use a different database, or drop the schemas that the error message lists.",
   ],
 };
 
 export async function run(given: Arguments, { terminal, clock }: CommandContext): Promise<number> {
   const { manifest, dataDirectory, media } = await restoreBackup(resolve(given.positionals[0]!), readConfig(given.flags), clock);
   terminal.print(
-    `Restored ${manifest.commits.toLocaleString('en-US')} commits and ${manifest.sessions.toLocaleString('en-US')} sessions of ${manifest.createdAt} to ${dataDirectory}.`,
+    `Restored ${manifest.commits.toLocaleString('en-US')} commits and ${manifest.sessions.toLocaleString('en-US')} sessions from the backup of ${manifest.createdAt} to ${dataDirectory}.`,
   );
-  if (manifest.pictures) terminal.print(`Restored ${counted(manifest.pictures, 'picture')} to ${nameOfStore(media)}.`);
+  if (manifest.pictures) terminal.print(`Restored ${counted(manifest.pictures, 'image')} to ${nameOfStore(media)}.`);
   return 0;
 }

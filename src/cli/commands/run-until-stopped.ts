@@ -12,63 +12,66 @@ import { aborted } from '../terminal/interrupts.ts';
 import { duration } from '../terminal/progress.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 
-/** Runs the node that the configuration describes until it is told to stop. Resolves with the exit code. */
+/** Runs a node until the process is interrupted or crashes. Returns the exit code. */
 export async function runUntilStopped(
   configured: Config,
   { terminal, clock, interrupts }: CommandContext,
   { demo: wantsDemo = false } = {},
 ): Promise<number> {
-  const begun = clock.monotonicMs();
-  // In a demo there is nothing to hide.
+  const startedAt = clock.monotonicMs();
+  // A demo makes the operations dashboard public.
   const config: Config = wantsDemo ? { ...configured, operators: 'everybody' } : configured;
-  refuseIncompleteSettings(config);
+  requireClusterSettings(config);
   const logger = createLogger(config.logLevel);
   const [{ keepsFiles }, { runNode }] = await Promise.all([import('../../node/launch.ts'), import('../../operations/run-node.ts')]);
-  terminal.say(`Starling starts${keepsFiles(config, config.roles) ? ` on ${config.dataDirectory}` : ''} …`);
+  terminal.say(`Starting Starling${keepsFiles(config, config.roles) ? ` on ${config.dataDirectory}` : ''} …`);
   const plan = config.roles.includes('gateway') ? describePlan(config) : undefined;
   if (plan !== undefined) terminal.say(plan);
-  const own = await runNode(config, config.roles, logger);
+  const running = await runNode(config, config.roles, logger);
   const crash = watchCrashes(terminal);
-  // A supervisor then starts it again. Without an end, it would refuse everything for ever.
-  void own.node.logStopped.then((error) => crash.report(`the event log cannot go on: ${error.message}`));
-  void own.node.workerFailed?.then((error) => crash.report(`${error.message}: what was acknowledged is on disk, so start Starling again`));
+  // Exit so that a supervisor can restart the process. Otherwise the node would reject every command from now on.
+  void running.node.logStopped.then((error) => crash.report(`the event log has failed: ${error.message}`));
+  void running.node.workerFailed?.then((error) =>
+    crash.report(`${error.message}. All acknowledged writes are on disk. Start Starling again.`),
+  );
   try {
     const demo =
       wantsDemo && !interrupts.signal.aborted
-        ? await (await import('../../operations/demo/demo.ts')).startDemo(own.node, { signal: interrupts.signal, logger })
+        ? await (await import('../../operations/demo/demo.ts')).startDemo(running.node, { signal: interrupts.signal, logger })
         : undefined;
-    const more = [...(demo?.welcome ?? []), ...(await missingOperators(own.node, config))];
-    if (!interrupts.signal.aborted) welcome(terminal, own.node, config, (clock.monotonicMs() - begun) / 1000, more);
+    const extraLines = [...(demo?.welcome ?? []), ...(await missingOperators(running.node, config))];
+    if (!interrupts.signal.aborted) printBanner(terminal, running.node, config, (clock.monotonicMs() - startedAt) / 1000, extraLines);
     await Promise.race([aborted(interrupts.signal), crash.happened]);
-    terminal.say('Starling stops …');
+    terminal.say('Stopping Starling …');
     await demo?.stop();
   } finally {
-    await stopInTime(own, clock.sleep(config.stopDelayMs + limits.stopTimeoutMs));
+    await stopWithTimeout(running, clock.sleep(config.stopDelayMs + limits.stopTimeoutMs));
     crash.dispose();
   }
   terminal.say('stopped');
   return crash.exitCode();
 }
 
-/** @throws {ConfigError} when this node could not find the rest of its system. */
-function refuseIncompleteSettings({ roles, logEngine, natsUrl, databaseUrl }: Config): void {
+/** @throws {ConfigError} if a node with only some roles lacks the settings to reach the rest of its cluster. */
+function requireClusterSettings({ roles, logEngine, natsUrl, databaseUrl }: Config): void {
   if (roles.length === allRoles.length) return;
-  const refuse = (what: string): never => {
-    throw new ConfigError(`--roles: a node with ${roles.join(', ')} alone ${what}`);
+  const reject = (what: string): never => {
+    throw new ConfigError(`--roles: a node that runs only ${roles.join(', ')} ${what}`);
   };
-  if (natsUrl === undefined) refuse('needs NATS_URL, over which it finds the others');
-  if (logEngine === 'lmdb') refuse('needs an event log that others reach: --log jetstream, or eventstoredb');
-  if (roles.some((role) => role !== 'actors') && databaseUrl === undefined) refuse('needs DATABASE_URL, the PostgreSQL that all share');
+  if (natsUrl === undefined) reject('needs NATS_URL to reach the other nodes');
+  if (logEngine === 'lmdb') reject('needs a shared event log: use --log jetstream or --log eventstoredb');
+  if (roles.some((role) => role !== 'actors') && databaseUrl === undefined)
+    reject("needs DATABASE_URL, the cluster's shared PostgreSQL database");
 }
 
-function welcome(terminal: Terminal, { id, roles, url }: Node, config: Config, seconds: number, more: readonly string[]): void {
+function printBanner(terminal: Terminal, { id, roles, url }: Node, config: Config, seconds: number, extraLines: readonly string[]): void {
   const role = roles.length === allRoles.length ? '' : `: node ${id}, ${roles.join(' + ')}`;
   const ready = `${terminal.bold('Starling is ready')} ${terminal.dim(`(${duration(seconds)})`)}${role}`;
   if (url === undefined) return terminal.print(ready);
   const lines = [
     ready,
     '',
-    // Passkeys work under a name alone.
+    // Passkeys require a host name, not an IP address.
     `  Site       ${url.replace('//127.0.0.1:', '//localhost:')}/`,
     `  GraphiQL   ${url}/graphiql`,
     `  GraphQL    ${url}/graphql  (HTTP and WebSocket)`,
@@ -78,30 +81,30 @@ function welcome(terminal: Terminal, { id, roles, url }: Node, config: Config, s
     '',
     'A first query to try:',
     `  curl -s ${url}/graphql -H 'content-type: application/json' -d '{"query":"{ publicTimeline(first: 5) { edges { node { author { handle } text createdAt } } } }"}'`,
-    ...(more.length > 0 ? ['', ...more] : []),
+    ...(extraLines.length > 0 ? ['', ...extraLines] : []),
     '',
     'Ctrl-C stops it.',
   ];
   for (const line of lines) terminal.print(line);
 }
 
-/** Says whom the settings name as an operator, and nobody is. */
+/** Returns a hint for each configured operator who has no account yet. */
 async function missingOperators({ log, url }: Node, { operators }: Config): Promise<string[]> {
   if (operators === 'everybody' || url === undefined) return [];
   const heads = await Promise.all(operators.map((handle) => log.head(userStreamOf(userIdOf(handle, log.namespace))))).catch(() => []);
   const missing = operators.filter((_, index) => heads[index] === 'no-stream');
-  return missing.map((handle) => `--operators names "${handle}", and nobody has that handle: npx starling user create ${handle}`);
+  return missing.map((handle) => `The operator "${handle}" has no account yet. Create it with: npx starling user create ${handle}`);
 }
 
 interface CrashWatch {
   readonly happened: Promise<void>;
-  /** Shows the message and ends the process in order, with exit code 1. */
+  /** Prints the message and starts a graceful shutdown with exit code 1. */
   report(message: string): void;
   exitCode(): number;
   dispose(): void;
 }
 
-/** An error that nobody caught is a bug, and is reported. */
+/** Reports uncaught errors, which are always bugs. */
 function watchCrashes(terminal: Terminal): CrashWatch {
   let exitCode = 0;
   let crashed: () => void = () => undefined;
@@ -111,7 +114,8 @@ function watchCrashes(terminal: Terminal): CrashWatch {
     terminal.say(`${terminal.red('starling:')} ${message}`);
     crashed();
   };
-  const onError = (error: unknown): void => report(`a bug: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
+  const onError = (error: unknown): void =>
+    report(`internal error: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
   process.on('uncaughtException', onError);
   process.on('unhandledRejection', onError);
   return {
@@ -125,10 +129,7 @@ function watchCrashes(terminal: Terminal): CrashWatch {
   };
 }
 
-async function stopInTime(own: OwnNode, timeout: Promise<void>): Promise<void> {
-  const hasStopped = await Promise.race([own.stop().then(() => true), timeout.then(() => false)]);
-  if (!hasStopped)
-    throw new Error(
-      `stopping took more than ${limits.stopTimeoutMs / 1000} s: what was acknowledged is on disk, the rest is left as it is`,
-    );
+async function stopWithTimeout(running: OwnNode, timeout: Promise<void>): Promise<void> {
+  const hasStopped = await Promise.race([running.stop().then(() => true), timeout.then(() => false)]);
+  if (!hasStopped) throw new Error(`shutdown timed out after ${limits.stopTimeoutMs / 1000} s. All acknowledged writes are on disk.`);
 }

@@ -4,7 +4,7 @@ import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 
 export const spec: CommandSpec = {
   name: 'schema',
-  summary: 'Print the GraphQL schema, for the tools of client developers. A gateway gives the same at /graphql/schema.graphql.',
+  summary: 'Print the GraphQL schema, for example for a code generator. A gateway also serves it at /graphql/schema.graphql.',
 };
 
 export async function run(_: Arguments, { terminal }: CommandContext): Promise<number> {

@@ -9,8 +9,8 @@ import { runUntilStopped } from './run-until-stopped.ts';
 
 export const spec: CommandSpec = {
   name: 'start',
-  summary: 'Run everything: event log, actors, PostgreSQL, projections and the GraphQL gateway. Or a node of a cluster, with some roles.',
-  options: { demo: { description: 'fill an empty system with a small lively population that posts and follows; one that has it goes on' } },
+  summary: 'Start a complete server: event log, actors, PostgreSQL, projections and gateway. With --roles, start one node of a cluster.',
+  options: { demo: { description: 'fill an empty site with simulated users who post and follow each other, or resume an earlier demo' } },
   settings: [
     'data',
     'port',
@@ -41,15 +41,15 @@ export const spec: CommandSpec = {
   ],
   environment: [...serverSettings, 'oidc', 'sources', 'mail', 'media', 'siteKey'],
   notes: [
-    'Ctrl-C or SIGTERM: finish what runs, then stop. A second one, a second later, does not wait.',
-    'npm start does the same, with a larger young generation for Node. One data directory belongs to one process at a time.',
+    'On Ctrl-C or SIGTERM, Starling finishes the requests in flight and exits. A second signal, at least one second later, makes it exit immediately.',
+    '"npm start" runs this command with a larger young generation for the Node.js garbage collector. Only one server can use a data directory at a time.',
   ],
 };
 
 export async function run(given: Arguments, context: CommandContext): Promise<number> {
   const config = readConfig(given.flags);
   const cores = config.cores ?? (maySpread(config) ? coresOfMachine() : 1);
-  // Each gateway brings a heap of its own, so several may take more together.
+  // Each gateway process has its own heap, so the default budget can be larger with several gateways.
   const timelineMemory = String(defaultTimelineMemoryMb(planProcesses({ ...config, cores })?.gateways || 1));
   const { timelineMemoryMb } = readConfig(given.flags, undefined, undefined, { timelineMemory });
   collectLargeHeapRarely();

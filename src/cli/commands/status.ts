@@ -14,33 +14,33 @@ import { duration } from '../terminal/progress.ts';
 import type { LogStatus, NodeStatus, StatusReport } from '../../operations/status/node-status.ts';
 import type { PictureStatus } from '../../network/reporting/dashboard/picture-status.ts';
 
-/** How long `status` waits for the node: longer than the node needs to notice that its log or database is away. */
-const statusSilentMs = 30_000;
+/** This is longer than a node needs to detect that its log or database is unavailable. */
+const statusTimeoutMs = 30_000;
 
 export const spec: CommandSpec = {
   name: 'status',
-  summary: 'Show what runs on the data directory, or in the cluster, and how far the read models are behind.',
+  summary: 'Show the health of a server or cluster: its nodes, its event log and the lag of its read models.',
   options: {
-    json: { description: 'as JSON, for programs' },
-    watch: { description: 'again and again, with what happens to nodes, until Ctrl-C' },
+    json: { description: 'print the status as JSON' },
+    watch: { description: 'refresh continuously and list recent node events, until you press Ctrl-C' },
   },
   settings: ['data', 'log', 'space'],
   environment: [...serverSettings, 'media'],
   notes: [
-    'Where nothing runs on ./data, NATS_URL says which cluster to look at, and DATABASE_URL where its read models are. Its event log is jetstream unless --log or STARLING_LOG says otherwise. With --data or STARLING_DATA, only what runs there is shown.',
-    'Exit code: 0 all is well, 1 nothing runs, or there is a problem, which it names. A copy of the event log that does not answer is a warning.',
-    'Failures of mail, Web Push, picture uploads and the identity provider are listed with their reason, under DEGRADED if they are current. They do not change the exit code.',
+    'By default, the command queries the server that is running on ./data. If there is none, it inspects the cluster at NATS_URL and the read models at DATABASE_URL, and --log defaults to jetstream. If you set --data or STARLING_DATA, it queries only the server on that directory.',
+    'The exit code is 0 if the system is healthy, and 1 if it is not running or has a problem. An unreachable replica of the event log is only a warning.',
+    'Failures of email, Web Push, image uploads and the identity provider are listed with their cause, under DEGRADED if they are ongoing. They do not change the exit code.',
   ],
 };
 
 export async function run(given: Arguments, context: CommandContext): Promise<number> {
   if (!given.switches.has('watch')) return show(given, context, () => undefined);
-  if (given.switches.has('json')) throw new UsageError('--watch is for people, and --json for programs: choose one');
+  if (given.switches.has('json')) throw new UsageError('--watch and --json cannot be used together');
   const { watchStatus } = await import('../terminal/watch-status.ts');
   return watchStatus(context, (terminal, onNodes) => show(given, { ...context, terminal }, onNodes));
 }
 
-/** Looks once. `onNodes` is told which nodes there are. */
+/** Prints the status once, and passes the list of nodes to `onNodes`. */
 async function show(given: Arguments, context: CommandContext, onNodes: (nodes: readonly NodeStatus[]) => void): Promise<number> {
   const { terminal, interrupts } = context;
   const config = readConfig(given.flags);
@@ -51,7 +51,7 @@ async function show(given: Arguments, context: CommandContext, onNodes: (nodes: 
     report = (await requestJob(await controlSocketOf(config.dataDirectory), request, {
       signal: interrupts.signal,
       report: () => undefined,
-      silentMs: statusSilentMs,
+      silentMs: statusTimeoutMs,
     })) as StatusReport;
   } catch (error) {
     if (!(error instanceof NotRunning)) throw error;
@@ -61,8 +61,8 @@ async function show(given: Arguments, context: CommandContext, onNodes: (nodes: 
     else
       terminal.print(
         pid === undefined
-          ? `no Starling runs on ${config.dataDirectory}`
-          : `the Starling with pid ${pid} is starting or stopping on ${config.dataDirectory}`,
+          ? `Starling is not running on ${config.dataDirectory}`
+          : `Starling (pid ${pid}) is starting or stopping on ${config.dataDirectory}`,
       );
     return 1;
   }
@@ -77,7 +77,7 @@ async function showCluster(
   { terminal, clock, interrupts }: CommandContext,
   onNodes: (nodes: readonly NodeStatus[]) => void,
 ): Promise<number> {
-  // Beside the answer only warnings are worth a line.
+  // Only warnings are logged, so that the status stands out.
   const config = readConfig(given.flags, undefined, true, { log: 'jetstream' });
   const logger = createLogger(config.logLevel);
   const { readClusterStatus } = await import('../../operations/status/cluster-status.ts');
@@ -114,14 +114,14 @@ function clusterTable(report: ClusterReport): string[] {
 }
 
 function describeLog({ commits, position, copies }: LogStatus): string {
-  const answering = copies === null ? '' : `, ${copies.all - copies.silent.length} of ${copies.all} copies answer`;
-  return `${count(commits)} commits, at ${position ?? 'its start'}${answering}`;
+  const replicas = copies === null ? '' : `, ${copies.all - copies.silent.length} of ${copies.all} replicas reachable`;
+  return `${count(commits)} commits${position ? `, at ${position}` : ''}${replicas}`;
 }
 
-function describePictures({ stored, store, away }: PictureStatus): string {
-  const amount = stored ? `${count(stored.count)} with ${count(Math.ceil(stored.bytes / 1e6))} MB` : 'not counted';
-  if (store === null) return `${amount}; no store is named here (STARLING_MEDIA)`;
-  return `${amount}, in ${store}${away === null ? '' : ', which is AWAY'}`;
+function describeImages({ stored, store, away }: PictureStatus): string {
+  const amount = stored ? `${count(stored.count)} (${count(Math.ceil(stored.bytes / 1e6))} MB)` : 'not counted';
+  if (store === null) return `${amount}; STARLING_MEDIA is not set`;
+  return `${amount}, in ${store}${away === null ? '' : ', which is UNAVAILABLE'}`;
 }
 
 function describeExemptions({ rateLimitExemptions }: Pick<StatusReport, 'rateLimitExemptions'>): string[] {
@@ -146,10 +146,10 @@ function table(rows: readonly (readonly [string, string])[], report: Omit<Cluste
           : projection.lagEvents === 0
             ? 'up to date'
             : `${count(projection.lagEvents)} events behind`;
-    const holder = projection.heldBy === null ? 'applied by nobody' : `applied by ${nameOfHolder(report.nodes, projection.heldBy)}`;
+    const holder = projection.heldBy === null ? 'not running on any node' : `running on ${nameOfHolder(report.nodes, projection.heldBy)}`;
     return [projection.name, `${state}, ${count(projection.eventsPerSecond)} events/s, ${holder}`] as const;
   });
-  // Always in the same order, so that one can watch a node.
+  // A stable order keeps each node on the same line with --watch.
   const nameOf = (node: NodeStatus) => node.name ?? node.id;
   const sorted = report.nodes.toSorted((a, b) => nameOf(a).localeCompare(nameOf(b), 'en', { numeric: true }));
   const nodes = sorted.map((node) => {
@@ -162,11 +162,11 @@ function table(rows: readonly (readonly [string, string])[], report: Omit<Cluste
     ] as const;
   });
   return [
-    ...section('System', report.pictures ? [...rows, ['pictures', describePictures(report.pictures)]] : rows),
+    ...section('System', report.pictures ? [...rows, ['images', describeImages(report.pictures)]] : rows),
     ...(nodes.length > 0
       ? section('Nodes', nodes)
-      : ['', 'no node is heard: does one run, and is the space (--space, STARLING_SPACE) the same?']),
-    ...(projections ? section('Read models', projections) : ['', 'DATABASE_URL does not say where the read models are']),
+      : ['', 'No nodes found. Check that they are running and that --space (STARLING_SPACE) matches theirs.']),
+    ...(projections ? section('Read models', projections) : ['', 'Set DATABASE_URL to see the status of the read models.']),
     ...describeExemptions(report),
     '',
     ...verdict(report),
@@ -181,5 +181,5 @@ function verdict({
   const sentences = [...problems, ...warnings].map((sentence) => `  ${sentence}`);
   if (sentences.length === 0) return ['all is well'];
   if (problems.length > 0) return ['NOT WELL', ...sentences];
-  return [dependencyFailures.some(({ severity }) => severity === 'problem') ? 'DEGRADED' : 'everything works, but', ...sentences];
+  return [dependencyFailures.some(({ severity }) => severity === 'problem') ? 'DEGRADED' : 'working, with warnings', ...sentences];
 }

@@ -4,7 +4,7 @@ import type { Message, Source } from '../../network/reporting/trackers/message.t
 import { openOutsideSource } from '../../network/reporting/trackers/sources/sources.ts';
 import type { CommandContext } from '../command.ts';
 import { checkReachable } from '../../operations/load/target.ts';
-import { readUrl } from '../terminal/gateway-url.ts';
+import { parseGatewayUrl } from '../terminal/gateway-url.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import type { Terminal } from '../terminal/terminal.ts';
@@ -16,15 +16,15 @@ import { followSource } from '../../operations/track/follow.ts';
 
 export const spec: CommandSpec = {
   name: 'track',
-  summary: 'Follow a stream of messages and show those with one of some words.',
+  summary: 'Print live posts that match any of the given keywords.',
   positionals: [{ name: 'WORDS', description: 'words, "phrases" or #hashtags, separated by commas' }],
   options: {
-    url: { placeholder: 'URL', description: 'of a gateway, whose public posts are followed (default http://localhost:8080)' },
-    source: { placeholder: 'NAME', description: 'follows a stream of STARLING_SOURCES instead' },
-    out: { placeholder: 'FILE', description: 'adds what it keeps to this file: CSV if the name ends in .csv, otherwise lines of JSON' },
+    url: { placeholder: 'URL', description: 'URL of the gateway whose public posts to read (default http://localhost:8080)' },
+    source: { placeholder: 'NAME', description: 'read this stream from STARLING_SOURCES instead of a gateway' },
+    out: { placeholder: 'FILE', description: 'append the matches to this file: CSV if the name ends in .csv, otherwise NDJSON' },
   },
   environment: ['sources'],
-  notes: ['It goes on until Ctrl-C. To keep messages while nobody watches, launch a tracker with the GraphQL API.'],
+  notes: ['The command runs until you press Ctrl-C. To collect matches on the server instead, launch a tracker through the GraphQL API.'],
 };
 
 type Running = Pick<CommandContext, 'clock'> & { readonly signal: AbortSignal };
@@ -34,16 +34,16 @@ export async function run(given: Arguments, { terminal, clock, interrupts }: Com
   const track = parseKeywords((given.positionals[0] ?? '').split(','));
   if (track === undefined)
     throw new UsageError(
-      `1 to ${keywordsMax} words or phrases are wanted, each with a letter or digit and at most ${keywordLengthMax} characters`,
+      `expected 1 to ${keywordsMax} words or phrases, each with a letter or digit and at most ${keywordLengthMax} characters`,
     );
   const source = await findSource(given, clock);
   const matcher = new Matcher([{ id: 'this', track }]);
   const file = given.text['out'] === undefined ? undefined : await openTrackFile(given.text['out']);
   const rate = new RateLine();
-  const over = new AbortController();
-  const showing = showRate(rate, terminal, { clock, signal: AbortSignal.any([signal, over.signal]) });
+  const finished = new AbortController();
+  const showing = showRate(rate, terminal, { clock, signal: AbortSignal.any([signal, finished.signal]) });
   const onFailure = (message: string) =>
-    terminal.say(`${clearLine(terminal)}The stream broke off, and is read again: ${onOneLine(message)}`);
+    terminal.say(`${clearLine(terminal)}The stream was interrupted, reconnecting: ${onOneLine(message)}`);
   try {
     for await (const batch of followSource(source, onFailure, { clock, signal })) {
       const matches = batch.messages.filter((message) => matcher.match(message).size > 0);
@@ -52,7 +52,7 @@ export async function run(given: Arguments, { terminal, clock, interrupts }: Com
       for (const message of matches) terminal.print(lineOf(message, terminal));
     }
   } finally {
-    over.abort();
+    finished.abort();
     await showing;
     await file?.close();
   }
@@ -63,14 +63,16 @@ export async function run(given: Arguments, { terminal, clock, interrupts }: Com
 async function findSource({ text, flags }: Arguments, clock: CommandContext['clock']): Promise<Source> {
   const name = text['source'];
   if (name === undefined) {
-    const url = readUrl(text['url'] ?? 'http://localhost:8080');
+    const url = parseGatewayUrl(text['url'] ?? 'http://localhost:8080');
     await checkReachable(url);
     return publicPosts(url);
   }
   const { sources } = readConfig(flags);
   const found = sources.find((source) => source.name === name);
   if (found === undefined)
-    throw new UsageError(`STARLING_SOURCES has no source "${name}": ${sources.map((source) => source.name).join(', ') || 'it is not set'}`);
+    throw new UsageError(
+      `STARLING_SOURCES has no source "${name}" (available: ${sources.map((source) => source.name).join(', ') || 'none'})`,
+    );
   return openOutsideSource(found, clock);
 }
 
@@ -88,7 +90,7 @@ function lineOf({ createdAt, authorName, text }: Message, terminal: Terminal): s
   return `${clearLine(terminal)}${time} ${onOneLine(`${authorName}: ${text}`)}`;
 }
 
-/** The rate stands on the last line. */
+/** Returns the escape sequence that erases the rate display on the last line. */
 function clearLine({ motion }: Terminal): string {
   return motion ? '\r\u001B[K' : '';
 }

@@ -5,13 +5,13 @@ import { unlockJob } from '../../operations/admin/sign-in.ts';
 
 export const spec: CommandSpec = {
   name: 'unlock',
-  summary: 'Let everybody log in again who is locked out by too many attempts.',
+  summary: 'Clear all lockouts caused by too many failed login attempts.',
   ...systemSettings,
-  notes: ['The locks also end by themselves, after 15 minutes.'],
+  notes: ['Lockouts also expire automatically after 15 minutes.'],
 };
 
 export async function run(given: Arguments, context: CommandContext): Promise<number> {
   const { anybody } = await context.doJob(unlockJob, {}, await existingSystem(given));
-  context.terminal.print(anybody === false ? 'Nobody was locked out.' : 'Whoever was locked out can log in again.');
+  context.terminal.print(anybody === false ? 'Nobody was locked out.' : 'Cleared all login lockouts.');
   return 0;
 }

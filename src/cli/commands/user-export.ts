@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
+import { printResult, jsonOption, adminJobTarget, systemSettings } from '../command.ts';
 import type { CommandModule } from '../command.ts';
 import { aHandle } from '../../operations/jobs/job.ts';
 import { exportJob } from '../../operations/admin/export.ts';
@@ -7,10 +7,11 @@ import { exportJob } from '../../operations/admin/export.ts';
 export const exportUser: CommandModule = {
   spec: {
     name: 'user export',
-    summary: 'Write what "Export my data" gives a user: a ZIP with pages, pictures, ActivityStreams and CSV.',
+    summary:
+      "Export a user's data as a ZIP file with HTML pages, images, ActivityStreams and CSV. Users can download the same file on the website.",
     positionals: [
-      { name: 'HANDLE', description: 'whose data it is' },
-      { name: 'FILE', optional: true, description: 'where it goes (default: HANDLE.zip)' },
+      { name: 'HANDLE', description: 'the account to export' },
+      { name: 'FILE', optional: true, description: 'the file to write (default: HANDLE.zip)' },
     ],
     options: jsonOption,
     settings: [...systemSettings.settings, 'publicUrl'],
@@ -19,8 +20,8 @@ export const exportUser: CommandModule = {
   async run(given, context) {
     const handle = aHandle(given.positionals[0], 'handle');
     const file = resolve(given.positionals[1] ?? `${handle}.zip`);
-    const place = await moderated(given);
-    const result = await context.doJob(exportJob, { handle, file, publicUrl: place.config.publicUrl }, place);
-    return answer(given, context, result, `Saved the data of ${handle} to ${file}. Its links lead to ${result.publicUrl}.`);
+    const target = await adminJobTarget(given);
+    const result = await context.doJob(exportJob, { handle, file, publicUrl: target.config.publicUrl }, target);
+    return printResult(given, context, result, `Exported ${handle}'s data to ${file}. Links in the export point to ${result.publicUrl}.`);
   },
 };

@@ -1,4 +1,4 @@
-import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
+import { printResult, jsonOption, adminJobTarget, systemSettings } from '../command.ts';
 import type { CommandModule } from '../command.ts';
 import { linkJob } from '../../operations/admin/sign-in.ts';
 
@@ -7,14 +7,14 @@ export const link: CommandModule = {
     ...systemSettings,
     settings: [...systemSettings.settings, 'publicUrl'],
     name: 'user link',
-    summary: 'Print a link with which a user chooses a new password.',
+    summary: 'Print a password reset link for a user.',
     positionals: [{ name: 'HANDLE', description: 'the user who needs a new password' }],
     options: jsonOption,
   },
   async run(given, context) {
-    const place = await moderated(given);
-    const made = await context.doJob(linkJob, { handle: given.positionals[0], publicUrl: place.config.publicUrl }, place);
-    context.terminal.say(`Give this to ${made.handle} alone. It opens the account once, within a day.`);
-    return answer(given, context, made, made.url);
+    const target = await adminJobTarget(given);
+    const reset = await context.doJob(linkJob, { handle: given.positionals[0], publicUrl: target.config.publicUrl }, target);
+    context.terminal.say(`Send this link only to ${reset.handle}: it gives access to the account. It works once and expires in 24 hours.`);
+    return printResult(given, context, reset, reset.url);
   },
 };

@@ -1,8 +1,8 @@
-import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
+import { printResult, jsonOption, adminJobTarget, systemSettings } from '../command.ts';
 import type { CommandContext, CommandGroup, CommandModule } from '../command.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import { passwordNotes, passwordOption, readNewPassword } from '../terminal/new-password.ts';
-import { askOnTerminal, isAskedByPerson } from '../terminal/questions.ts';
+import { askOnTerminal, isInteractive } from '../terminal/prompts.ts';
 import { jsonDocument, onOneLine } from '../../text/control-characters.ts';
 import { minuteOf } from '../../text/minute.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
@@ -24,21 +24,21 @@ const list: CommandModule = {
   spec: {
     ...systemSettings,
     name: 'user list',
-    summary: 'List users, in the order of their handles.',
+    summary: 'List users, sorted by handle.',
     options: {
-      prefix: { placeholder: 'TEXT', description: 'only handles that begin with this' },
-      suspended: { description: 'only those who are suspended' },
-      newest: { description: 'the last ones to register first' },
-      count: { placeholder: 'NUMBER', description: `how many, up to ${countMax} (default ${countDefault})` },
-      after: { placeholder: 'HANDLE', description: 'go on after this one, the last of the page before' },
+      prefix: { placeholder: 'TEXT', description: 'list only handles that start with this text' },
+      suspended: { description: 'list only suspended users' },
+      newest: { description: 'sort by sign-up time, newest first' },
+      count: { placeholder: 'NUMBER', description: `number of users to list, up to ${countMax} (default ${countDefault})` },
+      after: { placeholder: 'HANDLE', description: 'start after this user, to get the next page' },
       ...jsonOption,
     },
   },
   async run(given, context) {
     const { prefix, after } = given.text;
     const count = wholeNumber(given, 'count', countDefault, 1, countMax);
-    const wanted = { prefix, after, count, newest: given.switches.has('newest'), suspended: given.switches.has('suspended') };
-    const page = await context.doJob(listUsersJob, wanted, await moderated(given));
+    const request = { prefix, after, count, newest: given.switches.has('newest'), suspended: given.switches.has('suspended') };
+    const page = await context.doJob(listUsersJob, request, await adminJobTarget(given));
     const { terminal } = context;
     if (given.switches.has('json')) {
       const users = page.users.map((user) => ({ ...user, createdAt: new Date(user.createdAt).toISOString() }));
@@ -50,7 +50,7 @@ const list: CommandModule = {
     if (page.users.length > 0) terminal.print(terminal.bold(row('HANDLE', 'SINCE (UTC)', 'POSTS', 'FOLLOWERS', 'NAME')));
     for (const { handle, createdAt, posts, followers, name, suspended } of page.users)
       terminal.print(row(handle, minuteOf(createdAt), `${posts}`, `${followers}`, `${suspended ? '(suspended) ' : ''}${onOneLine(name)}`));
-    terminal.say(`${page.users.length} of ${page.total} users${page.next === null ? '' : `; go on with --after ${page.next}`}`);
+    terminal.say(`${page.users.length} of ${page.total} users${page.next === null ? '' : `; next page: --after ${page.next}`}`);
     return 0;
   },
 };
@@ -59,28 +59,31 @@ const create: CommandModule = {
   spec: {
     ...systemSettings,
     name: 'user create',
-    summary: 'Open an account, also while registration is closed.',
-    positionals: [{ name: 'HANDLE', description: 'of the new user; it is never renamed' }],
-    options: { name: { placeholder: 'TEXT', description: 'the name to show (default: the handle)' }, ...passwordOption, ...jsonOption },
+    summary: 'Create an account, even if registration is closed.',
+    positionals: [{ name: 'HANDLE', description: "the new user's handle, which cannot be changed later" }],
+    options: { name: { placeholder: 'TEXT', description: 'display name (default: the handle)' }, ...passwordOption, ...jsonOption },
     notes: passwordNotes,
   },
   async run(given, context) {
     const { password, generated } = await readNewPassword(given, context);
-    const wanted = { handle: given.positionals[0], password, name: given.text['name'] };
-    const user = await context.doJob(createUserJob, wanted, await moderated(given));
+    const request = { handle: given.positionals[0], password, name: given.text['name'] };
+    const user = await context.doJob(createUserJob, request, await adminJobTarget(given));
     const sentence = `${user.handle} can log in${generated ? ` with the password ${password}` : ''}.`;
-    return answer(given, context, { ...user, ...(generated && { password }) }, sentence);
+    return printResult(given, context, { ...user, ...(generated && { password }) }, sentence);
   },
 };
 
-const givePassword: CommandModule = {
+const setPassword: CommandModule = {
   spec: {
     ...systemSettings,
     name: 'user password',
-    summary: 'Give a user another password, and end all sessions of that user.',
-    positionals: [{ name: 'HANDLE', description: 'whose password it is' }],
+    summary: "Set a user's password and log the user out everywhere.",
+    positionals: [{ name: 'HANDLE', description: 'the account whose password to set' }],
     options: {
-      'end-other-ways': { description: 'for a stolen account: also remove its passkeys, recovery code, provider and e-mail address' },
+      'end-other-ways': {
+        description:
+          'also remove the other login methods (passkeys, recovery code, identity provider link) and the email address; use this for a compromised account',
+      },
       ...passwordOption,
       ...jsonOption,
     },
@@ -89,12 +92,12 @@ const givePassword: CommandModule = {
   async run(given, context) {
     const { password, generated } = await readNewPassword(given, context);
     const endOtherWays = given.switches.has('end-other-ways');
-    // A running system of an earlier version refuses an argument that it does not know.
-    const wanted = { handle: given.positionals[0], password, ...(endOtherWays && { endOtherWays }) };
-    const user = await context.doJob(passwordJob, wanted, await moderated(given));
-    if (endOtherWays) context.terminal.say('Passkeys, recovery code, provider and e-mail address are removed.');
-    const sentence = `${user.handle} has ${generated ? `the new password ${password}` : 'a new password'}, and is signed out everywhere.`;
-    return answer(given, context, { ...user, ...(generated && { password }) }, sentence);
+    // The argument is omitted unless it is set, because a running node of an older version would reject it.
+    const request = { handle: given.positionals[0], password, ...(endOtherWays && { endOtherWays }) };
+    const user = await context.doJob(passwordJob, request, await adminJobTarget(given));
+    if (endOtherWays) context.terminal.say('Removed the passkeys, recovery code, identity provider link and email address.');
+    const sentence = `${user.handle} has ${generated ? `the new password ${password}` : 'a new password'}, and is logged out everywhere.`;
+    return printResult(given, context, { ...user, ...(generated && { password }) }, sentence);
   },
 };
 
@@ -111,9 +114,9 @@ const exempt: CommandModule = {
     const user = await context.doJob(
       exemptJob,
       { handle: given.positionals[0], remove: given.switches.has('remove') },
-      await moderated(given),
+      await adminJobTarget(given),
     );
-    return answer(
+    return printResult(
       given,
       context,
       user,
@@ -126,55 +129,62 @@ const suspend: CommandModule = {
   spec: {
     ...systemSettings,
     name: 'user suspend',
-    summary: 'Hide a user with all posts and marks, and let that user log in no more, until the account is restored.',
-    positionals: [{ name: 'HANDLE', description: 'who is suspended' }],
+    summary: 'Suspend an account: block its logins, and hide its profile, posts, likes and reposts until you restore it.',
+    positionals: [{ name: 'HANDLE', description: 'the account to suspend' }],
     options: jsonOption,
   },
-  run: (given, context) => change(given, context, suspendJob, 'is suspended.'),
+  run: (given, context) => changeAccountStatus(given, context, suspendJob, 'is suspended.'),
 };
 
 const restore: CommandModule = {
   spec: {
     ...systemSettings,
     name: 'user restore',
-    summary: 'Show a suspended user again, whole as before.',
-    positionals: [{ name: 'HANDLE', description: 'who is suspended' }],
+    summary: 'Lift a suspension, which makes the account and all its content visible again.',
+    positionals: [{ name: 'HANDLE', description: 'the suspended account' }],
     options: jsonOption,
     notes: ['A deleted account cannot be restored.'],
   },
-  run: (given, context) => change(given, context, restoreJob, 'is there again, and can log in.'),
+  run: (given, context) => changeAccountStatus(given, context, restoreJob, 'is restored and can log in again.'),
 };
 
 const remove: CommandModule = {
   spec: {
     ...systemSettings,
     name: 'user delete',
-    summary: 'Delete an account for good, with all posts and marks. Its handle is never given again.',
-    positionals: [{ name: 'HANDLE', description: 'whose account it is' }],
-    options: { yes: { description: 'ask nothing; without a terminal nothing is asked either' }, ...jsonOption },
-    notes: ['To hide a user for some time, take "starling user suspend". Texts stay in the event log, and in backups.'],
+    summary: 'Permanently delete an account with its posts, likes and reposts. The handle can never be used again.',
+    positionals: [{ name: 'HANDLE', description: 'the account to delete' }],
+    options: { yes: { description: 'skip the confirmation prompt, which appears only on a terminal' }, ...jsonOption },
+    notes: [
+      'To hide an account temporarily, use "starling user suspend". Deleted content remains in the event log and in backups. To erase it, use "starling log copy --forget".',
+    ],
   },
   async run(given, context) {
     const [handle] = given.positionals;
-    if (isAskedByPerson() && !given.switches.has('yes')) {
-      const typed = await askOnTerminal(`This cannot be undone. Type ${handle} to delete the account: `, context.interrupts.signal);
-      if (typed.trim() !== handle) {
+    if (isInteractive() && !given.switches.has('yes')) {
+      const confirmation = await askOnTerminal(`This cannot be undone. Type ${handle} to delete the account: `, context.interrupts.signal);
+      if (confirmation.trim() !== handle) {
         context.terminal.say('Nothing was deleted.');
         return 1;
       }
     }
-    return change(given, context, deleteUserJob, 'is deleted.');
+    return changeAccountStatus(given, context, deleteUserJob, 'is deleted.');
   },
 };
 
 export const group: CommandGroup = {
   name: 'user',
-  summary: 'See who is there, open accounts, give passwords, suspend and delete.',
-  actions: { list, create, password: givePassword, link, exempt, suspend, restore, export: exportUser, delete: remove },
+  summary: 'Manage accounts.',
+  actions: { list, create, password: setPassword, link, exempt, suspend, restore, export: exportUser, delete: remove },
 };
 
-/** `description`: what is so afterwards. */
-async function change(given: Arguments, context: CommandContext, by: typeof suspendJob, description: string): Promise<number> {
-  const user = await context.doJob(by, { handle: given.positionals[0] }, await moderated(given));
-  return answer(given, context, user, `${user.handle} ${description}`);
+/** `description` completes the sentence that is printed after the handle. */
+async function changeAccountStatus(
+  given: Arguments,
+  context: CommandContext,
+  job: typeof suspendJob,
+  description: string,
+): Promise<number> {
+  const user = await context.doJob(job, { handle: given.positionals[0] }, await adminJobTarget(given));
+  return printResult(given, context, user, `${user.handle} ${description}`);
 }

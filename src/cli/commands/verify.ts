@@ -31,26 +31,32 @@ import { JobFailed } from '../../operations/jobs/job-failed.ts';
 
 export const spec: CommandSpec = {
   name: 'verify',
-  summary: 'Read the event log and the read models, and count the faults in them. A sound system has none.',
+  summary: 'Check the event log and the read models for inconsistencies.',
   options: {
     users: {
       placeholder: 'NUMBER',
-      description: `users whose home timelines are compared, the newest ${limits.verifyEntriesPerUserMax} entries, drawn by chance (default ${limits.verifyUsersDefault})`,
+      description: `number of randomly chosen users whose home timelines are checked, up to ${limits.verifyEntriesPerUserMax} entries each (default ${limits.verifyUsersDefault})`,
     },
-    seed: { placeholder: 'NUMBER', description: 'of that chance (default 1)' },
-    acknowledged: { placeholder: 'FILE', description: 'answers that clients got, to be held against the log; NDJSON' },
-    pushes: { placeholder: 'FILE', description: 'what subscribers got, to be held against the log; NDJSON' },
-    media: { description: 'read all pictures too, and name the files that are missing, damaged or known to nobody' },
-    json: { description: 'as JSON, for programs' },
+    seed: { placeholder: 'NUMBER', description: 'random seed for choosing those users (default 1)' },
+    acknowledged: {
+      placeholder: 'FILE',
+      description: 'check the responses in this NDJSON file, from "starling load --records", against the event log',
+    },
+    pushes: {
+      placeholder: 'FILE',
+      description: 'check the subscription events in this NDJSON file, from "starling load --records", against the event log',
+    },
+    media: { description: 'also read all images, and list missing, corrupt and orphaned files' },
+    json: { description: 'print the report as JSON' },
   },
   settings: ['data', 'log', 'space', 'publicUrl', 'logLevel'],
   environment: [...serverSettings, 'media'],
   notes: [
-    'It changes nothing, and Starling may run meanwhile: it takes one core, at low priority. Run it after a crash, a restore, a move or an upgrade. Exit code: 0 sound, 1 something was found.',
-    'It rebuilds the read models in temporary tables, which need as much room. With a read-only replica, or a role without the right TEMPORARY, it starts a PostgreSQL for them below TMPDIR.',
-    'Its memory does not grow with the log: it sorts on disk, 0.3 KB a commit, in the data directory or else below TMPDIR.',
-    'For a cluster, name the log and the database: --log jetstream with NATS_URL and DATABASE_URL. Without DATABASE_URL it reads the log alone. For "starling cluster", --data with its directory or that of a node is enough.',
-    'It waits until the rows of deleted accounts are gone. Where Starling does not run, nobody removes them, and it reads the log alone.',
+    'Run this command after a crash, restore, migration or upgrade. It changes nothing and uses one core at low priority, so Starling can keep running. It prints "sound" and exits with code 0 if it finds no problems. Otherwise it prints "NOT SOUND" and exits with code 1.',
+    'The read models are rebuilt in temporary tables, which need as much disk space as the live tables. If the database is a read-only replica, or the role lacks the TEMPORARY privilege, the command starts its own PostgreSQL server in TMPDIR.',
+    'Memory use does not grow with the log, because the command sorts on disk. It needs 0.3 KB per commit in the data directory, or else in TMPDIR.',
+    'For a cluster, pass --log jetstream and set NATS_URL and DATABASE_URL. Without DATABASE_URL, only the event log is checked. For "starling cluster", it is enough to pass the directory of the cluster or of one node as --data.',
+    'If the rows of deleted accounts are still being removed, the command waits. If Starling is not running to remove them, only the event log is checked.',
   ],
 };
 
@@ -62,7 +68,7 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     seed: wholeNumber(given, 'seed', 1, 0, 2 ** 32 - 1),
   };
   const media = given.switches.has('media') ? config.media : undefined;
-  if (given.switches.has('media') && !media) throw new UsageError('--media needs STARLING_MEDIA, as the gateways have it');
+  if (given.switches.has('media') && !media) throw new UsageError('--media needs STARLING_MEDIA, set to the same value as on the gateways');
   const logger = createLogger(config.logLevel);
   const display = createProgressDisplay(terminal, clock);
   const stack = createShutdownStack(logger);
@@ -71,7 +77,7 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     const sort = {
       // TMPDIR is often in memory.
       folders: [config.dataDirectory, tmpdir()],
-      onFull: () => logger.warn({}, 'less than 1 GB of disk is free, so verify sorts in memory: make room, or name another TMPDIR'),
+      onFull: () => logger.warn({}, 'sorting in memory because less than 1 GB of disk space is free: free some space or change TMPDIR'),
     };
     const options = { sample, media, sort, ...(await readRecords(given, system.log)) };
     const report = await verifySystem(system, options, { signal: interrupts.signal, report: display.show });
@@ -83,16 +89,20 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     return report.sound ? 0 : 1;
   } catch (cause) {
     if (!(cause instanceof MediaStoreUnavailable)) throw cause;
-    throw new JobFailed(cause.code, `the pictures cannot be read (${cause.message}): bring their store back, or correct STARLING_MEDIA`, {
-      cause,
-    });
+    throw new JobFailed(
+      cause.code,
+      `cannot read the images (${cause.message}): check that the media store is available and that STARLING_MEDIA is correct`,
+      {
+        cause,
+      },
+    );
   } finally {
     display.finish();
     await stack.stop();
   }
 }
 
-/** @throws {DataDirectoryError} with the settings that are needed, if --data names a node whose log is on unknown servers. */
+/** @throws {DataDirectoryError} listing the required settings, if --data belongs to a cluster node whose servers are not known. */
 async function readSystemConfig({ flags }: Arguments): Promise<Config> {
   const config = readConfig(flags);
   const { logEngine, dataDirectory } = config;
@@ -101,7 +111,7 @@ async function readSystemConfig({ flags }: Arguments): Promise<Config> {
   const cluster = await localClusterSettings(dataDirectory);
   if (cluster) return readConfig({ ...cluster, ...flags });
   throw new DataDirectoryError(
-    `there is no event log in ${dataDirectory}: for a node of a cluster, pass --log and --space, and set NATS_URL and DATABASE_URL as that node has them`,
+    `there is no event log in ${dataDirectory}: for a cluster node, use the same --log, --space, NATS_URL and DATABASE_URL as that node`,
   );
 }
 
@@ -123,11 +133,11 @@ function table({ sound, postponed, looked, faults }: Report, terminal: Terminal)
       ? []
       : ['', `${name}: ${says}${number > some.length ? `, the first ${some.length}` : ''}:`, ...some.map((each) => `  ${each}`)],
   );
-  const why = postponed
-    ? 'rows of deleted accounts are left, which go while Starling runs. Start it, and verify again.'
-    : 'there are no read models, or DATABASE_URL does not say where.';
-  const none = 'read models' in looked ? [] : ['', `Only the log was looked at: ${why}`];
-  return [...lines.slice(1), ...examples, ...none, '', sound ? terminal.bold('sound') : terminal.bold('NOT SOUND')];
+  const reason = postponed
+    ? 'rows of deleted accounts have not been removed yet. Start Starling so that it removes them, then verify again.'
+    : 'there are no read models, or DATABASE_URL is not set.';
+  const skipped = 'read models' in looked ? [] : ['', `Only the event log was checked: ${reason}`];
+  return [...lines.slice(1), ...examples, ...skipped, '', sound ? terminal.bold('sound') : terminal.bold('NOT SOUND')];
 }
 
 function headingOf(name: Section, facts: Readonly<Record<string, number>>): string {

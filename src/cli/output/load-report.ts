@@ -3,35 +3,35 @@ import type { Latency } from '../../operations/load/distribution.ts';
 import type { Figures } from '../../operations/load/measurements.ts';
 import type { LoadResult, Second } from '../../operations/load/run-load.ts';
 
-/** Above it, the latencies say as much about this program as about the servers. */
+/** Above this delay, the latencies reflect the load generator as much as the server. */
 const clientLateMsMax = 20;
 
-export function secondLine({ at, figures }: Second): string {
+export function progressLine({ at, figures }: Second): string {
   const { operations, pushes, errors } = figures;
   const all = Object.values(operations);
   const count = all.reduce((total, each) => total + each.count, 0);
   const worst = Math.max(0, ...all.map(({ p99 }) => p99));
-  const middle = Math.max(0, ...all.map(({ p50 }) => p50));
-  const pushed = pushes.count === 0 ? '' : `, ${pushes.count} pushes (p99 ${ms(pushes.p99)})`;
-  return `${String(at).padStart(4)} s  ${count} answers, p50 ${ms(middle)}, p99 ${ms(worst)}${pushed}, ${sum(errors)} errors`;
+  const median = Math.max(0, ...all.map(({ p50 }) => p50));
+  const pushed = pushes.count === 0 ? '' : `, ${pushes.count} subscription events (p99 ${ms(pushes.p99)})`;
+  return `${String(at).padStart(4)} s  ${count} responses, p50 ${ms(median)}, p99 ${ms(worst)}${pushed}, ${sum(errors)} errors`;
 }
 
 export function summaryLines(result: LoadResult, terminal: Terminal): string[] {
   const { whole, seconds } = result;
   const rows = Object.entries(whole.operations).map(([name, latency]) => row(name, latency, seconds));
-  const pushes = whole.pushes.count === 0 ? [] : [row('pushes', whole.pushes, seconds)];
-  const heads = ['', 'count', 'a second', 'p50', 'p90', 'p99', 'longest'];
+  const pushes = whole.pushes.count === 0 ? [] : [row('live events', whole.pushes, seconds)];
+  const headings = ['', 'count', 'per second', 'p50', 'p90', 'p99', 'max'];
   return [
-    terminal.bold(line(heads)),
+    terminal.bold(line(headings)),
     ...[...rows, ...pushes].map(line),
     '',
-    `Errors of the servers: ${listOf(whole.errors)}. Refused by the rules: ${listOf(whole.refusals)}.`,
-    ...(sum(result.beginning.errors) > 0 ? [`Errors while users signed up: ${listOf(result.beginning.errors)}.`] : []),
-    ...(result.leftOut > 0 ? [`${result.leftOut} turns were left out: too many waited for an answer.`] : []),
+    `Server errors: ${listOf(whole.errors)}. Rejected commands: ${listOf(whole.refusals)}.`,
+    ...(sum(result.beginning.errors) > 0 ? [`Errors during sign-up: ${listOf(result.beginning.errors)}.`] : []),
+    ...(result.leftOut > 0 ? [`${result.leftOut} turns were skipped because too many requests were in flight.`] : []),
     ...(result.pushesMissing > 0 ? [`${result.pushesMissing} subscribers did not get their last post in time.`] : []),
     ...(result.clientLateP99 > clientLateMsMax
       ? [
-          `This program itself was late by up to ${ms(result.clientLateP99)} (p99), which is part of the times above: use more machines, or a lower --rate.`,
+          `The load generator fell behind by up to ${ms(result.clientLateP99)} (p99), which is included in the latencies above. Use more machines or a lower --rate.`,
         ]
       : []),
   ];

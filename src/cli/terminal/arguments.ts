@@ -4,28 +4,26 @@ import { settings } from '../../config/settings.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import { hint, nearest } from '../../text/spelling-hint.ts';
 
-/** The arguments of a command. `--help` is made from it. */
+/** Declares a command's arguments. `--help` and docs/reference/commands.md are generated from it. */
 export interface CommandSpec {
   readonly name: string;
   readonly summary: string;
-  /** In their order. */
   readonly positionals?: readonly { readonly name: string; readonly optional?: boolean; readonly description: string }[];
   readonly options?: Readonly<Record<string, OptionSpec>>;
-  /** Settings from `settings.ts` that it takes as flags. */
+  /** The settings that the command accepts as flags. */
   readonly settings?: readonly SettingName[];
-  /** Replaces the description in `settings.ts`. */
-  readonly meanings?: Partial<Record<SettingName, string>>;
-  /** Settings that it reads only from the environment. */
+  /** Overrides the descriptions in `settings.ts` for this command. */
+  readonly settingDescriptions?: Partial<Record<SettingName, string>>;
+  /** The settings that the command reads only from the environment. */
   readonly environment?: readonly SettingName[];
   /** Paragraphs below the options. */
   readonly notes?: readonly string[];
 }
 
 export interface OptionSpec {
-  /** A switch has none. */
+  /** The name of the value in `--help`. Boolean options have none. */
   readonly placeholder?: string;
-  /** The command does not work without it. */
-  readonly needed?: boolean;
+  readonly required?: boolean;
   readonly description: string;
 }
 
@@ -37,7 +35,7 @@ export interface Arguments {
   readonly flags: Partial<Record<SettingName, string>>;
 }
 
-/** @throws {UsageError} which names the argument, and a similar one where there is one. */
+/** @throws {UsageError} that names the invalid argument and suggests a similar one, if any. */
 export function parseArguments(spec: CommandSpec, argv: readonly string[]): Arguments {
   const known = optionsOf(spec);
   const { tokens, positionals } = parseArgs({
@@ -68,21 +66,21 @@ export function parseArguments(spec: CommandSpec, argv: readonly string[]): Argu
     if (option.setting) flags[option.setting] = token.value;
   }
   const help = switches.has('help');
-  const wanted = spec.positionals ?? [];
-  if (!help && positionals.length > wanted.length)
-    throw new UsageError(`unexpected argument "${positionals[wanted.length]}"${fileOptionsHint(spec)}`);
-  const missing = wanted.find((positional, index) => !positional.optional && positionals[index] === undefined);
+  const expected = spec.positionals ?? [];
+  if (!help && positionals.length > expected.length)
+    throw new UsageError(`unexpected argument "${positionals[expected.length]}"${fileOptionsHint(spec)}`);
+  const missing = expected.find((positional, index) => !positional.optional && positionals[index] === undefined);
   if (!help && missing) throw new UsageError(`${missing.name} is missing: ${missing.description}`);
   return { help, positionals, text, switches, flags };
 }
 
-/** For a file without the option that says what it is. */
+/** Suggests the file options, in case a stray argument is a file name. */
 function fileOptionsHint({ options = {} }: CommandSpec): string {
   const names = Object.keys(options).filter((name) => options[name]!.placeholder === 'FILE');
-  return names.length === 0 ? '' : `: is it meant for ${names.map((name) => `--${name}`).join(' or ')}?`;
+  return names.length === 0 ? '' : `; did you mean to pass it with ${names.map((name) => `--${name}`).join(' or ')}?`;
 }
 
-/** Columns of the paragraphs of `--help`. */
+/** The width at which the paragraphs of `--help` wrap. */
 const helpColumns = 120;
 
 export function helpText(spec: CommandSpec): string {
@@ -94,11 +92,11 @@ export function helpText(spec: CommandSpec): string {
     'Usage: starling',
     spec.name,
     ...(spec.positionals ?? []).map((positional) => (positional.optional ? `[${positional.name}]` : positional.name)),
-    ...Object.entries(spec.options ?? {}).flatMap(([name, { needed, placeholder }]) => (needed ? [`--${name} ${placeholder}`] : [])),
+    ...Object.entries(spec.options ?? {}).flatMap(([name, { required, placeholder }]) => (required ? [`--${name} ${placeholder}`] : [])),
     '[OPTIONS]',
   ];
-  const environment = (spec.environment ?? []).map((name) => [settings[name].environment, meaningOf(spec, name)] as const);
-  const notes = spec.notes?.length ? ['', ...spec.notes.flatMap(wrapped)] : [];
+  const environment = (spec.environment ?? []).map((name) => [settings[name].environment, describeSetting(spec, name)] as const);
+  const notes = (spec.notes ?? []).flatMap((note) => ['', ...wrapWords(note)]);
   return [
     spec.summary,
     '',
@@ -110,8 +108,7 @@ export function helpText(spec: CommandSpec): string {
   ].join('\n');
 }
 
-/** Lines that a terminal does not break in the middle of a word. */
-function wrapped(text: string): string[] {
+function wrapWords(text: string): string[] {
   const lines = [''];
   for (const word of text.split(' ')) {
     const line = lines.at(-1)!;
@@ -121,17 +118,17 @@ function wrapped(text: string): string[] {
   return lines;
 }
 
-/** Two columns below a heading. */
+/** Formats a heading and two aligned columns. */
 export function section(heading: string, rows: readonly (readonly [string, string])[]): string[] {
   const width = Math.max(0, ...rows.map(([left]) => left.length));
   return rows.length === 0 ? [] : ['', `${heading}:`, ...rows.map(([left, right]) => `  ${left.padEnd(width)}  ${right}`)];
 }
 
-/** For variables that look like settings and are none. People forget which names begin with STARLING_, and where a line stands. */
+/** Warns about an unknown variable. The suggestion ignores the STARLING_ prefix and underscores, which are easy to get wrong. */
 export function unknownVariableText(name: string): string {
   const known = Object.values(settings).map(({ environment }) => environment);
   const near = nearest(name, known, (text) => text.replace(/^STARLING_/, '').replaceAll('_', ''));
-  return `${name} is no setting, and is ignored${near === undefined ? '' : `: did you mean ${near}?`}`;
+  return `ignoring unknown setting ${name}${near === undefined ? '' : `; did you mean ${near}?`}`;
 }
 
 type KnownOption = OptionSpec & { readonly setting?: SettingName };
@@ -141,15 +138,15 @@ export function optionsOf(spec: CommandSpec): Map<string, KnownOption> {
   for (const name of spec.settings ?? []) {
     const setting: Setting = settings[name];
     if (setting.flag !== undefined)
-      known.set(setting.flag, { placeholder: setting.placeholder, description: meaningOf(spec, name), setting: name });
+      known.set(setting.flag, { placeholder: setting.placeholder, description: describeSetting(spec, name), setting: name });
   }
   return known.set('help', { description: 'show this help' });
 }
 
-function meaningOf(spec: CommandSpec, name: SettingName): string {
-  return spec.meanings?.[name] ?? settings[name].description;
+export function describeSetting(spec: CommandSpec, name: SettingName): string {
+  return spec.settingDescriptions?.[name] ?? settings[name].description;
 }
 
 function describe(option: KnownOption): string {
-  return option.setting ? `${option.description}; or ${settings[option.setting].environment}` : option.description;
+  return option.setting ? `${option.description} [env: ${settings[option.setting].environment}]` : option.description;
 }

@@ -2,10 +2,10 @@ import { setMaxListeners } from 'node:events';
 import type { Clock } from '../../platform/clock.ts';
 import type { Terminal } from './terminal.ts';
 
-/** A signal that comes this soon after the first is the same one: the terminal sends it to us, and npm passes it on again. */
+/** A signal within this time of the first is a duplicate: the terminal sends it to this process, and npm forwards it too. */
 const secondSignalAfterMs = 1_000;
 
-/** Ctrl-C and similar signals. The first aborts `signal`. A second one, a little later, ends the process at once. */
+/** Handles Ctrl-C and similar signals. The first aborts `signal`, and a later one exits the process immediately. */
 export interface Interrupts {
   readonly signal: AbortSignal;
   dispose(): void;
@@ -15,7 +15,7 @@ const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 export function watchInterrupts(terminal: Terminal, clock: Clock): Interrupts {
   const controller = new AbortController();
-  // An import listens to it once for each command in flight.
+  // An import adds one listener for each command in flight.
   setMaxListeners(0, controller.signal);
   let first: number | undefined;
   const onSignal = (name: NodeJS.Signals): void => {
@@ -23,7 +23,7 @@ export function watchInterrupts(terminal: Terminal, clock: Clock): Interrupts {
       first = clock.monotonicMs();
       controller.abort(new Error(`stopped by ${name}`));
     } else if (clock.monotonicMs() - first >= secondSignalAfterMs) {
-      terminal.say('stopped by force');
+      terminal.say('forced to stop');
       process.exit(130);
     }
   };

@@ -3,19 +3,19 @@ import type { Clock } from '../../platform/clock.ts';
 import type { Progress } from '../../operations/jobs/context.ts';
 import type { Terminal } from './terminal.ts';
 
-/** Time between two lines of progress, where there is no bar. */
+/** The interval between progress lines when no progress bar can be shown. */
 const progressLineEveryMs = 5_000;
 
-/** Shows how far a job is: with a bar on a terminal, otherwise with a line now and then. */
+/** Shows a job's progress as a bar on a terminal, and otherwise as periodic lines. */
 export interface ProgressDisplay {
   show(progress: Progress): void;
-  /** The last state stays visible. */
+  /** Stops updating, and leaves the last state on the screen. */
   finish(): void;
 }
 
 export function createProgressDisplay(terminal: Terminal, clock: Clock): ProgressDisplay {
   const render = terminal.motion ? createBar() : createLines(terminal, clock);
-  let current: { phase: string; begun: number; doneAtBegin: number; last: Progress } | undefined;
+  let current: { phase: string; startedAt: number; doneAtStart: number; last: Progress } | undefined;
   const finish = (): void => {
     if (current) render.finish(line(current.last, current, clock.monotonicMs()));
     current = undefined;
@@ -24,7 +24,7 @@ export function createProgressDisplay(terminal: Terminal, clock: Clock): Progres
     show(progress) {
       if (current?.phase !== progress.phase) {
         finish();
-        current = { phase: progress.phase, begun: clock.monotonicMs(), doneAtBegin: progress.done, last: progress };
+        current = { phase: progress.phase, startedAt: clock.monotonicMs(), doneAtStart: progress.done, last: progress };
         render.begin(progress);
       }
       current.last = progress;
@@ -35,9 +35,9 @@ export function createProgressDisplay(terminal: Terminal, clock: Clock): Progres
 }
 
 /** `follows: 12,345 of 68,328 (18 %), 24,100 commands/s, 3 s left` */
-function line(progress: Progress, since: { begun: number; doneAtBegin: number }, now: number): string {
-  const seconds = (now - since.begun) / 1000;
-  const rate = seconds > 0.05 ? (progress.done - since.doneAtBegin) / seconds : 0;
+function line(progress: Progress, since: { startedAt: number; doneAtStart: number }, now: number): string {
+  const seconds = (now - since.startedAt) / 1000;
+  const rate = seconds > 0.05 ? (progress.done - since.doneAtStart) / seconds : 0;
   const count = (value: number): string => Math.round(value).toLocaleString('en-US');
   if (progress.total === 0 && progress.done === 0) return progress.phase;
   const parts = [
@@ -51,7 +51,7 @@ function line(progress: Progress, since: { begun: number; doneAtBegin: number },
   return `${progress.phase}: ${parts.join(', ')}`;
 }
 
-/** Seconds as `7 s`, `3 min 5 s` or `2 h 10 min`. */
+/** Formats seconds as `7 s`, `3 min 5 s` or `2 h 10 min`. */
 export function duration(seconds: number): string {
   if (seconds < 10) return `${seconds.toFixed(1)} s`;
   const whole = Math.round(seconds);
@@ -60,7 +60,6 @@ export function duration(seconds: number): string {
   return `${Math.floor(whole / 3600)} h ${Math.floor((whole % 3600) / 60)} min`;
 }
 
-/** Characters. */
 const barWidth = 24;
 
 interface Renderer {
@@ -73,7 +72,7 @@ function createBar(): Renderer {
   let bar: SingleBar | undefined;
   return {
     begin(progress) {
-      // A phase that cannot be counted has a name and no bar.
+      // A phase without a total shows only its name.
       const format = progress.total > 0 ? '{bar} {text}' : `${' '.repeat(barWidth)} {text}`;
       bar = new SingleBar(
         { format, stream: process.stderr, hideCursor: true, clearOnComplete: false, barsize: barWidth, linewrap: false },
@@ -93,12 +92,12 @@ function createBar(): Renderer {
 }
 
 function createLines(terminal: Terminal, clock: Clock): Renderer {
-  let said = 0;
+  let printedAt = 0;
   return {
-    begin: () => (said = clock.monotonicMs()),
+    begin: () => (printedAt = clock.monotonicMs()),
     update(_progress, text) {
-      if (clock.monotonicMs() - said < progressLineEveryMs) return;
-      said = clock.monotonicMs();
+      if (clock.monotonicMs() - printedAt < progressLineEveryMs) return;
+      printedAt = clock.monotonicMs();
       terminal.say(text);
     },
     finish: (text) => terminal.say(text),

@@ -4,7 +4,7 @@ import { readTerminalPreferences } from '../../config/config.ts';
 export interface Terminal {
   print(line: string): void;
   say(line: string): void;
-  /** Standard error is a terminal on which the cursor can move. */
+  /** Whether standard error is a terminal that supports cursor movement. */
   readonly motion: boolean;
   bold(text: string): string;
   dim(text: string): string;

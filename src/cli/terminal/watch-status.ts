@@ -4,47 +4,47 @@ import { section } from './arguments.ts';
 import type { Terminal } from './terminal.ts';
 import type { NodeStatus } from '../../operations/status/node-status.ts';
 
-const pauseMs = 750;
-const happeningsShown = 8;
+const refreshMs = 750;
+const eventsShown = 8;
 
 /** Moves the cursor to the upper left corner, and clears what is below. */
 const clear = '\u001B[H\u001B[J';
 
-/** Shows what `show` prints again and again. Resolves with the last exit code when the user stops it. */
+/** Redraws the output of `show` until the user interrupts it. Returns the last exit code. */
 export async function watchStatus(
   { terminal, clock, interrupts: { signal } }: CommandContext,
   show: (terminal: Terminal, onNodes: (nodes: readonly NodeStatus[]) => void) => Promise<number>,
 ): Promise<number> {
   let nodes: readonly NodeStatus[] | undefined;
-  let happenings: NodeEvents | undefined;
+  let nodeEvents: NodeEvents | undefined;
   let exitCode = 0;
   while (!signal.aborted) {
     const lines: string[] = [];
     try {
       exitCode = await show({ ...terminal, print: (line) => void lines.push(line) }, (found) => (nodes = found));
     } catch (error) {
-      // Killing things is what people do while they watch.
+      // Keep watching after an error, because users often kill nodes to watch the failover.
       if (signal.aborted) return exitCode;
       lines.push(error instanceof Error ? error.message : String(error));
       exitCode = 1;
     }
-    if (happenings === undefined && nodes !== undefined) happenings = new NodeEvents(clock, () => (nodes ?? []).map(watched));
-    happenings?.look();
-    const latest = happenings?.latest.slice(0, happeningsShown) ?? [];
+    if (nodeEvents === undefined && nodes !== undefined) nodeEvents = new NodeEvents(clock, () => (nodes ?? []).map(toWatchedNode));
+    nodeEvents?.look();
+    const latest = nodeEvents?.latest.slice(0, eventsShown) ?? [];
     if (latest.length > 0)
       lines.push(
         ...section(
-          'What happened',
+          'Recent events',
           latest.map(({ at, text }) => [timeOf(at), text]),
         ),
       );
     terminal.print(`${terminal.motion ? clear : ''}${lines.join('\n')}`);
-    await clock.sleep(pauseMs, signal);
+    await clock.sleep(refreshMs, signal);
   }
   return exitCode;
 }
 
-const watched = ({ shards, lastSeenAt, ...node }: NodeStatus) => ({
+const toWatchedNode = ({ shards, lastSeenAt, ...node }: NodeStatus) => ({
   ...node,
   lastSeenAt: Date.parse(lastSeenAt),
   shards: { length: shards },

@@ -1,10 +1,10 @@
 import type { Arguments } from './arguments.ts';
 import { UsageError } from '../../config/usage-error.ts';
 
-/** An option that counts something. @throws {UsageError} */
-export function wholeNumber(given: Arguments, name: string, otherwise: number, min: number, max: number): number {
+/** Parses an integer option and checks its range. @throws {UsageError} */
+export function wholeNumber(given: Arguments, name: string, fallback: number, min: number, max: number): number {
   const text = given.text[name];
-  if (text === undefined) return otherwise;
+  if (text === undefined) return fallback;
   const value = /^\d{1,10}$/.test(text) ? Number(text) : Number.NaN;
   if (!(value >= min && value <= max)) throw new UsageError(`--${name}: "${text}" is not a whole number from ${min} to ${max}`);
   return value;

@@ -1,43 +1,43 @@
-// The address of a PostgreSQL (DATABASE_URL), as psql takes it: https://www.postgresql.org/docs/current/libpq-connect.html#LIBPQ-CONNSTRING
+// Parses DATABASE_URL as psql does: https://www.postgresql.org/docs/current/libpq-connect.html#LIBPQ-CONNSTRING
 
-/** A PostgreSQL, by URL (`DATABASE_URL`) or by the folder of its Unix socket. */
+/** A PostgreSQL server, identified by URL (`DATABASE_URL`) or by the directory of its Unix socket. */
 export type DatabaseTarget = { readonly url: string } | { readonly host: string; readonly user: string; readonly database: string };
 
 const tlsModes = ['disable', 'allow', 'prefer', 'require', 'verify-ca', 'verify-full'] as const;
 export type TlsMode = (typeof tlsModes)[number];
 
 export interface DatabaseAddress {
-  /** Tried in this order. Undefined: what the driver takes by default. */
+  /** The hosts are tried in order. An undefined host or port means the driver's default. */
   readonly hosts: readonly { readonly host: string | undefined; readonly port: number | undefined }[];
   readonly user: string | undefined;
   readonly password: string | undefined;
   readonly database: string | undefined;
   readonly tls: {
     readonly mode: TlsMode;
-    /** Paths of files. `system` as the root certificate: the authorities that Node knows. */
+    /** File paths. The root certificate `system` means the certificate authorities that Node.js trusts. */
     readonly rootCertificate: string | undefined;
     readonly certificate: string | undefined;
     readonly key: string | undefined;
-    /** Without asking the server first (`sslnegotiation`). */
+    /** Starts the TLS handshake without negotiating it first (`sslnegotiation=direct`). */
     readonly direct: boolean;
   };
   readonly applicationName: string | undefined;
-  /** What the server shall set when a connection begins, as `-c NAME=VALUE`. */
+  /** Server parameters to set for each connection, as `-c NAME=VALUE`. */
   readonly options: string | undefined;
 }
 
-// A password may hold any character: the shortest one counts that leaves a sound address behind it.
+// A password can contain any character, so the pattern takes the shortest password that leaves a valid URL after it.
 const host = String.raw`(?:\[[^\]/?#]*\]|[^\s:,@/?#[\]]*)(?::\d*)?`;
-const form = new RegExp(
+const urlPattern = new RegExp(
   String.raw`^postgres(?:ql)?://(?:(.*?)@)??(${host}(?:,${host})*)(?:/([^@/?#]*))?(?:\?((?:[^=&?#]+=[^&#]*&?)*))?$`,
   's',
 );
 
-/** @throws {Error} that does not repeat the address, since it may have a password. */
+/** @throws {Error} whose message omits the URL, because the URL may contain a password. */
 export function parseDatabaseAddress(text: string): DatabaseAddress {
-  const [, credentials, hosts, database, query = ''] = form.exec(text) ?? [];
+  const [, credentials, hosts, database, query = ''] = urlPattern.exec(text) ?? [];
   if (hosts === undefined) {
-    throw new Error('not the address of a PostgreSQL: postgresql://USER:PASSWORD@HOST:PORT/DATABASE is the form');
+    throw new Error('expected a PostgreSQL URL: postgresql://USER:PASSWORD@HOST:PORT/DATABASE');
   }
   const parameters = new URLSearchParams(query);
   const parameter = (name: string) => parameters.get(name) || undefined;
@@ -60,14 +60,14 @@ export function parseDatabaseAddress(text: string): DatabaseAddress {
   };
 }
 
-/** The parameters `host` and `port` go before what stands in the address itself. */
+/** The query parameters `host` and `port` override the URL's own host and port. */
 function parseHosts(text: string, hostParameter: string | undefined, portParameter: string | undefined): DatabaseAddress['hosts'] {
   const named = text.split(',').map((entry) => /^(?:\[(.*)\]|([^:]*))(?::(\d*))?$/s.exec(entry)!);
   const names = hostParameter?.split(',') ?? named.map(([, ip, name]) => ip ?? decode(name));
   const ports = portParameter?.split(',') ?? named.map(([, , , port]) => port);
   return names.map((name, index) => {
     const port = ports.length === 1 ? ports[0] : ports[index];
-    if (port && !(Number(port) >= 1 && Number(port) <= 65_535)) throw new Error('its port is none: 1 to 65535 are');
+    if (port && !(Number(port) >= 1 && Number(port) <= 65_535)) throw new Error('the port must be from 1 to 65535');
     return { host: name || undefined, port: port ? Number(port) : undefined };
   });
 }
@@ -75,7 +75,7 @@ function parseHosts(text: string, hostParameter: string | undefined, portParamet
 function parseTlsMode(parameter: (name: string) => string | undefined): TlsMode {
   const text = parameter('sslmode');
   if (text === undefined) {
-    // Ways to say it that drivers for Node and Java have.
+    // The Node.js and Java drivers use `ssl` instead of `sslmode`.
     const ssl = parameter('ssl');
     if (ssl === 'no-verify') return 'require';
     if (ssl === 'false' || ssl === '0') return 'disable';
@@ -84,11 +84,11 @@ function parseTlsMode(parameter: (name: string) => string | undefined): TlsMode 
   }
   if (text === 'no-verify') return 'require';
   const mode = tlsModes.find((each) => each === text);
-  if (mode === undefined) throw new Error(`sslmode "${text}" is not known: ${tlsModes.join(', ')} are`);
+  if (mode === undefined) throw new Error(`unknown sslmode "${text}": use one of ${tlsModes.join(', ')}`);
   return mode;
 }
 
-/** A % that begins no code is one. */
+/** A % that does not start a valid escape sequence is taken literally. */
 function decode(text: string | undefined): string | undefined {
   if (!text) return undefined;
   return text.replace(/(?:%[0-9a-f]{2})+/gi, (codes) => {
@@ -101,14 +101,14 @@ function decode(text: string | undefined): string | undefined {
 }
 
 /**
- * The address, completed by the variables of PostgreSQL's own tools where it leaves something open. The driver reads PGUSER, PGPASSWORD and
- * PGDATABASE itself. The others mean something else to it, or nothing.
+ * Fills in the missing parts of the URL from libpq's environment variables. The driver reads PGUSER, PGPASSWORD and PGDATABASE itself, but
+ * ignores the others or interprets them differently.
  */
 export function completeDatabaseAddress(address: string, environment: Readonly<Record<string, string | undefined>>): string {
   const { hosts, tls } = parseDatabaseAddress(address);
   const added = new URLSearchParams();
-  const add = (parameter: string, variable: string, isOpen: boolean) => {
-    if (isOpen && environment[variable]) added.set(parameter, environment[variable]);
+  const add = (parameter: string, variable: string, isMissing: boolean) => {
+    if (isMissing && environment[variable]) added.set(parameter, environment[variable]);
   };
   add(
     'host',
@@ -127,6 +127,6 @@ export function completeDatabaseAddress(address: string, environment: Readonly<R
     add('sslkey', 'PGSSLKEY', tls.key === undefined);
   }
   if (added.size === 0) return address;
-  const hasQuery = form.exec(address)?.[4] !== undefined;
+  const hasQuery = urlPattern.exec(address)?.[4] !== undefined;
   return `${address}${hasQuery ? '&' : '?'}${added.toString()}`;
 }

@@ -1,26 +1,26 @@
 import { resolve } from 'node:path';
 import { parseUrl } from '../../text/parse-url.ts';
 
-/** Where pictures are kept. */
+/** The location of the media store. */
 export type StoreAddress = { readonly folder: string } | Bucket;
 
 export interface Bucket {
-  /** Without the keys, and without a slash at its end. */
+  /** The bucket's URL, without credentials or a trailing slash. */
   readonly url: string;
-  /** The beginning of every object's name. It ends with a slash. */
+  /** The prefix of every object key. It ends with a slash. */
   readonly prefix?: string;
   readonly accessKeyId: string;
   readonly secretAccessKey: string;
-  /** Undefined: the one in a host name of Amazon, otherwise `us-east-1`. */
+  /** Defaults to the region in an AWS host name, or else to `us-east-1`. */
   readonly region: string | undefined;
 }
 
-/** @throws {TypeError} whose message does not repeat the text, since that has a secret. */
+/** @throws {TypeError} whose message omits the URL, because the URL contains a secret. */
 export function parseStoreAddress(text: string): StoreAddress {
   if (!text.includes('://')) return { folder: resolve(text) };
   const url = parseUrl(text);
   if (!url || !/^https?:$/.test(url.protocol) || !url.username || !url.password || !/^(\/[\w.-]+)*\/?$/.test(url.pathname))
-    throw new TypeError('is a folder, or a bucket of S3 as https://KEY:SECRET@HOST/BUCKET?region=REGION; write a / in the secret as %2F');
+    throw new TypeError('expected a directory or an S3 URL: https://KEY:SECRET@HOST/BUCKET?region=REGION; write a / in the secret as %2F');
   const segments = url.pathname.split('/').filter((segment) => segment !== '');
   const prefix = segments.splice(bucketDepth(url, segments));
   return {
@@ -38,7 +38,7 @@ function bucketDepth({ hostname, searchParams }: URL, segments: readonly string[
   if (name === null) return /^[^.]+\.s3[.-]([\w.-]+\.)?amazonaws\.com$/.test(hostname) ? 0 : 1;
   if (hostname.startsWith(`${name}.`)) return 0;
   if (segments.includes(name)) return segments.lastIndexOf(name) + 1;
-  throw new TypeError('has a bucket=NAME that is neither a part of the path nor the beginning of the host name');
+  throw new TypeError('bucket=NAME must match a segment of the path or the beginning of the host name');
 }
 
 /** The address without its credentials, for messages. */

@@ -1,11 +1,14 @@
 import { BlockList, isIP, isIPv6 } from 'node:net';
 
-/** Proxies whose X-Forwarded-For is believed. */
+/** The proxies whose X-Forwarded-For header is trusted. */
 export interface TrustedProxies {
   includes(address: string): boolean;
 }
 
-/** `list`: addresses and networks, such as `127.0.0.1`, `10.0.0.0/8` and `2001:db8::/32`. @throws {TypeError} naming what is neither. */
+/**
+ * Parses IP addresses and networks, such as `127.0.0.1`, `10.0.0.0/8` and `2001:db8::/32`. @throws {TypeError} that names the invalid
+ * entry.
+ */
 export function parseTrustedProxies(list: readonly string[]): TrustedProxies {
   const trusted = new BlockList();
   for (const entry of list) {
@@ -25,7 +28,7 @@ export function parseTrustedProxies(list: readonly string[]): TrustedProxies {
   };
 }
 
-/** An IPv4 client of a socket that listens on both is shown as `::ffff:192.0.2.7`. */
+/** Unwraps an IPv4-mapped address: a dual-stack socket reports IPv4 clients as `::ffff:192.0.2.7`. */
 export function plainAddress(address: string): string {
   return address.replace(/^::ffff:(?=\d+\.\d+\.\d+\.\d+$)/i, '');
 }

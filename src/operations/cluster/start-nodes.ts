@@ -55,5 +55,5 @@ export async function startNodes(
 
 /** What a node tells a person who starts it alone, the cluster tells for all of them. */
 function isWorthShowing(line: string): boolean {
-  return !/^ |^A first query|^Ctrl-C|^Starling starts/.test(line);
+  return !/^ |^A first query|^Ctrl-C|^Starting Starling/.test(line);
 }

@@ -1,4 +1,4 @@
-import { readAddress } from '../../../config/addresses/mail-address.ts';
+import { parseEmailAddress } from '../../../config/addresses/mail-address.ts';
 import { userIdOf } from '../../../events/ids.ts';
 import { positionOf } from '../../../events/position.ts';
 import { networkOf } from '../../../gateway/attempts/client-network.ts';
@@ -26,7 +26,7 @@ import { mailResetLinks } from './by-mail.ts';
 
 export async function requestPasswordReset({ services, clientInfo }: Context, input: { readonly account: string }): Promise<Result> {
   const { database, mail, namespace } = services;
-  const address = readAddress(input.account);
+  const address = parseEmailAddress(input.account);
   const handle = address === undefined ? parseHandleInput(input.account) : undefined;
   if (!address && !handle) throw badUserInput('Give one handle or one e-mail address.');
   if (!mail.on) return fail('no-mail');

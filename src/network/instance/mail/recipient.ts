@@ -1,7 +1,7 @@
 import { badUserInput } from '../../../gateway/errors.ts';
 import { languageOfTag } from '../../../i18n/text.ts';
 import type { Language } from '../../../i18n/text.ts';
-import { readAddress } from '../../../config/addresses/mail-address.ts';
+import { parseEmailAddress } from '../../../config/addresses/mail-address.ts';
 
 export interface Recipient {
   readonly address: string;
@@ -10,7 +10,7 @@ export interface Recipient {
 
 /** @throws BAD_USER_INPUT */
 export function parseRecipient(typed: string, language?: string | null): Recipient {
-  const address = readAddress(typed);
+  const address = parseEmailAddress(typed);
   if (address === undefined) throw badUserInput('Give one e-mail address, such as ada@example.org.');
   return { address, language: nearestLanguage(language) };
 }

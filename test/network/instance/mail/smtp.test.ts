@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { readConfig } from '../../../../src/config/config.ts';
-import { readAddress } from '../../../../src/config/addresses/mail-address.ts';
+import { parseEmailAddress } from '../../../../src/config/addresses/mail-address.ts';
 import { compose } from '../../../../src/network/instance/mail/compose.ts';
 import { deliver } from '../../../../src/network/instance/mail/smtp.ts';
 import { startSmtpServer } from '../../../support/smtp-server.ts';
@@ -98,7 +98,7 @@ test.each([
 });
 
 test('an address is one bare mailbox', () => {
-  expect([" O'Neil+x@Example.ORG ", 'jörg@bücher.example'].map(readAddress)).toEqual([
+  expect([" O'Neil+x@Example.ORG ", 'jörg@bücher.example'].map(parseEmailAddress)).toEqual([
     "O'Neil+x@example.org",
     'jörg@xn--bcher-kva.example',
   ]);
@@ -115,5 +115,5 @@ test('an address is one bare mailbox', () => {
     'a\0@b.org',
     'a%c.org@b.org',
   ];
-  expect([...wrong, `${'a'.repeat(65)}@b.org`].filter(readAddress)).toEqual([]);
+  expect([...wrong, `${'a'.repeat(65)}@b.org`].filter(parseEmailAddress)).toEqual([]);
 });

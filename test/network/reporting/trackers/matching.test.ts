@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { openTrackFile } from '../../../../src/cli/output/track-file.ts';
 import { Matcher, parseKeywords } from '../../../../src/network/reporting/trackers/matcher.ts';
 import { textOfHtml } from '../../../../src/network/reporting/trackers/sources/html-text.ts';
-import { parseOutsideSources } from '../../../../src/config/addresses/sources.ts';
+import { parseExternalSources } from '../../../../src/config/addresses/sources.ts';
 import { belongsTo } from '../../../../src/network/reporting/trackers/sources/web-socket.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { csvLine } from '../../../../src/network/model/export/csv.ts';
@@ -46,13 +46,13 @@ describe('keywords', () => {
 
 test('sources are named by the operator, with the type that follows from the address', () => {
   expect(
-    parseOutsideSources('sky=wss://a.example/subscribe|wss://b.example/subscribe, toot=https://token@m.example, log=/var/log/x.ndjson'),
+    parseExternalSources('sky=wss://a.example/subscribe|wss://b.example/subscribe, toot=https://token@m.example, log=/var/log/x.ndjson'),
   ).toEqual([
     { name: 'sky', type: 'BLUESKY_JETSTREAM', addresses: ['wss://a.example/subscribe', 'wss://b.example/subscribe'] },
     { name: 'toot', type: 'MASTODON_STREAMING', addresses: ['https://token@m.example'] },
     { name: 'log', type: 'NDJSON_FILE', addresses: ['/var/log/x.ndjson'] },
   ]);
-  expect(() => parseOutsideSources('wss://a.example')).toThrow('not NAME=ADDRESS');
+  expect(() => parseExternalSources('wss://a.example')).toThrow('not NAME=ADDRESS');
 });
 
 test('the HTML of Mastodon becomes text, and nothing else', () => {

@@ -1,4 +1,4 @@
-import { readAddress } from '../../../../config/addresses/mail-address.ts';
+import { parseEmailAddress } from '../../../../config/addresses/mail-address.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { apiError } from '../../../../gateway/errors.ts';
@@ -31,7 +31,7 @@ const wrongEmailOrPassword: Failure = {
 export async function login(context: Context, input: LoginInput): Promise<SessionResult> {
   const { services } = context;
   const ready = () => catchUpBriefly(services);
-  const email = readAddress(input.handle);
+  const email = parseEmailAddress(input.handle);
   if (email !== undefined) {
     const owner = await checkPasswordByEmail(context, email, input.password, ready);
     return owner === null ? wrongEmailOrPassword : completeSignIn(context, owner);

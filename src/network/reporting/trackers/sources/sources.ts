@@ -5,7 +5,7 @@ import type { Source, SourceName } from '../message.ts';
 import { jetstream } from './jetstream.ts';
 import { mastodon } from './mastodon.ts';
 import { ndjsonFile } from './ndjson-file.ts';
-import type { OutsideSource } from '../../../../config/addresses/sources.ts';
+import type { ExternalSource } from '../../../../config/addresses/sources.ts';
 import { ownPosts } from './own-posts.ts';
 
 /** A replay or an outage may take longer: then it waits again. */
@@ -13,7 +13,7 @@ const waitMs = 5_000;
 
 /** Finds a source by its name. Clients name it, and never give an address. */
 export function createSources(
-  outside: readonly OutsideSource[],
+  outside: readonly ExternalSource[],
   { log, clock, caughtUp }: { log: EventLog; clock: Clock; caughtUp: CaughtUp },
 ): (name: SourceName) => Source | undefined {
   const own = ownPosts(log, async (position, signal) => {
@@ -23,7 +23,7 @@ export function createSources(
   return ({ type, name }) => (type === 'STARLING' ? (name === null ? own : undefined) : opened.get(`${type} ${name}`));
 }
 
-export function openOutsideSource({ type, addresses }: OutsideSource, clock: Clock): Source {
+export function openOutsideSource({ type, addresses }: ExternalSource, clock: Clock): Source {
   switch (type) {
     case 'BLUESKY_JETSTREAM':
       return jetstream(addresses, clock);

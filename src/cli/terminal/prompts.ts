@@ -1,17 +1,16 @@
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 
-/** Is there a person at standard input, who can be asked? */
-export function isAskedByPerson(): boolean {
+export function isInteractive(): boolean {
   return process.stdin.isTTY;
 }
 
-/** The three below throw when `signal` aborts, as it does with Ctrl-C. */
+/** Like the other prompts in this file, this throws when `signal` aborts, for example on Ctrl-C. */
 export function askOnTerminal(question: string, signal: AbortSignal): Promise<string> {
   return ask(question, process.stderr, signal);
 }
 
-/** Shows nothing of the answer. */
+/** Prompts without echoing the input. */
 export async function askSecret(question: string, signal: AbortSignal): Promise<string> {
   process.stderr.write(question);
   try {
@@ -21,7 +20,7 @@ export async function askSecret(question: string, signal: AbortSignal): Promise<
   }
 }
 
-/** The first line of standard input; empty when there is none. */
+/** Returns the first line of standard input, or an empty string if there is none. */
 export async function readFirstLine(signal: AbortSignal): Promise<string> {
   const lines = createInterface({ input: process.stdin, signal });
   for await (const line of lines) return line;
@@ -31,9 +30,9 @@ export async function readFirstLine(signal: AbortSignal): Promise<string> {
 
 async function ask(question: string, output: NodeJS.WritableStream, signal: AbortSignal): Promise<string> {
   const lines = createInterface({ input: process.stdin, output, terminal: true, historySize: 0 });
-  // Until it is closed, the terminal gives Ctrl-C as a key, not as a signal.
+  // While readline is open, Ctrl-C arrives as a key press instead of a signal.
   lines.once('SIGINT', () => process.kill(process.pid, 'SIGINT'));
-  // With Ctrl-D.
+  // Ctrl-D closes the input.
   const ended = new Promise<string>((resolve) => lines.once('close', () => resolve('')));
   try {
     return await Promise.race([lines.question(question, { signal }), ended]);
