@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { LoadResult } from '../src/operations/load/run-load.ts';
 import type { Latency } from '../src/operations/load/distribution.ts';
 import type { Figures } from '../src/operations/load/measurements.ts';
-import { endsWithin, systemClock as clock } from '../src/platform/clock.ts';
+import { settlesWithin, systemClock as clock } from '../src/platform/clock.ts';
 import { Semaphore } from '../src/platform/semaphore.ts';
 import { limitCpu } from './cpu-limit.ts';
 import { measureCpu } from './cpu-meter.ts';
@@ -213,7 +213,7 @@ async function letFaultsHappen(
 }
 
 async function allEnded(clients: readonly LabProcess[], withinMs: number): Promise<void> {
-  if (await endsWithin(withinMs, Promise.all(clients.map(({ ended }) => ended)), clock)) return;
+  if (await settlesWithin(withinMs, Promise.all(clients.map(({ ended }) => ended)), clock)) return;
   throw new Error(`${clients.find(({ outcome }) => outcome === undefined)?.name} did not come to an end`);
 }
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { closeSync, openSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { nodeOptions } from '../../src/operations/cluster/node-options.ts';
-import { endsWithin, systemClock } from '../../src/platform/clock.ts';
+import { settlesWithin, systemClock } from '../../src/platform/clock.ts';
 import { neutralEnvironment } from '../../test/support/starling-process.ts';
 
 const starling = fileURLToPath(new URL('../../bin/starling.js', import.meta.url));
@@ -35,7 +35,7 @@ export function startProgram(args: readonly string[], file: string, env: Readonl
 
   async function stop(): Promise<void> {
     interrupt();
-    if (!(await endsWithin(stopMs, ended, systemClock))) child.kill('SIGKILL');
+    if (!(await settlesWithin(stopMs, ended, systemClock))) child.kill('SIGKILL');
     await ended;
   }
 
@@ -47,7 +47,7 @@ export function startProgram(args: readonly string[], file: string, env: Readonl
     isRunning: () => child.exitCode === null && child.signalCode === null,
     /** @throws unless it ends well within that time. */
     async succeeds(ms: number): Promise<void> {
-      if (!(await endsWithin(ms, ended, systemClock))) {
+      if (!(await settlesWithin(ms, ended, systemClock))) {
         await stop();
         throw new Error(`stopped after ${Math.round(ms / 1_000)} s: see ${file}`);
       }

@@ -2,7 +2,7 @@ import type { NonEmpty } from '../events/event-log.ts';
 import type { CommandId, UserId } from '../events/ids.ts';
 import type { Command } from './decider.ts';
 import type { Answer } from './messages.ts';
-import { endsWithin } from '../platform/clock.ts';
+import { settlesWithin } from '../platform/clock.ts';
 import { newCommandId } from '../events/ids.ts';
 import { limits } from '../config/limits.ts';
 import type { Random } from '../platform/random.ts';
@@ -56,23 +56,25 @@ interface Try {
 export interface CommandClientPorts extends TryPorts {
   readonly random: Random;
   /** False while nothing may be appended to the log, whatever the actors say. */
-  readonly mayAppend?: () => boolean | Promise<boolean>;
+  readonly canAppend?: () => boolean | Promise<boolean>;
 }
 
 const refused: Outcome = { answer: { outcome: 'unavailable', reason: 'log-unavailable' } };
 
 export function createCommandClient(ports: CommandClientPorts): CommandClient {
-  const { membership, clock, random, mayAppend = () => true } = ports;
+  const { membership, clock, random, canAppend = () => true } = ports;
   const tryOnce = createTryOnce(ports);
 
   /** What keeps a command from being sent; mostly nothing, and then nobody waits. */
   function obstacle(giveUpAt: number): Outcome | undefined | Promise<Outcome | undefined> {
     // The transport would wait for a connection, and a sender that is told soon can ask elsewhere.
     if (membership.isCutOff()) return 'not-handled';
-    const may = mayAppend();
+    const may = canAppend();
     if (typeof may === 'boolean') return may ? undefined : refused;
     // Who takes longer to say yes than the command may take says no.
-    return endsWithin(giveUpAt - clock.monotonicMs(), may, clock).then(async (isKnown) => (isKnown && (await may) ? undefined : refused));
+    return settlesWithin(giveUpAt - clock.monotonicMs(), may, clock).then(async (isKnown) =>
+      isKnown && (await may) ? undefined : refused,
+    );
   }
 
   async function tryAll(userId: UserId, wanted: NonEmpty<Wanted>, giveUpAt: number): Promise<readonly Try[]> {

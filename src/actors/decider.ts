@@ -3,72 +3,78 @@ import type { DomainEvent, UserEvent } from '../events/event-types.ts';
 import type { RegisteredAs } from '../platform/registered.ts';
 import type { UserId } from '../events/ids.ts';
 
-// WHO DECIDES, as two pure functions: `decide` says what a command of a user comes to, `evolve` what an event changes for later decisions.
-// Both look up what a concern of the application says. A new command is one more entry there.
+// The decider holds the business rules of the write side. It consists of two deterministic functions that do no I/O:
+//
+//   decide(command, state)  returns the events to append, or a rejection
+//   evolve(state, event)    applies an event to the state that later decisions depend on
+//
+// The engine has no rules of its own. An application supplies them as a list of concerns, each with its own commands, state fields and
+// event handlers, and `deciderOf` combines them. To add a command, add a `CommandEntry` to a concern.
 
 /** A request to change the state of a user. */
 export type Command = RegisteredAs<'command', { readonly type: string }>;
 
 const commonRejections = ['user-not-found', 'command-id-reused'] as const;
 
-/** The decider's no: the user's doing, never an exception. */
+/** The reason why a command was not accepted. A rejection is an expected outcome, so it is returned rather than thrown. */
 export type Rejection = RegisteredAs<'rejection', string> | (typeof commonRejections)[number];
 
-/** What the answer to an accepted command may name, such as the id of something new. */
-export type Made = RegisteredAs<'made', object>;
+/** Extra fields in the reply to an accepted command, such as the id of a newly created entity. */
+export type ReplyFields = RegisteredAs<'made', object>;
 
-/** What a user's decisions depend on, and nothing else: the fields of all concerns. */
+/** The state that one user's commands are decided on. Each concern adds the fields that its decisions need. */
 export interface ActorState {
   readonly userId: UserId;
 }
 
-/** The format of each command: see `CommandEntry.format`. */
+/** The message format that each command type requires. See `CommandEntry.format`. */
 export type CommandFormats = Readonly<Record<string, number>>;
 
 export interface Decider<State extends ActorState = ActorState> {
   initial(userId: UserId): State;
   decide(command: Command, state: State): Decision<Rejection>;
-  /** The state after the event. It is the same object: the state that is handed in is used up, since copying it would cost more than all the rest. */
+  /** Applies an event and returns the state. It mutates `state` in place, because a copy would cost more than all the other work. */
   evolve(state: State, event: UserEvent): State;
-  /** By the type of the command. */
+  /** Keyed by command type. */
   readonly entries: ReadonlyMap<string, AnyEntry>;
   readonly formats: CommandFormats;
   readonly rejections: readonly Rejection[];
 }
 
-/** One part of what users can do. */
+/** A group of related commands, together with the state that they need. */
 export interface Concern<State> {
-  /** Its fields of the state. One that is undefined at first is an `IdSet`, made with its first id. Any other is JSON. */
+  /**
+   * Initial values of this concern's state fields. A field that starts as undefined is a lazily created `IdSet`. All others must be JSON.
+   */
   readonly initial: Partial<State>;
   readonly commands: readonly AnyEntry[];
   readonly rejections: readonly Rejection[];
   readonly changes: Changes<State>;
-  /** For its own commands, in place of the one that all share. */
-  readonly refusalOf?: RefusalOf<State>;
+  /** Replaces the decider's default guard for this concern's commands. */
+  readonly guard?: Guard<State>;
 }
 
-/** Why nothing is decided for a user, asked before each command. */
-type RefusalOf<State> = (command: Command, state: State) => Rejection | undefined;
+/** A precondition that is checked before each command. If it returns a rejection, the command's `decide` is not called. */
+type Guard<State> = (command: Command, state: State) => Rejection | undefined;
 
 type AnyEntry = CommandEntry<Command, unknown, Rejection>;
 
-export function deciderOf<State extends ActorState>(concerns: readonly Concern<State>[], refusalOf?: RefusalOf<State>): Decider<State> {
+export function deciderOf<State extends ActorState>(concerns: readonly Concern<State>[], defaultGuard?: Guard<State>): Decider<State> {
   const entries = new Map(concerns.flatMap(({ commands }) => commands.map((entry) => [entry.type, entry] as const)));
-  const refusals = new Map(
-    concerns.flatMap((concern) => concern.commands.map(({ type }) => [type, concern.refusalOf ?? refusalOf] as const)),
-  );
-  // Several concerns may hear of one event.
+  const guards = new Map(concerns.flatMap((concern) => concern.commands.map(({ type }) => [type, concern.guard ?? defaultGuard] as const)));
+  // Several concerns may handle the same event.
   const changes = new Map<string, ((state: State, event: never) => void)[]>();
   for (const [type, change] of concerns.flatMap((concern) => Object.entries(concern.changes))) {
     changes.set(type, [...(changes.get(type) ?? []), change]);
   }
-  // Copied at once: an object that gets so many properties one by one becomes a dictionary, which takes 1.5 kB.
-  const atFirst = Object.fromEntries([['userId', undefined], ...concerns.flatMap(({ initial }) => Object.entries(initial))]) as State;
+  // Each state is cloned from this template. If the properties were added one by one, V8 would store the object as a dictionary, which
+  // takes 1.5 kB.
+  const template = Object.fromEntries([['userId', undefined], ...concerns.flatMap(({ initial }) => Object.entries(initial))]) as State;
   return {
-    initial: (userId) => ({ ...atFirst, userId }),
+    initial: (userId) => ({ ...template, userId }),
     decide(command, state) {
-      const refusal = refusals.get(command.type)?.(command, state);
-      return refusal === undefined ? entries.get(command.type)!.decide(command, state) : reject(refusal);
+      const rejection = guards.get(command.type)?.(command, state);
+      return rejection === undefined ? entries.get(command.type)!.decide(command, state) : reject(rejection);
     },
     evolve(state, event) {
       for (const change of changes.get(event.type) ?? []) change(state, event as never);
@@ -84,71 +90,78 @@ export function entryOf(command: Command, { entries }: Decider): AnyEntry {
   return entries.get(command.type)!;
 }
 
-/** A rejection, or the events to record (none if the command changes nothing). */
+/** Either a rejection or the events to append. A command that changes nothing is accepted with no events. */
 export type Decision<Reason extends string> =
   | { readonly accepted: true; readonly events: readonly UserEvent[] }
   | { readonly accepted: false; readonly rejection: Reason };
 
-/**
- * All that the system must know of a command, in one entry. A new command needs no other place in the actors: it is sent, checked, decided and
- * recognised by what stands here.
- */
+/** The complete definition of a command type: how it is parsed, deduplicated, batched and decided. */
 export interface CommandEntry<Handled extends { readonly type: string }, State, Reason extends string> {
   readonly type: Handled['type'];
   /**
-   * The first format of messages (`messages.ts`) whose readers know the command. A new command takes the newest released format plus one:
-   * it is refused as `upgrade-in-progress` until every node reads that, while all others go on.
+   * The oldest message format (see `messages.ts`) that supports this command. For a new command, use the latest released format plus one.
+   * During a rolling upgrade, the command fails with `upgrade-in-progress` until every node supports its format. Other commands keep
+   * working.
    */
   readonly format: number;
-  /** For a command that has grown: the format of one that says what readers of `format` would not see. */
+  /**
+   * Returns the format that this particular command requires if it uses fields that were added after `format`, which older nodes would
+   * ignore.
+   */
   newerFormat?(command: Handled): number | undefined;
-  /** The command as another node sent it, made again of checked parts; undefined when a part is missing or malformed. */
+  /**
+   * Validates a command received from another node, and rebuilds it from the valid fields. Returns undefined if a field is missing or
+   * malformed.
+   */
   parse(body: Readonly<Record<string, unknown>>): Handled | undefined;
   /**
-   * What the user wants, to recognise a command that is sent again. Its hash is stored, so it never changes. Without secrets (a password hash),
-   * what the sender makes up for each try (a new id), and what was looked up on the way.
+   * The fields that express the user's intent, used to distinguish a retry from a reused command id. Their hash is stored in the log, so
+   * never change this list for an existing command.
+   * Leave out secrets (such as a password hash), values that the sender generates for each attempt (such as a new id), and facts that the
+   * gateway looked up.
    */
   fingerprintFields(command: Handled): readonly unknown[];
   /**
-   * What it is about; undefined for all of the user. Commands about different things never change what is decided on each other, in any
-   * order: so they can be decided on the same state.
+   * Identifies the entity that the command affects, or returns undefined if it may affect any of the user's state.
+   * Commands with different keys must not influence each other's decisions in either order, so that a batch can decide them on the same
+   * state.
    */
   conflictKey(command: Handled): string | undefined;
-  /** Pure. Facts about other users were looked up by the gateway, and travel inside the command. */
+  /** Must be pure. The gateway looks up any facts about other users and includes them in the command. */
   decide(command: Handled, state: State): Decision<Reason>;
-  /** What its answer names. `recorded`: for a command that comes again, the events of the first time. */
-  made?(command: Handled, recorded: readonly DomainEvent[]): Made;
-  /** For a command that only one user can have: sent to another one, it is malformed. `namespace`: that of the log. */
+  /** Returns the extra fields of the reply. For a retried command, `recorded` contains the events of the original execution. */
+  replyFields?(command: Handled, recorded: readonly DomainEvent[]): ReplyFields;
+  /** Returns the only user for whom this command is valid, given the log's namespace. Sent to any other user, the command is malformed. */
   ownerOf?(command: Handled, namespace: string): UserId;
 }
 
-/** What an event changes in the state. An event that no decision depends on has no entry. */
+/** Handlers that apply events to the state, by event type. An event that no decision depends on needs no handler. */
 export type Changes<State> = {
   readonly [Type in UserEvent['type']]?: (state: State, event: Extract<UserEvent, { readonly type: Type }>) => void;
 };
 
-const nothingToRecord = { accepted: true, events: [] } as const;
+const noChange = { accepted: true, events: [] } as const;
 
 export function accept(...events: UserEvent[]): Decision<never> {
-  return events.length === 0 ? nothingToRecord : { accepted: true, events };
+  return events.length === 0 ? noChange : { accepted: true, events };
 }
 
 export function reject<Reason extends string>(rejection: Reason): Decision<Reason> {
   return { accepted: false, rejection };
 }
 
-/** Says whether two commands want the same: 66 bits of SHA-256 as 11 characters of base64url. */
+/** Hashes the intent of a command. The result is the first 66 bits of a SHA-256 hash, as 11 base64url characters. */
 export function fingerprintOf(command: Command, decider: Decider): string {
   const fingerprintFields = [command.type, ...entryOf(command, decider).fingerprintFields(command)];
   return hash('sha256', JSON.stringify(fingerprintFields), 'base64url').slice(0, 11);
 }
 
-// Parts of commands as they come from another node, or from a user.
+// Helpers for validating command fields that come from another node or from a user.
 
-/** NUL and halves of surrogate pairs have no place in UTF-8 text or in PostgreSQL: once in an event, they would stop every projection. */
+/** PostgreSQL cannot store NUL, and UTF-8 cannot encode lone surrogates. An event that contained either would stop every projection. */
 const unstorable = /[\0\p{Surrogate}]/u;
 
-/** Can a text that a user wrote be stored? Ask before sending a command: actors refuse such texts as malformed. */
+/** Returns whether user input can be stored. Check this before sending a command, because actors treat unstorable text as malformed. */
 export function isStorable(text: string): boolean {
   return !unstorable.test(text);
 }

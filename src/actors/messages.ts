@@ -1,6 +1,6 @@
 import type { CommandId, UserId } from '../events/ids.ts';
 import type { Position } from '../events/position.ts';
-import type { Command, CommandFormats, Decider, Made, Rejection } from './decider.ts';
+import type { Command, CommandFormats, Decider, ReplyFields, Rejection } from './decider.ts';
 import type { NonEmpty } from '../events/event-log.ts';
 import { parseCommandId, parseUserId } from '../events/ids.ts';
 import { limits } from '../config/limits.ts';
@@ -25,7 +25,7 @@ export type Answer =
    * `repeated`: nothing was appended for it, since it had been carried out before or what it wants is so already. `position`: of its outcome; for
    * what changed nothing, the end of the user's stream.
    */
-  | ({ readonly outcome: 'accepted'; readonly position: Position; readonly repeated: boolean } & Made)
+  | ({ readonly outcome: 'accepted'; readonly position: Position; readonly repeated: boolean } & ReplyFields)
   | { readonly outcome: 'rejected'; readonly rejection: Rejection }
   /** Certainly not carried out; try again after `retryAfterMs`. */
   | { readonly outcome: 'overloaded'; readonly retryAfterMs: number }

@@ -1,12 +1,12 @@
 import type { RecordedCommit } from './event-log.ts';
 
-/** Commits of one batch that a read or a subscription hands out: bounds memory, and is enough to share the cost of a transaction. */
+/** The maximum batch size of reads and subscriptions. It bounds memory use, and is large enough to amortize the cost of a transaction. */
 export const commitsPerBatchMax = 2_048;
 
-/** Encoded bytes of one batch, unless a single commit is larger: some 2,048 commits of the usual size. */
+/** The maximum encoded size of a batch, unless a single commit is larger. It fits about 2,048 typical commits. */
 export const bytesPerBatchMax = 4 * 1024 * 1024;
 
-/** Commits that a subscriber gets in one turn of the event loop while it catches up: some 1 ms, since others wait. */
+/** How many commits a subscriber reads per event loop iteration while catching up. This takes about 1 ms, so other work is not starved. */
 export const commitsPerReadMax = 256;
 
 /** A commit, and the size of its encoding. */
@@ -15,7 +15,9 @@ export interface SizedCommit {
   readonly bytes: number;
 }
 
-/** The next batch: whole commits, at least one, bounded in number and bytes. A single commit may be larger. */
+/**
+ * Takes a batch of whole commits within the count and size limits. The first commit is always included, even if it exceeds the size limit.
+ */
 export function takeBatch(commits: Iterable<SizedCommit>): RecordedCommit[] {
   const batch: RecordedCommit[] = [];
   let batchBytes = 0;
@@ -28,7 +30,7 @@ export function takeBatch(commits: Iterable<SizedCommit>): RecordedCommit[] {
   return batch;
 }
 
-/** The elements from an index on, without a copy. */
+/** Iterates over an array from an index, without copying it. */
 export function* elementsFrom<T>(array: readonly T[], from: number): Generator<T> {
   for (let at = from; at < array.length; at += 1) yield array[at] as T;
 }

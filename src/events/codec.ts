@@ -4,15 +4,15 @@ import { LogCorrupt } from './event-log.ts';
 import type { NewCommit, NonEmpty, RecordedCommit, StreamHead } from './event-log.ts';
 import type { CommandId, StreamName } from './ids.ts';
 
-// THE STORAGE FORMAT. A commit is JSON in UTF-8, without spaces:
+// The storage format. A commit is encoded as compact UTF-8 JSON:
 //   [1, stream, firstVersion, predecessor | null, time, [commandId, fingerprint] | null, [event, …]]
-// and an event is [type, version, field, …]. The first number is the version of this envelope.
-// The number of the commit is not inside, because the log gives it.
+// Each event is [type, version, field, …]. The leading 1 is the envelope version.
+// The commit number is not included, because the log assigns it.
 export const envelopeVersion = 1;
 
 export type UnnumberedCommit = Omit<RecordedCommit, 'commit'>;
 
-/** The new commit as readers will get it. It has only the fields of the format, even if the caller's objects have more. */
+/** Returns a new commit exactly as readers will see it. Properties that are not part of the storage format are dropped. */
 export function recordedCommitOf(
   commit: number,
   stream: StreamName,
@@ -22,19 +22,19 @@ export function recordedCommitOf(
 ): RecordedCommit {
   const firstVersion = after === undefined ? 0 : after.version + 1;
   const predecessor = after === undefined ? null : after.position.commit;
-  const own = events.map((event) => normalised(event, types)) as unknown as NonEmpty<DomainEvent>;
+  const normalized = events.map((event) => normalize(event, types)) as unknown as NonEmpty<DomainEvent>;
   // Two literals instead of a spread, which would cost as much as encoding.
-  if (metadata === undefined) return { commit, stream, firstVersion, predecessor, time, events: own };
+  if (metadata === undefined) return { commit, stream, firstVersion, predecessor, time, events: normalized };
   const { commandId, fingerprint } = metadata;
-  return { commit, stream, firstVersion, predecessor, time, metadata: { commandId, fingerprint }, events: own };
+  return { commit, stream, firstVersion, predecessor, time, metadata: { commandId, fingerprint }, events: normalized };
 }
 
-function normalised(event: DomainEvent, types: EventTypes): DomainEvent {
+function normalize(event: DomainEvent, types: EventTypes): DomainEvent {
   const definition = definitionOf(event.type, types);
   return definition.fromFields(definition.toFields(event));
 }
 
-/** `reserve`: bytes to leave free before the JSON, for an adapter to fill. */
+/** Leaves `reserve` bytes before the JSON, for the adapter to fill. */
 export function encodeCommit(commit: UnnumberedCommit, types: EventTypes, reserve = 0): Buffer {
   const json = JSON.stringify(envelopeOf(commit, types));
   const bytes = Buffer.allocUnsafe(reserve + Buffer.byteLength(json));
@@ -42,13 +42,13 @@ export function encodeCommit(commit: UnnumberedCommit, types: EventTypes, reserv
   return bytes;
 }
 
-/** The same before it is written as JSON. */
+/** Returns the array that `encodeCommit` serializes. */
 export function envelopeOf({ stream, firstVersion, predecessor, time, metadata, events }: UnnumberedCommit, types: EventTypes): unknown[] {
   const command = metadata ? [metadata.commandId, metadata.fingerprint] : null;
   return [envelopeVersion, stream, firstVersion, predecessor, time, command, events.map((event) => encodeEvent(event, types))];
 }
 
-/** One event as it stands in a commit: its type, the version of its shape, its fields. */
+/** Encodes an event as its type, its schema version and its fields. */
 export function encodeEvent(event: DomainEvent, types: EventTypes): unknown[] {
   const definition = definitionOf(event.type, types);
   const row: unknown[] = [event.type, definition.oldest?.(event).version ?? definition.version];
@@ -56,42 +56,41 @@ export function encodeEvent(event: DomainEvent, types: EventTypes): unknown[] {
   return row;
 }
 
-/** Reads what `encodeCommit` wrote, also in an older version. @throws {LogCorrupt} for anything else; the message holds no content. */
+/** Decodes a commit, upcasting older events. @throws {LogCorrupt} if it is invalid. The message never includes the commit's content. */
 export function decodeCommit(bytes: Uint8Array, commit: number, types: EventTypes): RecordedCommit {
   let envelope: unknown;
   try {
     envelope = JSON.parse((Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)).toString());
   } catch {
-    // The parser's own message quotes the text, which may be personal.
+    // The parser's error message quotes the input, which may contain personal data.
     throw new LogCorrupt(`commit ${commit}: is not JSON`);
   }
   return decodeEnvelope(envelope, commit, types);
 }
 
-/** The same for JSON that is parsed already. @throws {LogCorrupt} */
+/** Like `decodeCommit`, for JSON that has already been parsed. @throws {LogCorrupt} */
 export function decodeEnvelope(envelope: unknown, commit: number, types: EventTypes): RecordedCommit {
-  // Every subscriber decodes the whole log. So fields are read by index: to destructure the array costs as much as parsing it.
-  const refuse = (what: string): never => {
-    throw new LogCorrupt(`commit ${commit}: ${what}`);
+  // This is a hot path, because every subscriber decodes the whole log. Fields are read by index: destructuring costs as much as parsing.
+  const fail = (problem: string): never => {
+    throw new LogCorrupt(`commit ${commit}: ${problem}`);
   };
-  if (!isArray(envelope)) return refuse('is not an array');
+  if (!isArray(envelope)) return fail('is not an array');
   if (envelope[0] !== envelopeVersion)
-    return refuse(`has envelope version ${Number(envelope[0])}, which this version of Starling cannot read`);
-  if (envelope.length !== 7) return refuse('has an envelope of the wrong length');
+    return fail(`has envelope version ${Number(envelope[0])}, which this version of Starling cannot read`);
+  if (envelope.length !== 7) return fail('has an envelope of the wrong length');
   const stream = envelope[1];
   const firstVersion = envelope[2];
   const predecessor = envelope[3];
   const time = envelope[4];
   const command = envelope[5];
   const rows = envelope[6];
-  if (typeof stream !== 'string' || stream === '') return refuse('has no stream name');
-  if (!isCount(firstVersion)) return refuse('has no first version');
-  if (predecessor !== null && !(isCount(predecessor) && predecessor < commit))
-    return refuse('has a predecessor that does not stand before it');
-  if ((predecessor === null) !== (firstVersion === 0)) return refuse('has a first version that does not fit its predecessor');
-  if (!Number.isSafeInteger(time)) return refuse('has no time');
-  if (command !== null && !isCommand(command)) return refuse('has metadata of an unknown shape');
-  if (!isArray(rows) || rows.length === 0 || rows.length > limits.eventsPerCommitMax) return refuse('has no events');
+  if (typeof stream !== 'string' || stream === '') return fail('has no stream name');
+  if (!isCount(firstVersion)) return fail('has no first version');
+  if (predecessor !== null && !(isCount(predecessor) && predecessor < commit)) return fail('has a predecessor that does not precede it');
+  if ((predecessor === null) !== (firstVersion === 0)) return fail('has a first version that is inconsistent with its predecessor');
+  if (!Number.isSafeInteger(time)) return fail('has no time');
+  if (command !== null && !isCommand(command)) return fail('has metadata of an unknown shape');
+  if (!isArray(rows) || rows.length === 0 || rows.length > limits.eventsPerCommitMax) return fail('has no events');
   const decoded: DomainEvent[] = [];
   for (const row of rows) decoded.push(decodeEvent(row, types, commit, decoded.length));
   const events = decoded as unknown as NonEmpty<DomainEvent>;
@@ -101,23 +100,23 @@ export function decodeEnvelope(envelope: unknown, commit: number, types: EventTy
 }
 
 function decodeEvent(row: unknown, types: EventTypes, commit: number, index: number): DomainEvent {
-  const refuse = (what: string): never => {
-    throw new LogCorrupt(`commit ${commit}: event ${index} ${what}`);
+  const fail = (problem: string): never => {
+    throw new LogCorrupt(`commit ${commit}: event ${index} ${problem}`);
   };
-  if (!isArray(row)) return refuse('is not an array');
+  if (!isArray(row)) return fail('is not an array');
   const type = row[0];
   const writtenVersion = row[1];
-  if (typeof type !== 'string' || !Object.hasOwn(types, type)) return refuse('has a type that this version of Starling does not know');
+  if (typeof type !== 'string' || !Object.hasOwn(types, type)) return fail('has a type that this version of Starling does not know');
   const definition = definitionOf(type as EventType, types);
   if (!isCount(writtenVersion) || writtenVersion > definition.version)
-    return refuse(`(${type}) has a schema version that this version of Starling does not know`);
+    return fail(`(${type}) has a schema version that this version of Starling does not know`);
   let fields: readonly unknown[] = row.slice(2);
   for (let version = writtenVersion; version < definition.version; version += 1) {
     const upcast = definition.upcasters?.[version];
-    if (upcast === undefined) return refuse(`(${type}) has schema version ${version}, for which there is no upcaster`);
+    if (upcast === undefined) return fail(`(${type}) has schema version ${version}, for which there is no upcaster`);
     fields = upcast(fields);
   }
-  return definition.fits(fields) ? definition.fromFields(fields) : refuse(`(${type}) has fields of the wrong shape`);
+  return definition.fits(fields) ? definition.fromFields(fields) : fail(`(${type}) has fields of the wrong shape`);
 }
 
 function definitionOf(type: EventType, types: EventTypes): Omit<EventDefinition<DomainEvent, readonly unknown[]>, 'personal'> {
@@ -137,13 +136,13 @@ function isCommand(value: unknown): value is [string, string] {
   return Array.isArray(value) && value.length === 2 && typeof value[0] === 'string' && typeof value[1] === 'string';
 }
 
-/** Since which generation nodes can read this event. */
+/** Returns the event generation that a node must support to read this event. */
 export function generationOf(event: DomainEvent, types: EventTypes): number {
   const definition: Pick<EventDefinition<DomainEvent, readonly unknown[]>, 'oldest' | 'generation'> = types[event.type];
   return definition.oldest?.(event).generation ?? definition.generation;
 }
 
-/** The newest generation that a node with these events can read. */
+/** Returns the newest event generation that a node with these event types can read. */
 export function newestGeneration(types: EventTypes): number {
   return Math.max(...Object.values(types).map(({ generation }) => generation));
 }

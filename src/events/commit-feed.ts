@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { assertOfLog, LogCorrupt, LogEndLost } from './event-log.ts';
+import { assertSameLog, LogCorrupt, LogEndLost } from './event-log.ts';
 import type { RecordedCommit } from './event-log.ts';
 import type { LogId } from './ids.ts';
 import type { Position } from './position.ts';
@@ -8,11 +8,11 @@ import type { SizedCommit } from './batches.ts';
 import { createNewestCommits } from './newest-commits.ts';
 
 export interface CommitFeed {
-  /** Number of the last commit that subscribers may see; 0 while the log is empty. */
+  /** The number of the last commit that is visible to subscribers, or 0 if the log is empty. */
   readonly last: number;
-  /** Shows subscribers the commits that follow `last`, without a gap. */
+  /** Makes commits visible to subscribers. They must follow `last` without a gap. */
   publish(entries: readonly SizedCommit[]): void;
-  /** The port's `subscribe`. */
+  /** Implements `EventLog.subscribe`. */
   subscribe(after: Position | 'start', signal: AbortSignal): AsyncIterable<readonly RecordedCommit[]>;
   /** Ends every subscription. */
   close(): void;
@@ -21,19 +21,20 @@ export interface CommitFeed {
 export interface CommitFeedOptions {
   readonly logId: LogId;
   readonly last: number;
-  /** Reads commits for a subscriber that is behind: from number `from` on, at least one, none after `to`. */
+  /** Reads commits for a subscriber that is catching up. Returns at least one commit, starting at `from` and ending no later than `to`. */
   readonly readCommits: (from: number, to: number) => readonly RecordedCommit[];
-  /** For a log that another process writes: the number of its last commit now, and the pause before asking again. */
+  /** Polls a log that another process writes. `last` returns its latest commit number, and `wait` pauses between polls. */
   readonly poll?: { last(): number; wait(signal: AbortSignal): Promise<void> };
 }
 
 /**
- * Serves all subscriptions of a log. Each is only a number: the next commit that it wants.
- * The newest commits come from memory, already decoded, and older ones from the log. So a slow subscriber costs no memory, and a fast one no decoding.
+ * Serves all subscriptions to a log. The only state of a subscription is the number of its next commit.
+ * Recent commits come from a cache of decoded commits, and older ones from storage. A slow subscriber therefore needs no buffer, and a fast
+ * one needs no decoding.
  */
 export function createCommitFeed({ logId, readCommits, poll, ...options }: CommitFeedOptions): CommitFeed {
   const newest = createNewestCommits();
-  /** One function for each subscription that waits for the next commit. */
+  /** Wake-up callbacks of the subscriptions that are waiting for the next commit. */
   const waiting = new Set<() => void>();
   const closing = new AbortController();
   let last = options.last;
@@ -68,7 +69,7 @@ export function createCommitFeed({ logId, readCommits, poll, ...options }: Commi
       if (batch[0]?.commit !== next) throw new LogCorrupt(`commit ${next} is missing from the log`);
       next += batch.length;
       yield batch;
-      // Reading and decoding never wait, so a subscriber that catches up would keep the event loop for itself.
+      // Reading and decoding are synchronous, so a subscriber that is catching up would otherwise block the event loop.
       if (recent === undefined) await nextTurn();
     }
   }
@@ -91,7 +92,7 @@ export function createCommitFeed({ logId, readCommits, poll, ...options }: Commi
 }
 
 function commitAfter(position: Position, logId: LogId, last: number): number {
-  assertOfLog(logId, position);
+  assertSameLog(logId, position);
   if (position.commit <= last) return position.commit + 1;
   throw new LogEndLost(position.commit, last);
 }

@@ -5,8 +5,9 @@ import { runsStream } from './ids.ts';
 type Ends = Pick<EventLog, 'head' | 'tail'>;
 
 /**
- * The end of the log, with everything that was acknowledged before this call. For readers that conclude from it that there is no more.
- * `tail` alone may come from a server that is cut off and does not know it yet. `head` makes sure that the server leads.
+ * Returns the end of the log, including every append that was acknowledged before this call. Use it before concluding that there are no
+ * more commits.
+ * `tail` alone may be served by a former leader that has not noticed that it is partitioned. Calling `head` first confirms the leadership.
  * @throws {LogUnavailable}
  */
 export async function confirmedEnd(log: Ends): ReturnType<EventLog['tail']> {
@@ -17,7 +18,10 @@ export async function confirmedEnd(log: Ends): ReturnType<EventLog['tail']> {
   return log.tail();
 }
 
-/** Number of the last commit. Confirmed only where the log seems to end before commit `seen`, which somebody has read. @throws {LogUnavailable} */
+/**
+ * Returns the last commit number. Confirms it only if the log appears to end before `seen`, a commit that was read earlier. @throws
+ * {LogUnavailable}
+ */
 export async function lastCommitFrom(log: Ends, seen: number): Promise<number> {
   const end = (await log.tail())?.position.commit ?? 0;
   return seen <= end ? end : ((await confirmedEnd(log))?.position.commit ?? 0);

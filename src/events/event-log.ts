@@ -2,120 +2,128 @@ import type { DomainEvent } from './event-types.ts';
 import type { CommandId, LogId, StreamName } from './ids.ts';
 import type { Position } from './position.ts';
 
-// WHAT THE LOG PROMISES. The log is the truth: read models and the memory of actors are made of it, and can be made again.
+// The event log is the source of truth. Read models and actor state are derived from it, and can be rebuilt from it at any time.
 //
-//   event     something that happened; never changed, never deleted
-//   commit    the events of one command, appended together: all of them or none
+//   event     an immutable record of something that happened; it is never deleted
+//   commit    the events of one command, appended atomically
 //   stream    the commits of one user; its events have the versions 0, 1, 2 and so on
-//   position  a place in the one order of all events, over all streams
+//   head      the last event of a stream
+//   position  the place of an event in the total order across all streams
 //
-// A writer says where it believes that the stream ends. If another writer was faster, the append is refused. So two writers of one stream do no harm.
+// Appends use optimistic concurrency control. The writer passes the head that it expects, and the append fails if another writer has
+// appended since. Two concurrent writers therefore cannot corrupt a stream.
 //
-// The port has four adapters: `lmdb/` on one machine, `jetstream/` and `eventstoredb/` on servers, and `memory-log.ts` for tests.
-// One suite of tests holds for all of them: test/contracts/event-log-contract.ts.
+// This interface has four adapters: `lmdb/` is embedded in the process, `jetstream/` and `eventstoredb/` use external servers, and
+// `memory-log.ts` is for tests. All four must pass test/contracts/event-log-contract.ts.
 
 /** An append-only log of events. */
 export interface EventLog {
-  /** Made with the log, and part of every position in it. */
+  /** Generated when the log is created. Every position contains it, so positions from different logs cannot be confused. */
   readonly id: LogId;
-  /** A random UUID, made with the log. The id of a user derives from it and the handle. */
+  /** A random UUID, generated when the log is created. A user's id is derived from this namespace and the user's handle. */
   readonly namespace: string;
-  /** Commits are numbered 1, 2, 3 and so on without gaps, so that a difference of two numbers is a count. */
+  /** True if commits are numbered 1, 2, 3 and so on without gaps, so that subtracting two commit numbers gives a count. */
   readonly dense: boolean;
 
   /**
-   * Appends a commit to a stream, and returns the new end of the stream.
-   * When it resolves, the commit is as durable as the engine promises. No subscriber sees it earlier.
-   * @throws {WrongExpectedVersion} when another writer was faster: nothing was appended.
-   * @throws {AppendOutcomeUnknown} when it may or may not have been appended: read the stream again before you decide anything.
-   * @throws {LogUnavailable} when certainly nothing was appended, as with a full disk or a closed log.
+   * Appends a commit to a stream and returns the stream's new head.
+   * The promise resolves once the commit is as durable as the adapter guarantees. No subscriber sees the commit before it is durable.
+   * @throws {WrongExpectedVersion} if another writer appended first. Nothing was appended.
+   * @throws {AppendOutcomeUnknown} if the commit may or may not have been appended. Read the stream again before making another decision.
+   * @throws {LogUnavailable} if the commit was definitely not appended, for example because the disk is full or the log is closed.
    */
   append(stream: StreamName, expected: ExpectedVersion, commit: NewCommit): Promise<StreamHead>;
 
   /**
-   * Appends several commits to one stream: all or none, under the same promises as `append`. Returns the end of the stream after each.
-   * Only engines that can do it with one sync have it.
+   * Atomically appends several commits to one stream, with the same guarantees as `append`. Returns the head after each commit.
+   * An adapter implements this only if it can write all the commits with a single disk sync.
    */
   appendAll?(stream: StreamName, expected: ExpectedVersion, commits: NonEmpty<NewCommit>): Promise<NonEmpty<StreamHead>>;
 
   /**
-   * Reads a stream in batches, from the commit that holds `fromVersion` to the end. A stream that does not exist is empty.
-   * @throws {LogCorrupt} when a commit is damaged or missing.
+   * Reads a stream in batches, from the commit that contains `fromVersion` to the head. A stream that does not exist is empty.
+   * @throws {LogCorrupt} if a commit is damaged or missing.
    */
   read(stream: StreamName, fromVersion?: number): AsyncIterable<readonly RecordedCommit[]>;
 
-  /** The commit at this position, or undefined when there is none. One look-up. @throws {PositionOfAnotherLog} */
+  /** Returns the commit at a position with a single lookup, or undefined if there is none. @throws {PositionOfAnotherLog} */
   commitAt(position: Position): Promise<RecordedCommit | undefined>;
 
   /**
-   * Where the stream ends, at a moment after this call began (linearizable).
-   * `mayBeBehind`: an older end is good enough, and may come sooner. An append that expects it is then refused.
+   * Returns the head of a stream. The read is linearizable: it reflects every append that completed before this call began.
+   * With `allowStale`, the adapter may return an older head if that is faster. An append that expects a stale head fails safely.
    */
-  head(stream: StreamName, options?: { readonly mayBeBehind: boolean }): Promise<ExpectedVersion>;
+  head(stream: StreamName, options?: { readonly allowStale: boolean }): Promise<ExpectedVersion>;
 
   /**
-   * Where the whole log ends: position and time of its last event, or undefined when it is empty.
-   * A last commit that cannot be decoded counts too, where others may write to the server: so a reader that stopped there knows how far it is behind.
+   * Returns the position and time of the last event in the whole log, or undefined if the log is empty.
+   * On a server that other programs can write to, the last commit counts even if it cannot be decoded. A subscriber that stopped at that
+   * commit can then still measure its lag.
    */
   tail(): Promise<{ readonly position: Position; readonly time: number } | undefined>;
 
   /**
-   * Every commit after this position, in order and in batches, then new ones as they come, until the signal aborts.
-   * Nothing is skipped. Errors come out of the iteration, not out of this call.
+   * Yields every commit after the given position, in order and in batches, and then yields new commits until the signal aborts.
+   * No commit is ever skipped. Errors are thrown by the iteration, not by this call.
    * @throws {PositionOfAnotherLog}
-   * @throws {LogCorrupt} at a commit that cannot be decoded, or is another one than was read before. @throws {LogEndLost}
+   * @throws {LogCorrupt} if a commit cannot be decoded, or differs from the commit that was read at that position earlier.
+   * @throws {LogEndLost} if the log ends before the position.
    */
   subscribe(after: Position | 'start', signal: AbortSignal): AsyncIterable<readonly RecordedCommit[]>;
 
-  /** Why appends are refused at the moment, for operators, as with a full disk. Undefined while they are taken. Only engines that can tell have it. */
-  refusal?(): Promise<string | undefined>;
+  /** Explains to operators why the log currently rejects appends, such as a full disk. Returns undefined while the log is writable. */
+  readOnlyReason?(): Promise<string | undefined>;
 
-  /** Who keeps the log. Only engines that copy it have this. @throws {LogUnavailable} while nobody can tell. */
-  copies?(): Promise<LogCopies>;
+  /**
+   * Returns the status of the replicas. Only replicated logs implement this. @throws {LogUnavailable} if the status cannot be determined.
+   */
+  replicas?(): Promise<LogReplicas>;
 
-  /** Lets running appends finish, and refuses new ones with LogUnavailable. */
+  /** Waits for in-flight appends to finish. New appends fail with `LogUnavailable`. */
   close(): Promise<void>;
 }
 
-export interface LogCopies {
+export interface LogReplicas {
   readonly all: number;
-  /** Names of the servers that have a copy and do not answer. A log without a majority of its copies takes nothing. */
+  /** Names of the replica servers that are not responding. The log accepts appends only while a majority of its replicas is available. */
   readonly silent: readonly string[];
 }
 
-/** What one append writes. */
+/** A commit that has not been appended yet. */
 export interface NewCommit {
   readonly events: NonEmpty<DomainEvent>;
-  /** Milliseconds since the epoch, by the clock of the writer. It may fall within a stream, when a clock is corrected: order comes from versions and positions. */
+  /**
+   * Milliseconds since the epoch, on the writer's clock. Clock corrections can make it decrease, so order by version or position instead.
+   */
   readonly time: number;
-  /** Absent when no command caused the events. */
+  /** Absent if the events were not caused by a command. */
   readonly metadata?: CommandMetadata;
 }
 
-/** What an actor must know to recognise a command that comes again. */
+/** Lets an actor recognize a retried command, which makes commands idempotent. */
 export interface CommandMetadata {
   readonly commandId: CommandId;
-  /** A hash of what the command wanted, without secrets. The same id with another fingerprint is a misuse. */
+  /** A hash of the command's input, excluding secrets. Reusing a command id with a different fingerprint is an error. */
   readonly fingerprint: string;
 }
 
-/** One append as it stands in the log. Event number `i` of it has the version `firstVersion + i`. */
+/** A commit as it is stored in the log. The event at index `i` has the version `firstVersion + i`. */
 export interface RecordedCommit extends NewCommit {
-  /** Its number in the log. */
+  /** The commit's sequence number in the whole log. */
   readonly commit: number;
   readonly stream: StreamName;
   readonly firstVersion: number;
-  /** Number of the previous commit of the stream; null for the first. A reader that finds another one stops, since some are missing. */
+  /** The number of the stream's previous commit, or null for its first commit. Readers use it to detect missing commits. */
   readonly predecessor: number | null;
 }
 
-/** Where a stream ends: version and position of its last event. */
+/** The version and position of a stream's last event. */
 export interface StreamHead {
   readonly version: number;
   readonly position: Position;
 }
 
-/** What a writer believes: there is no such stream yet, or it ends where the last append or read said. */
+/** The precondition of an append: the stream does not exist yet, or still has the head that the writer last saw. */
 export type ExpectedVersion = 'no-stream' | StreamHead;
 
 export type NonEmpty<T> = readonly [T, ...T[]];
@@ -145,10 +153,10 @@ export class LogCorrupt extends Error {
   override readonly name = 'LogCorrupt';
 }
 
-/** The log ends before a commit that somebody has read. Where its servers came back with older disks, they may get the newer ones again. */
+/** The log ends before a commit that was read earlier. This can be temporary: its servers may have restarted with outdated disks. */
 export class LogEndLost extends LogCorrupt {
   constructor(commit: number, end: number) {
-    super(`the position, in commit ${commit}, lies past the end of the log, which is commit ${end}: the log has lost some`);
+    super(`the event log has lost commits: commit ${commit} is past the end of the log, which is commit ${end}`);
   }
 }
 
@@ -158,6 +166,6 @@ export class PositionOfAnotherLog extends Error {
 }
 
 /** @throws {PositionOfAnotherLog} */
-export function assertOfLog(logId: LogId, position: Position): void {
+export function assertSameLog(logId: LogId, position: Position): void {
   if (position.logId !== logId) throw new PositionOfAnotherLog('the position belongs to another event log');
 }

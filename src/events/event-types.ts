@@ -1,49 +1,51 @@
 import type { RunId } from './ids.ts';
 import type { RegisteredAs } from '../platform/registered.ts';
 
-/** Stands in a user's stream: it happened to the owner of the stream. */
+/** An event in a user's stream. Its subject is the user who owns the stream. */
 export type UserEvent = RegisteredAs<'event', never> | CommandNoted;
-/** Stands in the stream `runs`. */
+/** An event in the `runs` stream. */
 export type RunEvent = RunStarted | RunEnded;
 export type DomainEvent = UserEvent | RunEvent;
 export type EventType = DomainEvent['type'];
 
-/** Every event that a log can hold: those of the application, and `engineEvents`. */
+/** The definitions of all events that a log can contain: the application's events plus `engineEvents`. */
 export type EventTypes = { readonly [Type in EventType]: EventDefinition<Extract<DomainEvent, { type: Type }>, readonly unknown[]> };
 
-/** The events of a table of definitions. */
+/** The union of the event types in a table of definitions. */
 export type EventOf<Table> = Table[keyof Table] extends { fromFields(...fields: never[]): infer Event } ? Event : never;
 
 /**
- * All that the system must know of one type of event. In the log, an event is an array of its fields, in an order that never changes.
- * Events are kept for ever: a changed shape gets the next `version`, and an upcaster from the version before.
+ * Defines how an event type is stored. In the log, an event is an array of its fields in a fixed order.
+ * Events are stored forever. To change an event's shape, increment `version` and add an upcaster from the previous version.
  */
 export interface EventDefinition<Event extends { readonly type: string }, Fields extends readonly unknown[]> {
   readonly version: number;
   /**
-   * Since which generation of Starling a node can read this version: for a new one, the newest generation of all events plus one.
-   * Nodes tell each other the generation that they know, and nobody writes an event that some node could not read.
+   * The event generation that a node must support to read this version. For a new event or version, use the highest existing generation
+   * plus one.
+   * Nodes advertise the generation that they support, and an event is not written until every node can read it.
    */
   readonly generation: number;
-  /** Fields that say something about a person. They will be encrypted with a key per user: without the key, the user is forgotten. */
+  /** The fields that contain personal data. A log copy with `--forget` erases them for deleted accounts and posts. */
   readonly personal: readonly Exclude<keyof Event, 'type'>[];
   /**
-   * An event that an older version can say as well is written as that one, so that nodes which know no newer one go on reading it. The fields
-   * are the same, and `upcasters` take them as they are. Absent: every event needs the newest version.
+   * Returns the oldest version that can represent this particular event. The event is written as that version, so that older nodes can
+   * still read it. The fields must be the same in both versions, so the upcasters pass them through unchanged.
+   * If this is omitted, every event is written as the latest version.
    */
   oldest?(event: Event): { readonly version: number; readonly generation: number };
   toFields(event: Event): Fields;
-  /** A cheap check that `toFields` can have made these fields. Ids and handles were checked when they were made. */
+  /** A cheap check that the fields have the shape that `toFields` produces. Ids and handles were fully validated when they were created. */
   fits(fields: readonly unknown[]): boolean;
   fromFields(fields: Fields): Event;
   /**
-   * By older version: from its fields to those of the next version. Each says when that version was left, and why.
-   * None is ever removed, since the log is never rewritten.
+   * Functions that convert the fields of an older version to the next version, keyed by the older version. Document when and why each
+   * version was superseded. Never remove an upcaster, because the log is never rewritten.
    */
   readonly upcasters?: { readonly [version: number]: (fields: readonly unknown[]) => readonly unknown[] };
 }
 
-/** Gives the definition back: it is there for its types. */
+/** Returns the definition unchanged. It exists only for type checking. */
 export function defineEvent<Event extends { readonly type: string }, Fields extends readonly unknown[]>(
   definition: EventDefinition<Event, Fields>,
 ): EventDefinition<Event, Fields> {
@@ -58,7 +60,7 @@ export function isId(value: unknown): boolean {
   return typeof value === 'string' && value !== '';
 }
 
-/** An event that is about one thing with an id, and says nothing else. */
+/** Defines an event whose only field is an id. */
 export function eventAbout<Event extends { readonly type: string }>(
   type: Event['type'],
   field: Exclude<keyof Event, 'type'> & string,
@@ -79,10 +81,10 @@ export function isOneId(fields: readonly unknown[]): boolean {
 }
 
 export type RunStarted = { readonly type: 'RunStarted'; readonly runId: RunId; readonly label: string };
-/** `endedAt`: milliseconds since the epoch; earlier than the event when a later start closed a silent run. */
+/** `endedAt` is in milliseconds since the epoch. It is earlier than the commit time if an abandoned run was closed by a later start. */
 export type RunEnded = { readonly type: 'RunEnded'; readonly runId: RunId; readonly endedAt: number };
 
-/** What the engine writes by itself. */
+/** The events that the engine itself writes. */
 export const engineEvents = {
   CommandNoted: bareEvent<CommandNoted>('CommandNoted', 1),
 
@@ -105,10 +107,10 @@ export const engineEvents = {
   }),
 };
 
-/** A command that was accepted and changed nothing; kept so that its id is remembered. */
+/** Records a command that was accepted but changed nothing, so that a retry with the same id is still recognized. */
 export type CommandNoted = { readonly type: 'CommandNoted' };
 
-/** An event whose name says all. */
+/** Defines an event without fields. */
 export function bareEvent<Event extends { readonly type: string }>(type: Event['type'], generation: number) {
   return defineEvent<Event, []>({
     version: 1,

@@ -3,7 +3,7 @@ import { createCommitFeed } from './commit-feed.ts';
 import { elementsFrom, takeBatch } from './batches.ts';
 import type { SizedCommit } from './batches.ts';
 import { encodeCommit, recordedCommitOf } from './codec.ts';
-import { LogUnavailable, WrongExpectedVersion, assertOfLog } from './event-log.ts';
+import { LogUnavailable, WrongExpectedVersion, assertSameLog } from './event-log.ts';
 import { assertSize, assertWellFormed, headAfter, headsOf, inChain, isExpected } from './stream-chain.ts';
 import type { EventLog, ExpectedVersion, NewCommit, NonEmpty, StreamHead } from './event-log.ts';
 import { newLogId, newNamespace } from './ids.ts';
@@ -74,7 +74,7 @@ export function createMemoryLog(options: MemoryLogOptions): EventLog {
     },
 
     async commitAt(position) {
-      assertOfLog(id, position);
+      assertSameLog(id, position);
       return all[position.commit - 1]?.recorded;
     },
 

@@ -14,7 +14,7 @@ import type { Operators } from './operators.ts';
 import type { AttemptLimits } from './attempts/attempt-limits.ts';
 import type { Passwords } from './sessions/passwords.ts';
 import type { Sessions, SignedIn } from './sessions/sessions.ts';
-import type { Command, Made, Rejection } from '../actors/decider.ts';
+import type { Command, ReplyFields, Rejection } from '../actors/decider.ts';
 import { apiError } from './errors.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import type { PushCounts } from './live/push-counts.ts';
@@ -90,7 +90,7 @@ export type CommandResult =
       readonly position: Position;
       readonly commandId: CommandId;
       readonly repeated: boolean;
-    } & Made)
+    } & ReplyFields)
   | { readonly accepted: false; readonly rejection: Rejection; readonly commandId: CommandId };
 
 /** Middleware around every client command, which lets the application apply rate limits. */

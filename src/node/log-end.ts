@@ -51,7 +51,7 @@ export class LogEnd {
   }
 
   /** For each try of a command. Mostly nothing has changed, and it answers at once. False also where nobody can tell in time. */
-  mayAppend(): boolean | Promise<boolean> {
+  canAppend(): boolean | Promise<boolean> {
     const { transport, clock } = this.#ports;
     const isSeen = transport.losses() === this.#lossesSeen;
     if (isSeen && this.#problem === undefined) return true;

@@ -22,7 +22,7 @@ interface MeasuredNode extends Pick<Application, 'decider' | 'projections'> {
 /** Fills the metrics of a node, and serves them on a port of their own where one is configured. */
 export async function showMetrics({ host, metricsPort: port }: Config, node: MeasuredNode, stack: ShutdownStack): Promise<void> {
   await declareSeries(node);
-  node.metrics.beforePage(() => lookUp(node));
+  node.metrics.beforeScrape(() => lookUp(node));
   if (port !== undefined) await startMetricsServer({ host, port }, node, stack);
 }
 
@@ -46,7 +46,7 @@ async function lookUp({ metrics, membership, ready, log, logDirectory }: Measure
   metrics.shards.set(own?.shards.length ?? 0);
   metrics.ready.set((await ready()).ready ? 1 : 0);
   // A log that does not answer says nothing new.
-  const [tail, copies] = await Promise.all([log.tail().catch(() => undefined), log.copies?.().catch(() => undefined)]);
+  const [tail, copies] = await Promise.all([log.tail().catch(() => undefined), log.replicas?.().catch(() => undefined)]);
   if (tail !== undefined) metrics.logCommits.set(tail.position.commit);
   if (copies !== undefined) metrics.logCopies.set(copies.all);
   metrics.logCopiesAnswering.set(copies === undefined ? 0 : copies.all - copies.silent.length);

@@ -41,15 +41,16 @@ import type { ShutdownStack } from './shutdown-stack.ts';
 import { startActors } from './start-actors.ts';
 import type { Application } from './application.ts';
 
-// A node is one process of Starling, with its workers where there are cores for them. It has every part of the system, or those that its roles say.
+// A node is one Starling process, plus its worker processes if the machine has enough cores. This file wires its components together, in
+// the order below. A single node runs all of them. In a cluster, a node's roles select which of the last three it runs.
 //
-//   log         what happened
-//   transport   how nodes talk
-//   readSide    what can be read
-//   actors      who decides
-//   gateway     who asks
+//   log        stores the events, and is the source of truth
+//   transport  carries messages between nodes
+//   readSide   the PostgreSQL read models, and the projections that build them
+//   actors     decide commands and append events
+//   gateway    serves clients over HTTP and WebSocket
 
-/** A running node, as jobs of the command line use it. */
+/** A running node, as seen by command-line jobs. */
 export interface Node {
   readonly id: string;
   readonly roles: readonly Role[];
@@ -57,26 +58,26 @@ export interface Node {
   readonly startedAt: number;
   readonly directory: DataDirectory;
   readonly log: EventLog;
-  /** The same log, where it is in the data directory of this node. */
+  /** The same object as `log` if the log is stored in this node's data directory. */
   readonly embeddedLog: LmdbEventLog | undefined;
-  /** Resolves when the log has stopped for good: only a new start of the process helps. */
+  /** Resolves if the log fails permanently. The process must then be restarted. */
   readonly logStopped: Promise<Error>;
-  /** Resolves when one of its worker processes has died. The same helps. */
+  /** Resolves if a worker process dies. The node must then be restarted. */
   readonly workerFailed: Promise<Error> | undefined;
   readonly transport: Transport;
   readonly membership: Membership;
-  /** Undefined for a node that has only actors. */
+  /** Undefined on a node that runs only actors. */
   readonly readSide: ReadSide | undefined;
   readonly actors: ActorHost | undefined;
   readonly commands: CommandClient;
-  /** For long jobs. */
+  /** Slows down background jobs while the site is busy. */
   readonly throttle: Throttle;
-  /** May a load balancer send clients here? */
+  /** The readiness check, which tells a load balancer whether to route clients to this node. */
   readonly ready: () => Promise<Readiness>;
-  /** Address of the gateway, if there is one. */
+  /** The gateway's URL, if this node runs a gateway. */
   readonly url: string | undefined;
   readonly publicUrl: Config['publicUrl'];
-  /** Where pictures are kept. */
+  /** Where uploaded media is stored. */
   readonly media: Config['media'];
   readonly siteKeySource: Config['siteKey'];
   readonly clock: Clock;
@@ -89,17 +90,17 @@ export interface NodeOptions {
   readonly roles: readonly Role[];
   readonly directory: DataDirectory;
   readonly logger: Logger;
-  /** Undefined for a node that needs none. */
+  /** Undefined if the node's roles need no database. */
   readonly database: LaunchedDatabase | undefined;
-  /** Processes that take over the read models, and mostly the gateway. */
+  /** Worker processes, which run the projections and usually the gateway in place of the main process. */
   readonly workers?: Workers | undefined;
-  /** Has what runs already. Each part is pushed when it has started, and they stop in reverse order. */
+  /** The components that are already running. Each is pushed once it has started, and they are stopped in reverse order. */
   readonly stack: ShutdownStack;
-  /** Called when the tables are up to date, before anybody is served. */
+  /** Called after the database has been migrated and before any request is served. */
   readonly beforeServing?: (database: Database, log: EventLog) => Promise<void>;
 }
 
-/** Starts each part after those that it needs. When one fails, stop `stack`. */
+/** Starts the components in dependency order. If this throws, the caller must stop `options.stack`. */
 export async function startNode(application: Application, config: Config, options: NodeOptions): Promise<Node> {
   const { roles, directory, logger, stack, workers } = options;
   const ownRoles = workers ? rolesOfMain(workers.plan) : roles;
@@ -107,7 +108,7 @@ export async function startNode(application: Application, config: Config, option
   const [clock, random, metrics] = [systemClock, systemRandom, createMetrics({ process: true })];
   const [id, startedAt] = [Buffer.from(random.bytes(6)).toString('hex'), clock.now()];
   const loadingGateway = ownRoles.includes('gateway') ? loadGateway(application) : undefined;
-  // When another part fails first, nobody waits for this one.
+  // Avoid an unhandled rejection if another component fails before this promise is awaited.
   loadingGateway?.catch(() => undefined);
 
   const { log, embeddedLog, logStopped, space } = await openLog(config, directory, { eventTypes, clock, random, logger, metrics }, stack);
@@ -117,9 +118,9 @@ export async function startNode(application: Application, config: Config, option
   const meters = startMeters({ transport, space, nodeId: id, clock });
   stack.push('meters', () => meters.stop());
   const activity = startActivityReports({ transport, space, nodeId: id, clock, metrics });
-  stack.push('reports of activity', () => activity.stop());
+  stack.push('activity reports', () => activity.stop());
   const throttle = await watchThrottle({ transport, space, clock });
-  stack.push('throttle of jobs', () => throttle.stop());
+  stack.push('job throttle', () => throttle.stop());
   let actors: ActorHost | undefined;
   const describe = () => actors ?? { activeActors: 0, commandsAnswered: 0 };
   const membership = await joinCluster(
@@ -146,14 +147,14 @@ export async function startNode(application: Application, config: Config, option
     metrics,
   };
 
-  // Before the actors: a database that has more than the log is refused before anything is appended.
+  // Open the database before starting the actors, so that a database that is ahead of the log is rejected before anything is appended.
   const target = await options.database?.target;
   const readSide = target && (await startReadSide(target));
 
   if (roles.includes('actors')) actors = await startActors(config, directory, ports, stack);
-  // An embedded log is opened once, and was compared with the database then.
+  // Only an external log needs to be checked continuously for lost commits. An embedded log was compared with the database at startup.
   const logEnd = readSide && !embeddedLog ? new LogEnd({ ...ports, database: readSide.database }) : undefined;
-  const commands = createCommandClient({ ...ports, ...(logEnd && { mayAppend: () => logEnd.mayAppend() }) });
+  const commands = createCommandClient({ ...ports, ...(logEnd && { canAppend: () => logEnd.canAppend() }) });
   const ready = createReadiness({ ...ports, readSide, logEnd });
 
   const node = { ...ports, id, roles, startedAt, embeddedLog, logStopped, readSide, actors, commands, ready };

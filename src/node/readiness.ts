@@ -33,7 +33,7 @@ export function createReadiness({ log, transport, readSide, logEnd, clock, logge
   /** Undefined while it does not answer. A log that does not know what is on disk has stopped. It refuses everything until the process is started again. */
   async function lookAtLog() {
     try {
-      const [tail, refusal] = await Promise.all([log.tail(), log.refusal?.()]);
+      const [tail, refusal] = await Promise.all([log.tail(), log.readOnlyReason?.()]);
       return { tail: tail?.position, refusal };
     } catch {
       return undefined;

@@ -1,12 +1,15 @@
-/** Time as an argument, so that tests and simulations control it. */
+/** An injectable clock, so that tests and simulations can control time. */
 export interface Clock {
   /** Milliseconds since the Unix epoch. */
   now(): number;
-  /** Milliseconds on a clock that never goes backwards; only differences mean anything. */
+  /** Milliseconds on a clock that never goes backwards. Only differences between readings are meaningful. */
   monotonicMs(): number;
-  /** Resolves after `ms`, or at once when `signal` aborts. It never rejects. */
+  /** Resolves after `ms`, or as soon as `signal` aborts. Never rejects. */
   sleep(ms: number, signal?: AbortSignal): Promise<void>;
-  /** Calls `work` after `ms`, unless the returned function cancels it. Far cheaper than `sleep` with a signal: for time-outs that rarely pass. */
+  /**
+   * Calls `work` after `ms`, and returns a cancel function. Much cheaper than `sleep` with a signal, so use it for timeouts that rarely
+   * fire.
+   */
   after(ms: number, work: () => void): () => void;
 }
 
@@ -30,8 +33,8 @@ export const systemClock: Clock = {
   },
 };
 
-/** Waits until the work has ended, well or badly, but at most `ms`. Returns whether it has ended. */
-export function endsWithin(ms: number, work: Promise<unknown>, clock: Clock): Promise<boolean> {
+/** Waits up to `ms` for a promise to settle, and returns whether it did. */
+export function settlesWithin(ms: number, work: Promise<unknown>, clock: Clock): Promise<boolean> {
   return new Promise((resolve) => {
     const cancel = clock.after(ms, () => resolve(false));
     const end = () => {

@@ -1,7 +1,7 @@
-/** What may stand in a page: text, which is escaped, and markup. Null, undefined and false leave nothing. */
+/** A value that can be interpolated into a template. Text is escaped, and `Html` is not. Null, undefined and false render nothing. */
 export type Content = string | number | Html | readonly Content[] | null | undefined | false;
 
-/** Markup. Only `html` makes it. */
+/** Trusted markup, which only the `html` tag can create. */
 class Html {
   readonly markup: string;
 
@@ -11,7 +11,7 @@ class Html {
 }
 export type { Html };
 
-/** Markup with content in it. Attributes have their quotes in the template. */
+/** A template tag that escapes interpolated values. Attribute values must be quoted in the template. */
 export function html(markup: TemplateStringsArray, ...contents: readonly Content[]): Html {
   return new Html(String.raw({ raw: markup }, ...contents.map(markupOf)));
 }

@@ -1,10 +1,10 @@
-/** Counts the work that is under way, so that closing can wait for it. */
+/** Tracks in-flight operations, so that shutdown can wait for them. */
 export interface InFlight {
   readonly count: number;
-  /** Returns the work itself. */
+  /** Tracks a promise and returns it unchanged. */
   add<W extends Promise<unknown>>(work: W): W;
-  /** Resolves once nothing is under way, also where work failed. It waits for work that begins in the meantime too. */
-  ended(): Promise<void>;
+  /** Resolves once all operations have settled, including any that are added while it waits. */
+  drained(): Promise<void>;
 }
 
 export function createInFlight(): InFlight {
@@ -25,7 +25,7 @@ export function createInFlight(): InFlight {
       work.then(end, end);
       return work;
     },
-    ended: () =>
+    drained: () =>
       new Promise<void>((resolve) => {
         if (inFlight.count === 0) resolve();
         else waiting.push(resolve);

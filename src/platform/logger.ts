@@ -1,6 +1,8 @@
 import { pino } from 'pino';
 
-/** Structured logs, without personal data: no handle, name, text, token or address of a client. Ids and codes are fine. */
+/**
+ * A structured logger. Never log personal data such as handles, names, user text, tokens or client IP addresses. Ids and codes are fine.
+ */
 export interface Logger {
   debug(fields: object, message: string): void;
   info(fields: object, message: string): void;

@@ -5,36 +5,40 @@ import { PerformanceObserver } from 'node:perf_hooks';
 /** Sizes in bytes. */
 export interface MachineMemory {
   readonly total: number;
-  /** The limit of the container. Without one, Node gives undefined, 0 or a huge number, by its version. */
+  /** The container's memory limit. If there is no limit, Node returns undefined, 0 or a huge number, depending on its version. */
   readonly constrained: number | undefined;
-  /** What the objects of one process may take. */
+  /** The heap limit of one process. */
   readonly heap: number;
 }
 
 /**
- * For all `gateways` of a node together: an eighth of the machine, since PostgreSQL and garbage need more. None of them gets over a third of its heap.
+ * The default timeline memory for all of a node's gateways combined. It is an eighth of the machine's memory, which leaves room for
+ * PostgreSQL and uncollected garbage, and at most a third of each gateway's heap limit.
  */
-export function defaultTimelineMemoryMb(gateways = 1, { total, constrained, heap }: MachineMemory = ofThisMachine()): number {
+export function defaultTimelineMemoryMb(gateways = 1, { total, constrained, heap }: MachineMemory = readMachineMemory()): number {
   return Math.floor(Math.min(Math.min(total, constrained || total) / 8, (gateways * heap) / 3) / 1024 ** 2);
 }
 
 /**
- * The part of that default which posts may take. A gateway loads them at each start, some 25,000 a second, and PostgreSQL gives its pages until then.
+ * The part of the default timeline memory that posts may use. This bounds the warm-up time: a gateway loads about 25,000 posts per second
+ * at startup, and serves timelines from PostgreSQL until it has finished.
  */
 export function defaultPostsMemoryMb(cores = availableParallelism()): number {
   return 128 * Math.max(2, cores);
 }
 
-function ofThisMachine(): MachineMemory {
+function readMachineMemory(): MachineMemory {
   return { total: totalmem(), constrained: process.constrainedMemory(), heap: getHeapStatistics().heap_size_limit };
 }
 
 /**
- * Under load Node collects a large heap every few seconds, however much memory is free. Where there is room, this lets it grow fourfold first.
- * Only once the heap is large, since other flags make the kept compiled code useless. `NODE_OPTIONS` cannot carry them.
+ * Under load, Node collects a large heap every few seconds regardless of free memory. If the heap limit allows it, this lets the heap grow
+ * fourfold between collections.
+ * The flags are set only once the heap is large, because changing V8 flags invalidates the compile cache. `NODE_OPTIONS` does not accept
+ * them.
  */
 export function collectLargeHeapRarely(): void {
-  if (ofThisMachine().heap < 2 * 1024 ** 3) return;
+  if (readMachineMemory().heap < 2 * 1024 ** 3) return;
   const observer = new PerformanceObserver(() => {
     if (getHeapStatistics().used_heap_size < 150 * 1024 ** 2) return;
     observer.disconnect();

@@ -1,4 +1,4 @@
-/** Without a promise where it is known: a page asks for hundreds. */
+/** Avoids allocating a promise for a value that is already available. Rendering one page looks up hundreds of values. */
 export type MaybePromise<Value> = Value | Promise<Value>;
 
 export function when<Value, Result>(value: MaybePromise<Value>, use: (value: Value) => MaybePromise<Result>): MaybePromise<Result> {

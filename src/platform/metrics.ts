@@ -1,10 +1,10 @@
 import { readVersion } from './version.ts';
 import { AggregatorRegistry, Counter, Gauge, Histogram, Registry, collectDefaultMetrics } from 'prom-client';
 
-/** Everything that `/metrics` shows. A process has one such object, which its parts share. */
+/** The metrics exposed at `/metrics`. All components of a process share one instance. */
 export type Metrics = ReturnType<typeof createMetrics>;
 
-/** What one process has measured, as JSON. */
+/** The metric values of one process, as JSON. */
 export type MetricValues = readonly { readonly name: string }[];
 
 const latencyBuckets = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
@@ -23,7 +23,7 @@ export function createMetrics(options: { process?: boolean } = {}) {
     gauge('starling_build_info', 'Version and source commit of this process', ['version', 'commit']).set({ ...readVersion() }, 1);
   const updates = new Set<() => Promise<void>>();
   const others: (() => Promise<MetricValues>)[] = [];
-  const lookUp = () => Promise.all([...updates].map((update) => update()));
+  const runUpdates = () => Promise.all([...updates].map((update) => update()));
 
   async function merged(): Promise<Registry> {
     if (others.length === 0) return registry;
@@ -32,84 +32,89 @@ export function createMetrics(options: { process?: boolean } = {}) {
   }
 
   return {
-    commands: counter('starling_commands_total', 'Commands answered by actors, by outcome', ['command', 'outcome']),
-    appendSeconds: histogram('starling_append_seconds', 'Time from an append to its acknowledgement by the log'),
+    commands: counter('starling_commands_total', 'Commands processed by actors, by outcome', ['command', 'outcome']),
+    appendSeconds: histogram('starling_append_seconds', 'Time until the event log acknowledges an append'),
     commitsRead: counter(
       'starling_log_commits_read_total',
-      'Commits read back from the log: by recoveries, and by subscriptions that are behind',
+      'Commits read from the event log to recover actors or to catch up log subscribers',
     ),
-    transportSeconds: histogram('starling_transport_request_seconds', 'Time from sending commands to an actor node to its answer'),
-    actorSeconds: histogram('starling_actor_request_seconds', 'Time in which this node answers the commands of a request'),
-    projectionSeconds: histogram('starling_projection_delay_seconds', 'Time from an event until it can be read', ['projection']),
-    pushSeconds: histogram('starling_push_delay_seconds', 'Time from an event until it is handed to the subscribers'),
-    ready: gauge('starling_ready', '1 when this node is ready, as /readyz says'),
-    shards: gauge('starling_shards', 'Shards of users that this node serves'),
+    transportSeconds: histogram('starling_transport_request_seconds', 'Round-trip time of command requests to actor nodes'),
+    actorSeconds: histogram('starling_actor_request_seconds', 'Time that this node takes to process a request of one or more commands'),
+    projectionSeconds: histogram('starling_projection_delay_seconds', 'Time from an event until it appears in the read model', [
+      'projection',
+    ]),
+    pushSeconds: histogram('starling_push_delay_seconds', 'Time from an event until it is dispatched to subscribers'),
+    ready: gauge('starling_ready', '1 if this node is ready, as reported by /readyz'),
+    shards: gauge('starling_shards', 'User shards owned by this node'),
     logCommits: gauge('starling_log_commits', 'Commits in the event log'),
-    logCopies: gauge('starling_log_copies', 'Copies of the event log that there should be on servers; 0 where it is in the data directory'),
-    logCopiesAnswering: gauge(
-      'starling_log_copies_answering',
-      'Copies of the event log whose servers answer; 0 also while it has no leader',
-    ),
-    logBytes: gauge('starling_log_bytes', 'Bytes of the event log in the data directory'),
+    logCopies: gauge('starling_log_copies', 'Configured replicas of the event log; 0 for an embedded log'),
+    logCopiesAnswering: gauge('starling_log_copies_answering', 'Event log replicas that are responding; 0 while the log has no leader'),
+    logBytes: gauge('starling_log_bytes', 'Size of the event log in the data directory'),
     mailboxDepth: gauge('starling_mailbox_depth', 'Commands waiting in all mailboxes of this node'),
     activeActors: gauge('starling_active_actors', 'Actors in memory on this node'),
     recoveries: counter('starling_actor_recoveries_total', 'Actors rebuilt from their stream'),
     projectedEvents: counter('starling_projected_events_total', 'Events applied to read models', ['projection']),
-    projectionLag: gauge('starling_projection_lag_commits', 'Commits between the log and the read model', ['projection']),
-    replayEvents: gauge('starling_replay_events', 'Events of a replay that runs in this process, read and in all', ['are']),
+    projectionLag: gauge('starling_projection_lag_commits', 'Commits in the event log that the projection has not applied yet', [
+      'projection',
+    ]),
+    replayEvents: gauge('starling_replay_events', 'Progress of a replay in this process: events read, and total events', ['are']),
     subscribers: gauge('starling_subscribers', 'Open subscriptions', ['field']),
-    pushes: counter('starling_pushes_total', 'Entries pushed to subscribers', ['field']),
+    pushes: counter('starling_pushes_total', 'Subscription events sent to subscribers', ['field']),
     slowSubscribers: counter('starling_slow_subscribers_total', 'Subscriptions closed because the client was too slow'),
-    httpSeconds: histogram('starling_http_request_seconds', 'Time to answer an HTTP request', ['route', 'status']),
+    httpSeconds: histogram('starling_http_request_seconds', 'HTTP response time', ['route', 'status']),
     graphqlErrors: counter('starling_graphql_errors_total', 'GraphQL errors by code', ['code']),
-    logInAttempts: counter('starling_log_in_attempts_total', 'Log-ins by outcome', ['outcome']),
-    mails: counter('starling_mails_total', 'Attempts to send a mail by outcome, and mails that expired unsent', ['outcome']),
-    mailsWaiting: gauge('starling_mails_waiting', 'Mails in the queue that all gateways share'),
-    webPushes: counter('starling_web_pushes_total', 'Attempts to send a Web Push notification by outcome, and those that expired unsent', [
+    logInAttempts: counter('starling_log_in_attempts_total', 'Login attempts by outcome', ['outcome']),
+    mails: counter('starling_mails_total', 'Email delivery attempts by outcome, and emails that expired unsent', ['outcome']),
+    mailsWaiting: gauge('starling_mails_waiting', 'Emails in the delivery queue, which all gateways share'),
+    webPushes: counter('starling_web_pushes_total', 'Web Push delivery attempts by outcome, and notifications that expired unsent', [
       'outcome',
     ]),
     dependencyFailing: gauge('starling_dependency_failing', '1 while "starling status" reports DEGRADED because of this external system', [
       'dependency',
     ]),
     dependencyFailures: counter('starling_dependency_failures_total', 'Failed attempts to use an external system', ['dependency']),
-    mediaUploads: counter('starling_media_uploads_total', 'Uploads of pictures by outcome', ['outcome']),
+    mediaUploads: counter('starling_media_uploads_total', 'Image uploads by outcome', ['outcome']),
     mediaSeconds: histogram('starling_media_seconds', 'Time from the last byte of an upload until its files are stored'),
-    mediaWaiting: gauge('starling_media_waiting', 'Pictures that wait for the decoder or are in it'),
-    mediaBytes: counter('starling_media_stored_bytes_total', 'Bytes of pictures that were stored'),
-    mediaSwept: counter('starling_media_swept_total', 'Unused pictures that were deleted'),
-    mediaSpared: gauge('starling_media_spared', 'Pictures of unknown posts that the last sweep did not dare to delete'),
-    malformedMessages: counter('starling_malformed_messages_total', 'Messages from the transport that no node of this version sends'),
-    /** Calls `update` before each page, for values that are looked up instead of counted. The returned function ends that. */
-    beforePage(update: () => Promise<void>): () => void {
+    mediaWaiting: gauge('starling_media_waiting', 'Images that are queued for decoding or being decoded'),
+    mediaBytes: counter('starling_media_stored_bytes_total', 'Bytes of images stored'),
+    mediaSwept: counter('starling_media_swept_total', 'Unused images deleted'),
+    mediaSpared: gauge('starling_media_spared', 'Images of unknown posts that the last cleanup kept as a precaution'),
+    malformedMessages: counter('starling_malformed_messages_total', 'Messages received from the transport that this version cannot parse'),
+    /**
+     * Registers a callback that runs before each scrape, for values that are sampled rather than counted. Returns a function that
+     * unregisters it.
+     */
+    beforeScrape(update: () => Promise<void>): () => void {
       updates.add(update);
       return () => updates.delete(update);
     },
-    /** The page in the Prometheus text format. */
+    /** Renders all metrics in the Prometheus text format. */
     async text(): Promise<string> {
-      await lookUp();
+      await runUpdates();
       return (await merged()).metrics();
     },
-    values: (): Promise<MetricValues> => lookUp().then(() => registry.getMetricsAsJSON()),
-    /** From now on the page has the `values` of another process of this node too. */
+    values: (): Promise<MetricValues> => runUpdates().then(() => registry.getMetricsAsJSON()),
+    /** Merges the `values` of another process of this node into every future scrape. */
     include: (read: () => Promise<MetricValues>): void => void others.push(read),
-    /** One metric over all processes of this node. */
-    ofNode: async (name: string) => (await merged()).getSingleMetric(name)!,
+    /** Returns one metric, aggregated across all processes of this node. */
+    aggregated: async (name: string) => (await merged()).getSingleMetric(name)!,
     contentType: registry.contentType,
   };
 }
 
-/** How the values of several processes become one. */
+/** Chooses how a metric is aggregated across processes. */
 function aggregatorOf(name: string): 'first' | 'min' | 'max' | 'sum' {
   if (/_info$|^process_start_time/.test(name)) return 'first';
   if (name === 'nodejs_eventloop_lag_min_seconds') return 'min';
-  // The process that is worst off counts. And all gateways see the same delivery queues and dependency health.
+  // Report the worst process for event loop lag and file descriptors. Delivery queues and dependency health are shared, so a sum would
+  // overcount.
   return /^nodejs_eventloop_lag|_fds$|^starling_(?:mails_waiting|dependency_failing)$/.test(name) ? 'max' : 'sum';
 }
 
-/** Older events than this were missed while something was away. Their delay says nothing about the system at work. */
+/** Longer delays come from catching up after an outage. They are ignored, because they say nothing about normal operation. */
 const delayMaxMs = 60_000;
 
-/** Observes how long ago an event happened. */
+/** Records the age of an event in a delay histogram. */
 export function observeDelay(delay: { observe(seconds: number): void }, ms: number): void {
   if (ms < delayMaxMs) delay.observe(Math.max(0, ms) / 1_000);
 }

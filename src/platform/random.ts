@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 
-/** Randomness as an argument, so that a seed reproduces a run. */
+/** An injectable source of randomness, so that a run can be reproduced from a seed. */
 export interface Random {
   /** Random bytes. Without a seed they come from the operating system. */
   bytes(count: number): Uint8Array;
@@ -8,7 +8,7 @@ export interface Random {
   float(): number;
 }
 
-/** Bytes to ask the operating system for. Sixteen cost as much as thousands, and every command needs some. */
+/** Random bytes are fetched in bulk, because fetching 16 costs as much as fetching thousands, and every command needs some. */
 const poolBytes = 4096;
 let pool = new Uint8Array();
 let taken = 0;
@@ -21,7 +21,7 @@ export const systemRandom: Random = {
       taken = 0;
     }
     const bytes = new Uint8Array(pool.subarray(taken, taken + count));
-    // Some become secret tokens, so no copy may stay here.
+    // The bytes may become a secret token, so erase them from the pool.
     pool.fill(0, taken, taken + count);
     taken += count;
     return bytes;

@@ -1,6 +1,7 @@
 /**
- * The types of the application that runs on the engine. It fills them in by `declare module`, as plugins of Fastify do: so logs, actors and tables
- * are typed by its events and commands, and import nothing of it. The keys are `event`, `command`, `rejection` and `made`.
+ * The types of the application that runs on the engine. The application adds them with `declare module`, as Fastify plugins do. Logs,
+ * actors and projections are then typed with its events and commands without importing it.
+ * The keys are `event`, `command`, `rejection` and `made` (the extra fields in the reply to an accepted command).
  */
 export interface Registered {}
 

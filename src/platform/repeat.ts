@@ -1,18 +1,20 @@
 import type { Clock } from './clock.ts';
 import type { Logger } from './logger.ts';
 
-interface Routine {
+interface Schedule {
   readonly everyMs: number;
-  /** The pause before the first round, if it is another. */
+  /** The delay before the first round. Defaults to `everyMs`. */
   readonly firstMs?: number;
-  /** What the log says when a round fails after a good one. */
+  /** The message to log when a round fails. Consecutive failures are logged only once. */
   readonly failure: string;
 }
 
-/** Does `round` again and again, until the returned function is called. A round may return in how many milliseconds the next is due, if sooner. */
+/**
+ * Runs `round` periodically until the returned function is called. A round can return a delay in milliseconds to run the next one sooner.
+ */
 export function repeat(
   { clock, logger }: { readonly clock: Clock; readonly logger: Logger },
-  { everyMs, firstMs = everyMs, failure }: Routine,
+  { everyMs, firstMs = everyMs, failure }: Schedule,
   round: (signal: AbortSignal) => Promise<unknown>,
 ): () => Promise<void> {
   const stopping = new AbortController();

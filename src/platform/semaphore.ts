@@ -1,4 +1,4 @@
-/** Runs at most `concurrent` pieces of work at the same time. The others wait, first come, first served. */
+/** Runs at most `concurrent` tasks at a time, and queues the others in FIFO order. */
 export class Semaphore {
   readonly #concurrent: number;
   readonly #waiting: (() => void)[] = [];
@@ -8,7 +8,7 @@ export class Semaphore {
     this.#concurrent = concurrent;
   }
 
-  /** Pieces of work that run or wait. */
+  /** The number of running and queued tasks. */
   get size(): number {
     return this.#running + this.#waiting.length;
   }
@@ -19,7 +19,7 @@ export class Semaphore {
     try {
       return await work();
     } finally {
-      // The place is handed over, so that no newcomer takes it first.
+      // Pass the permit directly to the next task, so that a new caller cannot jump the queue.
       const next = this.#waiting.shift();
       if (next) next();
       else this.#running -= 1;

@@ -1,45 +1,48 @@
 import type { Clock } from './clock.ts';
 
-// Long jobs give way to people. While somebody is being served they take small steps, so that no request waits long for one, and rest in between:
-// the longer, the more requests are in progress. With nobody there they run at full speed.
+// Throttles background jobs in favor of client requests. While the site has traffic, a job works in small steps, so that it never delays a
+// request for long, and pauses between them. The more requests are in flight, the longer it pauses. On an idle site, jobs run at full
+// speed.
+//
+// A "pause ratio" is the pause in milliseconds per millisecond of work.
 
 export interface Throttle {
-  /** Has somebody been served lately? */
+  /** Returns whether requests have been served recently. */
   isThrottling(): boolean;
   pauseMsAfter(workedMs: number): number;
 }
 
 export const fullSpeed: Throttle = { isThrottling: () => false, pauseMsAfter: () => 0 };
 
-/** Whoever has asked for a page reads it, and then asks again. */
-const presentMs = 30_000;
+/** How long throttling continues after the last request. A user who has loaded a page is likely to load another after reading it. */
+const idleAfterMs = 30_000;
 
-/** Requests in progress are the mean of this time. */
+/** The window over which the number of in-flight requests is averaged. */
 const windowMs = 2_000;
 
-/** Rest for each millisecond of work: so much for each request in progress, up to a bound with which a job still ends on a busy system. */
-const restPerRequest = 1.5;
-const restMax = 5;
+/** The pause ratio per in-flight request. The total is capped so that jobs still finish on a busy system. */
+const ratioPerRequest = 1.5;
+const ratioMax = 5;
 
-/** A longer rest helps nobody who has waited for the step before it. */
-const restMaxMs = 250;
+/** A longer pause would not help the requests that the previous step delayed. */
+const pauseMaxMs = 250;
 
-/** Rests that grow while something is full, and shrink slowly while it is not. */
-const following = { lookEveryMs: 100, grow: 1.5, shrink: 0.85, restMin: 0.1 };
+/** An adaptive pause ratio grows quickly while a resource is saturated, and decays slowly otherwise. */
+const adaptation = { sampleEveryMs: 100, grow: 1.5, shrink: 0.85, ratioMin: 0.1 };
 
-/** Returns the rest for each millisecond of work. `wasFull`: asked of the time since it was last asked. */
-function followLoad(clock: Clock, most: number, wasFull: (ms: number) => boolean): () => number {
-  let [at, rest] = [clock.monotonicMs(), 0];
+/** Returns a function that gives the current pause ratio. `wasSaturated` reports on the `ms` milliseconds since its previous call. */
+function adaptivePauseRatio(clock: Clock, limit: number, wasSaturated: (ms: number) => boolean): () => number {
+  let [at, ratio] = [clock.monotonicMs(), 0];
   return () => {
     const ms = clock.monotonicMs() - at;
-    if (ms < following.lookEveryMs) return rest;
+    if (ms < adaptation.sampleEveryMs) return ratio;
     at += ms;
-    return (rest = wasFull(ms) ? Math.min(most, rest * following.grow + following.restMin) : rest * following.shrink);
+    return (ratio = wasSaturated(ms) ? Math.min(limit, ratio * adaptation.grow + adaptation.ratioMin) : ratio * adaptation.shrink);
   };
 }
 
-/** Returns by how much a sum has grown since it was last asked. */
-function growthOf(sum: () => number): () => number {
+/** Returns a function that gives the increase of a counter since its previous call. */
+function deltaOf(sum: () => number): () => number {
   let before = sum();
   return () => {
     const grown = sum() - before;
@@ -48,62 +51,66 @@ function growthOf(sum: () => number): () => number {
   };
 }
 
-/** Reports of requests come a second late, and by then a full event loop has made a long queue. So a job looks at its own thread too. */
-const thread = { busyMax: 0.7, restMax: 15 };
+/**
+ * Request reports arrive a second late, by which time a saturated event loop has built up a long queue. So a job also watches its own
+ * thread.
+ */
+const thread = { busyMax: 0.7, ratioMax: 15 };
 
-/** `busyMs`: how long this thread has worked so far. `served`: tells that requests were answered, which took so long together. */
+/** `busyMs` returns this thread's cumulative busy time. Call `served` with the total duration of recently completed requests. */
 export function createThrottle(clock: Clock, busyMs = () => 0): Throttle & { served(ms: number): void } {
-  let told: { readonly at: number; readonly ms: number }[] = [];
-  const lately = () => told.filter(({ at }) => clock.monotonicMs() - at < windowMs);
-  const busySince = growthOf(busyMs);
-  const ownRest = followLoad(clock, thread.restMax, (ms) => busySince() > thread.busyMax * ms);
+  let reports: { readonly at: number; readonly ms: number }[] = [];
+  const recentReports = () => reports.filter(({ at }) => clock.monotonicMs() - at < windowMs);
+  const busySince = deltaOf(busyMs);
+  const threadRatio = adaptivePauseRatio(clock, thread.ratioMax, (ms) => busySince() > thread.busyMax * ms);
   return {
-    served: (ms) => void (told = [...lately(), { at: clock.monotonicMs(), ms }]),
-    isThrottling: () => told.length > 0 && clock.monotonicMs() - told.at(-1)!.at < presentMs,
+    served: (ms) => void (reports = [...recentReports(), { at: clock.monotonicMs(), ms }]),
+    isThrottling: () => reports.length > 0 && clock.monotonicMs() - reports.at(-1)!.at < idleAfterMs,
     pauseMsAfter(workedMs) {
       // Little's law.
-      const inProgress = lately().reduce((sum, { ms }) => sum + ms, 0) / windowMs;
-      if (inProgress === 0) return 0;
-      return Math.min(restMaxMs, workedMs * Math.max(ownRest(), Math.min(restMax, inProgress * restPerRequest)));
+      const inFlight = recentReports().reduce((sum, { ms }) => sum + ms, 0) / windowMs;
+      if (inFlight === 0) return 0;
+      return Math.min(pauseMaxMs, workedMs * Math.max(threadRatio(), Math.min(ratioMax, inFlight * ratioPerRequest)));
     },
   };
 }
 
-/** In cores: a machine is full when so little is idle, and programs of usual priority take so much. */
+/** The machine is saturated when fewer than `idleMin` cores are idle and normal-priority processes use more than `usualMin` cores. */
 const machine = { idleMin: 0.6, usualMin: 0.25 };
 
-/** Work in the idle class of Linux disturbs less, but still takes caches and memory from those who serve. */
+/** Maximum pause ratios. A job in Linux's idle class interferes less, but still competes with requests for caches and memory. */
 export const machinePauseMax = { lowPriority: 5, idleClass: 3 };
 
 /**
- * For a job of low priority in a process of its own, which hears no reports. Priority alone does not protect requests: it counts only within one
- * session or container. `idleMs`, `usualMs`: sums over all cores so far.
+ * Throttles a low-priority job that runs in its own process and receives no request reports. Priority alone does not protect requests,
+ * because it applies only within one session or container.
+ * `idleMs` and `usualMs` return the cumulative idle and normal-priority CPU time of all cores.
  */
 export function createMachineThrottle(
   clock: Clock,
   times: { idleMs(): number; usualMs(): number },
-  most = machinePauseMax.lowPriority,
+  limit = machinePauseMax.lowPriority,
 ): Throttle {
-  const [idleSince, usualSince] = [growthOf(times.idleMs), growthOf(times.usualMs)];
-  const rest = followLoad(clock, most, (ms) => {
+  const [idleSince, usualSince] = [deltaOf(times.idleMs), deltaOf(times.usualMs)];
+  const ratio = adaptivePauseRatio(clock, limit, (ms) => {
     const [idle, usual] = [idleSince() / ms, usualSince() / ms];
     return idle < machine.idleMin && usual > machine.usualMin;
   });
   return {
-    isThrottling: () => rest() >= following.restMin,
-    pauseMsAfter: (workedMs) => Math.min(restMaxMs, workedMs * rest()),
+    isThrottling: () => ratio() >= adaptation.ratioMin,
+    pauseMsAfter: (workedMs) => Math.min(pauseMaxMs, workedMs * ratio()),
   };
 }
 
-/** A request needs several turns of the event loop, and may wait for a step in each. */
+/** Steps are short because a request takes several event loop iterations, and may wait for one step in each. */
 const stepMs = 3;
 
-/** To be awaited often in a loop. It returns nothing until a rest is due, so that it costs next to nothing. */
+/** Await this frequently in a loop. It returns undefined until a pause is due, so it is almost free. */
 export type PauseIfDue = () => Promise<void> | undefined;
 
 export function createPauser(throttle: Throttle, clock: Clock): PauseIfDue {
   let since: number | undefined;
-  const rest = async (workedMs: number) => {
+  const pause = async (workedMs: number) => {
     await clock.sleep(throttle.pauseMsAfter(workedMs));
     since = clock.monotonicMs();
   };
@@ -111,6 +118,6 @@ export function createPauser(throttle: Throttle, clock: Clock): PauseIfDue {
     if (!throttle.isThrottling()) return (since = undefined);
     const now = clock.monotonicMs();
     since ??= now;
-    return now - since < stepMs ? undefined : rest(now - since);
+    return now - since < stepMs ? undefined : pause(now - since);
   };
 }

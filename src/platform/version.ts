@@ -3,11 +3,11 @@ import { parseRecord } from './json.ts';
 
 export interface Version {
   readonly version: string;
-  /** Of the source that it was built from; empty where that is not known. */
+  /** The Git commit that this build was made from, or an empty string if unknown. */
   readonly commit: string;
 }
 
-/** Of this Starling. `scripts/build.mjs` writes the commit beside what it builds. */
+/** Returns the running version of Starling. `scripts/build.mjs` records the commit in the build output. */
 export function readVersion(): Version {
   return { version: readField('../../package.json', 'version'), commit: readField('../../dist/build.json', 'commit') };
 }

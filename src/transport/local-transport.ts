@@ -1,4 +1,4 @@
-import { endsWithin } from '../platform/clock.ts';
+import { settlesWithin } from '../platform/clock.ts';
 import type { Clock } from '../platform/clock.ts';
 import type { Logger } from '../platform/logger.ts';
 import { createInFlight } from '../platform/in-flight.ts';
@@ -72,13 +72,13 @@ export function createLocalTransport({ clock, logger }: { clock: Clock; logger?:
     return Promise.resolve(async () => {
       receiver.stopped = true;
       receivers.remove(receiver);
-      await receiver.running.ended();
+      await receiver.running.drained();
     });
   }
 
   async function drain(): Promise<void> {
     const all = [...responders.all(), ...subscribers.all()];
-    await endsWithin(transportDrainMs, Promise.all(all.map(({ running }) => running.ended())), clock);
+    await settlesWithin(transportDrainMs, Promise.all(all.map(({ running }) => running.drained())), clock);
     for (const receiver of all) receiver.stopped = true;
     responders.clear();
     subscribers.clear();

@@ -2,7 +2,7 @@ import type { Msg, NatsConnection } from 'nats';
 import type { Clock } from '../platform/clock.ts';
 import type { Logger } from '../platform/logger.ts';
 import type { Metrics } from '../platform/metrics.ts';
-import { createRarely } from '../platform/rarely.ts';
+import { createLogLimiter } from '../platform/log-limiter.ts';
 import { decodeMessage, encodeMessage } from './message-codec.ts';
 import { MessageTooLarge } from './transport.ts';
 import type { Message } from './transport.ts';
@@ -19,7 +19,7 @@ export function createNatsMessages(
   connection: NatsConnection,
   { clock, logger, metrics }: { readonly clock: Clock; readonly logger: Logger; readonly metrics?: Pick<Metrics, 'malformedMessages'> },
 ): NatsMessages {
-  const rarely = createRarely(clock);
+  const rarely = createLogLimiter(clock);
   return {
     encode(subject, message) {
       const bytes = encodeMessage(message);

@@ -1,6 +1,6 @@
 import { headers } from 'nats';
 import type { Msg, NatsConnection, NatsError } from 'nats';
-import { endsWithin } from '../platform/clock.ts';
+import { settlesWithin } from '../platform/clock.ts';
 import type { Clock } from '../platform/clock.ts';
 import type { Logger } from '../platform/logger.ts';
 import { createInFlight } from '../platform/in-flight.ts';
@@ -38,13 +38,13 @@ export function createNatsReceivers(
     // The server must know of it before the caller tells others. Without a connection it learns of it when it is back.
     await inTime(connection.flush());
     if (refused) {
-      const problem = `NATS does not allow to subscribe to ${subject}: check the permissions of the user`;
+      const problem = `NATS denied permission to subscribe to ${subject}: check the permissions of the user`;
       throw new TransportUnreachable(problem, { cause: refused });
     }
     const stop: Stop = async () => {
       stops.delete(stop);
       if (!subscription.isClosed() && !connection.isClosed()) await inTime(subscription.drain());
-      await running.ended();
+      await running.drained();
     };
     stops.add(stop);
     return stop;
@@ -52,7 +52,7 @@ export function createNatsReceivers(
 
   /** Without a connection nothing is flushed or drained, and the caller must go on. */
   async function inTime(work: Promise<unknown>): Promise<void> {
-    await endsWithin(transportDrainMs, Promise.race([work, connection.closed()]), clock);
+    await settlesWithin(transportDrainMs, Promise.race([work, connection.closed()]), clock);
   }
 
   async function answer(raw: Msg, message: Message, handler: Parameters<Transport['respond']>[2]): Promise<void> {

@@ -1,5 +1,5 @@
 import type { NatsConnection } from 'nats';
-import { endsWithin } from '../platform/clock.ts';
+import { settlesWithin } from '../platform/clock.ts';
 import type { Clock } from '../platform/clock.ts';
 import type { Logger } from '../platform/logger.ts';
 import type { Metrics } from '../platform/metrics.ts';
@@ -59,12 +59,12 @@ export async function connectNats(options: NatsTransportOptions): Promise<Transp
   async function close(): Promise<void> {
     // Without a connection no answer can leave or come any more.
     if (requests.connected) {
-      await endsWithin(
+      await settlesWithin(
         transportDrainMs,
-        receivers.stop().then(() => sending.ended()),
+        receivers.stop().then(() => sending.drained()),
         clock,
       );
-      await endsWithin(transportDrainMs, connection.flush(), clock);
+      await settlesWithin(transportDrainMs, connection.flush(), clock);
     }
     requests.close();
     await connection.close();
@@ -106,8 +106,8 @@ async function firstConnection(options: NatsOptions): Promise<NatsConnection> {
 function logConnection(connection: NatsConnection, logger: Logger): void {
   watchConnection(connection, {
     lost: (server) => logger.warn({ server }, 'the connection to NATS is lost; trying again until it is back'),
-    back: (server) => logger.info({ server }, 'connected to NATS again'),
-    refused: (code, permission) => logger.error({ code, permission }, 'NATS reports an error'),
+    reconnected: (server) => logger.info({ server }, 'connected to NATS again'),
+    serverError: (code, permission) => logger.error({ code, permission }, 'NATS reports an error'),
     closed(cause) {
       if (cause) logger.error({ err: cause }, 'the connection to NATS is closed for good');
     },

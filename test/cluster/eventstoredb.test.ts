@@ -17,7 +17,7 @@ import type { AppendFault, EsdbDouble } from '../support/esdb-protocol-double/se
 import { watchLeaks } from '../support/leaks.ts';
 import { createManualClock } from '../support/manual-clock.ts';
 import { eventually } from '../support/wait-for.ts';
-import { answerTimeoutMs, appendsAtOnceMax, silenceMs } from '../../src/events/eventstoredb/client.ts';
+import { responseTimeoutMs, concurrentAppendsMax, idleMs } from '../../src/events/eventstoredb/client.ts';
 import { backOffMinMs } from '../../src/events/eventstoredb/subscription.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { expectTiming } from '../support/timing.ts';
@@ -67,7 +67,7 @@ describe('an append to EventStoreDB', () => {
     const append = log.append(stream, 'no-stream', commitOf(2));
     const outcome = expect(append).rejects.toThrow(AppendOutcomeUnknown);
     await eventually(() => double.calls.appends === taken && double.appendFaults.length === 0, 'the server has taken it');
-    await clock.advance(answerTimeoutMs);
+    await clock.advance(responseTimeoutMs);
     await outcome;
     const head = await log.head(stream);
     expect(head).toEqual(found === 'there' ? expect.objectContaining({ version: 1 }) : 'no-stream');
@@ -80,15 +80,15 @@ describe('an append to EventStoreDB', () => {
     const log = await open({ clock });
     const before = double.calls.appends;
     double.always = 'lost';
-    const outcomes = Array.from({ length: appendsAtOnceMax + 20 }, (_, n) =>
+    const outcomes = Array.from({ length: concurrentAppendsMax + 20 }, (_, n) =>
       log.append(`user-${n}` as StreamName, 'no-stream', commitOf(1)).catch((error: { code: string }) => error.code),
     );
-    await eventually(() => double.calls.appends === before + appendsAtOnceMax, 'the server has all that were sent');
-    await clock.advance(answerTimeoutMs);
+    await eventually(() => double.calls.appends === before + concurrentAppendsMax, 'the server has all that were sent');
+    await clock.advance(responseTimeoutMs);
     const codes = await Promise.all(outcomes);
-    expect(codes.filter((code) => code === 'APPEND_OUTCOME_UNKNOWN')).toHaveLength(appendsAtOnceMax);
+    expect(codes.filter((code) => code === 'APPEND_OUTCOME_UNKNOWN')).toHaveLength(concurrentAppendsMax);
     expect(codes.filter((code) => code === 'LOG_UNAVAILABLE')).toHaveLength(20);
-    expect(double.calls.appends).toBe(before + appendsAtOnceMax);
+    expect(double.calls.appends).toBe(before + concurrentAppendsMax);
     double.always = undefined;
   });
 
@@ -122,7 +122,7 @@ describe('an append to EventStoreDB', () => {
     double.appendFaults.push('late');
     const outcome = expect(log.append(stream, 'no-stream', commitOf(1))).rejects.toThrow(AppendOutcomeUnknown);
     await eventually(() => double.appendFaults.length === 0, 'the server has taken it');
-    await clock.advance(answerTimeoutMs);
+    await clock.advance(responseTimeoutMs);
     await outcome;
     const head = await log.append(stream, 'no-stream', commitOf(3));
     double.release();
@@ -141,7 +141,7 @@ describe('an append to EventStoreDB', () => {
     await expect(log.append(other, 'no-stream', commitOf(1))).rejects.toThrow(LogUnavailable);
     // The client asks each node several times, for a good minute.
     const asked = expect(log.append(other, 'no-stream', commitOf(1))).rejects.toThrow(AppendOutcomeUnknown);
-    await clock.advance(answerTimeoutMs);
+    await clock.advance(responseTimeoutMs);
     await asked;
   });
 
@@ -158,11 +158,11 @@ describe('an append to EventStoreDB', () => {
   });
 
   it.each<[string, AppendFault, RegExp]>([
-    ['is not the leader', refusals.notLeader('10.0.0.7', 2113), /not the leader, that is 10\.0\.0\.7:2113: name all nodes/],
-    ['is read-only and knows no leader', refusals.noLeader(), /read-only and knows no leader: start the other nodes/],
-    ['lets this user not write', refusals.accessDenied(), /refuses this user: let it read \$all, and read and write/],
-    ['takes less at a time', refusals.tooLarge(1000), /appends of 1000 bytes only: set its MaxAppendSize to 1048576/],
-    ['takes smaller events only', refusals.eventTooLarge(1000), /events of 1000 bytes only: set its MaxAppendEventSize to 524288/],
+    ['is not the leader', refusals.notLeader('10.0.0.7', 2113), /not the leader \(the leader is 10\.0\.0\.7:2113\): list all nodes/],
+    ['is read-only and knows no leader', refusals.noLeader(), /read-only and has no leader: start the other nodes/],
+    ['lets this user not write', refusals.accessDenied(), /denied access: allow this user to read \$all, and to read and write/],
+    ['takes less at a time', refusals.tooLarge(1000), /appends to 1000 bytes: set its MaxAppendSize to 1048576/],
+    ['takes smaller events only', refusals.eventTooLarge(1000), /events to 1000 bytes: set its MaxAppendEventSize to 524288/],
     ['is not ready', refusals.notReady(), /not ready yet, or too busy/],
     ['is too busy', refusals.tooBusy(), /not ready yet, or too busy/],
   ])('to a server that %s is certainly not there, and the error names the cure', async (_, fault, cure) => {
@@ -180,7 +180,7 @@ describe('an append to EventStoreDB', () => {
     await double.stop();
     await expect(log.append(stream, head, commitOf(1))).rejects.toThrow(/EventStoreDB/);
     // The first one may notice the break while it is under way; from then on nothing is sent.
-    await expect(log.append(stream, head, commitOf(1))).rejects.toThrow(/cannot be reached: is it running/);
+    await expect(log.append(stream, head, commitOf(1))).rejects.toThrow(/cannot be reached: check that it is running/);
     await expect(log.head(stream)).rejects.toThrow(LogUnavailable);
     await double.restart();
     const next = await eventually(() => log.append(stream, head, commitOf(1)), 'it can append again');
@@ -191,7 +191,7 @@ describe('an append to EventStoreDB', () => {
     const leader = await start(double.store);
     const log = await open();
     double.refusesLeaderCalls = refusals.notLeader('127.0.0.1', leader.port);
-    await expect(log.append(stream, 'no-stream', commitOf(1))).rejects.toThrow(`that is 127.0.0.1:${leader.port}`);
+    await expect(log.append(stream, 'no-stream', commitOf(1))).rejects.toThrow(`the leader is 127.0.0.1:${leader.port}`);
     expect(await eventually(() => log.append(stream, 'no-stream', commitOf(1)), 'the leader answers')).toMatchObject({ version: 0 });
     expect(leader.calls.appends).toBe(1);
     expect(await log.head(stream)).toMatchObject({ version: 0 });
@@ -320,7 +320,7 @@ describe('a subscription to EventStoreDB', () => {
     const head = await log.append(stream, 'no-stream', commitOf(1));
     const strange = { id: '1', type: 'Strange', contentType: 'application/json', data: Buffer.from('{}'), metadata: Buffer.from('{}') };
     double.store.append(`starling.${stream}`, 0, [strange]);
-    await expect(follow(log).following).rejects.toThrow(/revision 1 of starling\.user-.*does not say which event of a commit it is/);
+    await expect(follow(log).following).rejects.toThrow(/revision 1 of starling\.user-.*has no valid index within its commit/);
     await expect(readAll(log)).rejects.toThrow(LogCorrupt);
     await expect(log.append(stream, head, commitOf(1))).rejects.toThrow(WrongExpectedVersion);
   });
@@ -359,7 +359,7 @@ describe('a read from EventStoreDB', () => {
       Array.from({ length: 3 }, () => ({ status: 'rejected', reason: expect.objectContaining({ code: 'LOG_UNAVAILABLE' }) })),
     );
     await eventually(() => double.openReads === 3, 'the server has all three');
-    await clock.advance(2 * answerTimeoutMs);
+    await clock.advance(2 * responseTimeoutMs);
     await ended;
     await eventually(() => double.openReads === 0, 'they are ended there as well');
   });
@@ -402,11 +402,15 @@ describe('a log in EventStoreDB', () => {
     [
       'a URL that is none',
       () => ({ url: 'http://admin:secret@127.0.0.1' }),
-      /the URL of EventStoreDB is none: write esdb:\/\/user:password@host/,
+      /the EventStoreDB URL is invalid: use esdb:\/\/user:password@host/,
     ],
     ['a URL that hides refusals', () => ({ url: `${double.url}&throwOnAppendFailure=false` }), /leave it out/],
-    ['nobody at the address', () => ({ url: 'esdb://127.0.0.1:1?tls=false' }), /cannot be reached: is it running, and is the URL right/],
-    ['a name space with other characters', () => ({ space: 'Our.Space' }), /1 to 32 of a-z, 0-9 and _/],
+    [
+      'nobody at the address',
+      () => ({ url: 'esdb://127.0.0.1:1?tls=false' }),
+      /cannot be reached: check that it is running and that the URL is correct/,
+    ],
+    ['a name space with other characters', () => ({ space: 'Our.Space' }), /1 to 32 characters from a-z, 0-9 and _/],
   ])('refuses %s with the cure and without the password', async (_, options, cure) => {
     const refused = open(options());
     await expect(refused).rejects.toThrow(LogUnavailable);
@@ -419,7 +423,7 @@ describe('a log in EventStoreDB', () => {
     await expect(open()).rejects.toThrow(/use version 22\.6 or later/);
     double.positionsInStreams = true;
     double.readFault = refusals.accessDenied();
-    await expect(open()).rejects.toThrow(/let it read \$all/);
+    await expect(open()).rejects.toThrow(/allow this user to read \$all/);
   });
 
   it('leaves nothing open when it is closed, whatever was under way', async () => {
@@ -477,7 +481,7 @@ async function silence(clock: ReturnType<typeof createManualClock>): Promise<voi
   await eventually(() => double.openReads === 1, 'only the subscription is open');
   const asked = double.calls.reads;
   await eventually(async () => {
-    await clock.advance(silenceMs);
+    await clock.advance(idleMs);
     return double.calls.reads > asked;
   }, 'the watchdog has asked for the end of the log');
 }

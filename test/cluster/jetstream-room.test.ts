@@ -65,15 +65,15 @@ it('takes a log with max_bytes, warns before it is full, and refuses appends the
   await edit(nats.url, { max_bytes: 2_000_000 });
   const log = await open();
   await fill(log);
-  expect(await log.refusal!()).toBeUndefined();
+  expect(await log.readOnlyReason!()).toBeUndefined();
   const { head, error } = await fill(log, commitOf(800));
   expect(error).toMatchObject({ code: 'LOG_UNAVAILABLE', message: expect.stringContaining('raise max_bytes') });
-  expect(await log.refusal!()).toContain('it has reached max_bytes');
+  expect(await log.readOnlyReason!()).toContain('it has reached max_bytes');
   expect(await log.head(stream)).toEqual(head);
   expect(await log.tail()).toMatchObject({ position: (head as { position: object }).position });
   await eventually(async () => (await log.head(stream), warnings.some((text) => text.includes('almost full'))), 'it has warned', 10_000);
   await edit(nats.url, { max_bytes: 4_000_000 });
-  expect(await log.refusal!()).toBeUndefined();
+  expect(await log.readOnlyReason!()).toBeUndefined();
   expect(await log.append(stream, head, large)).toMatchObject({ version: (head as { version: number }).version + 1 });
 });
 

@@ -192,8 +192,8 @@ it('tells an end that may be behind without a proof of its leader', { timeout: 6
   let proofs = 0;
   watching.subscribe(`$JS.API.STREAM.INFO.${natsStream}`, { callback: () => void (proofs += 1) });
   await watching.flush();
-  expect(await log.head(streamOf(1), { mayBeBehind: true })).toEqual(head);
-  expect(await log.head(streamOf(2), { mayBeBehind: true })).toBe('no-stream');
+  expect(await log.head(streamOf(1), { allowStale: true })).toEqual(head);
+  expect(await log.head(streamOf(2), { allowStale: true })).toBe('no-stream');
   expect(proofs).toBe(0);
   expect(await log.head(streamOf(1))).toEqual(head);
   await eventually(() => proofs > 0, 'a proof was asked for');
@@ -282,7 +282,7 @@ it('hands out nothing twice when the replica that serves the consumer is behind'
   for (const number of [1, 2, 3]) await append(number);
   const connection = await openNatsConnection({ servers: [nats.url], name: 'test', random: systemRandom });
   onTestFinished(() => connection.close());
-  const requests = createNatsRequests(connection, { clock: systemClock, timeoutMs: 3_000, askAgainMs: 1_000 });
+  const requests = createNatsRequests(connection, { clock: systemClock, timeoutMs: 3_000, resendMs: 1_000 });
   onTestFinished(() => requests.close());
   const ending = new AbortController();
   onTestFinished(() => ending.abort());
@@ -310,7 +310,7 @@ it('hands out every message once while the servers do not agree on a consumer, a
   const append = (number: number) => log.append(streamOf(number), 'no-stream', commitOf(`${number}`));
   const connection = await openNatsConnection({ servers: [nats.url], name: 'test', random: systemRandom });
   onTestFinished(() => connection.close());
-  const requests = createNatsRequests(connection, { clock: systemClock, timeoutMs: 3_000, askAgainMs: 1_000 });
+  const requests = createNatsRequests(connection, { clock: systemClock, timeoutMs: 3_000, resendMs: 1_000 });
   onTestFinished(() => requests.close());
   const ending = new AbortController();
   onTestFinished(() => ending.abort());
@@ -349,7 +349,7 @@ it('reads one stream while the servers do not agree on a consumer', async () => 
   }
   const connection = await openNatsConnection({ servers: [nats.url], name: 'test', random: systemRandom });
   onTestFinished(() => connection.close());
-  const requests = createNatsRequests(connection, { clock: systemClock, timeoutMs: 3_000, askAgainMs: 1_000 });
+  const requests = createNatsRequests(connection, { clock: systemClock, timeoutMs: 3_000, resendMs: 1_000 });
   onTestFinished(() => requests.close());
   const ending = new AbortController();
   const api = { ...createJetStreamApi(requests, systemClock), createConsumer: () => new Promise<never>(() => {}) };

@@ -111,6 +111,6 @@ test('a copy of what is lost, or onto something else, says so', async () => {
     expect(await runStarling(['log', ...args])).toMatchObject({ exitCode: 2, output: expect.stringContaining(message) });
   expect(await runStarling(['log', 'copy', join(folder, 'dota'), to])).toMatchObject({
     exitCode: 1,
-    output: expect.stringContaining('there is no data directory of Starling'),
+    output: expect.stringContaining('there is no Starling data directory'),
   });
 });

@@ -155,14 +155,14 @@ describe('a copy of an embedded log', () => {
     const other = await openLmdbLog({ eventTypes, directory: to, ...ports });
     await createWriter(other).register(1);
     await other.close();
-    await expect(copy(source, to)).rejects.toThrow(/holds another event log .*overwrites nothing/);
+    await expect(copy(source, to)).rejects.toThrow(/contains another event log .*never overwrites data/);
     const reopened = await open(to);
     expect([reopened.id, reopened.commitCount]).toEqual([other.id, 1]);
   });
 
   test.each([
     ['version', { firstVersion: 2, predecessor: 1 }, /the chain is broken at commit 2: it has version 2, but version 1 comes next/],
-    ['number', { commit: 5 }, /commit 2 is missing from the log: 5 stands in its place/],
+    ['number', { commit: 5 }, /commit 2 is missing from the log: found commit 5 instead/],
     ['predecessor', { predecessor: 0 }, /it follows commit 0, but 1 is the last before it/],
   ])('stops at a broken chain: %s', async (_, broken, message) => {
     const source = createMemoryLog({ eventTypes, random: seededRandom(1) });
@@ -264,7 +264,7 @@ describe('a copy into EventStoreDB, and back', () => {
     expect(await compareLogs(source, copied, (await source.tail())?.position, quiet)).toMatchObject({ commits: 122, different: 0 });
     await createWriter(copied).register(78);
     await expect(into()).rejects.toThrow(/the target has 123 commits, and the last of them is not that of the source/);
-    await expect(into(quiet, await open(await tempDir('from')))).rejects.toThrow(/holds another event log .*overwrites nothing/);
+    await expect(into(quiet, await open(await tempDir('from')))).rejects.toThrow(/contains another event log .*never overwrites data/);
   });
 });
 
@@ -328,7 +328,7 @@ describe('a copy into JetStream, and back', () => {
     expect(await compareLogs(source, copied, (await source.tail())?.position, quiet)).toMatchObject({ commits: 122, different: 0 });
     await createWriter(copied).register(78);
     await expect(into('part', source)).rejects.toThrow(/the target has 123 commits, and the last of them is not that of the source/);
-    await expect(into('part', await open(await tempDir('from')))).rejects.toThrow(/holds another event log .*overwrites nothing/);
+    await expect(into('part', await open(await tempDir('from')))).rejects.toThrow(/contains another event log .*never overwrites data/);
   });
 
   test('stops where somebody else writes as well, and no position moves in silence', async () => {
@@ -349,7 +349,7 @@ describe('a copy into JetStream, and back', () => {
     });
     opened.push(other);
     await other.append(all.slice(3, 4));
-    await expect(target.append(all.slice(4, 5))).rejects.toThrow(/commit 4 is missing from the log: 5 stands in its place/);
+    await expect(target.append(all.slice(4, 5))).rejects.toThrow(/commit 4 is missing from the log: found commit 5 instead/);
     await expect(target.append(all.slice(3, 4))).rejects.toThrow(/another writer appended first/);
   });
 

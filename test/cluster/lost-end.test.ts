@@ -64,7 +64,7 @@ test('while a log lacks its end, commands are refused and the gateway is not rea
     expect.stringMatching(/stand at commit \d, and the log ends with commit \d/),
   ]);
 
-  const stopped = expect.stringMatching(/lies past the end of the log/);
+  const stopped = expect.stringMatching(/is past the end of the log/);
   const status = '{ cluster { projections { stoppedBy } } }';
   const isNamed = async () =>
     (await gql(node.url, status)).cluster.projections.every((each: { stoppedBy: string | null }) => each.stoppedBy !== null);

@@ -49,14 +49,14 @@ test.each([['replay'], ['backup', 'b.tar.gz']])(
   async (...command) => {
     const data = join(await tempDir('roles'), 'none');
     const env = { ...nats, ...database, STARLING_LOG: 'jetstream', STARLING_DATA: data };
-    expect(await runStarling(command, { env })).toMatchObject({ exitCode: 1, output: expect.stringContaining('NATS does not answer') });
+    expect(await runStarling(command, { env })).toMatchObject({ exitCode: 1, output: expect.stringContaining('cannot connect to NATS') });
   },
 );
 
 test('status looks at the cluster that NATS_URL names, unless a data directory is given', async () => {
   expect(await runStarling(['status'], { env: nats })).toMatchObject({
     exitCode: 1,
-    output: expect.stringContaining('NATS does not answer'),
+    output: expect.stringContaining('cannot connect to NATS'),
   });
   const data = join(await tempDir('roles'), 'none');
   expect(await runStarling(['status', '--data', data], { env: nats })).toMatchObject({

@@ -61,10 +61,10 @@ export function createFaultyLog(options: { inner: EventLog; clock: Clock; random
     }
   }
 
-  async function head(stream: StreamName, how?: { readonly mayBeBehind: boolean }): Promise<ExpectedVersion> {
+  async function head(stream: StreamName, how?: { readonly allowStale: boolean }): Promise<ExpectedVersion> {
     await travel();
     if (happens(0.03)) throw new LogUnavailable('simulated: cannot tell the head');
-    if (!how?.mayBeBehind && mutant !== 'takes-the-past-for-the-present') return alive(await inner.head(stream));
+    if (!how?.allowStale && mutant !== 'takes-the-past-for-the-present') return alive(await inner.head(stream));
     const past = happens(0.2) ? await pastEnd(stream) : undefined;
     if (past === undefined) pastEnds.delete(stream);
     else pastEnds.set(stream, past.position.commit);

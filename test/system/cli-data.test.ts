@@ -182,14 +182,14 @@ describe('backup and restore', () => {
     for (const command of [['backup', join(folder, 'empty.tar.gz')], ['replay']])
       expect(await runStarling([...command, '--data', mistyped])).toMatchObject({
         exitCode: 1,
-        output: expect.stringContaining(`there is no data directory of Starling at ${mistyped}`),
+        output: expect.stringContaining(`there is no Starling data directory at ${mistyped}`),
       });
     const { posts } = (await gql(node.url, '{ user(handle: "ben") { posts(first: 1) { edges { cursor } } } }')).user;
     const { position } = (await gql(node.url, 'mutation { createPost(input: { text: "too late" }) { position } }', {}, token)).createPost;
     await node.stop();
     expect(await runStarling(['restore', file, '--data', dataDirectory])).toMatchObject({
       exitCode: 1,
-      output: expect.stringContaining('is not empty, and a restore overwrites nothing'),
+      output: expect.stringContaining('is not empty, and a restore never overwrites data'),
     });
 
     // As where the sessions are in a PostgreSQL that nobody names: a copy without them would look like a good one.

@@ -43,7 +43,7 @@ describe('the command line', () => {
     [['backup'], 2, /FILE is missing/],
     [['status', '--data', '/nowhere/at/all'], 1, /no Starling runs on \/nowhere\/at\/all/],
     [['start', '--data', '/dev/null/x'], 1, /cannot be used: it is not a directory/],
-    [['start', '--data', '/proc/x'], 1, /cannot be used: it cannot be made there/],
+    [['start', '--data', '/proc/x'], 1, /cannot be used: it cannot be created at that path/],
   ])('answers %j with %i', async (args, exitCode, output) => {
     expect(await runStarling(args)).toMatchObject({ exitCode, output: expect.stringMatching(output) });
   });
@@ -159,7 +159,7 @@ describe('a running Starling', () => {
     await writeFile(join(dataDirectory, 'version'), '3\n');
     expect(await runStarling(['start', '--data', dataDirectory, '--port', '0'])).toMatchObject({
       exitCode: 1,
-      output: expect.stringContaining('start it with the newer Starling that wrote it'),
+      output: expect.stringContaining('use the newer version that wrote it'),
     });
     await writeFile(join(dataDirectory, 'version'), 'mine');
     expect(await runStarling(['start', '--data', dataDirectory, '--port', '0'])).toMatchObject({
@@ -170,7 +170,7 @@ describe('a running Starling', () => {
   });
 
   test.each([
-    ['NATS_URL', 'nats://me:secret@127.0.0.1:1', /NATS does not answer at nats:\/\/127\.0\.0\.1:1/],
+    ['NATS_URL', 'nats://me:secret@127.0.0.1:1', /cannot connect to NATS at nats:\/\/127\.0\.0\.1:1/],
     [
       'DATABASE_URL',
       'postgresql://me:secret@127.0.0.1:1/x',

@@ -44,7 +44,7 @@ it('connects with a user and password from the address, whatever characters they
   const { url } = await server({ user: 'starling', pass: 'p@ss:word/' });
   expect(await works(as(`starling:${encodeURIComponent('p@ss:word/')}`, url))).toBe(true);
   const trouble = await troubleWith(as('starling:wr0ng', url));
-  expect(trouble).toContain('refuses the credentials');
+  expect(trouble).toContain('rejected the credentials');
   expect(trouble).not.toContain('wr0ng');
 });
 
@@ -52,9 +52,9 @@ it('connects with a token from the address', async () => {
   const { url } = await server({ token: 'tok' });
   expect(await works(as('tok', url))).toBe(true);
   const trouble = await troubleWith(as('another', url));
-  expect(trouble).toContain('refuses the credentials');
+  expect(trouble).toContain('rejected the credentials');
   expect(trouble).not.toContain('another');
-  expect(await troubleWith(url)).toContain('refuses the credentials');
+  expect(await troubleWith(url)).toContain('rejected the credentials');
 });
 
 it('connects with the nkey whose seed a file holds, and not with another one', async () => {
@@ -154,7 +154,7 @@ it('does not take for undone what was sent before the right to send it was taken
   const nats = await server(allowing('orders'));
   const connection = await openNatsConnection({ servers: [as('a:b', nats.url)], name: 'test', random: systemRandom });
   onTestFinished(() => connection.close());
-  const requests = createNatsRequests(connection, { clock: systemClock, timeoutMs: 30_000, askAgainMs: 30_000 });
+  const requests = createNatsRequests(connection, { clock: systemClock, timeoutMs: 30_000, resendMs: 30_000 });
   onTestFinished(() => requests.close());
   const received: string[] = [];
   connection.subscribe('orders', { callback: (_, message) => void received.push(message.string()) });

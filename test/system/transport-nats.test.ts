@@ -175,7 +175,7 @@ describe('when it cannot connect', () => {
     await nats.stop();
     const trouble = await troubleOf(node(nats.url.replace('nats://', 'nats://someone:s3cret@')));
     expect(trouble).toBe(
-      `NATS does not answer at ${nats.url} (connection refused): start nats-server there, or leave NATS_URL away to run without it`,
+      `cannot connect to NATS at ${nats.url} (connection refused): start nats-server there, or unset NATS_URL to run without it`,
     );
   });
 
@@ -183,14 +183,14 @@ describe('when it cannot connect', () => {
     const nats = await server({ user: 'starling', pass: 'right' });
     const wrong = await troubleOf(node(nats.url.replace('nats://', 'nats://starling:wr0ng@')));
     expect(wrong).toBe(
-      `NATS at ${nats.url} refuses the credentials: check the user and password (or the token) in NATS_URL, or the nkey in NATS_NKEY_FILE`,
+      `NATS at ${nats.url} rejected the credentials: check the user and password (or the token) in NATS_URL, or the nkey in NATS_NKEY_FILE`,
     );
-    expect(await troubleOf(node(nats.url))).toContain('refuses the credentials');
+    expect(await troubleOf(node(nats.url))).toContain('rejected the credentials');
   });
 
   it('says so when the server offers no TLS, and when the address is none', async () => {
     const nats = await server();
-    expect(await troubleOf(node(nats.url.replace('nats://', 'tls://')))).toContain('no secure connection to NATS');
+    expect(await troubleOf(node(nats.url.replace('nats://', 'tls://')))).toContain('cannot establish a TLS connection to NATS');
     expect(await troubleOf(node('http://127.0.0.1:4222'))).toContain('the form nats://HOST:4222');
   });
 });
@@ -269,7 +269,7 @@ it('says so when the user may not subscribe, and stays connected', async () => {
     config: 'authorization { users: [{ user: a, password: b, permissions: { publish: ">", subscribe: ["_INBOX.>", "t.mine"] } }] }',
   });
   const here = await node(nats.url.replace('nats://', 'nats://a:b@'));
-  await expect(here.respond('t.others', 'q', echo)).rejects.toThrow(/NATS does not allow to subscribe to t\.others/);
+  await expect(here.respond('t.others', 'q', echo)).rejects.toThrow(/NATS denied permission to subscribe to t\.others/);
   await here.respond('t.mine', 'q', echo);
   expect(await here.request('t.mine', message(1), inTime)).toEqual(message(1));
 });

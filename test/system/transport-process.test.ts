@@ -45,6 +45,6 @@ it('does not start without the NATS it was told to use, and says why without the
     env: { NATS_URL: 'nats://ann:secret@127.0.0.1:1' },
   });
   expect(exitCode).toBe(1);
-  expect(output).toContain('NATS does not answer at nats://127.0.0.1:1 (connection refused): start nats-server there');
+  expect(output).toContain('cannot connect to NATS at nats://127.0.0.1:1 (connection refused): start nats-server there');
   expect(output).not.toContain('secret');
 });

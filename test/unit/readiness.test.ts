@@ -54,7 +54,7 @@ test('a node whose log was stopped is not ready: no command can succeed until it
 });
 
 test('a node whose log takes nothing names the cause', async () => {
-  const full = startNode({ end: 7, at: 7 }, { refusal: async () => 'its disk is full' });
+  const full = startNode({ end: 7, at: 7 }, { readOnlyReason: async () => 'its disk is full' });
   expect(await full.look()).toBe('the event log takes nothing: its disk is full');
 });
 

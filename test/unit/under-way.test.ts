@@ -10,12 +10,12 @@ function endedByHand() {
 
 it('ends when all of it has ended, however, and what began meanwhile', async () => {
   const work = createInFlight();
-  await work.ended();
+  await work.drained();
   const [first, second, third] = [endedByHand(), endedByHand(), endedByHand()];
   const seen: string[] = [];
   const failing = work.add(second.promise);
   expect(work.add(first.promise)).toBe(first.promise);
-  const ended = work.ended().then(() => seen.push('ended'));
+  const ended = work.drained().then(() => seen.push('ended'));
   first.succeed();
   await first.promise;
   const added = work.add(third.promise);

@@ -3,7 +3,7 @@ import type { Clock } from '../../platform/clock.ts';
 import { limits } from '../../config/limits.ts';
 import type { Logger } from '../../platform/logger.ts';
 import type { Metrics } from '../../platform/metrics.ts';
-import { createRarely } from '../../platform/rarely.ts';
+import { createLogLimiter } from '../../platform/log-limiter.ts';
 import { membersSubject } from '../../transport/subjects.ts';
 import type { Message, Transport } from '../../transport/transport.ts';
 import { clocksOf } from '../deadline.ts';
@@ -105,12 +105,12 @@ class Cluster {
   change = newChange();
   spokeAt = -Infinity;
   readonly #ports: MembershipPorts;
-  readonly #rarely: ReturnType<typeof createRarely>;
+  readonly #rarely: ReturnType<typeof createLogLimiter>;
   #wake = new AbortController();
 
   constructor(ports: MembershipPorts) {
     this.#ports = ports;
-    this.#rarely = createRarely(ports.clock);
+    this.#rarely = createLogLimiter(ports.clock);
     this.self = { id: ports.node.id, ahead: this.#aheadOf(clocksOf(ports.clock)) };
     this.own = new OwnState(ports);
     this.table = new MemberTable(this.self);

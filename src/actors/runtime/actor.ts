@@ -16,40 +16,41 @@ import { pendingCommands } from './pending-command.ts';
 import type { DecidedBatch } from './command-batch.ts';
 import type { PendingCommand } from './pending-command.ts';
 
-// AN ACTOR carries out the commands of one user, one after the other. It decides each on what it remembers of the user's stream, appends the events,
-// and answers.
+// An actor executes one user's commands in order. For each command, it makes a decision based on its cached state of the user's stream,
+// appends the resulting events, and replies.
 //
-//   empty ──first command: read the stream──→ remembers ──unused, or a bug──→ stopped
-//                                               ↑     │
-//                               read what follows     the log refuses, or does not answer
-//                                               │     ↓
-//                                              in doubt
+//   unloaded ──first command: load the stream──→ loaded ──idle, or unexpected error──→ stopped
+//                                                ↑    │
+//                               read newer commits    version conflict, or unknown append outcome
+//                                                │    ↓
+//                                                stale
 //
-// While shards move, two actors of one user may live at the same time, on two nodes. Two rules keep that harmless:
-// 1. An append names the version that the stream must have. It fails if another actor was faster: then read what that one wrote, and decide again.
-// 2. An answer that appends nothing (a rejection, or no change) leaves only after the log has said that the stream still ends there.
+// While a shard moves between nodes, a user can have two live actors. Two rules make this safe:
+// 1. Every append states the expected version. If the other actor appended first, this actor reads the new commits and decides again.
+// 2. A reply without an append (a rejection or a no-op) is sent only after the log confirms that the stream's head has not moved.
 //
-// If nobody knows whether an append got in, the actor reads how the stream goes on. It finds the command there, or the append can no longer get in,
-// since it expects an end of the stream that is gone.
+// If the outcome of an append is unknown, the actor reads the new commits and retries. If it finds the command there, it returns the
+// original result. Otherwise the first append may still arrive late, but the command cannot be applied twice: once any other append
+// succeeds, the head that the late append expects is out of date.
 //
-// Commands that wait together share one append where they can (`decide.ts`). If anything goes wrong, each is carried out alone.
+// Queued commands share one append where possible (see `decide.ts`). If that fails, the actor executes them one at a time.
 
 export interface ActorPorts extends ActorStreamPorts {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly bounds: ActorBounds;
-  /** Can every node read these events? */
-  readonly mayWrite: (events: NonEmpty<UserEvent>) => boolean;
+  /** Returns whether every node in the cluster can read these events. This may be false during a rolling upgrade. */
+  readonly canWrite: (events: NonEmpty<UserEvent>) => boolean;
   readonly retryAfterMs: () => number;
-  /** The log could not serve a command; the sender was told. */
-  readonly onLogTrouble: (actor: Actor, error: Error) => void;
-  /** The actor met a bug: it must not be used any more. */
+  /** Called when a command fails because the log is unavailable or corrupt. The sender receives its own reply. */
+  readonly onLogError: (actor: Actor, error: Error) => void;
+  /** Called when the actor stops after an unexpected error. It must not be used again. */
   readonly onStopped: (actor: Actor) => void;
 }
 
 export interface ActorBounds {
   readonly mailboxSizeMax: number;
-  readonly decideTriesMax: number;
+  readonly decideAttemptsMax: number;
 }
 
 const unknown: Answer = { outcome: 'unknown' };
@@ -60,15 +61,17 @@ const logUnavailable: Answer = { outcome: 'unavailable', reason: 'log-unavailabl
 
 export class Actor {
   readonly userId: UserId;
-  /** On the monotonic clock: the clock on the wall may be set back, and would keep this actor, and all behind it, for as long. */
+  /**
+   * Uses the monotonic clock. If the wall clock were set back, it would delay the eviction of this actor and of all actors used after it.
+   */
   lastUsedAt = 0;
   readonly #ports: ActorPorts;
   readonly #stream: ActorStream;
   readonly #mailbox = new Mailbox<PendingCommand>();
-  #isWorking = false;
+  #isBusy = false;
   #isStopped = false;
-  /** Commands of the batch that it works on. */
-  #atWork = 0;
+  /** The number of commands in the batch that is being executed. */
+  #inFlight = 0;
 
   constructor(userId: UserId, ports: ActorPorts) {
     this.userId = userId;
@@ -76,101 +79,104 @@ export class Actor {
     this.#stream = new ActorStream(userId, ports);
   }
 
-  /** Resolves with an answer to each command, in their order; never throws. */
+  /** Queues commands and resolves with one reply for each, in the same order. Never rejects. */
   tell(envelopes: NonEmpty<CommandEnvelope>): Promise<readonly Answer[]> {
     return new Promise((complete) => {
-      for (const pending of pendingCommands(envelopes, complete)) this.#offer(pending);
-      if (!this.#isWorking) void this.#work();
+      for (const pending of pendingCommands(envelopes, complete)) this.#enqueue(pending);
+      if (!this.#isBusy) void this.#drainMailbox();
     });
   }
 
-  /** Puts the actor away if it has nothing to do; false when it has. */
+  /** Stops an idle actor and frees its state. Returns false if the actor is busy. */
   passivate(): boolean {
-    if (this.#isWorking) return false;
+    if (this.#isBusy) return false;
     this.#isStopped = true;
     this.#stream.forget();
     return true;
   }
 
-  #offer(pending: PendingCommand): void {
-    // Those behind the first one of a batch wait as much as if they went alone.
-    const room = this.#ports.bounds.mailboxSizeMax - Math.max(0, this.#atWork - 1);
+  #enqueue(pending: PendingCommand): void {
+    // All but the first command of the current batch still count as queued, so batching does not raise the mailbox limit.
+    const capacity = this.#ports.bounds.mailboxSizeMax - Math.max(0, this.#inFlight - 1);
     if (this.#isStopped) pending.answer(stopping);
-    else if (!this.#mailbox.offer(pending, room)) pending.answer(this.#overloaded());
+    else if (!this.#mailbox.offer(pending, capacity)) pending.answer(this.#overloaded());
   }
 
-  async #work(): Promise<void> {
-    this.#isWorking = true;
+  async #drainMailbox(): Promise<void> {
+    this.#isBusy = true;
     while (this.#mailbox.size > 0) {
       const batch = await this.#nextBatch();
-      this.#atWork = batch.length;
+      this.#inFlight = batch.length;
       try {
-        const alone = batch.length > 1 ? await this.#carryOutTogether(batch) : batch;
-        for (const pending of alone) pending.answer(await this.#carryOut(pending));
+        const alone = batch.length > 1 ? await this.#executeBatch(batch) : batch;
+        for (const pending of alone) pending.answer(await this.#execute(pending));
       } catch (error) {
         this.#stop(error, batch);
       }
-      this.#atWork = 0;
+      this.#inFlight = 0;
     }
-    this.#isWorking = false;
+    this.#isBusy = false;
   }
 
   async #nextBatch(): Promise<readonly PendingCommand[]> {
     if (this.#ports.log.appendAll === undefined) return [this.#mailbox.take()!];
-    // What was sent together arrives together, right behind the command that woke the actor.
+    // Yield once, so that commands sent together with the one that woke the actor can join the batch.
     await Promise.resolve();
     return takeBatch(this.#mailbox, this.#ports.decider);
   }
 
-  /** Carries out one command. It is decided again while other writers are faster, but not for ever. */
-  async #carryOut(pending: PendingCommand): Promise<Answer> {
-    const { bounds, clock, onLogTrouble } = this.#ports;
+  /** Executes one command. Retries a limited number of times after a version conflict or an append with an unknown outcome. */
+  async #execute(pending: PendingCommand): Promise<Answer> {
+    const { bounds, clock, onLogError } = this.#ports;
     const { deadline } = pending.envelope;
-    for (let tries = 0; tries < bounds.decideTriesMax && !isOver(deadline, clock); tries++) {
+    for (let attempts = 0; attempts < bounds.decideAttemptsMax && !isOver(deadline, clock); attempts++) {
       try {
         return await this.#decideAndAppend(pending);
       } catch (error) {
         this.#stream.doubt(error);
-        if (error instanceof AppendOutcomeUnknown) pending.isUnsure = true;
-        else if (!isLogTrouble(error)) throw error;
+        if (error instanceof AppendOutcomeUnknown) pending.isOutcomeUnknown = true;
+        else if (!isDefiniteFailure(error)) throw error;
         else if (!(error instanceof WrongExpectedVersion)) {
-          onLogTrouble(this, error);
-          return pending.isUnsure ? unknown : logUnavailable;
+          onLogError(this, error);
+          return pending.isOutcomeUnknown ? unknown : logUnavailable;
         }
       }
     }
-    if (pending.isUnsure) return unknown;
+    if (pending.isOutcomeUnknown) return unknown;
     return isOver(deadline, clock) ? deadlinePassed : this.#overloaded();
   }
 
-  async #decideAndAppend({ envelope, isUnsure }: PendingCommand): Promise<Answer> {
-    const { clock, log, decider, mayWrite } = this.#ports;
+  async #decideAndAppend({ envelope, isOutcomeUnknown }: PendingCommand): Promise<Answer> {
+    const { clock, log, decider, canWrite } = this.#ports;
     const memory = await this.#stream.memory();
     const idHash = hashOfCommandId(envelope.commandId, log.namespace);
-    const repeated = findRepeated(envelope, idHash, memory, log, decider);
-    const decided = (repeated && (await repeated)) ?? decideCommand(envelope, memory, decider);
-    if ('outcome' in decided) {
+    const originalReply = findRepeated(envelope, idHash, memory, log, decider);
+    const decision = (originalReply && (await originalReply)) ?? decideCommand(envelope, memory, decider);
+    if ('outcome' in decision) {
       await this.#stream.checkHead(memory);
-      return decided;
+      return decision;
     }
-    if (!mayWrite(decided)) return isUnsure ? unknown : upgradeInProgress;
-    // Asked right before the append: a sender that has given up may act on it.
-    if (isOver(envelope.deadline, clock)) return isUnsure ? unknown : deadlinePassed;
-    const [head] = await this.#stream.append(memory, [{ commit: commitOf(envelope, decided, clock.now(), decider), idHash }]);
+    if (!canWrite(decision)) return isOutcomeUnknown ? unknown : upgradeInProgress;
+    // Check the deadline immediately before appending: a sender that has timed out may rely on the command not starting later.
+    if (isOver(envelope.deadline, clock)) return isOutcomeUnknown ? unknown : deadlinePassed;
+    const [head] = await this.#stream.append(memory, [{ commit: commitOf(envelope, decision, clock.now(), decider), idHash }]);
     return acceptedAt(head.position, envelope.command, decider);
   }
 
-  /** Decides all on one state, and appends the events of all at once. Returns those to be carried out alone: all, if anything went wrong. */
-  async #carryOutTogether(batch: readonly PendingCommand[]): Promise<readonly PendingCommand[]> {
-    let tried: DecidedBatch['toAppend'] = [];
+  /**
+   * Decides a batch on the same state and appends all its events atomically.
+   * Returns the commands that must still be executed individually. After a log error, that is the whole batch.
+   */
+  async #executeBatch(batch: readonly PendingCommand[]): Promise<readonly PendingCommand[]> {
+    let attempted: DecidedBatch['toAppend'] = [];
     try {
       const memory = await this.#stream.memory();
       const { toAppend, answered, alone } = decideBatch(batch, memory, this.#ports);
-      tried = toAppend;
+      attempted = toAppend;
       const [first, ...others] = toAppend;
       if (first === undefined) await this.#stream.checkHead(memory);
       else {
-        // An append that gets in proves where the stream ended, also for those that append nothing.
+        // A successful append confirms the head, so it also satisfies rule 2 for the commands that append nothing.
         const heads = await this.#stream.append(memory, [first, ...others]);
         for (const [index, { pending }] of toAppend.entries())
           pending.answer(acceptedAt(heads[index]!.position, pending.envelope.command, this.#ports.decider));
@@ -179,19 +185,19 @@ export class Actor {
       return alone;
     } catch (error) {
       this.#stream.doubt(error);
-      if (error instanceof AppendOutcomeUnknown) for (const { pending } of tried) pending.isUnsure = true;
-      else if (!isLogTrouble(error)) throw error;
+      if (error instanceof AppendOutcomeUnknown) for (const { pending } of attempted) pending.isOutcomeUnknown = true;
+      else if (!isDefiniteFailure(error)) throw error;
       return batch;
     }
   }
 
-  /** A bug: what was decided so far stands in the log or not, and nothing may build on this memory. */
+  /** Stops after an unexpected error. The batch may or may not be in the log, so the cached state can no longer be trusted. */
   #stop(error: unknown, batch: readonly PendingCommand[]): void {
-    this.#ports.logger.error({ stream: this.#stream.name, err: error }, 'an actor met a bug and stopped');
+    this.#ports.logger.error({ stream: this.#stream.name, err: error }, 'actor stopped after an unexpected error');
     this.#isStopped = true;
     this.#stream.forget();
     this.#ports.onStopped(this);
-    // Those that were answered already do not hear this.
+    // This has no effect on commands that already have a reply.
     for (const pending of batch) pending.answer(unknown);
     for (let next = this.#mailbox.take(); next !== undefined; next = this.#mailbox.take()) next.answer(stopping);
   }
@@ -201,7 +207,7 @@ export class Actor {
   }
 }
 
-/** The log said why not, and nothing was appended. */
-function isLogTrouble(error: unknown): error is WrongExpectedVersion | LogUnavailable | LogCorrupt {
+/** Returns whether this is a log error that guarantees that nothing was appended. */
+function isDefiniteFailure(error: unknown): error is WrongExpectedVersion | LogUnavailable | LogCorrupt {
   return error instanceof WrongExpectedVersion || error instanceof LogUnavailable || error instanceof LogCorrupt;
 }

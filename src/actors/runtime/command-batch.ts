@@ -50,10 +50,10 @@ export function decideBatch(
     readonly log: EventLog;
     readonly decider: Decider;
     readonly clock: Clock;
-    readonly mayWrite: (events: NonEmpty<UserEvent>) => boolean;
+    readonly canWrite: (events: NonEmpty<UserEvent>) => boolean;
   },
 ): DecidedBatch {
-  const { log, decider, clock, mayWrite } = ports;
+  const { log, decider, clock, canWrite } = ports;
   const toAppend: (CommandCommit & { pending: PendingCommand })[] = [];
   const answered: { pending: PendingCommand; answer: Answer }[] = [];
   const alone: PendingCommand[] = [];
@@ -65,7 +65,7 @@ export function decideBatch(
     const decided = isNew ? decideCommand(envelope, memory, decider) : undefined;
     if (decided === undefined) alone.push(pending);
     else if ('outcome' in decided) answered.push({ pending, answer: decided });
-    else if (mayWrite(decided)) toAppend.push({ pending, idHash, commit: commitOf(envelope, decided, now, decider) });
+    else if (canWrite(decided)) toAppend.push({ pending, idHash, commit: commitOf(envelope, decided, now, decider) });
     else alone.push(pending);
   }
   return { toAppend, answered, alone };

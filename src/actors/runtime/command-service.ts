@@ -5,7 +5,7 @@ import type { Metrics } from '../../platform/metrics.ts';
 import type { Meters } from '../../meters/meter-reports.ts';
 import type { Message } from '../../transport/transport.ts';
 import type { Membership } from '../cluster/members.ts';
-import { createRarely } from '../../platform/rarely.ts';
+import { createLogLimiter } from '../../platform/log-limiter.ts';
 import type { Answer, CommandEnvelope, Refusal } from '../messages.ts';
 import { answerMessage, readCommandMessage, refusalMessage } from '../messages.ts';
 import type { Decider } from '../decider.ts';
@@ -37,7 +37,7 @@ export interface CommandService {
 /** Takes messages with commands to the actors, and the answers back. */
 export function createCommandService(ports: CommandServicePorts): CommandService {
   const { actors, membership, metrics, logger } = ports;
-  const refusals = createRarely(ports.clock);
+  const refusals = createLogLimiter(ports.clock);
   let waiting = 0;
   let answered = 0;
 

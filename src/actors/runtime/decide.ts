@@ -35,7 +35,12 @@ export function commitOf({ command, commandId }: CommandEnvelope, events: NonEmp
 
 /** `before`: for a command that appended nothing, what it had recorded earlier. */
 export function acceptedAt(position: Position, command: Command, decider: Decider, before?: readonly DomainEvent[]): Answer {
-  return { outcome: 'accepted', position, repeated: before !== undefined, ...entryOf(command, decider).made?.(command, before ?? []) };
+  return {
+    outcome: 'accepted',
+    position,
+    repeated: before !== undefined,
+    ...entryOf(command, decider).replyFields?.(command, before ?? []),
+  };
 }
 
 /**

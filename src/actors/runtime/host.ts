@@ -13,7 +13,7 @@ import { commandSubject } from '../../transport/subjects.ts';
 import type { Transport } from '../../transport/transport.ts';
 import type { Membership } from '../cluster/members.ts';
 import type { SnapshotStore } from '../snapshots/snapshots.ts';
-import { createRarely } from '../../platform/rarely.ts';
+import { createLogLimiter } from '../../platform/log-limiter.ts';
 import type { ActorBounds, ActorPorts } from './actor.ts';
 import { recover } from './recovery.ts';
 import { createInFlight } from '../../platform/in-flight.ts';
@@ -28,7 +28,7 @@ import { createCommandService } from './command-service.ts';
 /** When to come back after OVERLOADED: a full mailbox empties in about this time. */
 const overloadedRetryMs = 200;
 /** How often an actor decides the same command again because other writers were faster, before it asks the sender to come back. */
-const decideTriesMax = 5;
+const decideAttemptsMax = 5;
 /** An actor that got no command for this long is put away. */
 const passivateAfterMs = 120_000;
 /** Busy actors that are passed over in search of one to put away. */
@@ -53,7 +53,7 @@ const defaultBounds: ActorHostBounds = {
   activeActorsMax: limits.activeActorsMax,
   commandsPerNodeMax: limits.commandsPerNodeMax,
   overloadedRetryMs,
-  decideTriesMax,
+  decideAttemptsMax,
   passivateAfterMs,
   passivationScanMax,
   recoveriesMax,
@@ -147,7 +147,7 @@ function actorPortsOf(ports: ActorHostPorts, bounds: ActorHostBounds): Omit<Acto
   const { log, snapshots, membership, clock, logger, metrics, decider, eventTypes: types } = ports;
 
   const recoveries = new Semaphore(bounds.recoveriesMax);
-  const logTroubles = createRarely(clock);
+  const logTroubles = createLogLimiter(clock);
   return {
     log,
     decider,
@@ -160,12 +160,12 @@ function actorPortsOf(ports: ActorHostPorts, bounds: ActorHostBounds): Omit<Acto
         return recover(userId, { log, decider, logger, snapshots, snapshotEveryEvents: bounds.snapshotEveryEvents }, known);
       }),
     // Nothing is asked of the cluster for what the first generation could read.
-    mayWrite: (events) =>
+    canWrite: (events) =>
       events
         .map((event) => generationOf(event, types))
         .every((generation) => generation === 1 || generation <= membership.understood().events),
     observeAppend: (seconds) => metrics.appendSeconds.observe(seconds),
-    onLogTrouble: (actor, error) =>
+    onLogError: (actor, error) =>
       logTroubles((skipped) => logger.error({ stream: userStreamOf(actor.userId), err: error, skipped }, 'the log cannot serve an actor')),
   };
 }
@@ -185,6 +185,6 @@ export function createSnapshotKeeper(ports: { store: SnapshotStore; everyEvents:
 
   return {
     keep,
-    settled: () => saving.ended(),
+    settled: () => saving.drained(),
   };
 }

@@ -5,7 +5,7 @@ import type { Answer, CommandEnvelope } from '../messages.ts';
 export class PendingCommand {
   readonly envelope: CommandEnvelope;
   /** An append was tried, and nobody knows whether it got in. */
-  isUnsure = false;
+  isOutcomeUnknown = false;
   readonly #answers: Answers;
   readonly #index: number;
 

@@ -25,7 +25,7 @@ export interface RecoveryPorts {
  */
 export async function recover(userId: UserId, ports: RecoveryPorts, known?: ActorMemory): Promise<ActorMemory> {
   const stream = userStreamOf(userId);
-  const head = await ports.log.head(stream, { mayBeBehind: true });
+  const head = await ports.log.head(stream, { allowStale: true });
   if (head === 'no-stream') return known ?? emptyMemory(userId, ports.decider);
   const hasSnapshot = head.version + 1 >= ports.snapshotEveryEvents;
   const memory = known ?? (hasSnapshot ? await loadSound(userId, stream, ports) : undefined) ?? emptyMemory(userId, ports.decider);

@@ -10,7 +10,7 @@ import type { Variant } from '../../media/image.ts';
 import { receiveForm } from '../../media/receive.ts';
 import { createFileServer } from '../../media/serve.ts';
 import { isMediaKey, MediaStoreUnavailable } from '../../media/store/media-store.ts';
-import { createRarely } from '../../platform/rarely.ts';
+import { createLogLimiter } from '../../platform/log-limiter.ts';
 import { parseCaption } from '../../network/instance/media/caption.ts';
 import { crops } from '../../network/model/image.ts';
 import type { Purpose } from '../../network/model/image.ts';
@@ -83,7 +83,7 @@ function addFiles(app: FastifyInstance, services: NetworkServices): void {
 }
 
 function handleErrors(app: FastifyInstance, { clock, logger, metrics, maskError }: NetworkServices): void {
-  const rarely = createRarely(clock);
+  const rarely = createLogLimiter(clock);
 
   function describe(error: Error & { code?: string }): {
     status: number;

@@ -6,33 +6,34 @@ import { assertVersionFollows } from './log-import.ts';
 import type { LogImport } from './log-import.ts';
 
 export interface AppendingImportOptions {
-  /** Marks the log as unfinished, or no longer. */
+  /** Sets or clears the log's "unfinished copy" flag. */
   readonly mark: (unfinished: boolean) => Promise<void>;
-  /** Both logs number their commits one by one, so that each keeps its number. */
+  /** True if both logs number their commits consecutively, so that each commit keeps its number. */
   readonly keepsPositions: boolean;
 }
 
 /**
- * Fills a log by appending to it, one commit after the other, so that they keep the order of the source. First reads what is there already.
+ * Imports into a log by appending one commit at a time, which preserves the source's order. Scans the target first, so that a copy can
+ * resume.
  * @throws {LogCorrupt} @throws {LogUnavailable}
  */
 export async function openAppendingImport(log: EventLog, { mark, keepsPositions }: AppendingImportOptions): Promise<LogImport> {
-  const present = await readWhole(log);
-  const { heads } = present;
-  let { count } = present;
+  const existing = await scanLog(log);
+  const { heads } = existing;
+  let { count } = existing;
 
   async function append(commit: RecordedCommit): Promise<void> {
     const { stream, time, metadata, events } = commit;
     const before = heads.get(stream);
     assertVersionFollows(commit, before);
     if (keepsPositions && commit.commit !== count + 1)
-      throw new LogCorrupt(`commit ${count + 1} is missing from the log: ${commit.commit} stands in its place`);
+      throw new LogCorrupt(`commit ${count + 1} is missing from the log: found commit ${commit.commit} instead`);
     const head = await log.append(stream, before ?? 'no-stream', { time, events, ...(metadata && { metadata }) });
     const version = commit.firstVersion + events.length - 1;
     if (head.version !== version) throw new LogCorrupt(`${stream}: version ${version} became ${head.version} in the copy`);
     if (keepsPositions && head.position.commit !== commit.commit)
       throw new LogCorrupt(
-        `commit ${commit.commit} became commit ${head.position.commit} in the copy, since somebody else writes there: remove it, and begin again`,
+        `commit ${commit.commit} became commit ${head.position.commit} in the copy because another process is writing to it: delete the copy and start again`,
       );
     heads.set(stream, head);
     count += 1;
@@ -42,7 +43,7 @@ export async function openAppendingImport(log: EventLog, { mark, keepsPositions 
     id: log.id,
     keepsPositions,
     count: () => count,
-    last: async () => present.last,
+    last: async () => existing.last,
     begin: () => mark(true),
     async append(commits) {
       for (const commit of commits) await append(commit);
@@ -52,19 +53,19 @@ export async function openAppendingImport(log: EventLog, { mark, keepsPositions 
   };
 }
 
-/** Reads all commits once: how many there are, the last one, and where each stream ends. */
-async function readWhole(log: EventLog) {
+/** Scans the whole log, and returns the commit count, the last commit and the head of every stream. */
+async function scanLog(log: EventLog) {
   const heads = new Map<StreamName, StreamHead>();
   let count = 0;
   let last: RecordedCommit | undefined;
   const end = (await log.tail())?.position.commit ?? 0;
   if (end === 0) return { heads, count, last };
-  const enough = new AbortController();
-  for await (const batch of log.subscribe('start', enough.signal)) {
+  const done = new AbortController();
+  for await (const batch of log.subscribe('start', done.signal)) {
     for (const commit of batch) heads.set(commit.stream, headAfter(log.id, commit));
     count += batch.length;
     last = batch.at(-1);
-    if (last !== undefined && last.commit >= end) enough.abort();
+    if (last !== undefined && last.commit >= end) done.abort();
   }
   return { heads, count, last };
 }

@@ -3,46 +3,48 @@ import type { RecordedCommit, StreamHead } from '../event-log.ts';
 import type { LogId } from '../ids.ts';
 import type { LogAbout } from '../log-about.ts';
 
-/** The log that a copy is made of. */
+/** The source log of a copy. */
 export interface CopiedLog {
   readonly id: LogId;
   readonly namespace: string;
-  /** Are its commits numbered 1, 2, 3 and so on? Only then can the copy keep its positions, and with them its id. */
+  /** True if its commits are numbered consecutively. Only then can the copy preserve the positions, and therefore the log id. */
   readonly dense: boolean;
 }
 
 /**
- * A log that is being filled with the commits of another one. From `begin` to `finish` it is marked as unfinished, and cannot be opened as a log.
- * After `close` or a crash the copy can go on where it stopped.
+ * The target of a log copy. Between `begin` and `finish` it is marked as unfinished, and cannot be opened as a normal log.
+ * The copy can resume after `close` or a crash.
  */
 export interface LogImport {
-  /** The id of the source if positions are kept. Otherwise a new one, so that a cursor of the source is not mistaken for one of the copy. */
+  /** The source's id if positions are preserved. Otherwise a new id, so that the copy rejects cursors from the source. */
   readonly id: LogId;
   readonly keepsPositions: boolean;
-  /** How many commits of the source are here already. */
+  /** The number of commits copied so far. */
   count(): number;
-  /** The last of them, as it stands here. */
+  /** The last copied commit, as stored in the target. */
   last(): Promise<RecordedCommit | undefined>;
-  /** Marks it as unfinished. */
+  /** Marks the target as unfinished. */
   begin(): Promise<void>;
   /**
-   * Adds the next commits of the source, with their versions, times and metadata. As durable as an append when it resolves.
-   * @throws {LogCorrupt} when one does not follow. After any error, close the import and open it again.
+   * Appends the source's next commits, preserving their versions, times and metadata. As durable as `EventLog.append`.
+   * @throws {LogCorrupt} if a commit is out of sequence. After any error, close the import and reopen it.
    */
   append(commits: readonly RecordedCommit[]): Promise<void>;
-  /** Removes the mark: from now on it is a log like any other. */
+  /** Clears the unfinished mark, so that the target can be opened as a normal log. */
   finish(): Promise<void>;
   close(): Promise<void>;
 }
 
-/** @throws {LogUnavailable} when the target holds something else than a copy of the source. */
-export function assertCopyOf(source: CopiedLog, target: LogAbout, keepsPositions: boolean, place: string): void {
+/** @throws {LogUnavailable} if the target contains a log that is not a copy of the source. */
+export function assertCopyOf(source: CopiedLog, target: LogAbout, keepsPositions: boolean, location: string): void {
   const same = keepsPositions ? target.id === source.id : target.copyOf === source.id;
   if (same && target.namespace === source.namespace) return;
-  throw new LogUnavailable(`${place} holds another event log (${target.id}), and a copy overwrites nothing: choose an empty place`);
+  throw new LogUnavailable(
+    `${location} contains another event log (${target.id}), and a copy never overwrites data: choose an empty destination`,
+  );
 }
 
-/** `before`: where the stream ended. @throws {LogCorrupt} */
+/** Checks that a commit directly follows `before`, the previous head of its stream. @throws {LogCorrupt} */
 export function assertVersionFollows({ commit, stream, firstVersion }: RecordedCommit, before: StreamHead | undefined): void {
   const version = before === undefined ? 0 : before.version + 1;
   if (firstVersion === version) return;

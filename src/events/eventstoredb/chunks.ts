@@ -1,29 +1,29 @@
 import type { Readable } from 'node:stream';
 import type { Clock } from '../../platform/clock.ts';
 
-/** Events that wait in memory between EventStoreDB and one reader: enough for a batch that is worth a transaction. */
+/** The number of events buffered for each reader. It is enough for a batch that amortizes the cost of a transaction. */
 export const eventsBufferedMax = 1_024;
 
 export interface ChunkOptions {
   readonly clock: Clock;
   readonly signal: AbortSignal | undefined;
-  readonly silenceMs: number;
-  /** Called when nothing came for `silenceMs`, or up to twice as long. It may throw to end the iteration. */
-  readonly onSilence: () => Promise<void>;
+  readonly idleMs: number;
+  /** Called after one to two times `idleMs` without data. It may throw to end the iteration. */
+  readonly onIdle: () => Promise<void>;
 }
 
 /**
- * Yields all objects that a stream has ready, and waits for more: a slow reader gets large chunks, a fast one small ones.
- * Returns when the stream ends or the signal aborts. If the stream fails, yields what came before, and throws.
+ * Repeatedly yields all objects that a stream has buffered, so a slow reader gets large chunks and a fast reader gets small ones.
+ * Returns when the stream ends or the signal aborts. If the stream fails, yields the objects received so far and then throws.
  */
 export async function* chunksOf<Item>(source: Readable, options: ChunkOptions): AsyncGenerator<Item[]> {
   const { signal } = options;
   let failure: { readonly error: unknown } | undefined;
   let ended = false;
   let wake = () => {};
-  /** Stands for the wait for more. Undefined while the reader is busy, which is no silence. */
+  /** Identifies the current wait for data. Undefined while the reader is busy, because that time does not count as idle. */
   let wait: object | undefined;
-  const left = new AbortController();
+  const finished = new AbortController();
 
   const onReadable = () => wake();
   const onEnd = () => {
@@ -34,13 +34,13 @@ export async function* chunksOf<Item>(source: Readable, options: ChunkOptions): 
     failure ??= { error };
     wake();
   };
-  // Never removed: an error that comes after the reader has left must not end the process.
+  // This listener is never removed, because an unhandled error after the iteration has ended would crash the process.
   source.on('error', onError);
   source.on('readable', onReadable);
   source.on('end', onEnd);
   source.on('close', onEnd);
   signal?.addEventListener('abort', onReadable);
-  watchSilence(() => wait, options, left.signal).catch(onError);
+  watchIdle(() => wait, options, finished.signal).catch(onError);
   try {
     while (!signal?.aborted) {
       const items = takeReady<Item>(source);
@@ -54,7 +54,7 @@ export async function* chunksOf<Item>(source: Readable, options: ChunkOptions): 
       wait = undefined;
     }
   } finally {
-    left.abort();
+    finished.abort();
     signal?.removeEventListener('abort', onReadable);
     source.off('readable', onReadable);
     source.off('end', onEnd);
@@ -62,13 +62,13 @@ export async function* chunksOf<Item>(source: Readable, options: ChunkOptions): 
   }
 }
 
-/** One timer for all waits, most of which are short: nothing came when one wait lasts from one look to the next. */
-async function watchSilence(wait: () => object | undefined, { clock, silenceMs, onSilence }: ChunkOptions, left: AbortSignal) {
+/** Uses one timer for all waits, since most are short. The stream is idle if two consecutive checks see the same wait. */
+async function watchIdle(wait: () => object | undefined, { clock, idleMs, onIdle }: ChunkOptions, finished: AbortSignal) {
   let before: object | undefined;
-  while (!left.aborted) {
-    await clock.sleep(silenceMs, left);
+  while (!finished.aborted) {
+    await clock.sleep(idleMs, finished);
     const now = wait();
-    if (now !== undefined && now === before && !left.aborted) await onSilence();
+    if (now !== undefined && now === before && !finished.aborted) await onIdle();
     before = now;
   }
 }
@@ -83,7 +83,7 @@ function takeReady<Item>(source: Readable): Item[] {
   return items;
 }
 
-/** The last of all items, or undefined when there is none. */
+/** Returns the last item, or undefined if there is none. */
 export async function lastOf<Item>(chunks: AsyncIterable<readonly Item[]>): Promise<Item | undefined> {
   let last: Item | undefined;
   for await (const chunk of chunks) last = chunk.at(-1) ?? last;

@@ -11,7 +11,7 @@ import {
   StreamNotFoundError,
 } from '@eventstore/db-client';
 import type { AllStreamResolvedEvent, Direction, ResolvedEvent } from '@eventstore/db-client';
-import { endsWithin } from '../../platform/clock.ts';
+import { settlesWithin } from '../../platform/clock.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { Semaphore } from '../../platform/semaphore.ts';
 import { AppendOutcomeUnknown, LogUnavailable } from '../event-log.ts';
@@ -19,34 +19,36 @@ import type { StreamName } from '../ids.ts';
 import { chunksOf, eventsBufferedMax } from './chunks.ts';
 import { appendFailure, readFailure } from './failures.ts';
 
-/** Events of others that the server passes over before it says how far it is: in pages of 32. */
+/** How many non-matching events the server skips before it sends a checkpoint, in pages of 32. */
 const checkpointPages = 32;
 
-/** A subscription without any sign of life for this long is compared with the end of the log, and made again if it is behind. */
-export const silenceMs = 10_000;
+/** A subscription that is idle for this long is compared with the end of the log, and recreated if it is behind. */
+export const idleMs = 10_000;
 
-/** Time for an append, a read or a look at the end of a stream. The server's own limit for a write is 2 s, and to elect a leader takes some more. */
-export const answerTimeoutMs = 5_000;
+/**
+ * The timeout for appends, reads and head lookups. The server's own write timeout is 2 s, and a leader election takes a few seconds more.
+ */
+export const responseTimeoutMs = 5_000;
 
-/** While calls are under way, the server is asked this often whether it lives, and given this long to answer. So a silent one is noticed in five seconds. */
+/** Keepalive settings for in-flight calls. Together they detect an unresponsive server within five seconds. */
 const pingIntervalMs = 2_000;
 const pingTimeoutMs = 3_000;
 
-/** How long a node may take to say who leads. The client often asks first the one that has just vanished. */
+/** The timeout for asking one node who the leader is. The client often starts with the node that has just failed. */
 const gossipTimeoutSeconds = 2;
 
 /**
- * Appends that are sent at the same time. The others wait here: the server takes 100 calls at once on a connection, reads and subscriptions among them. Beyond
- * that, nobody could tell whether an append that got no answer was ever sent.
+ * The server allows 100 concurrent calls per connection, including reads and subscriptions. Further appends are queued here rather than in
+ * the client, where it would be impossible to tell whether a timed-out append was ever sent.
  */
-export const appendsAtOnceMax = 50;
+export const concurrentAppendsMax = 50;
 
 /** An event as EventStoreDB returns it. */
 export interface EsdbEvent {
   readonly stream: string;
   /** Index in its stream, from 0, without gaps. */
   readonly revision: number;
-  /** Byte offset in the log of the server. Offsets rise, with gaps. */
+  /** The byte offset in the server's log. Offsets increase, but are not consecutive. */
   readonly position: number;
   readonly data: unknown;
   readonly metadata: unknown;
@@ -59,7 +61,7 @@ export interface NewEsdbEvent {
   readonly metadata: Readonly<Record<string, unknown>>;
 }
 
-/** `from`: the first event that is read; without it, the first or last there is. */
+/** `from` is the first event to read. It defaults to the start, or to the end when reading backwards. */
 interface ReadOptions {
   readonly from?: number;
   readonly backwards?: boolean;
@@ -67,57 +69,62 @@ interface ReadOptions {
 }
 
 export interface EsdbClient {
-  /** Appends all events or none. `position`: of the last one. @throws {WrongExpectedVersion} @throws {AppendOutcomeUnknown} @throws {LogUnavailable} */
+  /**
+   * Appends events atomically, and returns the revision and position of the last one.
+   * @throws {WrongExpectedVersion} @throws {AppendOutcomeUnknown} @throws {LogUnavailable}
+   */
   append(stream: string, after: number | 'no-stream', events: readonly NewEsdbEvent[]): Promise<{ revision: number; position: number }>;
-  /** Reads a stream. One that does not exist is empty. `from`: a revision. @throws {LogUnavailable} */
+  /** Reads a stream, where `from` is a revision. A stream that does not exist is empty. @throws {LogUnavailable} */
   readStream(stream: string, options: ReadOptions): AsyncGenerator<EsdbEvent[]>;
-  /** Reads all streams of the server, also those of others. `from`: a position. @throws {LogUnavailable} */
+  /** Reads all streams on the server, including those of other applications. `from` is a position. @throws {LogUnavailable} */
   readAll(options: ReadOptions): AsyncGenerator<EsdbEvent[]>;
   /**
-   * Every event after the position in streams with this prefix, then new ones as they come. Ends without an error when the server ends it.
-   * `onSilence` may throw to give up.
+   * Yields the existing and new events after a position, in streams with the given prefix. Returns normally if the server ends the
+   * subscription.
+   * `onIdle` may throw to end it.
    */
-  follow(after: number | undefined, prefix: string, signal: AbortSignal, onSilence: () => Promise<void>): AsyncGenerator<EsdbEvent[]>;
+  follow(after: number | undefined, prefix: string, signal: AbortSignal, onIdle: () => Promise<void>): AsyncGenerator<EsdbEvent[]>;
   close(): Promise<void>;
 }
 
-/** Private parts of the vendor's client. A test of each use notices when a new version changes them. */
+/** Private members of the vendor's client. Each use has a test that fails if a new version changes them. */
 interface Internals {
   supports: () => Promise<boolean>;
   getChannel(): Promise<{ close(): void }>;
 }
 
-/** The client's streams are streams of Node, though their types do not say so. */
-type Reading = Readable & { cancel(): Promise<void> };
+/** The client returns Node streams, although its types do not say so. */
+type CancelableStream = Readable & { cancel(): Promise<void> };
 
-// Everything asks the leader: a follower may not have what was acknowledged.
+// All requests go to the leader, because a follower may lack acknowledged writes.
 const toLeader = { requiresLeader: true };
 
-// The client reads into a transform, so events that wait before it could not be taken yet.
+// The client pipes events through a Transform. Buffer on its readable side, because events on the writable side cannot be consumed yet.
 const buffered = { objectMode: true, readableHighWaterMark: eventsBufferedMax, writableHighWaterMark: 16 };
 
-/** Only this file and failures.ts know the vendor's package. @throws {LogUnavailable} for a URL that is none. */
+/** Wraps the vendor's client, which only this file and failures.ts import. @throws {LogUnavailable} if the URL is invalid. */
 export function openEsdbClient(url: string, clock: Clock): EsdbClient {
   const client = connect(url);
   const internals = client as unknown as Internals;
-  // The client would send appends through one BatchAppend call where the server offers it. That call has no deadline. It fails when the connection of any
-  // other client of the process breaks, and ends the process with a TypeError when an answer comes after that. One call for each append does none of this.
+  // Disable BatchAppend, which the client would use for all appends if the server supports it. That call has no deadline, fails when any
+  // other client in the process loses its connection, and crashes the process with a TypeError if a response arrives afterwards. Individual
+  // append calls have none of these problems.
   internals.supports = async () => false;
 
-  async function* eventsOf(source: unknown, signal: AbortSignal | undefined, ms: number, onSilence: () => Promise<void>) {
-    const options = { clock, signal, silenceMs: ms, onSilence };
+  async function* eventsOf(source: unknown, signal: AbortSignal | undefined, ms: number, onIdle: () => Promise<void>) {
+    const options = { clock, signal, idleMs: ms, onIdle };
     for await (const chunk of chunksOf<ResolvedEvent | AllStreamResolvedEvent>(source as Readable, options))
       yield chunk.flatMap(({ event }) => (event === undefined ? [] : [eventOf(event)]));
   }
 
-  async function* read(source: Reading): AsyncGenerator<EsdbEvent[]> {
-    const giveUp = () => Promise.reject(new LogUnavailable(`EventStoreDB did not answer within ${answerTimeoutMs} ms`));
+  async function* read(source: CancelableStream): AsyncGenerator<EsdbEvent[]> {
+    const failOnTimeout = () => Promise.reject(new LogUnavailable(`EventStoreDB did not respond within ${responseTimeoutMs} ms`));
     try {
-      yield* eventsOf(source, undefined, answerTimeoutMs, giveUp);
+      yield* eventsOf(source, undefined, responseTimeoutMs, failOnTimeout);
     } catch (error) {
       if (!(error instanceof StreamNotFoundError)) throw readFailure(error);
     } finally {
-      // When the reader leaves the loop, the call would go on at the server.
+      // If the reader exits early, the call would otherwise keep running on the server.
       void source.cancel().catch(() => {});
     }
   }
@@ -125,63 +132,63 @@ export function openEsdbClient(url: string, clock: Clock): EsdbClient {
   async function send(...[stream, after, events]: Parameters<EsdbClient['append']>): ReturnType<EsdbClient['append']> {
     const sent = client.appendToStream(stream, events.map(jsonEvent as (event: NewEsdbEvent) => ReturnType<typeof jsonEvent>), {
       expectedRevision: after === 'no-stream' ? NO_STREAM : BigInt(after),
-      deadline: answerTimeoutMs,
+      deadline: responseTimeoutMs,
       ...toLeader,
     });
     try {
-      if (!(await endsWithin(answerTimeoutMs, sent, clock)))
-        throw new AppendOutcomeUnknown(`EventStoreDB did not answer within ${answerTimeoutMs} ms`);
+      if (!(await settlesWithin(responseTimeoutMs, sent, clock)))
+        throw new AppendOutcomeUnknown(`EventStoreDB did not respond within ${responseTimeoutMs} ms`);
       const { position, nextExpectedRevision } = await sent;
-      if (position === undefined) throw new AppendOutcomeUnknown('EventStoreDB did not say where it wrote');
+      if (position === undefined) throw new AppendOutcomeUnknown('EventStoreDB did not return the position of the append');
       return { revision: Number(nextExpectedRevision), position: safePosition(position.commit) };
     } catch (error) {
       throw appendFailure(error, stream as StreamName);
     }
   }
 
-  const turns = new Semaphore(appendsAtOnceMax);
+  const appendSlots = new Semaphore(concurrentAppendsMax);
 
   return {
     async append(stream, after, events) {
-      const giveUpAt = clock.monotonicMs() + answerTimeoutMs;
-      return turns.run(() => {
-        if (clock.monotonicMs() < giveUpAt) return send(stream, after, events);
-        throw new LogUnavailable('EventStoreDB is too slow or does not answer: the append was not sent');
+      const deadline = clock.monotonicMs() + responseTimeoutMs;
+      return appendSlots.run(() => {
+        if (clock.monotonicMs() < deadline) return send(stream, after, events);
+        throw new LogUnavailable('EventStoreDB is too slow or not responding: the append was not sent');
       });
     },
     readStream(stream, { from, backwards, count }) {
       const fromRevision = from !== undefined ? BigInt(from) : backwards ? END : START;
-      return read(client.readStream(stream, { fromRevision, ...rangeOf(backwards, count) }, buffered) as unknown as Reading);
+      return read(client.readStream(stream, { fromRevision, ...rangeOf(backwards, count) }, buffered) as unknown as CancelableStream);
     },
     readAll({ from, backwards, count }) {
       const fromPosition = from !== undefined ? positionAt(from) : backwards ? END : START;
-      return read(client.readAll({ fromPosition, ...rangeOf(backwards, count) }, buffered) as unknown as Reading);
+      return read(client.readAll({ fromPosition, ...rangeOf(backwards, count) }, buffered) as unknown as CancelableStream);
     },
-    async *follow(after, prefix, signal, onSilence) {
-      // While the server searches through the events of others, checkpoints are the only sign of life. They are no place to resume from: one may come before
-      // the events that it stands behind.
-      let signs = 0;
-      let signsBefore = 0;
-      const checkpointReached = () => void (signs += 1);
+    async *follow(after, prefix, signal, onIdle) {
+      // While the server skips other applications' events, checkpoints are the only sign that the subscription is alive. It is not safe to
+      // resume from one, because a checkpoint can arrive before the events that precede it.
+      let checkpoints = 0;
+      let checkpointsBefore = 0;
+      const checkpointReached = () => void (checkpoints += 1);
       const filter = streamNameFilter({ prefixes: [prefix], checkpointInterval: checkpointPages, checkpointReached });
       const fromPosition = after === undefined ? START : positionAt(after);
       const subscription = client.subscribeToAll({ fromPosition, filter, ...toLeader }, buffered);
       const onNoEvents = async () => {
-        if (signs === signsBefore) await onSilence();
-        signsBefore = signs;
+        if (checkpoints === checkpointsBefore) await onIdle();
+        checkpointsBefore = checkpoints;
       };
       try {
-        yield* eventsOf(subscription, signal, silenceMs, onNoEvents);
+        yield* eventsOf(subscription, signal, idleMs, onNoEvents);
       } catch (error) {
         throw readFailure(error);
       } finally {
-        // When the reader leaves the loop, the subscription would stay open at the server.
+        // If the reader exits early, the subscription would otherwise stay open on the server.
         void subscription.unsubscribe().catch(() => {});
       }
     },
     async close() {
       await client.dispose();
-      // `dispose` ends the calls and keeps the connection. Not awaited: the client may be looking for a leader, which can take long.
+      // `dispose` ends the calls but leaves the connection open. Do not await this: the client may be in a slow leader discovery.
       void internals.getChannel().then(
         (channel) => channel.close(),
         () => {},
@@ -191,26 +198,26 @@ export function openEsdbClient(url: string, clock: Clock): EsdbClient {
 }
 
 function connect(url: string): EventStoreDBClient {
-  // With this setting a refused append would look like a success.
+  // This setting can make a rejected append look successful.
   if (/throwonappendfailure/i.test(url.replaceAll(/[_-]/g, ''))) {
-    throw new LogUnavailable('the URL of EventStoreDB sets throwOnAppendFailure: leave it out');
+    throw new LogUnavailable('the EventStoreDB URL must not set throwOnAppendFailure: remove that parameter');
   }
-  // The client would warn on the terminal about pings that are more frequent than every ten seconds.
+  // Suppress the client's console warning about keepalive intervals below ten seconds.
   const { warn } = console;
   console.warn = () => {};
   try {
     return EventStoreDBClient.connectionString(withTimeouts(url));
   } catch {
-    // The client's own message quotes the URL, which may hold a password.
+    // The client's error message quotes the URL, which may contain a password.
     throw new LogUnavailable(
-      'the URL of EventStoreDB is none: write esdb://user:password@host:2113, with ?tls=false for a server without TLS',
+      'the EventStoreDB URL is invalid: use esdb://user:password@host:2113, and add ?tls=false for a server without TLS',
     );
   } finally {
     console.warn = warn;
   }
 }
 
-/** The URL with shorter times, where it does not set its own. */
+/** Adds shorter timeouts to the URL, unless it already sets them. */
 function withTimeouts(url: string): string {
   const settings = {
     keepAliveInterval: pingIntervalMs,
@@ -229,7 +236,7 @@ function rangeOf(backwards = false, count?: number) {
 
 function eventOf(event: NonNullable<(ResolvedEvent | AllStreamResolvedEvent)['event']>): EsdbEvent {
   const { streamId, revision, position, data, metadata } = event;
-  return { stream: streamId, revision: Number(revision), position: safePosition(position?.commit ?? notTold), data, metadata };
+  return { stream: streamId, revision: Number(revision), position: safePosition(position?.commit ?? unknownPosition), data, metadata };
 }
 
 function positionAt(position: number): { commit: bigint; prepare: bigint } {
@@ -237,12 +244,12 @@ function positionAt(position: number): { commit: bigint; prepare: bigint } {
 }
 
 /** What servers before 22.6 return instead of a position when a stream is read. */
-const notTold = 2n ** 64n - 1n;
+const unknownPosition = 2n ** 64n - 1n;
 
 function safePosition(position: bigint): number {
-  if (position === notTold)
-    throw new LogUnavailable('this EventStoreDB does not tell the positions of a stream: use version 22.6 or later');
-  // A byte offset of nine petabytes.
+  if (position === unknownPosition)
+    throw new LogUnavailable('this EventStoreDB does not return positions when reading a stream: use version 22.6 or later');
+  // This would take a log of nine petabytes.
   if (position > BigInt(Number.MAX_SAFE_INTEGER)) throw new LogUnavailable(`position ${position} of EventStoreDB is too large`);
   return Number(position);
 }

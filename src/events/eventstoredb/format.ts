@@ -8,10 +8,10 @@ import type { RecordedCommit } from '../event-log.ts';
 import { newEventId } from '../ids.ts';
 import type { EventTypes } from '../event-types.ts';
 
-// How a commit stands in EventStoreDB: each event as an event there. Its data is the row of the codec, [type, version, field, …]. The fields of the commit are
-// in the metadata of its events:
-//   { envelope: 1, index, count, predecessor: number | null, time, command?: [commandId, fingerprint] }     (command: only in the first event)
-// The number of the commit is the server's position of its last event: the answer to an append names no other one.
+// Each event of a commit is stored as one EventStoreDB event, whose data is the codec's [type, version, field, …]. The commit's own fields
+// are stored in the event metadata (`command` only in the first event):
+//   { envelope: 1, index, count, predecessor: number | null, time, command?: [commandId, fingerprint] }
+// The commit number is the server position of the last event, because that is the only position that an append returns.
 
 interface Metadata {
   readonly envelope: unknown;
@@ -23,9 +23,10 @@ interface Metadata {
 }
 
 /**
- * The events of a commit, with new random ids for each append. The server answers an append at an older version with success if events with the same ids
- * stand there. It does not compare what they say. So ids made of stream and version would acknowledge two writers for one version, and ids made of the
- * command two nodes that decided it differently.
+ * Encodes the events of a commit, with new random ids for every append.
+ * The server acknowledges an append at an outdated version if it finds events with the same ids there, without comparing their content. Ids
+ * derived from the stream and version would therefore let two writers succeed at the same version. Ids derived from the command would let
+ * two nodes succeed although they decided it differently.
  */
 export function eventsOf(commit: Omit<RecordedCommit, 'commit'>, types: EventTypes, random: Random): NewEsdbEvent[] {
   const { predecessor, time, metadata, events } = commit;
@@ -44,23 +45,23 @@ export function eventsOf(commit: Omit<RecordedCommit, 'commit'>, types: EventTyp
   }));
 }
 
-/** Which event of how many of its commit it is. @throws {LogCorrupt} */
-export function placeInCommit(event: EsdbEvent): { readonly index: number; readonly count: number } {
+/** Returns the event's index in its commit, and the commit's event count. @throws {LogCorrupt} */
+export function indexInCommit(event: EsdbEvent): { readonly index: number; readonly count: number } {
   return metadataOf(event);
 }
 
 /** Time of the commit that the event belongs to. @throws {LogCorrupt} */
 export function timeOf(event: EsdbEvent): number {
   const { time } = metadataOf(event);
-  return Number.isSafeInteger(time) ? (time as number) : refuse(event, 'has no time');
+  return Number.isSafeInteger(time) ? (time as number) : fail(event, 'has no time');
 }
 
 export interface CommitAssembler {
-  /** The commit that the event completes. @throws {LogCorrupt} when it does not fit those before it. */
+  /** Adds the next event, and returns the commit if it is now complete. @throws {LogCorrupt} if the event is out of sequence. */
   add(event: EsdbEvent): SizedCommit | undefined;
 }
 
-/** Puts commits together from their events, which come in order. `prefix`: what stands before our own names of streams. */
+/** Reassembles commits from an ordered sequence of events. `prefix` is stripped from the stream names. */
 export function createCommitAssembler(prefix: string, types: EventTypes): CommitAssembler {
   let first: EsdbEvent | undefined;
   let rows: unknown[] = [];
@@ -69,12 +70,12 @@ export function createCommitAssembler(prefix: string, types: EventTypes): Commit
     add(event) {
       const { index, count } = metadataOf(event);
       if (index === 0) {
-        if (first !== undefined) refuse(event, `comes before commit ${first.position} is complete`);
+        if (first !== undefined) fail(event, `comes before commit ${first.position} is complete`);
         first = event;
       }
       if (first === undefined || index !== rows.length || event.stream !== first.stream || event.revision !== first.revision + index)
-        return refuse(event, 'does not continue the commit before it');
-      if (count !== metadataOf(first).count) return refuse(event, 'counts the events of its commit differently');
+        return fail(event, 'does not continue the commit before it');
+      if (count !== metadataOf(first).count) return fail(event, 'has a different event count than the rest of its commit');
       rows.push(event.data);
       bytes += sizeOf(event.data);
       if (rows.length < count) return undefined;
@@ -88,7 +89,7 @@ export function createCommitAssembler(prefix: string, types: EventTypes): Commit
   };
 }
 
-/** The complete commits among the events, in bounded batches. If one is damaged, yields those before it, and throws {LogCorrupt}. */
+/** Yields the complete commits in bounded batches. If a commit is damaged, yields the ones before it and then throws `LogCorrupt`. */
 export function* batchesOf(events: readonly EsdbEvent[], assembler: CommitAssembler): Generator<RecordedCommit[]> {
   const commits: SizedCommit[] = [];
   let damage: unknown;
@@ -108,7 +109,7 @@ export function* batchesOf(events: readonly EsdbEvent[], assembler: CommitAssemb
   if (damage) throw damage;
 }
 
-/** About the bytes of its JSON, which the client has parsed already. To bound a batch it need not be exact. */
+/** Estimates the JSON size of an event that the client has already parsed. An estimate is enough to bound a batch. */
 function sizeOf(row: unknown): number {
   if (!Array.isArray(row)) return 0;
   return row.reduce<number>((sum, field) => sum + (typeof field === 'string' ? field.length : 0) + 4, 64);
@@ -118,10 +119,10 @@ function metadataOf(event: EsdbEvent): Metadata {
   const metadata = event.metadata as Partial<Metadata> | null | undefined;
   const { index, count } = metadata ?? {};
   if (!Number.isSafeInteger(index) || !Number.isSafeInteger(count) || (index as number) < 0 || (index as number) >= (count as number))
-    return refuse(event, 'does not say which event of a commit it is');
+    return fail(event, 'has no valid index within its commit');
   return metadata as Metadata;
 }
 
-function refuse(event: EsdbEvent, what: string): never {
-  throw new LogCorrupt(`the event at position ${event.position}, revision ${event.revision} of ${event.stream}, ${what}`);
+function fail(event: EsdbEvent, problem: string): never {
+  throw new LogCorrupt(`the event at position ${event.position}, revision ${event.revision} of ${event.stream}, ${problem}`);
 }

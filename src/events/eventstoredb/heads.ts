@@ -5,39 +5,40 @@ import type { ExpectedVersion, StreamHead } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';
 import { lastOf } from './chunks.ts';
 import type { EsdbClient } from './client.ts';
-import { placeInCommit } from './format.ts';
+import { indexInCommit } from './format.ts';
 
-/** Streams whose ends are remembered, to check the position that an append expects: about 300 bytes each. */
+/** The number of cached stream heads, at about 300 bytes each. They are used to validate the position that an append expects. */
 const streamHeadsMax = 65_536;
 
 export type StreamHeads = ReturnType<typeof createStreamHeads>;
 
-/** Where streams end. What is remembered stays true: a stream never shrinks, and its events never change. */
+/** Looks up and caches stream heads. A cached version-to-position mapping stays valid, because streams are append-only. */
 export function createStreamHeads(client: EsdbClient, logId: LogId, prefix: string) {
-  const known = new LRUCache<StreamName, StreamHead>({ max: streamHeadsMax });
+  const cache = new LRUCache<StreamName, StreamHead>({ max: streamHeadsMax });
 
   /**
-   * Asks the leader. A single node answers an append only when its index has it, and this reads the index: so it is linearizable.
-   * In a cluster too, while only one node believes that it leads. A leader that was cut off believes it until its heartbeats time out, and may answer from
-   * the past. It cannot complete an append, so two writers stay harmless.
+   * Reads the head from the leader. On a single node this is linearizable, because the node indexes an append before acknowledging it, and
+   * this reads the index.
+   * The same holds in a cluster while only one node considers itself the leader. A partitioned leader can return a stale head until its
+   * heartbeats time out. It cannot complete an append, however, so concurrent writers are still safe.
    * @throws {LogUnavailable}
    */
   async function find(stream: StreamName): Promise<ExpectedVersion> {
     const last = await lastOf(client.readStream(prefix + stream, { backwards: true, count: 1 }));
     if (last === undefined) return 'no-stream';
-    const { index, count } = placeInCommit(last);
+    const { index, count } = indexInCommit(last);
     if (index !== count - 1) throw new LogUnavailable(`${stream}: its last commit is not complete yet`);
     const head = { version: last.revision, position: { logId, commit: last.position, index } };
-    known.set(stream, head);
+    cache.set(stream, head);
     return head;
   }
 
   return {
     find,
-    remember: (stream: StreamName, head: StreamHead) => void known.set(stream, head),
-    /** Is this where the stream ends, as far as is known? @throws {LogUnavailable} */
+    remember: (stream: StreamName, head: StreamHead) => void cache.set(stream, head),
+    /** Returns whether `expected` is the latest known head of the stream. @throws {LogUnavailable} */
     async isHead(stream: StreamName, expected: StreamHead): Promise<boolean> {
-      const head = known.get(stream);
+      const head = cache.get(stream);
       if (head !== undefined && head.version >= expected.version) return isExpected(expected, head);
       const found = await find(stream);
       return found !== 'no-stream' && isExpected(expected, found);

@@ -5,31 +5,31 @@ import { newEventId } from '../ids.ts';
 import { parseAbout, storedAbout } from '../log-about.ts';
 import type { LogAbout } from '../log-about.ts';
 
-const tries = 3;
+const attemptsMax = 3;
 
-/** What a log says about itself, in the last event of a stream of its own. */
+/** The log's descriptor, which is stored as the last event of a dedicated stream. */
 export interface Identity {
   readonly about: LogAbout;
-  /** Replaces it. Id and name space must stay. @throws {LogUnavailable} @throws {AppendOutcomeUnknown} */
+  /** Replaces the descriptor. The id and namespace must not change. @throws {LogUnavailable} @throws {AppendOutcomeUnknown} */
   describe(about: LogAbout): Promise<void>;
 }
 
 /**
- * Reads what the log says about itself. The first node to open the log makes it, expecting that there is none: of two that race, one is refused, and reads
- * what the other wrote. `aboutNew`: what a new log says; without it none is made.
+ * Reads the log's descriptor. If there is none, writes the result of `describeNew`, or fails if `describeNew` is undefined.
+ * The write expects an empty stream, so if two nodes race, the loser reads the winner's descriptor.
  * @throws {LogUnavailable} @throws {LogCorrupt}
  */
 export async function openIdentity(
   client: EsdbClient,
   stream: string,
   random: Random,
-  aboutNew: (() => LogAbout) | undefined,
+  describeNew: (() => LogAbout) | undefined,
 ): Promise<Identity> {
   const write = (after: number | 'no-stream', about: LogAbout) =>
     client.append(stream, after, [
       { id: newEventId(random), type: after === 'no-stream' ? 'LogBegun' : 'LogDescribed', data: storedAbout(about), metadata: {} },
     ]);
-  for (let attempt = 0; attempt < tries; attempt += 1) {
+  for (let attempt = 0; attempt < attemptsMax; attempt += 1) {
     for await (const [event] of client.readStream(stream, { backwards: true, count: 1 })) {
       if (event === undefined) break;
       let { revision } = event;
@@ -40,13 +40,13 @@ export async function openIdentity(
         },
       };
     }
-    if (aboutNew === undefined) throw new LogUnavailable(`there is no event log in EventStoreDB: it has no stream ${stream}`);
+    if (describeNew === undefined) throw new LogUnavailable(`there is no event log in EventStoreDB: it has no stream ${stream}`);
     try {
-      await write('no-stream', aboutNew());
+      await write('no-stream', describeNew());
     } catch (error) {
-      // It may be there by now, from this node or another one: look again.
+      // This node or another one may have created it by now, so read again.
       if (!(error instanceof WrongExpectedVersion || error instanceof AppendOutcomeUnknown)) throw error;
     }
   }
-  throw new LogUnavailable(`the stream ${stream} could not be made in EventStoreDB: its answers were lost ${tries} times`);
+  throw new LogUnavailable(`cannot create the stream ${stream} in EventStoreDB: no response after ${attemptsMax} attempts`);
 }

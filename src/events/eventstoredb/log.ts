@@ -12,21 +12,20 @@ import { openIdentity } from './identity.ts';
 import type { EventStoreDbLogOptions } from './options.ts';
 import { createStoredLog } from './stored-log.ts';
 
-/** Characters of a name space. */
 const spaceLengthMax = 32;
 
 const spacePattern = new RegExp(`^[a-z0-9_]{1,${spaceLengthMax}}$`);
 
 /**
- * A log in EventStoreDB, 22.6 or later: each stream is one there, each event an event there, and an append one write. It is as durable as the server is
- * configured, at best on the disks of a majority.
- * @throws {LogUnavailable} with the cure when it cannot be used. @throws {LogCorrupt}
+ * Opens a log in EventStoreDB 22.6 or later. Streams and events map one to one, and an append is a single write.
+ * Durability depends on the server's configuration. At best, an append is on the disks of a majority of its nodes.
+ * @throws {LogUnavailable} with a suggested fix if the server cannot be used. @throws {LogCorrupt}
  */
 export async function openEventStoreDbLog(options: EventStoreDbLogOptions): Promise<EventLog> {
   const { space, random, logger, existing = false } = options;
-  const aboutNew = () => ({ id: newLogId(random), namespace: newNamespace(random) });
+  const describeNew = () => ({ id: newLogId(random), namespace: newNamespace(random) });
   return withClient(options, async (client) => {
-    const { about } = await openIdentity(client, identityStream(space), random, existing ? undefined : aboutNew);
+    const { about } = await openIdentity(client, identityStream(space), random, existing ? undefined : describeNew);
     refuseUnfinishedCopy(about, nameOf(space));
     logger.info({ logId: about.id, space }, 'event log open in EventStoreDB');
     return createStoredLog(client, about, options);
@@ -34,15 +33,15 @@ export async function openEventStoreDbLog(options: EventStoreDbLogOptions): Prom
 }
 
 /**
- * Opens a log in EventStoreDB to copy `source` into: a new one, or what an earlier copy of the same source has left. The server gives its own positions, so
- * the copy has an id of its own.
- * @throws {LogUnavailable} when another log stands there. @throws {LogCorrupt}
+ * Opens a log in EventStoreDB as the target of a copy of `source`, or resumes an earlier copy. The server assigns its own positions, so the
+ * copy gets a new log id.
+ * @throws {LogUnavailable} if the space contains a different log. @throws {LogCorrupt}
  */
 export async function openEventStoreDbImport(options: EventStoreDbLogOptions & { readonly source: CopiedLog }): Promise<LogImport> {
   const { space, random, source } = options;
-  const aboutNew = () => ({ id: newLogId(random), namespace: source.namespace, copyOf: source.id, copyUnfinished: true });
+  const describeNew = () => ({ id: newLogId(random), namespace: source.namespace, copyOf: source.id, copyUnfinished: true });
   return withClient(options, async (client) => {
-    const { about, describe } = await openIdentity(client, identityStream(space), random, aboutNew);
+    const { about, describe } = await openIdentity(client, identityStream(space), random, describeNew);
     assertCopyOf(source, about, false, nameOf(space));
     const { id, namespace } = about;
     const mark = (copyUnfinished: boolean) => describe({ id, namespace, copyOf: source.id, ...(copyUnfinished && { copyUnfinished }) });
@@ -53,11 +52,11 @@ export async function openEventStoreDbImport(options: EventStoreDbLogOptions & {
 async function withClient<T>({ url, space, clock }: EventStoreDbLogOptions, open: (client: EsdbClient) => Promise<T>): Promise<T> {
   if (!spacePattern.test(space))
     throw new LogUnavailable(
-      `the space of a log in EventStoreDB is 1 to ${spaceLengthMax} of a-z, 0-9 and _: choose another name with STARLING_SPACE`,
+      `a space name in EventStoreDB must be 1 to ${spaceLengthMax} characters from a-z, 0-9 and _: choose another name with STARLING_SPACE`,
     );
   const client = openEsdbClient(url, clock);
   try {
-    // A user who may not read everything is refused now. Otherwise only the projections would stand still.
+    // Fail now if the user cannot read $all. Otherwise appends would work while the projections stall.
     await lastOf(client.readAll({ backwards: true, count: 1 }));
     return await open(client);
   } catch (error) {
@@ -70,7 +69,7 @@ function identityStream(space: string): string {
   return `${space}:log`;
 }
 
-/** For messages. */
+/** Describes the log's location in error messages. */
 function nameOf(space: string): string {
   return `"${space}" in EventStoreDB`;
 }

@@ -8,12 +8,12 @@ export interface EventStoreDbLogOptions {
   readonly eventTypes: EventTypes;
   /** `esdb://user:password@host:2113`, or all nodes of a cluster: `esdb://user:password@a:2113,b:2113,c:2113`. */
   readonly url: string;
-  /** Stands before the names of all streams, so that several systems can share one server: a-z, 0-9 and _. */
+  /** The prefix of all stream names, which lets several sites share one server. May contain a-z, 0-9 and _. */
   readonly space: string;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics?: Metrics;
-  /** Refuse to make a new log. */
+  /** Fail if the log does not exist, instead of creating it. */
   readonly existing?: boolean;
 }

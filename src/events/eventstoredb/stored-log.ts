@@ -1,19 +1,19 @@
 import { limits } from '../../config/limits.ts';
 import { createInFlight } from '../../platform/in-flight.ts';
 import { encodeCommit, recordedCommitOf } from '../codec.ts';
-import { LogCorrupt, LogUnavailable, WrongExpectedVersion, assertOfLog } from '../event-log.ts';
+import { LogCorrupt, LogUnavailable, WrongExpectedVersion, assertSameLog } from '../event-log.ts';
 import { assertSize, assertWellFormed, createChainCheck } from '../stream-chain.ts';
 import type { EventLog, ExpectedVersion, NewCommit, RecordedCommit, StreamHead } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';
 import { lastOf } from './chunks.ts';
 import type { EsdbClient, EsdbEvent } from './client.ts';
-import { batchesOf, createCommitAssembler, eventsOf, placeInCommit } from './format.ts';
+import { batchesOf, createCommitAssembler, eventsOf, indexInCommit } from './format.ts';
 import { createStreamHeads } from './heads.ts';
 import type { EventStoreDbLogOptions } from './options.ts';
 import { followCommits } from './subscription.ts';
 import { createTail } from './tail.ts';
 
-/** The port over EventStoreDB. */
+/** Implements `EventLog` on EventStoreDB. */
 export function createStoredLog(
   client: EsdbClient,
   { id, namespace }: Pick<EventLog, 'id' | 'namespace'>,
@@ -29,29 +29,29 @@ export function createStoredLog(
     const before = expected === 'no-stream' ? undefined : expected;
     const recorded = recordedCommitOf(0, stream, before, commit, eventTypes);
     assertSize(stream, encodeCommit(recorded, eventTypes).length);
-    // The server compares only the version. Whether the position fits is checked here.
+    // The server checks only the version, so check the expected position here.
     if (before !== undefined && !(await heads.isHead(stream, before))) throw new WrongExpectedVersion(stream);
     const startedAt = clock.monotonicMs();
     const written = await client.append(prefix + stream, before?.version ?? 'no-stream', eventsOf(recorded, eventTypes, random));
     metrics?.appendSeconds.observe((clock.monotonicMs() - startedAt) / 1_000);
     const version = recorded.firstVersion + recorded.events.length - 1;
-    // When a deleted stream gets new events, its versions go on where they were.
+    // If a deleted stream is recreated, its revisions continue from where they ended.
     if (written.revision !== version) throw new LogCorrupt(`${stream}: was deleted in EventStoreDB, and has lost its beginning`);
     const head: StreamHead = { version, position: { logId: id, commit: written.position, index: recorded.events.length - 1 } };
     heads.remember(stream, head);
-    tail.saw({ position: head.position, time: recorded.time });
+    tail.observe({ position: head.position, time: recorded.time });
     return head;
   }
 
   async function* read(stream: StreamName, fromVersion = 0): AsyncGenerator<readonly RecordedCommit[]> {
     const assembler = createCommitAssembler(prefix, eventTypes);
     const check = createChainCheck(stream, fromVersion === 0);
-    let begun = false;
+    let started = false;
     for await (const chunk of client.readStream(prefix + stream, { from: fromVersion })) {
-      // The version may stand in the middle of a commit.
-      const missing = begun || chunk[0] === undefined ? 0 : placeInCommit(chunk[0]).index;
+      // `fromVersion` may be in the middle of a commit.
+      const missing = started || chunk[0] === undefined ? 0 : indexInCommit(chunk[0]).index;
       const events = missing === 0 ? chunk : [...(await eventsBefore(stream, fromVersion, missing)), ...chunk];
-      begun = true;
+      started = true;
       for (const batch of batchesOf(events, assembler)) {
         batch.forEach(check);
         metrics?.commitsRead.inc(batch.length);
@@ -73,7 +73,7 @@ export function createStoredLog(
 
     async append(stream, expected, commit) {
       if (closing.signal.aborted) throw new LogUnavailable('the log is closed');
-      if (appends.count >= limits.appendsWaitingMax) throw new LogUnavailable('too many appends wait for EventStoreDB');
+      if (appends.count >= limits.appendsWaitingMax) throw new LogUnavailable('too many appends are waiting for EventStoreDB');
       assertWellFormed(stream, commit);
       return appends.add(append(stream, expected, commit));
     },
@@ -83,10 +83,10 @@ export function createStoredLog(
     tail: () => tail.find(),
 
     async commitAt(position) {
-      assertOfLog(id, position);
+      assertSameLog(id, position);
       const last = await lastOf(client.readAll({ from: position.commit, count: 1 }));
       if (last?.position !== position.commit || !last.stream.startsWith(prefix)) return undefined;
-      const { index, count } = placeInCommit(last);
+      const { index, count } = indexInCommit(last);
       if (index !== count - 1) return undefined;
       const stream = last.stream.slice(prefix.length) as StreamName;
       const events = [...(index === 0 ? [] : await eventsBefore(stream, last.revision, index)), last];
@@ -94,7 +94,7 @@ export function createStoredLog(
     },
 
     async *subscribe(after, signal) {
-      if (after !== 'start') assertOfLog(id, after);
+      if (after !== 'start') assertSameLog(id, after);
       const either = AbortSignal.any([signal, closing.signal]);
       yield* followCommits({
         eventTypes,
@@ -110,7 +110,7 @@ export function createStoredLog(
 
     async close() {
       closing.abort();
-      await appends.ended();
+      await appends.drained();
       await client.close();
     },
   };

@@ -8,7 +8,7 @@ import { LogCorrupt, LogEndLost, LogUnavailable } from '../event-log.ts';
 import type { RecordedCommit } from '../event-log.ts';
 import type { EventTypes } from '../event-types.ts';
 
-/** First and longest pause before a lost subscription is made again; each pause is twice as long as the previous one. */
+/** The bounds of the exponential backoff before resubscribing. */
 export const backOffMinMs = 50;
 const backOffMaxMs = 2_000;
 
@@ -18,15 +18,16 @@ export interface FollowOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly prefix: string;
-  /** Number of the commit to go on after; undefined: from the start. */
+  /** The commit number to resume after, or undefined to read from the start. */
   readonly after: number | undefined;
   readonly signal: AbortSignal;
   readonly tail: Tail;
 }
 
 /**
- * Every commit after the given one, then new ones as they come, until the signal aborts. The client's subscription ends with its connection. Then another one
- * begins after the last whole commit. One that is silent is compared with the end of the log, since it may be dead.
+ * Yields the existing and new commits after the given one, until the signal aborts.
+ * The client's subscription ends when its connection is lost, so this resubscribes after the last complete commit. An idle subscription may
+ * be dead, so its position is compared with the end of the log.
  * @throws {LogCorrupt}
  */
 export async function* followCommits(options: FollowOptions): AsyncGenerator<readonly RecordedCommit[]> {
@@ -35,14 +36,14 @@ export async function* followCommits(options: FollowOptions): AsyncGenerator<rea
   let backOffMs: number = backOffMinMs;
   const assertAlive = async () => {
     const end = await tail.find();
-    if (end !== undefined && end.position.commit > (after ?? -1)) throw new LogUnavailable('the subscription stands still');
+    if (end !== undefined && end.position.commit > (after ?? -1)) throw new LogUnavailable('the subscription has stalled');
   };
-  let begun = false;
+  let started = false;
   while (!signal.aborted) {
     const assembler = createCommitAssembler(prefix, options.eventTypes);
     try {
-      if (!begun) await assertReached(client, after);
-      begun = true;
+      if (!started) await assertReached(client, after);
+      started = true;
       for await (const events of client.follow(after, prefix, signal, assertAlive)) {
         backOffMs = backOffMinMs;
         for (const batch of batchesOf(events, assembler)) {
@@ -52,21 +53,18 @@ export async function* followCommits(options: FollowOptions): AsyncGenerator<rea
         }
       }
       if (signal.aborted) return;
-      logger.warn({ after, pauseMs: backOffMs }, 'EventStoreDB ended a subscription: it is made again');
+      logger.warn({ after, pauseMs: backOffMs }, 'EventStoreDB ended a subscription; resubscribing');
     } catch (error) {
       if (error instanceof LogCorrupt) throw error;
       if (signal.aborted) return;
-      logger.warn(
-        { after, pauseMs: backOffMs, error: (error as Error).message },
-        'a subscription to EventStoreDB was lost: it is made again',
-      );
+      logger.warn({ after, pauseMs: backOffMs, error: (error as Error).message }, 'lost a subscription to EventStoreDB; resubscribing');
     }
     await clock.sleep(backOffMs, signal);
     backOffMs = Math.min(2 * backOffMs, backOffMaxMs);
   }
 }
 
-/** The server would wait for ever at a position past its end. @throws {LogEndLost} */
+/** Checks that the position exists, because the server would wait forever at a position past its end. @throws {LogEndLost} */
 async function assertReached(client: EsdbClient, after: number | undefined): Promise<void> {
   if (after === undefined) return;
   const last = await lastOf(client.readAll({ backwards: true, count: 1 }));

@@ -1,6 +1,6 @@
 import type { Clock } from '../../platform/clock.ts';
 import type { EsdbClient, EsdbEvent } from './client.ts';
-import { placeInCommit, timeOf } from './format.ts';
+import { indexInCommit, timeOf } from './format.ts';
 import { LogCorrupt, LogUnavailable } from '../event-log.ts';
 import type { LogId } from '../ids.ts';
 import { comparePositions } from '../position.ts';
@@ -12,30 +12,30 @@ interface End {
 }
 
 export interface Tail {
-  /** After an append of our own: the log ends there or later. */
-  saw(end: End): void;
-  /** Where our part of the server's log ends, at a moment after this call began. @throws {LogUnavailable} */
+  /** Records a successful append, which is a lower bound for the end of the log. */
+  observe(end: End): void;
+  /** Returns the last event of this space, as of some moment after the call began. @throws {LogUnavailable} */
   find(): Promise<End | undefined>;
 }
 
 /**
- * Finds our last event by a search backwards from the end of the server, where others write too. The client cannot filter that search.
- * It stops where the previous search began, so no event of others is passed over twice.
+ * Finds this space's last event by scanning backwards through the server's log, which other applications also write to. The client cannot
+ * filter that scan. Each scan stops where the previous one started, so no event is scanned twice.
  */
 export function createTail({ client, clock }: { client: EsdbClient; clock: Clock }, logId: LogId, prefix: string): Tail {
   let known: End | undefined;
-  /** `known` is the last of our events up to this position of the server. */
+  /** `known` is this space's last event at or before this server position. */
   let searchedTo = -1;
 
-  const saw = (end: End) => {
+  const observe = (end: End) => {
     if (known === undefined || comparePositions(end.position, known.position) > 0) known = end;
     searchedTo = Math.max(searchedTo, end.position.commit);
   };
 
-  /** An event that cannot be decoded is an end too: a reader that stopped there can so know how far it is behind. */
+  /** An undecodable event also counts as the end, so that a reader that stopped at it can measure its lag. */
   const endAt = (event: EsdbEvent): End => {
     try {
-      const { index, count } = placeInCommit(event);
+      const { index, count } = indexInCommit(event);
       if (index !== count - 1) throw new LogUnavailable('the last commit is not complete yet');
       return { position: { logId, commit: event.position, index }, time: timeOf(event) };
     } catch (cause) {
@@ -44,7 +44,7 @@ export function createTail({ client, clock }: { client: EsdbClient; clock: Clock
     }
   };
 
-  /** The last of our events, if it stands after `searchedTo`; and where the server ends. */
+  /** Returns the server's last position, and this space's last event if it is after `searchedTo`. */
   async function search(): Promise<{ readonly event?: EsdbEvent; readonly newest: number }> {
     let newest = 0;
     for await (const chunk of client.readAll({ backwards: true })) {
@@ -56,10 +56,10 @@ export function createTail({ client, clock }: { client: EsdbClient; clock: Clock
   }
 
   return {
-    saw,
+    observe,
     async find() {
       const { event, newest } = await search();
-      if (event !== undefined) saw(endAt(event));
+      if (event !== undefined) observe(endAt(event));
       searchedTo = Math.max(searchedTo, newest);
       return known;
     },

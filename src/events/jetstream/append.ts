@@ -19,14 +19,16 @@ export interface AppendPorts {
   readonly logId: LogId;
   readonly commits: KnownCommits;
   readonly clock: Pick<Clock, 'sleep'>;
-  /** How many copies the log has now. */
+  /** Returns the log's current replica count. */
   readonly replicas: () => number;
 }
 
-/** A server with replicas may call a subject busy just after it has confirmed the last append. That need not be a rival. */
+/** A replicated server may report a subject as busy just after acknowledging the previous append. This need not be a conflict, so retry. */
 const busyPausesMs = [1, 4, 16, 64, 256];
 
-/** The port's `append`. The server checks the last sequence of the subject; whether that is what the writer expects is checked here. */
+/**
+ * Implements `EventLog.append`. The server checks the subject's last sequence number, and this checks that it matches the expected head.
+ */
 export function createAppend({ api, space, logId, commits, clock, replicas, eventTypes }: AppendPorts): EventLog['append'] {
   async function publish(...message: Parameters<JetStreamApi['publish']>): Promise<number> {
     for (const pauseMs of busyPausesMs) {
@@ -42,7 +44,7 @@ export function createAppend({ api, space, logId, commits, clock, replicas, even
 
   return async (stream, expected, commit) => {
     assertWellFormed(stream, commit);
-    assert(/^[\w-]+$/.test(stream), `${stream} is no name of a stream`);
+    assert(/^[\w-]+$/.test(stream), `${stream} is not a valid stream name`);
     const before = expected === 'no-stream' ? undefined : expected;
     if (before && (before.position.logId !== logId || !(await commits.isHead(stream, before)))) throw new WrongExpectedVersion(stream);
     const unnumbered = recordedCommitOf(0, stream, before, commit, eventTypes);

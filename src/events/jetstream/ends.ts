@@ -3,7 +3,7 @@ import { LogCorrupt, LogEndLost } from '../event-log.ts';
 import type { EventLog, ExpectedVersion } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';
 import { lastPositionOf } from '../position.ts';
-import { asked, unavailable } from './api.ts';
+import { orUnavailable, unavailable } from './api.ts';
 import type { JetStreamApi } from './api.ts';
 import { expectingLast, lastSequenceIn, neverLast } from './fence.ts';
 import type { KnownCommits } from './known-commits.ts';
@@ -38,7 +38,7 @@ export function createEnds({ api, space, logId, commits, leadership, clock, asse
     assertOpen();
     const giveUpAt = clock.monotonicMs() + leaderTimeoutMs;
     for (;;) {
-      const refusal = await api.refusalOf(subjectOf(space, of), expectingLast(neverLast));
+      const refusal = await api.probe(subjectOf(space, of), expectingLast(neverLast));
       const last = lastSequenceIn(refusal);
       if (typeof last === 'number') return last === 0 ? 0 : commitOf(last);
       if (last !== 'busy' || clock.monotonicMs() > giveUpAt) throw unavailable(refusal);
@@ -46,9 +46,9 @@ export function createEnds({ api, space, logId, commits, leadership, clock, asse
     }
   }
 
-  async function head(of: StreamName, { mayBeBehind = false } = {}): Promise<ExpectedVersion> {
+  async function head(of: StreamName, { allowStale = false } = {}): Promise<ExpectedVersion> {
     for (;;) {
-      const validUntil = mayBeBehind ? Infinity : await asked(leadership.confirm());
+      const validUntil = allowStale ? Infinity : await orUnavailable(leadership.confirm());
       const last = await lastCommit(of);
       if (clock.monotonicMs() > validUntil) continue;
       return last === 0 ? 'no-stream' : commits.headAt(last);
@@ -57,7 +57,7 @@ export function createEnds({ api, space, logId, commits, leadership, clock, asse
 
   async function tail(): ReturnType<EventLog['tail']> {
     assertOpen();
-    const message = await asked(api.lastMessage(natsStreamOf(space)));
+    const message = await orUnavailable(api.lastMessage(natsStreamOf(space)));
     if (message === undefined || message.sequence === aboutSequence) return undefined;
     try {
       const last = commits.decode(message);
@@ -70,8 +70,8 @@ export function createEnds({ api, space, logId, commits, leadership, clock, asse
 
   /** The log may lose its end while somebody reads it. Only a leader that surely leads may say so. @throws {LogEndLost} */
   async function assertReached(commit: number): Promise<void> {
-    if ((await asked(api.messageAt(natsStreamOf(space), sequenceOf(commit)))) !== undefined) return;
-    await asked(leadership.confirm());
+    if ((await orUnavailable(api.messageAt(natsStreamOf(space), sequenceOf(commit)))) !== undefined) return;
+    await orUnavailable(leadership.confirm());
     const last = (await tail())?.position.commit ?? 0;
     if (commit > last) throw new LogEndLost(commit, last);
   }
@@ -82,7 +82,7 @@ export function createEnds({ api, space, logId, commits, leadership, clock, asse
    */
   async function assertSame(sequence: number, data: Uint8Array | undefined): Promise<void> {
     for (let tries = 0; tries < replicaTriesMax; tries++) {
-      const found = await asked(api.messageAnywhere(natsStreamOf(space), sequence));
+      const found = await orUnavailable(api.messageAnywhere(natsStreamOf(space), sequence));
       if (found === undefined) await clock.sleep(busyPauseMs);
       else if (data === undefined || Buffer.compare(found.data, data) === 0) return;
       else

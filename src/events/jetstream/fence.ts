@@ -1,6 +1,6 @@
 import { headers } from 'nats';
 import type { MsgHdrs } from 'nats';
-import { JetStreamRefused } from './api.ts';
+import { JetStreamError } from './api.ts';
 import { aboutSequence } from './message.ts';
 
 /** The server takes the message only if the last one on its subject has this sequence; 0 for none. */
@@ -20,7 +20,7 @@ const codes = { wrongLast: 10_071, busySubject: 10_164 };
 
 /** The last sequence on the subject, if the server refuses because of it; 'busy' while another append to the subject is under way. */
 export function lastSequenceIn(error: unknown): number | 'busy' | undefined {
-  if (!(error instanceof JetStreamRefused)) return undefined;
+  if (!(error instanceof JetStreamError)) return undefined;
   if (error.errorCode === codes.busySubject) return 'busy';
   const last = error.errorCode === codes.wrongLast ? /(\d+)$/.exec(error.message)?.[1] : undefined;
   return last === undefined ? undefined : Number(last);

@@ -2,7 +2,7 @@ import { openAppendingImport } from '../copy/appending-import.ts';
 import { assertCopyOf } from '../copy/log-import.ts';
 import type { CopiedLog, LogImport } from '../copy/log-import.ts';
 import { newLogId } from '../ids.ts';
-import { asked } from './api.ts';
+import { orUnavailable } from './api.ts';
 import { openJetStream } from './log.ts';
 import type { JetStreamLogOptions } from './options.ts';
 import { markCopy } from './opening/stream.ts';
@@ -18,7 +18,7 @@ export async function openJetStreamImport(options: JetStreamLogOptions & { reado
   const { log, about, api } = await openJetStream(options, () => ({ id, namespace: source.namespace, copyOf: source.id }));
   try {
     assertCopyOf(source, about, source.dense, `the space "${space}" in JetStream`);
-    const mark = (unfinished: boolean) => asked(markCopy(api, space, unfinished));
+    const mark = (unfinished: boolean) => orUnavailable(markCopy(api, space, unfinished));
     return await openAppendingImport(log, { mark, keepsPositions: source.dense });
   } catch (error) {
     await log.close();

@@ -3,7 +3,7 @@ import { LogCorrupt } from '../event-log.ts';
 import { headAfter } from '../stream-chain.ts';
 import type { RecordedCommit, StreamHead } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';
-import { asked } from './api.ts';
+import { orUnavailable } from './api.ts';
 import type { JetStreamApi, StoredMessage } from './api.ts';
 import { decodeMessage, sequenceOf } from './message.ts';
 import type { EventTypes } from '../event-types.ts';
@@ -40,7 +40,7 @@ export function createKnownCommits({
 
   /** @throws {LogUnavailable} @throws {LogCorrupt} */
   async function find(commit: number): Promise<RecordedCommit | undefined> {
-    const message = await asked(api.messageAt(stream, sequenceOf(commit)));
+    const message = await orUnavailable(api.messageAt(stream, sequenceOf(commit)));
     return message && decode(message);
   }
 

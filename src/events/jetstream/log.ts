@@ -4,11 +4,11 @@ import { openNatsConnection } from '../../platform/nats/nats-connection.ts';
 import { createNatsRequests } from '../../platform/nats/nats-requests.ts';
 import type { NatsRequests } from '../../platform/nats/nats-requests.ts';
 import { createInFlight } from '../../platform/in-flight.ts';
-import { assertOfLog, LogUnavailable } from '../event-log.ts';
+import { assertSameLog, LogUnavailable } from '../event-log.ts';
 import type { EventLog, RecordedCommit } from '../event-log.ts';
 import { newLogId, newNamespace } from '../ids.ts';
 import { refuseUnfinishedCopy } from '../log-about.ts';
-import { answerTimeoutMs, asked, createJetStreamApi } from './api.ts';
+import { replyTimeoutMs, orUnavailable, createJetStreamApi } from './api.ts';
 import type { JetStreamApi } from './api.ts';
 import { createAppend } from './append.ts';
 import { createConsumerReport } from './delivery/consumer-report.ts';
@@ -27,7 +27,7 @@ import type { LogStream } from './opening/stream.ts';
 import type { EventTypes } from '../event-types.ts';
 
 /** Silence after which a look-up is asked again: far above a busy server's time. */
-const askAgainMs = 600;
+const resendMs = 600;
 
 /**
  * The log in a stream of JetStream; `message.ts` says how it stands there. An append resolves when a majority of the replicas has it in memory. When disks
@@ -56,7 +56,7 @@ export async function openJetStream(options: JetStreamLogOptions, aboutNew: (() 
   const connection = await openNatsConnection(options);
   try {
     assertServerFits(connection.info, replicas);
-    const requests = createNatsRequests(connection, { clock, timeoutMs: answerTimeoutMs, askAgainMs });
+    const requests = createNatsRequests(connection, { clock, timeoutMs: replyTimeoutMs, resendMs });
     const api = createJetStreamApi(requests, clock);
     const about = await openLogStream({ ...options, api, aboutNew, patienceMs });
     assertServerFits(connection.info, about.replicas);
@@ -105,7 +105,7 @@ function createLog({ connection, requests, api, about }: LogParts, options: JetS
   async function* subscribe(...[after, signal]: Parameters<EventLog['subscribe']>): AsyncGenerator<readonly RecordedCommit[]> {
     if (signal.aborted || closing.signal.aborted) return;
     if (after !== 'start') {
-      assertOfLog(id, after);
+      assertSameLog(id, after);
       await ends.assertReached(after.commit);
     }
     const from = sequenceOf(after === 'start' ? 1 : after.commit + 1);
@@ -121,7 +121,7 @@ function createLog({ connection, requests, api, about }: LogParts, options: JetS
 
   async function close(): Promise<void> {
     closing.abort();
-    await appends.ended();
+    await appends.drained();
     requests.close();
     await connection.close();
   }
@@ -137,16 +137,17 @@ function createLog({ connection, requests, api, about }: LogParts, options: JetS
     },
     read,
     async commitAt(position) {
-      assertOfLog(id, position);
+      assertSameLog(id, position);
       assertOpen();
       return commits.find(position.commit);
     },
     head: ends.head,
     tail: ends.tail,
     subscribe,
-    refusal: async () => (isStreamFull(await asked(info())) ? 'it has reached max_bytes of its NATS stream. Raise it' : undefined),
-    async copies() {
-      const found = await asked(info());
+    readOnlyReason: async () =>
+      isStreamFull(await orUnavailable(info())) ? 'it has reached max_bytes of its NATS stream. Raise it' : undefined,
+    async replicas() {
+      const found = await orUnavailable(info());
       return { all: found.config.num_replicas, silent: silentReplicas(found) };
     },
     close: () => (closed ??= close()),

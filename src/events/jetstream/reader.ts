@@ -3,7 +3,7 @@ import { LogUnavailable } from '../event-log.ts';
 import { createChainCheck } from '../stream-chain.ts';
 import type { EventLog, RecordedCommit } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';
-import { answerTimeoutMs, asked } from './api.ts';
+import { replyTimeoutMs, orUnavailable } from './api.ts';
 import { deliver } from './delivery/deliver.ts';
 import type { DeliveryPorts } from './delivery/options.ts';
 import type { KnownCommits } from './known-commits.ts';
@@ -65,7 +65,7 @@ export function createStreamReader(ports: StreamReaderPorts): EventLog['read'] {
   async function* readUpTo(end: number, of: StreamName, fromVersion: number): AsyncGenerator<readonly RecordedCommit[]> {
     const from = sequenceOf(fromVersion === 0 ? 1 : await numberOf(of, fromVersion, end));
     const subject = subjectOf(space, of);
-    for await (const messages of deliver(ports, { from, subject, signal: closing, patienceMs: answerTimeoutMs })) {
+    for await (const messages of deliver(ports, { from, subject, signal: closing, patienceMs: replyTimeoutMs })) {
       const batch = messages.filter(({ sequence }) => sequence < sequenceOf(end)).map(commits.decode);
       if (batch.length > 0) yield batch;
       if (batch.length < messages.length) return;
@@ -78,7 +78,7 @@ export function createStreamReader(ports: StreamReaderPorts): EventLog['read'] {
     let [low, high] = [1, end];
     while (high - low > 1) {
       const middle = Math.floor((low + high) / 2);
-      const message = await asked(api.nextMessage(stream, subjectOf(space, of), sequenceOf(middle)));
+      const message = await orUnavailable(api.nextMessage(stream, subjectOf(space, of), sequenceOf(middle)));
       const commit = message && commits.decode(message);
       if (commit === undefined || commit.firstVersion > version) high = middle;
       else low = commit.commit;

@@ -79,7 +79,7 @@ export async function openLmdbLog(options: LmdbLogOptions): Promise<LmdbEventLog
         const bytes = store.head(stream);
         return bytes === undefined ? 'no-stream' : decodeHead(store.id, bytes);
       },
-      refusal: async () => ((await isFull(directory)) ? 'its disk is full. Make room, then it goes on' : undefined),
+      readOnlyReason: async () => ((await isFull(directory)) ? 'its disk is full. Make room, then it goes on' : undefined),
       backup: (to, copy) => store.backup(to, copy),
     };
   } catch (error) {

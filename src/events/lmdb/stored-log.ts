@@ -5,7 +5,7 @@ import type { Metrics } from '../../platform/metrics.ts';
 import type { PauseIfDue } from '../../platform/throttle.ts';
 import { createCommitFeed } from '../commit-feed.ts';
 import { elementsFrom, takeBatch } from '../batches.ts';
-import { LogCorrupt, LogUnavailable, assertOfLog } from '../event-log.ts';
+import { LogCorrupt, LogUnavailable, assertSameLog } from '../event-log.ts';
 import { createChainCheck, headAfter } from '../stream-chain.ts';
 import type { EventLog, RecordedCommit, StreamHead } from '../event-log.ts';
 import { lastPositionOf } from '../position.ts';
@@ -129,7 +129,7 @@ export function createStoredLog(store: CommitStore, { readOnly, clock, logger, m
     },
 
     async commitAt(position) {
-      assertOfLog(id, position);
+      assertSameLog(id, position);
       const { last } = present();
       return position.commit >= 1 && position.commit <= last ? readStored(store, position.commit).recorded : undefined;
     },

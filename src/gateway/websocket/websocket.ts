@@ -5,7 +5,7 @@ import type { GraphQLSchema } from 'graphql';
 import { WebSocketServer } from 'ws';
 import type { WebSocket } from 'ws';
 import { limits } from '../../config/limits.ts';
-import { createRarely } from '../../platform/rarely.ts';
+import { createLogLimiter } from '../../platform/log-limiter.ts';
 import type { ClientInfo, GatewayServices } from '../context.ts';
 import { clientAddress, publicUrlOf } from '../http/client-info.ts';
 import type { Origins } from '../http/origins.ts';
@@ -49,7 +49,7 @@ export function attachWebSocket(server: Server, options: WebSocketOptions): { cl
   const { services, timings, socketRoute } = options;
   const { clock, logger, metrics } = services;
   const sockets = createSocketServer();
-  const rarely = createRarely(clock);
+  const rarely = createLogLimiter(clock);
   const outbox = createOutbox(clock);
   const operations = new Operations(options);
   const protocol = createProtocol({ services, operations, connectionInitMs: timings?.connectionInitMs ?? limits.connectionInitMs });

@@ -1,6 +1,6 @@
 import cluster from 'node:cluster';
 import { fileURLToPath } from 'node:url';
-import { endsWithin } from '../../platform/clock.ts';
+import { settlesWithin } from '../../platform/clock.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { Channel } from './channel.ts';
 import type { Frame, Remote } from './channel.ts';
@@ -54,7 +54,7 @@ export function forkWorker(program: URL, role: WorkerRole, clock: Clock): Forked
     while (!channel.closed.aborted) {
       const answer = worker.ping();
       // Counted in steps, so that the time does not count in which all processes were suspended.
-      for (let seconds = 1; !(await endsWithin(1_000, answer, clock)); seconds++) {
+      for (let seconds = 1; !(await settlesWithin(1_000, answer, clock)); seconds++) {
         hangs = seconds >= silentSecondsMax;
         if (hangs) return kill();
       }
@@ -70,7 +70,7 @@ export function forkWorker(program: URL, role: WorkerRole, clock: Clock): Forked
     ended,
     async end() {
       if (child.connected) child.disconnect();
-      if (!(await endsWithin(exitMs, ended, clock))) kill();
+      if (!(await settlesWithin(exitMs, ended, clock))) kill();
       await ended;
     },
   };

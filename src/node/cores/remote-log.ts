@@ -92,7 +92,7 @@ export async function openRemoteLog(channel: Channel, eventTypes: EventTypes): P
     async close() {
       isClosed = true;
       for (const end of readers) end();
-      await appends.ended();
+      await appends.drained();
     },
   };
 }

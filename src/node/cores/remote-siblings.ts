@@ -1,4 +1,4 @@
-import { endsWithin } from '../../platform/clock.ts';
+import { settlesWithin } from '../../platform/clock.ts';
 import type { Clock } from '../../platform/clock.ts';
 import type { Siblings } from '../../gateway/siblings.ts';
 import type { Channel } from './channel.ts';
@@ -15,7 +15,7 @@ export function serveSiblings(channel: Channel, gateways: readonly Channel[], cl
   const siblings = gateways.map((each) => each.remote<Sibling>('sibling'));
   return channel.serve('siblings', {
     inFirst: (call: Call) => siblings[0]!.run(call),
-    inEach: async (call: Call) => void (await endsWithin(patienceMs, Promise.allSettled(siblings.map(({ run }) => run(call))), clock)),
+    inEach: async (call: Call) => void (await settlesWithin(patienceMs, Promise.allSettled(siblings.map(({ run }) => run(call))), clock)),
   });
 }
 

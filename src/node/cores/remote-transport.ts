@@ -1,4 +1,4 @@
-import { endsWithin } from '../../platform/clock.ts';
+import { settlesWithin } from '../../platform/clock.ts';
 import type { Clock } from '../../platform/clock.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { createPendingReplies } from '../../transport/local-transport.ts';
@@ -73,7 +73,7 @@ export function openRemoteTransport(channel: Channel, { clock, logger }: { reado
   }
 
   async function drain(): Promise<void> {
-    await endsWithin(transportDrainMs, Promise.all([...handlers.keys()].map(stop)), clock);
+    await settlesWithin(transportDrainMs, Promise.all([...handlers.keys()].map(stop)), clock);
     pending.failAll(new TransportClosed('the transport was closed before an answer came'));
   }
 

@@ -1,4 +1,4 @@
-import { endsWithin } from '../../platform/clock.ts';
+import { settlesWithin } from '../../platform/clock.ts';
 import type { Clock } from '../../platform/clock.ts';
 import type { Config } from '../../config/config.ts';
 import type { EventLog } from '../../events/event-log.ts';
@@ -58,12 +58,12 @@ export function forkWorkers(program: URL, plan: Plan, config: Config, clock: Clo
     // A worker that is late counts with what it said last: a sum that falls would look like a restart.
     let values: MetricValues = [];
     const refresh = async () => (values = await worker.metrics());
-    ports.metrics.include(() => endsWithin(patienceMs, refresh(), clock).then(() => values));
+    ports.metrics.include(() => settlesWithin(patienceMs, refresh(), clock).then(() => values));
     return worker.start({ config, target, connections, nodeId, space, number: all.indexOf(forked), gateways: plan.gateways });
   }
 
   async function stop({ worker, end }: Forked, withinMs: number): Promise<void> {
-    if (!(await endsWithin(withinMs, worker.stop(), clock))) await end();
+    if (!(await settlesWithin(withinMs, worker.stop(), clock))) await end();
   }
 
   return {
@@ -84,7 +84,7 @@ export function forkWorkers(program: URL, plan: Plan, config: Config, clock: Clo
         name: projection.name,
         async status() {
           const asking = ofReadModels.worker.status(projection.name).catch(() => undefined);
-          const told = (await endsWithin(patienceMs, asking, clock)) ? await asking : undefined;
+          const told = (await settlesWithin(patienceMs, asking, clock)) ? await asking : undefined;
           return told ?? readProjectionStatus(readSide.database, ports.log, projection);
         },
       }));

@@ -1,7 +1,7 @@
 import { mkdir, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Clock } from '../../platform/clock.ts';
-import { identityOf, parseIdentity, stillRuns } from '../../platform/disk/process-identity.ts';
+import { identityOf, parseIdentity, isStillRunning } from '../../platform/disk/process-identity.ts';
 
 /** Pause between two checks whether a killed process has ended. */
 const orphanPollMs = 20;
@@ -23,9 +23,9 @@ export async function openStartedProcesses(directory: string, clock: Clock): Pro
       const ended: string[] = [];
       for (const name of await readdir(directory)) {
         const found = parseIdentity(await readFile(join(directory, name), 'utf8'));
-        if (found !== undefined && (await stillRuns(found))) {
+        if (found !== undefined && (await isStillRunning(found))) {
           process.kill(found.pid, 'SIGKILL');
-          while (await stillRuns(found)) await clock.sleep(orphanPollMs);
+          while (await isStillRunning(found)) await clock.sleep(orphanPollMs);
           ended.push(name);
         }
         await rm(join(directory, name), { force: true });

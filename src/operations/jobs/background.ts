@@ -1,6 +1,6 @@
 import { fork } from 'node:child_process';
 import { join } from 'node:path';
-import { endsWithin } from '../../platform/clock.ts';
+import { settlesWithin } from '../../platform/clock.ts';
 import { postgresFolder } from '../../platform/disk/data-directory.ts';
 import type { Node } from '../../node/node.ts';
 import { findEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
@@ -125,7 +125,7 @@ async function runInChild<Done>(
   } finally {
     left.abort();
     if (child.connected) child.disconnect();
-    if (!(await endsWithin(exitMs, ended, clock))) child.kill('SIGKILL');
+    if (!(await settlesWithin(exitMs, ended, clock))) child.kill('SIGKILL');
     await ended;
   }
 }

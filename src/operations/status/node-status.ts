@@ -1,5 +1,5 @@
 import type { Member } from '../../actors/cluster/members.ts';
-import type { EventLog, LogCopies } from '../../events/event-log.ts';
+import type { EventLog, LogReplicas } from '../../events/event-log.ts';
 import { formatPosition } from '../../events/position.ts';
 import { limits } from '../../config/limits.ts';
 import { describeFailure } from '../../network/instance/health/describe.ts';
@@ -55,7 +55,7 @@ export interface LogStatus {
   readonly commits: number;
   readonly position: string | null;
   /** Null where the log has none, or while nobody can tell. */
-  readonly copies: LogCopies | null;
+  readonly copies: LogReplicas | null;
 }
 
 export interface NodeStatus {
@@ -123,7 +123,7 @@ async function statusOf(node: Node, context: JobContext): Promise<StatusReport> 
       startedAt: new Date(node.startedAt).toISOString(),
       uptimeSeconds: (clock.now() - node.startedAt) / 1000,
     },
-    gateway: node.url === undefined ? null : { url: node.url, subscribers: await sum(await metrics.ofNode('starling_subscribers')) },
+    gateway: node.url === undefined ? null : { url: node.url, subscribers: await sum(await metrics.aggregated('starling_subscribers')) },
     transport: { name: node.transport.name, connected: node.transport.connected() },
     log,
     actors: { active: node.actors?.activeActors ?? 0, waiting: await sum(metrics.mailboxDepth), commandsPerSecond },
@@ -136,7 +136,7 @@ async function statusOf(node: Node, context: JobContext): Promise<StatusReport> 
 }
 
 export async function logStatusOf(log: EventLog): Promise<LogStatus> {
-  const [tail, copies] = await Promise.all([log.tail(), log.copies?.().catch(() => undefined)]);
+  const [tail, copies] = await Promise.all([log.tail(), log.replicas?.().catch(() => undefined)]);
   const { position } = tail ?? {};
   return { id: log.id, commits: position?.commit ?? 0, position: position ? formatPosition(position) : null, copies: copies ?? null };
 }

@@ -1,8 +1,10 @@
-// Collections with an item for each person or post.
+// Collections large enough to hold an entry for every user or post.
 //
-// A `Map` or `Set` of V8 takes 2^24 keys at the most. These go on in another one.
+// V8 limits a `Map` or `Set` to 2^24 keys, so these collections overflow into additional ones.
 
-/** Far below V8's end: deleted keys count for a while, and a table that grows is copied in one go. Tests lower it. */
+/**
+ * Well below V8's limit, because deleted keys still count for a while and growing a table copies all of it at once. Tests lower this value.
+ */
 export const part = { keysMax: 2 ** 22 };
 
 export class LargeMap<Key, Value extends object | number> {
@@ -28,7 +30,7 @@ export class LargeMap<Key, Value extends object | number> {
 export class LargeSet<Key> implements ReadonlySet<Key> {
   readonly #parts: Set<Key>[];
 
-  /** Takes `first` over. */
+  /** Takes ownership of `first`. */
   constructor(first = new Set<Key>()) {
     this.#parts = [first];
   }
@@ -66,14 +68,14 @@ export class LargeSet<Key> implements ReadonlySet<Key> {
   }
 }
 
-const nothing: ReadonlySet<never> = new Set();
+const emptySet: ReadonlySet<never> = new Set();
 
-/** Sets by key. An empty one leaves nothing behind. */
+/** A multimap. A key is removed when its set becomes empty. */
 export class SetsByKey<Key, Value> {
   readonly #sets = new LargeMap<Key, Set<Value> | LargeSet<Value>>();
 
   get(key: Key): ReadonlySet<Value> {
-    return this.#sets.get(key) ?? nothing;
+    return this.#sets.get(key) ?? emptySet;
   }
 
   add(key: Key, value: Value): void {
@@ -90,7 +92,7 @@ export class SetsByKey<Key, Value> {
   }
 }
 
-/** The one that has the key, or else one with room. */
+/** Returns the part that contains the key, or otherwise a part with free capacity. */
 function partFor<Key, Part extends Pick<Set<Key>, 'has' | 'size'>>(key: Key, parts: Part[], Empty: new () => Part): Part {
   if (parts.length === 1 && parts[0]!.size < part.keysMax) return parts[0]!;
   const found = parts.find((each) => each.has(key)) ?? parts.find(({ size }) => size < part.keysMax);

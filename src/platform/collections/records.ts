@@ -1,18 +1,18 @@
-import { Figures, none } from './figures.ts';
+import { NumberArray, none } from './number-array.ts';
 
-/** In words of four bytes. The first names the next cell, of the record or of the free ones. */
+/** The size of a cell in 4-byte words. The first word points to the next cell of the record, or of the free list. */
 const cellWords = 16;
 const textBytesPerCell = 4 * (cellWords - 1);
 const cellsPerBlock = 4_096;
 
 /**
- * Values as JSON outside the heap, where no garbage collection has to look at them. As objects, 270,000 posts held up requests for a second.
- * A record is a chain of cells of one size, so any free cell can be used again. So can the number of a deleted record.
+ * Stores values off-heap as JSON, where the garbage collector does not scan them. As objects, 270,000 posts stalled requests for a second.
+ * A record is a linked list of fixed-size cells, so any free cell can be reused. The numbers of deleted records are reused too.
  */
 export class Records<Value> {
   readonly #blocks: Int32Array[] = [];
-  readonly #firstCells = new Figures(none);
-  readonly #lengths = new Figures(0);
+  readonly #firstCells = new NumberArray(none);
+  readonly #lengths = new NumberArray(0);
   readonly #freeNumbers: number[] = [];
   #numbers = 0;
   #cells = 0;
@@ -35,7 +35,7 @@ export class Records<Value> {
   }
 
   get(number: number): Value {
-    const { bytes, words } = passage;
+    const { bytes, words } = scratch;
     for (let cell = this.#firstCells.get(number), to = 0; cell !== none;) {
       const block = this.#blockOf(cell);
       const at = startOf(cell);
@@ -45,20 +45,20 @@ export class Records<Value> {
     return JSON.parse(bytes.toString('utf8', 0, this.#lengths.get(number))) as Value;
   }
 
-  /** With its two figures. */
+  /** The memory used by a record, including its two index entries. */
   bytesOf(number: number): number {
     return cellsFor(this.#lengths.get(number)) * 4 * cellWords + 20;
   }
 
   #write(number: number, value: Value): void {
     const json = JSON.stringify(value);
-    const mostBytes = 3 * json.length + textBytesPerCell;
-    if (passage.bytes.length < mostBytes) passage = passageOf(2 * mostBytes);
-    const { bytes, words } = passage;
+    const bytesMax = 3 * json.length + textBytesPerCell;
+    if (scratch.bytes.length < bytesMax) scratch = allocateScratch(2 * bytesMax);
+    const { bytes, words } = scratch;
     const length = bytes.write(json);
     let next = none;
     for (let piece = cellsFor(length) - 1; piece >= 0; piece -= 1) {
-      const cell = this.#takeCell();
+      const cell = this.#allocateCell();
       const block = this.#blockOf(cell);
       const at = startOf(cell);
       block[at] = next;
@@ -69,7 +69,7 @@ export class Records<Value> {
     this.#lengths.set(number, length);
   }
 
-  #takeCell(): number {
+  #allocateCell(): number {
     const cell = this.#freeCell;
     if (cell !== none) {
       this.#freeCell = this.#blockOf(cell)[startOf(cell)]!;
@@ -97,10 +97,13 @@ export class Records<Value> {
 const startOf = (cell: number) => (cell % cellsPerBlock) * cellWords;
 const cellsFor = (bytes: number) => Math.ceil(bytes / textBytesPerCell);
 
-function passageOf(bytes: number) {
+function allocateScratch(bytes: number) {
   const words = new Int32Array(Math.ceil(bytes / 4));
   return { words, bytes: Buffer.from(words.buffer) };
 }
 
-/** A record in one piece, on its way in or out. It has room for the longest that was written. Nothing waits meanwhile, so all share one. */
-let passage = passageOf(0);
+/**
+ * A contiguous buffer for encoding and decoding, large enough for the longest record so far. All access is synchronous, so it can be
+ * shared.
+ */
+let scratch = allocateScratch(0);

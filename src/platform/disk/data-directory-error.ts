@@ -4,27 +4,29 @@ export class DataDirectoryError extends Error {
   override readonly name = 'DataDirectoryError';
 }
 
-/** By the error codes of the system. */
+/** Keyed by system error code. */
 const reasons: Readonly<Record<string, string>> = {
-  EACCES: 'this user may not read and write it: change its owner or mode',
-  EPERM: 'this user may not read and write it: change its owner or mode',
+  EACCES: 'permission denied (change its owner or mode)',
+  EPERM: 'permission denied (change its owner or mode)',
   EROFS: 'its file system is read-only',
-  ENOENT: 'it cannot be made there',
-  ENOTDIR: 'it is not a directory, or a part of its path is not one',
+  ENOENT: 'it cannot be created at that path',
+  ENOTDIR: 'a component of the path is not a directory',
   EEXIST: 'it is not a directory',
-  ENOSPC: 'the disk is full: make room on it',
-  EDQUOT: 'the quota of this user is used up: make room in it',
+  ENOSPC: 'the disk is full (free some space)',
+  EDQUOT: 'the disk quota is exceeded (free some space)',
   ENAMETOOLONG: 'the path is too long',
-  ELOOP: 'its symbolic links form a circle',
+  ELOOP: 'its symbolic links form a loop',
 };
 
-/** Awaits work on the directory, and explains errors of the system to the operator. Other errors pass through. @throws {DataDirectoryError} */
-export async function explained<T>(directory: string, work: Promise<T>): Promise<T> {
+/** Awaits an operation on the directory, and translates known system errors into messages for the operator. @throws {DataDirectoryError} */
+export async function withDirectoryErrors<T>(directory: string, work: Promise<T>): Promise<T> {
   try {
     return await work;
   } catch (cause) {
     const reason = reasons[(cause as NodeJS.ErrnoException).code ?? ''];
     if (reason === undefined) throw cause;
-    throw new DataDirectoryError(`the data directory ${directory} cannot be used: ${reason}. Another one is chosen with --data`, { cause });
+    throw new DataDirectoryError(`the data directory ${directory} cannot be used: ${reason}. Use --data to choose a different directory`, {
+      cause,
+    });
   }
 }

@@ -1,6 +1,6 @@
 import { mkdir, readdir, rm, rmdir, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { DataDirectoryError, explained } from './data-directory-error.ts';
+import { DataDirectoryError, withDirectoryErrors } from './data-directory-error.ts';
 import { lockDirectory } from './directory-lock.ts';
 import { dataFormat, readFormat, versionDraft, versionFile, writeFormat } from './format-version.ts';
 import { folderForSocket } from './socket-path.ts';
@@ -11,35 +11,37 @@ export const logFolder = 'log';
 /** Folder of the embedded PostgreSQL. */
 export const postgresFolder = 'postgres';
 
-/** Exists in the data directory while a restore fills it. */
+/** A marker file that exists in the data directory until a restore has finished. */
 export const unfinishedRestore = 'restore.unfinished';
 
-/** A data directory that only this process uses. */
+/** A data directory that this process has locked for exclusive use. */
 export interface DataDirectory {
   readonly path: string;
-  /** Path of the socket on which this process takes jobs. */
+  /** Path of the socket on which this process accepts jobs. */
   readonly controlSocket: string;
-  /** True when it was made, or found empty, just now. */
+  /** True if the directory was missing or empty when it was opened. */
   readonly fresh: boolean;
   inside(name: string): string;
   release(): Promise<void>;
-  /** Releases it. If nothing was put into it, this also takes back what opening has made: the directory too, if it was missing. */
+  /**
+   * Releases the lock. If the directory is still empty, also removes everything that opening it created, which may include the directory.
+   */
   discard(): Promise<void>;
 }
 
 /**
- * Makes the directory if it is missing (mode 0700), locks it and checks its format.
- * `forRestore`: it must be empty, or have only what an interrupted restore left.
+ * Creates the directory if necessary (mode 0700), locks it and checks its format.
+ * With `forRestore`, the directory must be empty or contain only an interrupted restore.
  * @throws {DataDirectoryError} @throws {DirectoryInUse}
  */
 export async function openDataDirectory(path: string, { forRestore = false } = {}): Promise<DataDirectory> {
   const directory = resolve(path);
-  const made = await explained(directory, makeDirectory(directory));
-  await explained(directory, refuseForeignDirectory(directory));
-  const lock = await explained(directory, lockDirectory(directory));
+  const created = await withDirectoryErrors(directory, createDirectory(directory));
+  await withDirectoryErrors(directory, rejectForeignDirectory(directory));
+  const lock = await withDirectoryErrors(directory, lockDirectory(directory));
   try {
-    await explained(directory, checkRestore(directory, forRestore));
-    const fresh = await explained(directory, ensureFormat(directory));
+    await withDirectoryErrors(directory, checkRestore(directory, forRestore));
+    const fresh = await withDirectoryErrors(directory, ensureFormat(directory));
     const controlSocket = await controlSocketOf(directory);
     return {
       path: directory,
@@ -51,8 +53,8 @@ export async function openDataDirectory(path: string, { forRestore = false } = {
         if (!isEmpty(await readdir(directory))) return lock.release();
         await rm(join(directory, versionFile), { force: true });
         await lock.withdraw();
-        // Where somebody else has put something into one of them by now, it stays.
-        for (const each of made.toReversed()) await rmdir(each).catch(() => undefined);
+        // `rmdir` fails, as intended, if another process has added files in the meantime.
+        for (const each of created.toReversed()) await rmdir(each).catch(() => undefined);
       },
     };
   } catch (error) {
@@ -62,18 +64,19 @@ export async function openDataDirectory(path: string, { forRestore = false } = {
 }
 
 /**
- * For commands that only work on existing data: a backup of a new, empty directory would look like a good one.
+ * Checks that the directory exists, for commands that need existing data. A backup of a new, empty directory would otherwise appear to
+ * succeed.
  * @throws {DataDirectoryError}
  */
 export async function requireDataDirectory(path: string): Promise<void> {
   const directory = resolve(path);
   const isMissing = await stat(join(directory, versionFile)).then(
     () => false,
-    // Other errors are told when the directory is opened.
+    // Other errors are reported when the directory is opened.
     ({ code }: NodeJS.ErrnoException) => code === 'ENOENT' || code === 'ENOTDIR',
   );
   if (isMissing)
-    throw new DataDirectoryError(`there is no data directory of Starling at ${directory}: say where it is with --data or STARLING_DATA`);
+    throw new DataDirectoryError(`there is no Starling data directory at ${directory}: set its location with --data or STARLING_DATA`);
 }
 
 export async function controlSocketOf(path: string): Promise<string> {
@@ -81,26 +84,29 @@ export async function controlSocketOf(path: string): Promise<string> {
 }
 
 /**
- * With its parents. Returns those that were missing, the outermost first. `mkdir` of Node with `recursive` never ends where the system answers ENOENT for a
- * parent that exists, as in /proc.
+ * Creates a directory and its parents, and returns the paths that it created, outermost first.
+ * Node's recursive `mkdir` loops forever if the system returns ENOENT although the parent exists, as it does in /proc.
  */
-async function makeDirectory(path: string, tries = 2): Promise<readonly string[]> {
+async function createDirectory(path: string, attempts = 2): Promise<readonly string[]> {
   try {
     await mkdir(path, { mode: 0o700 });
     return [path];
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
     if (code === 'EEXIST' && (await stat(path)).isDirectory()) return [];
-    if (code !== 'ENOENT' || tries === 1 || dirname(path) === path) throw cause;
-    return [...(await makeDirectory(dirname(path))), ...(await makeDirectory(path, 1))];
+    if (code !== 'ENOENT' || attempts === 1 || dirname(path) === path) throw cause;
+    return [...(await createDirectory(dirname(path))), ...(await createDirectory(path, 1))];
   }
 }
 
-/** A folder with other files in it does not even get a lock file. A lock file without a format may be one that is being made right now. */
-async function refuseForeignDirectory(directory: string): Promise<void> {
+/**
+ * Runs before locking, so that no lock file is left in an unrelated directory. A lock file without a version file is accepted, because
+ * another process may be initializing the directory.
+ */
+async function rejectForeignDirectory(directory: string): Promise<void> {
   const names = await readdir(directory);
   const isOurs = (name: string) => name === versionFile || name === unfinishedRestore || name.startsWith('lock.');
-  if (!names.some(isOurs) && !names.every(isLeftover)) throw notOurs(directory);
+  if (!names.some(isOurs) && !names.every(isLeftover)) throw foreignDirectoryError(directory);
 }
 
 async function checkRestore(directory: string, forRestore: boolean): Promise<void> {
@@ -111,7 +117,7 @@ async function checkRestore(directory: string, forRestore: boolean): Promise<voi
   }
   if (forRestore && !unfinished && !isEmpty(names)) {
     throw new DataDirectoryError(
-      `${directory} is not empty, and a restore overwrites nothing: choose another directory with --data, or move this one away`,
+      `${directory} is not empty, and a restore never overwrites data: choose another directory with --data, or move this one`,
     );
   }
 }
@@ -119,24 +125,24 @@ async function checkRestore(directory: string, forRestore: boolean): Promise<voi
 /** Returns whether the directory is new. */
 async function ensureFormat(directory: string): Promise<boolean> {
   const found = await readFormat(directory);
-  if (found === undefined && !(await readdir(directory)).every(isLeftover)) throw notOurs(directory);
-  // Before anything is written that an older Starling cannot read.
+  if (found === undefined && !(await readdir(directory)).every(isLeftover)) throw foreignDirectoryError(directory);
+  // Upgrade the version file before writing anything that an older Starling cannot read.
   if (found !== dataFormat) await writeFormat(directory);
   return found === undefined;
 }
 
-function notOurs(directory: string): DataDirectoryError {
+function foreignDirectoryError(directory: string): DataDirectoryError {
   return new DataDirectoryError(
-    `${directory} is neither empty nor a data directory of Starling (it has no file "${versionFile}"): choose another one with --data`,
+    `${directory} is neither empty nor a Starling data directory (it has no "${versionFile}" file): choose another directory with --data`,
   );
 }
 
-/** Has it nothing but a format? */
+/** Returns whether the directory contains no data. The version file does not count. */
 function isEmpty(names: readonly string[]): boolean {
   return names.every((name) => name === versionFile || isLeftover(name));
 }
 
-/** What a lock or a file system leaves in an empty directory. */
+/** Matches the files that locking or the file system can leave in an otherwise empty directory. */
 function isLeftover(name: string): boolean {
   return name.startsWith('lock.') || name === 'lost+found' || name === versionDraft;
 }

@@ -1,13 +1,13 @@
 import { readdir, stat, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 
-/** Bytes that this user can still write to the disk of a folder. */
+/** Returns the space available to this user on the folder's file system. */
 export async function freeBytes(folder: string): Promise<number> {
   const { bavail, bsize } = await statfs(folder);
   return bavail * bsize;
 }
 
-/** Bytes of all files in a folder and its folders. Files that disappear while it counts are left out. */
+/** Returns the total size of the files in a folder, recursively. Files that are deleted during the scan are ignored. */
 export async function folderBytes(folder: string): Promise<number> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   const sizes = entries

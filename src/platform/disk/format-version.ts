@@ -4,16 +4,16 @@ import { DataDirectoryError } from './data-directory-error.ts';
 import { syncPath } from './sync-path.ts';
 
 /**
- * Format of the data directory as a whole. The log and the database have versions of their own.
- * Format 2: the log has a journal. An older Starling would miss the events that are only there.
+ * The format version of the data directory as a whole. The log and the database are versioned separately.
+ * Format 2 added the log's journal. An older Starling would miss the events that exist only in the journal.
  */
 export const dataFormat = 2;
 
-/** The file that has the format, and the name under which it is written first. */
+/** The file that stores the format version, and the temporary file used to replace it. */
 export const versionFile = 'version';
 export const versionDraft = 'version.draft';
 
-/** Undefined in a directory without a format. @throws {DataDirectoryError} when this version of Starling cannot read it. */
+/** Returns undefined if there is no version file. @throws {DataDirectoryError} if the file is damaged or the format is too new. */
 export async function readFormat(directory: string): Promise<number | undefined> {
   const file = join(directory, versionFile);
   const text = await readFile(file, 'utf8').catch((cause: NodeJS.ErrnoException) => {
@@ -23,17 +23,17 @@ export async function readFormat(directory: string): Promise<number | undefined>
   if (text === undefined) return undefined;
   const found = Number(/^([1-9]\d{0,8})\n?$/.exec(text)?.[1]);
   if (Number.isNaN(found)) {
-    throw new DataDirectoryError(`${file} is damaged: it should hold ${dataFormat}, the format of the directory`);
+    throw new DataDirectoryError(`${file} is damaged: it should contain the directory's format version, ${dataFormat}`);
   }
   if (found > dataFormat) {
     throw new DataDirectoryError(
-      `${directory} has format ${found}, and this Starling reads up to format ${dataFormat}: start it with the newer Starling that wrote it`,
+      `${directory} has format ${found}, but this version of Starling supports up to format ${dataFormat}: use the newer version that wrote it`,
     );
   }
   return found;
 }
 
-/** Writes the present format, whole or not at all. */
+/** Writes the current format version atomically. */
 export async function writeFormat(directory: string): Promise<void> {
   const draft = join(directory, versionDraft);
   const handle = await open(draft, 'w', 0o600);
@@ -47,6 +47,6 @@ export async function writeFormat(directory: string): Promise<void> {
     await rm(draft, { force: true });
     throw cause;
   });
-  // Otherwise a power cut could bring the old format back, beside files that need the new one.
+  // Without this sync, a power failure could restore the old version file next to data in the new format.
   await syncPath(directory);
 }

@@ -1,6 +1,6 @@
 import { statfs } from 'node:fs/promises';
 
-/** File systems on other machines, by the magic numbers of the kernel (statfs(2)). Elsewhere than on Linux the numbers mean other things. */
+/** Network file systems, keyed by their statfs(2) magic numbers. The numbers are specific to Linux. */
 const networkFileSystems = new Map([
   [0x69_69, 'NFS'],
   [0x51_7b, 'SMB'],
@@ -12,12 +12,12 @@ const networkFileSystems = new Map([
   [0x53_46_41_4f, 'AFS'],
 ]);
 
-/** Name of the network file system that a folder is on; undefined for a local disk. */
+/** Returns the name of the network file system that a folder is on, or undefined for a local disk. */
 export async function networkFileSystemOf(
   folder: string,
-  look: (folder: string) => Promise<{ readonly type: number }> = statfs,
+  statFileSystem: (folder: string) => Promise<{ readonly type: number }> = statfs,
 ): Promise<string | undefined> {
   if (process.platform !== 'linux') return undefined;
-  // Some systems give the number with its sign.
-  return networkFileSystems.get((await look(folder)).type >>> 0);
+  // Some systems return the magic number as a signed integer.
+  return networkFileSystems.get((await statFileSystem(folder)).type >>> 0);
 }

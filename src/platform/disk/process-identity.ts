@@ -1,18 +1,19 @@
 import { readFile } from 'node:fs/promises';
 import { parseRecord } from '../json.ts';
 
-/** Tells a process from a later one with the same pid, by its start and the boot of the machine. */
+/** Identifies a process by pid, start time and boot id, so that a reused pid is not mistaken for it. */
 export interface ProcessIdentity {
   readonly pid: number;
   readonly start: string;
   readonly boot: string;
 }
 
-/** Undefined when there is no such process. Without /proc only the pid is known. */
+/** Returns undefined if there is no such process. On systems without /proc, only the pid is filled in. */
 export async function identityOf(pid: number): Promise<ProcessIdentity | undefined> {
   try {
     const [stat, boot] = await Promise.all([readFile(`/proc/${pid}/stat`, 'utf8'), readFile('/proc/sys/kernel/random/boot_id', 'utf8')]);
-    // The second field is the name in brackets, which may have spaces and brackets itself. The third is the state, the 22nd the start.
+    // Field 2 is the name in parentheses, and may itself contain spaces and parentheses. Field 3 is the state, and field 22 is the start
+    // time.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     return fields[0] === 'Z' || fields[0] === 'X' ? undefined : { pid, start: fields[19]!, boot: boot.trim() };
   } catch {
@@ -26,12 +27,12 @@ export async function identityOf(pid: number): Promise<ProcessIdentity | undefin
   }
 }
 
-export async function stillRuns(process: ProcessIdentity): Promise<boolean> {
+export async function isStillRunning(process: ProcessIdentity): Promise<boolean> {
   const now = await identityOf(process.pid);
   return now !== undefined && now.start === process.start && now.boot === process.boot;
 }
 
-/** Reads the JSON of an identity. Undefined for anything else, such as a file that was being written. */
+/** Parses an identity from JSON. Returns undefined for invalid input, such as a partially written file. */
 export function parseIdentity(text: string): ProcessIdentity | undefined {
   const { pid, start, boot } = parseRecord(text) ?? {};
   return typeof pid === 'number' ? { pid, start: String(start), boot: String(boot) } : undefined;

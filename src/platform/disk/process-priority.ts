@@ -3,24 +3,25 @@ import { readdir, writeFile } from 'node:fs/promises';
 import { constants, getPriority, setPriority } from 'node:os';
 import { promisify } from 'node:util';
 
-/** The lowest priority would starve on a busy machine. */
+/** Not the lowest priority, at which a process would starve on a busy machine. */
 const lowPriority = constants.priority.PRIORITY_BELOW_NORMAL;
 
-/** Others get the CPU before this process. */
+/** Lowers the CPU scheduling priority of a process. */
 export async function lowerPriority(pid: number): Promise<void> {
-  // On Linux each thread has a priority of its own.
+  // On Linux, each thread has its own priority.
   for (const thread of await readdir(`/proc/${pid}/task`).catch(() => [pid])) {
     try {
       if (getPriority(Number(thread)) < lowPriority) setPriority(Number(thread), lowPriority);
     } catch {
-      // It has ended, or is another user's.
+      // The thread has exited, or belongs to another user.
     }
   }
 }
 
 /**
- * The same for a long job, in a process that leads a session. To Linux a core with work of low priority is busy, so it crowds all who serve on the others.
- * A core with work of the idle class counts as free. `chrt` of util-linux sets that class. Without it the low priority has to do.
+ * Moves a background job to the idle scheduling class. The process must be a session leader.
+ * Linux considers a core busy even if it runs only low-priority work, and crowds the serving processes onto the other cores. A core that
+ * runs idle-class work counts as free. Setting the class requires `chrt` from util-linux. Without it, the job only gets a lower priority.
  */
 export async function useIdleTime(pid: number): Promise<void> {
   await lowerPriority(pid);
@@ -28,7 +29,10 @@ export async function useIdleTime(pid: number): Promise<void> {
   await lowerSession(pid);
 }
 
-/** Linux may share the CPU among sessions first: then the job keeps a tenth of a full machine. It refuses changes in quick succession. */
+/**
+ * Lowers the priority of the session's autogroup, because Linux may divide the CPU among sessions first. The job still gets a tenth of a
+ * fully loaded machine. The kernel rejects changes made in quick succession.
+ */
 export async function lowerSession(pid: number): Promise<void> {
   await writeFile(`/proc/${pid}/autogroup`, String(lowPriority)).catch(() => undefined);
 }

@@ -2,7 +2,7 @@ import { readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Random } from '../random.ts';
 import { generateSiteKey, parseSiteKey } from '../site-key.ts';
-import { DataDirectoryError, explained } from './data-directory-error.ts';
+import { DataDirectoryError, withDirectoryErrors } from './data-directory-error.ts';
 import { exists } from './exists.ts';
 import { syncPath } from './sync-path.ts';
 
@@ -16,7 +16,7 @@ export async function readSiteKey(source: SiteKeySource | undefined): Promise<st
   if (source === undefined || 'hex' in source) return source?.hex;
   const path = join(source.directory, siteKeyFile);
   if (!(await exists(path))) return undefined;
-  const text = await explained(source.directory, readFile(path, 'utf8'));
+  const text = await withDirectoryErrors(source.directory, readFile(path, 'utf8'));
   try {
     return parseSiteKey(text);
   } catch {
@@ -39,6 +39,6 @@ export async function ensureSiteKey(source: SiteKeySource, random: Random): Prom
   const existing = await readSiteKey(source);
   if (existing !== undefined) return existing;
   const hex = generateSiteKey(random);
-  await explained(source.directory, writeSiteKey(source.directory, hex));
+  await withDirectoryErrors(source.directory, writeSiteKey(source.directory, hex));
   return hex;
 }

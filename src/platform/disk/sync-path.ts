@@ -1,6 +1,6 @@
 import { open } from 'node:fs/promises';
 
-/** Waits until a file, or the list of names in a directory, is on disk. Syncing a file does not sync its name. */
+/** Flushes a file or directory to disk. Syncing a file does not sync its directory entry. */
 export async function syncPath(path: string): Promise<void> {
   const handle = await open(path, 'r');
   try {

@@ -8,8 +8,8 @@ import { holderOf } from './directory-lock.ts';
 const prefix = 'starling-node-';
 
 /**
- * For a node that keeps nothing: several of them can run on one machine, and each removes its directory at the end.
- * This also removes the directories of nodes that were killed.
+ * Opens a temporary data directory for a stateless node, so that several such nodes can run on one machine. Releasing it deletes it.
+ * Also removes the directories left behind by nodes that were killed.
  */
 export async function openTemporaryDirectory(parent = tmpdir()): Promise<DataDirectory> {
   await removeOrphans(parent);
@@ -31,7 +31,7 @@ async function removeOrphans(parent: string): Promise<void> {
   }
 }
 
-/** Without a version file another node may be making it right now. */
+/** Throws if there is no version file, because another node may still be initializing the directory. */
 async function isOrphan(path: string): Promise<boolean> {
   const found = await lstat(path);
   if (!found.isDirectory() || found.uid !== process.getuid?.()) return false;

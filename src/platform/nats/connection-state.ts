@@ -4,28 +4,28 @@ import { watchConnection } from './watch-connection.ts';
 
 export interface ConnectionState {
   readonly connected: boolean;
-  /** Connections lost so far. Messages of the server that were on their way are lost with them. */
+  /** The number of disconnects so far. In-flight messages from the server are lost in a disconnect. */
   readonly losses: number;
-  /** Resolves once connected, after `ms`, or when the connection is closed for good. */
+  /** Resolves once connected, after `ms`, or when the connection is permanently closed. */
   untilConnected(ms: number): Promise<void>;
 }
 
-export function followConnection(connection: NatsConnection, clock: Clock): ConnectionState {
+export function trackConnection(connection: NatsConnection, clock: Clock): ConnectionState {
   const closed = new AbortController();
   let connected = true;
-  /** Aborts when the connection is back. */
-  let back = new AbortController();
+  /** Aborts on reconnect. */
+  let reconnected = new AbortController();
   let losses = 0;
 
   watchConnection(connection, {
     lost() {
       connected = false;
       losses += 1;
-      back = new AbortController();
+      reconnected = new AbortController();
     },
-    back() {
+    reconnected() {
       connected = true;
-      back.abort();
+      reconnected.abort();
     },
     closed() {
       connected = false;
@@ -41,7 +41,7 @@ export function followConnection(connection: NatsConnection, clock: Clock): Conn
       return losses;
     },
     async untilConnected(ms) {
-      if (!connected) await clock.sleep(ms, AbortSignal.any([back.signal, closed.signal]));
+      if (!connected) await clock.sleep(ms, AbortSignal.any([reconnected.signal, closed.signal]));
     },
   };
 }

@@ -1,6 +1,6 @@
 import { NatsUnreachable } from './nats-unreachable.ts';
 
-/** The parts of the address of a NATS server. */
+/** A parsed NATS server URL. */
 export interface NatsAddress {
   /** `host:port`, without credentials. */
   readonly server: string;
@@ -10,17 +10,17 @@ export interface NatsAddress {
   readonly token?: string;
 }
 
-const form = 'the address of a NATS server has the form nats://HOST:4222 or tls://USER:PASSWORD@HOST:4222';
+const invalidUrlMessage = 'a NATS server URL must have the form nats://HOST:4222 or tls://USER:PASSWORD@HOST:4222';
 
-/** Reads `nats://host`, `tls://user:password@host:4222` or `nats://token@host`. @throws {NatsUnreachable} for anything else. */
+/** Parses `nats://host`, `tls://user:password@host:4222` or `nats://token@host`. @throws {NatsUnreachable} for any other input. */
 export function parseNatsAddress(text: string): NatsAddress {
   try {
     const url = new URL(text.includes('://') ? text : `nats://${text}`);
     if (/^(nats|tls):$/.test(url.protocol) && url.hostname !== '') return addressOf(url);
   } catch (cause) {
-    throw new NatsUnreachable(form, { cause });
+    throw new NatsUnreachable(invalidUrlMessage, { cause });
   }
-  throw new NatsUnreachable(form);
+  throw new NatsUnreachable(invalidUrlMessage);
 }
 
 function addressOf(url: URL): NatsAddress {

@@ -3,31 +3,33 @@ import { isIP } from 'node:net';
 import { connect, ErrorCode, NatsError, nkeyAuthenticator } from 'nats';
 import type { ConnectionOptions, NatsConnection } from 'nats';
 import type { Random } from '../random.ts';
-import './give-up-sockets.ts';
+import './close-abandoned-sockets.ts';
 import { parseNatsAddress } from './nats-address.ts';
 import type { NatsAddress } from './nats-address.ts';
 import { unreachable } from './nats-unreachable.ts';
 
-/** Time between two pings. When the third is due and none was answered, the connection is lost: a machine that vanishes closes nothing. */
+/**
+ * The connection counts as lost after two unanswered pings. Pings are needed because a machine that fails does not close its connections.
+ */
 const pingIntervalMs = 1_000;
 
-/** How long the first connection may take. */
+/** Total timeout for the initial connection. */
 const connectTimeoutMs = 5_000;
 
-/** How long one try may take: the server may die during it without a word. */
-const tryTimeoutMs = 1_500;
+/** Timeout for one connection attempt, in case the server dies silently during the handshake. */
+const attemptTimeoutMs = 1_500;
 
-/** Mean pause between two tries. It varies, so that not all nodes come back at the same moment. */
+/** Mean delay between attempts. It is jittered, so that the nodes do not all reconnect at once. */
 const reconnectPauseMs = 500;
 
 export interface NatsOptions {
-  /** `nats://host:4222`, `tls://user:password@host`, `nats://token@host`; several servers of one cluster are fine. */
+  /** One or more servers of the same cluster: `nats://host:4222`, `tls://user:password@host` or `nats://token@host`. */
   readonly servers: readonly string[];
   /** Shown by the server's monitoring. */
   readonly name: string;
-  /** Paths. With a certificate among them the connection always uses TLS. */
+  /** File paths. If a certificate is given, the connection always uses TLS. */
   readonly files?: {
-    /** Has the seed of an nkey, which replaces credentials in the address. */
+    /** Contains an nkey seed, which takes precedence over credentials in the URL. */
     readonly nkeyFile?: string;
     readonly caFile?: string;
     readonly certFile?: string;
@@ -36,20 +38,20 @@ export interface NatsOptions {
   readonly random: Random;
 }
 
-/** A new connection. Once made it reconnects for ever. @throws {NatsUnreachable} when the first connection fails. */
+/** Opens a connection that reconnects indefinitely. @throws {NatsUnreachable} if the initial connection fails. */
 export async function openNatsConnection(options: NatsOptions): Promise<NatsConnection> {
   const addresses = options.servers.map(parseNatsAddress);
   const servers = addresses.map((address) => address.server);
   const settings: ConnectionOptions = {
     servers,
     name: options.name,
-    timeout: tryTimeoutMs,
+    timeout: attemptTimeoutMs,
     pingInterval: pingIntervalMs,
     maxPingOut: 2,
-    // The system looks names up. The client's own way ignores /etc/hosts and the time-out, and waits 26 s for a silent name server.
+    // Use the system resolver. The client's own resolver ignores /etc/hosts and the timeout, and waits 26 s for an unresponsive DNS server.
     resolve: false,
     maxReconnectAttempts: -1,
-    // A server that comes back may know its users only a moment later. If we gave up, a person would have to restart us.
+    // A restarted server may load its users only after a moment. Giving up then would require an operator to restart this node.
     ignoreAuthErrorAbort: true,
     reconnectDelayHandler: () => reconnectPauseMs * (0.5 + options.random.float()),
     // A stack trace for each request would cost more than the request.
@@ -57,19 +59,19 @@ export async function openNatsConnection(options: NatsOptions): Promise<NatsConn
   };
   try {
     Object.assign(settings, await credentials(addresses, options), await tlsOptions(addresses, options));
-    return await firstConnection(settings);
+    return await connectWithRetry(settings);
   } catch (cause) {
     throw unreachable(servers, cause);
   }
 }
 
-/** Tries again while servers accept connections and do not answer in time: everything may be starting on a slow machine. */
-async function firstConnection(settings: ConnectionOptions): Promise<NatsConnection> {
-  for (let triesLeft = Math.floor(connectTimeoutMs / tryTimeoutMs); ; triesLeft--) {
+/** Retries after timeouts, because the server may still be starting on a slow machine. */
+async function connectWithRetry(settings: ConnectionOptions): Promise<NatsConnection> {
+  for (let attemptsLeft = Math.floor(connectTimeoutMs / attemptTimeoutMs); ; attemptsLeft--) {
     try {
       return await connect(settings);
     } catch (cause) {
-      if (triesLeft <= 1 || !(cause instanceof NatsError) || !timeouts.includes(cause.code)) throw cause;
+      if (attemptsLeft <= 1 || !(cause instanceof NatsError) || !timeouts.includes(cause.code)) throw cause;
     }
   }
 }
@@ -85,13 +87,13 @@ async function credentials(addresses: readonly NatsAddress[], { files }: NatsOpt
   return { ...(user !== undefined && { user }), ...(pass !== undefined && { pass }), ...(token !== undefined && { token }) };
 }
 
-/** Reads the files itself, so that the error names one that cannot be read. */
+/** Reads the files here rather than in the client, so that an error names the unreadable file. */
 async function tlsOptions(addresses: readonly NatsAddress[], { files }: NatsOptions): Promise<ConnectionOptions> {
   const { caFile, certFile, keyFile } = files ?? {};
   if (!addresses.some((address) => address.tls) && caFile === undefined && certFile === undefined) return {};
   const read = async (path: string | undefined) => (path === undefined ? undefined : await readFile(path, 'utf8'));
   const [ca, cert, key] = [await read(caFile), await read(certFile), await read(keyFile)];
-  // Proxies may choose the server by this name. The client can send only one.
+  // Proxies may route by the TLS server name (SNI). The client can send only one name for all servers.
   const hosts = [...new Set(addresses.map(({ server }) => server.slice(0, server.lastIndexOf(':'))))];
   const servername = hosts.length === 1 && isIP(hosts[0]!) === 0 ? hosts[0] : undefined;
   return {

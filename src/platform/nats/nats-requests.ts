@@ -1,36 +1,36 @@
 import { createInbox } from 'nats';
 import type { Msg, MsgHdrs, NatsConnection } from 'nats';
 import type { Clock } from '../clock.ts';
-import { followConnection } from './connection-state.ts';
+import { trackConnection } from './connection-state.ts';
 import type { ConnectionState } from './connection-state.ts';
 import { NatsRequestFailed, createPendingRequests } from './pending-requests.ts';
 import { watchConnection } from './watch-connection.ts';
 
-/** How long a request may take, and the pause after which one that may be asked twice is repeated. */
+/** The default request timeout, and the interval at which idempotent requests are resent. */
 const requestTimeoutMs = 3_000;
 const requestRepeatMs = 600;
 
 export interface NatsRequests extends ConnectionState {
-  /** The first answer, also one that refuses. @throws {NatsRequestFailed} */
+  /** Resolves with the first reply, even if it reports an error. @throws {NatsRequestFailed} */
   request(subject: string, payload: Uint8Array, headers?: MsgHdrs, timeoutMs?: number): Promise<Msg>;
-  /** For what may be asked twice: repeats it until there is an answer. A server that has just been replaced loses requests silently. */
+  /** Resends an idempotent request until a reply arrives, because requests can be lost silently during a failover. */
   ask(subject: string, payload: Uint8Array, headers?: MsgHdrs): Promise<Msg>;
-  /** Fails, after this time, what was sent before it and has no answer yet: the server that could have answered is gone. */
+  /** After the delay, fails the requests that were pending at the time of this call and still are. Use it when their server is gone. */
   giveUp(afterMs: number, reason: string): Promise<void>;
-  /** Fails all that wait. */
+  /** Fails all pending requests. */
   close(): void;
 }
 
 /**
- * Many requests on one connection, each with a time-out. Unlike those of the client they fail at once when the connection is lost:
- * an answer that was on its way then does not come.
+ * Multiplexes requests with timeouts over one connection. Unlike the NATS client's own requests, they fail as soon as the connection is
+ * lost, because in-flight replies will never arrive.
  */
 export function createNatsRequests(
   connection: NatsConnection,
-  options: { readonly clock: Clock; readonly timeoutMs?: number; readonly askAgainMs?: number },
+  options: { readonly clock: Clock; readonly timeoutMs?: number; readonly resendMs?: number },
 ): NatsRequests {
-  const { clock, timeoutMs: timeoutDefaultMs = requestTimeoutMs, askAgainMs = requestRepeatMs } = options;
-  const state = followConnection(connection, clock);
+  const { clock, timeoutMs: timeoutDefaultMs = requestTimeoutMs, resendMs = requestRepeatMs } = options;
+  const state = trackConnection(connection, clock);
   const pending = createPendingRequests(clock);
   const inbox = createInbox();
   const closing = new AbortController();
@@ -39,22 +39,23 @@ export function createNatsRequests(
   watchConnection(connection, {
     lost: () => pending.failAll('no-answer', 'the connection to NATS was lost'),
     closed: () => pending.failAll('no-answer', 'the connection to NATS was closed'),
-    refused(_, permission) {
-      if (permission?.operation === 'publish') pending.failAll('not-allowed', 'NATS does not allow to publish to it', permission.subject);
+    serverError(_, permission) {
+      if (permission?.operation === 'publish')
+        pending.failAll('not-allowed', 'NATS denied permission to publish to this subject', permission.subject);
     },
   });
 
   const subscription = connection.subscribe(`${inbox}.*`, {
-    callback(error, answer) {
-      if (error) return pending.failAll('not-allowed', `NATS does not allow to subscribe to ${inbox}.*: ${error.message}`);
-      const token = answer.subject.slice(inbox.length + 1);
-      if (answer.data.length === 0 && answer.headers?.code === 503) pending.fail(token, 'no-responders', 'nobody serves it');
-      else pending.answer(token, answer);
+    callback(error, reply) {
+      if (error) return pending.failAll('not-allowed', `NATS denied permission to subscribe to ${inbox}.*: ${error.message}`);
+      const token = reply.subject.slice(inbox.length + 1);
+      if (reply.data.length === 0 && reply.headers?.code === 503) pending.fail(token, 'no-responders', 'no responders');
+      else pending.resolve(token, reply);
     },
   });
 
   async function request(subject: string, payload: Uint8Array, headers?: MsgHdrs, timeoutMs = timeoutDefaultMs): Promise<Msg> {
-    // The client would keep it until it is connected again: by then nobody waits for the answer.
+    // The client would buffer the request until it reconnects, by which time the caller has stopped waiting.
     if (!state.connected) throw new NatsRequestFailed('not-connected', 'there is no connection to NATS');
     sent += 1;
     const token = sent.toString(36);
@@ -69,7 +70,7 @@ export function createNatsRequests(
   return Object.assign(state, {
     request,
     ask: (subject: string, payload: Uint8Array, headers?: MsgHdrs) =>
-      repeatUntilAnswered(() => request(subject, payload, headers), askAgainMs, clock),
+      resendUntilReply(() => request(subject, payload, headers), resendMs, clock),
     async giveUp(afterMs: number, reason: string) {
       const before = pending.tokens();
       await clock.sleep(afterMs, closing.signal);
@@ -83,15 +84,15 @@ export function createNatsRequests(
   });
 }
 
-/** The first answer to any of the requests, or the first failure. */
-async function repeatUntilAnswered(request: () => Promise<Msg>, everyMs: number, clock: Clock): Promise<Msg> {
+/** Settles with the first reply or the first failure of any attempt. */
+async function resendUntilReply(request: () => Promise<Msg>, everyMs: number, clock: Clock): Promise<Msg> {
   const done = new AbortController();
-  const asked: Promise<Msg>[] = [];
+  const attempts: Promise<Msg>[] = [];
   for (;;) {
-    const answer = request().finally(() => done.abort());
-    answer.catch(() => {});
-    asked.push(answer);
+    const reply = request().finally(() => done.abort());
+    reply.catch(() => {});
+    attempts.push(reply);
     await clock.sleep(everyMs, done.signal);
-    if (done.signal.aborted) return Promise.race(asked);
+    if (done.signal.aborted) return Promise.race(attempts);
   }
 }

@@ -1,7 +1,10 @@
 import type { Msg } from 'nats';
 import type { Clock } from '../clock.ts';
 
-/** No answer. `certain`: nobody received the request. Otherwise somebody may have, also where the server stopped to allow it since. */
+/**
+ * A request got no reply. If `certain` is true, it was definitely not delivered. Otherwise it may have been, even after a permission error,
+ * because the permission may have been revoked after the request was sent.
+ */
 export class NatsRequestFailed extends Error {
   override readonly name = 'NatsRequestFailed';
   readonly why: 'not-connected' | 'no-responders' | 'not-allowed' | 'refused-here' | 'no-answer';
@@ -14,20 +17,20 @@ export class NatsRequestFailed extends Error {
   }
 }
 
-/** Requests that wait for an answer, each by its token and with a time-out. */
+/** Requests that are waiting for a reply, keyed by token. Each has a timeout. */
 export interface PendingRequests {
   add(token: string, subject: string, timeoutMs: number): Promise<Msg>;
-  answer(token: string, message: Msg): void;
-  /** `reason` ends the sentence "no answer on SUBJECT: …". Does nothing where the answer has come. */
+  resolve(token: string, message: Msg): void;
+  /** `reason` completes the message "no reply on SUBJECT: …". Does nothing if the reply has already arrived. */
   fail(token: string, why: NatsRequestFailed['why'], reason: string): void;
-  /** All of them, or those on one subject. */
+  /** Fails all pending requests, or only those on `onSubject`. */
   failAll(why: NatsRequestFailed['why'], reason: string, onSubject?: string): void;
   tokens(): string[];
 }
 
 interface Pending {
   readonly subject: string;
-  readonly resolve: (answer: Msg) => void;
+  readonly resolve: (reply: Msg) => void;
   readonly reject: (error: NatsRequestFailed) => void;
   readonly cancelTimeout: () => void;
 }
@@ -44,15 +47,15 @@ export function createPendingRequests(clock: Clock): PendingRequests {
 
   function fail(token: string, why: NatsRequestFailed['why'], reason: string): void {
     const found = take(token);
-    found?.reject(new NatsRequestFailed(why, `no answer on ${found.subject}: ${reason}`));
+    found?.reject(new NatsRequestFailed(why, `no reply on ${found.subject}: ${reason}`));
   }
 
   return {
     add(token, subject, timeoutMs) {
-      const cancelTimeout = clock.after(timeoutMs, () => fail(token, 'no-answer', `none came within ${timeoutMs} ms`));
+      const cancelTimeout = clock.after(timeoutMs, () => fail(token, 'no-answer', `timed out after ${timeoutMs} ms`));
       return new Promise((resolve, reject) => pending.set(token, { subject, resolve, reject, cancelTimeout }));
     },
-    answer: (token, message) => take(token)?.resolve(message),
+    resolve: (token, message) => take(token)?.resolve(message),
     fail,
     failAll(why, reason, onSubject) {
       for (const [token, { subject }] of pending) if (onSubject === undefined || subject === onSubject) fail(token, why, reason);

@@ -2,26 +2,26 @@ import { ErrorCode, NatsError } from 'nats';
 import type { Clock } from '../clock.ts';
 
 /** An election takes four to nine seconds. */
-const patienceMs = 15_000;
+const electionTimeoutMs = 15_000;
 const retryMs = 250;
 
-/** As in the server's errors.json. */
+/** From errors.json in nats-server. */
 const noLeaderYet = 10_008;
 
-/** Repeats what asks JetStream by the client of NATS while nobody leads there. @throws {NatsError} */
-export async function untilElected<T>(ask: () => Promise<T>, clock: Clock): Promise<T> {
-  const giveUpAt = clock.monotonicMs() + patienceMs;
+/** Retries a JetStream call of the NATS client until a leader has been elected. @throws {NatsError} */
+export async function untilElected<T>(request: () => Promise<T>, clock: Clock): Promise<T> {
+  const deadline = clock.monotonicMs() + electionTimeoutMs;
   for (;;) {
     try {
-      return await ask();
+      return await request();
     } catch (error) {
-      if (!isPassing(error) || clock.monotonicMs() > giveUpAt) throw error;
+      if (!isTransient(error) || clock.monotonicMs() > deadline) throw error;
       await clock.sleep(retryMs);
     }
   }
 }
 
-function isPassing(error: unknown): boolean {
+function isTransient(error: unknown): boolean {
   if (!(error instanceof NatsError)) return false;
   return error.code === ErrorCode.Timeout || error.api_error?.err_code === noLeaderYet;
 }

@@ -1,15 +1,14 @@
 import { Events } from 'nats';
 import type { NatsConnection, Status } from 'nats';
 
-/** What a connection can tell of itself. */
+/** Callbacks for changes in the status of a connection. */
 export interface ConnectionWatcher {
-  /** Called once for each loss. The client goes on trying to connect. */
+  /** Called once per disconnect. The client keeps trying to reconnect. */
   lost?(server: Status['data']): void;
-  /** Connected again. */
-  back?(server: Status['data']): void;
-  /** The server complains. `permission`: what it does not allow, where that is the reason. */
-  refused?(code: Status['data'], permission: Status['permissionContext']): void;
-  /** For good. `cause`: undefined when we closed it. */
+  reconnected?(server: Status['data']): void;
+  /** The server reported an error. For a permission violation, `permission` identifies the denied operation. */
+  serverError?(code: Status['data'], permission: Status['permissionContext']): void;
+  /** The connection is permanently closed. `cause` is undefined if this process closed it. */
   closed?(cause: Error | undefined): void;
 }
 
@@ -19,14 +18,14 @@ export function watchConnection(connection: NatsConnection, watcher: ConnectionW
   async function watch(): Promise<void> {
     for await (const { type, data, permissionContext } of connection.status()) {
       if (type === Events.Disconnect) {
-        // The client repeats it for each try to connect that fails late.
+        // The client emits this event again for each reconnect attempt that fails partway.
         if (connected) watcher.lost?.(data);
         connected = false;
       } else if (type === Events.Reconnect) {
         connected = true;
-        watcher.back?.(data);
+        watcher.reconnected?.(data);
       } else if (type === Events.Error) {
-        watcher.refused?.(data, permissionContext);
+        watcher.serverError?.(data, permissionContext);
       }
     }
   }

@@ -1,7 +1,7 @@
 import type { Clock } from '../../platform/clock.ts';
 import type { Logger } from '../../platform/logger.ts';
 import type { CaughtUp } from './caught-up.ts';
-import { createRarely } from '../../platform/rarely.ts';
+import { createLogLimiter } from '../../platform/log-limiter.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
 import type { Database } from '../postgres/database.ts';
 import { retryMsAfter } from './pauses.ts';
@@ -27,7 +27,7 @@ export async function watchDatabase(options: {
   logger: Logger;
   caughtUp: Pick<CaughtUp, 'listen' | 'databaseLost' | 'databaseBack'>;
   /** Those that run in this process. */
-  projections: readonly Pick<RunningProjection, 'lookAgain'>[];
+  projections: readonly Pick<RunningProjection, 'resync'>[];
   /** Makes missing tables again. Returns whether there were any. */
   restore: () => Promise<boolean>;
 }): Promise<DatabaseWatch> {
@@ -58,10 +58,10 @@ export async function watchDatabase(options: {
 
   const back = () => {
     caughtUp.databaseBack();
-    for (const projection of projections) projection.lookAgain();
+    for (const projection of projections) projection.resync();
   };
 
-  const rarely = createRarely(clock);
+  const rarely = createLogLimiter(clock);
   const restoreTables = async () => {
     try {
       return await restore();

@@ -102,7 +102,7 @@ export async function statusOf(runner: Runner): Promise<ProjectionStatus> {
 export function showLag(runner: Runner): () => void {
   const { log, metrics, projection } = runner;
   const labels = { projection: projection.name };
-  return metrics.beforePage(async () => {
+  return metrics.beforeScrape(async () => {
     if (runner.lease === undefined) return metrics.projectionLag.remove(labels);
     try {
       const tail = await log.tail();

@@ -14,93 +14,94 @@ import { acquireLease, leaseRenewMs } from './lease.ts';
 import type { Lease } from './lease.ts';
 import type { ProjectionStatus } from './statuses.ts';
 
-// A projection turns the events of the log into rows, each event exactly once: a transaction writes rows together with the checkpoint, which says how
-// far they go, and only the node that claimed the checkpoint last can move it. Nothing is ever skipped.
+// A projection turns events into the rows of a read model. It applies every event exactly once, and never skips one:
+// - Each transaction writes the rows together with the checkpoint, which is the position of the last applied event.
+// - Only the node that claimed the checkpoint most recently can advance it, so a replaced writer is fenced off.
 //
-// Each node that may apply a projection has a runner for it, which is in one of four states:
-//   1. Standing by: another node has the lease.
-//   2. Looking: this node has the lease, and finds out where the rows stand.
-//   3. Following: it applies what the log brings. After any trouble it looks again.
-//   4. Stopped: an event cannot be read or applied. It keeps the lease, since other nodes would fare no better.
+// Every node that can run a projection has a runner for it. The runner is a state machine with four states:
+//   1. Standby: another node holds the lease.
+//   2. Claiming: this node holds the lease, and claims the checkpoint to find out where to resume.
+//   3. Following: the runner applies new commits from the log. After a transient error it returns to state 2.
+//   4. Stopped: an event cannot be read or applied. The runner keeps the lease, because any other node would fail in the same way.
 
-/** How often a node that stands by asks for the lease. */
+/** How often a standby runner tries to acquire the lease. */
 const leasePollMs = 400;
 
-/** How often a projection that has stopped tries again by itself: what stopped it may have been cured in the database. */
+/** How often a stopped projection retries, in case the cause has been fixed in the database. */
 const stoppedRetryMs = 30_000;
 
-/** Events of one transaction: many share the cost of a commit, and a batch still takes only moments. */
+/** The maximum number of events per transaction: large enough to amortize the cost of committing, and small enough to finish quickly. */
 const eventsPerBatchMax = 4_096;
 
 export interface RunningProjection {
   readonly name: ProjectionName;
   status(): Promise<ProjectionStatus>;
-  /** The database may have crashed and lost the last batches: looks where the rows stand, and goes on from there. */
-  lookAgain(): void;
-  /** Lets a running batch finish. */
+  /** Reloads the checkpoint and resumes from it. Call this when the database may have crashed and lost the latest batches. */
+  resync(): void;
+  /** Stops the runner after the current batch. */
   stop(): Promise<void>;
 }
 
 /**
- * Keeps the projection up with the log whenever its lease is free, until stopped.
- * @throws {DatabaseOfAnotherLog} @throws {ProjectionOutdated} @throws {DatabaseUnavailable} when it cannot even begin.
+ * Starts a runner, which keeps the projection up to date whenever it can acquire the lease.
+ * @throws {DatabaseOfAnotherLog} @throws {ProjectionOutdated} @throws {DatabaseUnavailable} if the runner cannot start.
  */
 export async function startProjection(options: ProjectionOptions): Promise<RunningProjection> {
   const { projection, log, database } = options;
   const runner = createRunner(options);
   await ensureLive(database, projection, log.id);
-  runner.lease = await askForLease(runner);
-  const ended = run(runner, runner.lease === undefined ? standBy : await lookAtFirst(runner));
-  const hideLag = showLag(runner);
+  runner.lease = await tryAcquireLease(runner);
+  const ended = run(runner, runner.lease === undefined ? standBy : await claimAtStartup(runner));
+  const unregisterLag = showLag(runner);
   return {
     name: projection.name,
     status: () => statusOf(runner),
-    lookAgain: () => runner.looking.abort(),
+    resync: () => runner.looking.abort(),
     stop: async () => {
       runner.stopping.abort();
-      hideLag();
+      unregisterLag();
       await ended;
     },
   };
 }
 
-/** What is wrong from the beginning is thrown, and not waited for. */
-async function lookAtFirst(runner: Runner): Promise<State> {
+/** Errors at startup are thrown to the caller instead of being retried. */
+async function claimAtStartup(runner: Runner): Promise<State> {
   try {
-    return await look(runner);
+    return await claimCheckpoint(runner);
   } catch (cause) {
-    await giveUpLease(runner);
+    await releaseLease(runner);
     throw cause;
   }
 }
 
-/** Does the work of a state, and returns the next one. */
+/** Each state is a function that does the work of that state and returns the next state. */
 type State = (runner: Runner) => Promise<State>;
 
 async function run(runner: Runner, first: State): Promise<void> {
   let state = first;
-  while (!runner.stopping.signal.aborted) state = await state(runner).catch((cause: unknown) => afterTrouble(runner, cause));
-  await giveUpLease(runner);
+  while (!runner.stopping.signal.aborted) state = await state(runner).catch((cause: unknown) => handleError(runner, cause));
+  await releaseLease(runner);
 }
 
-/** 1. Standing by: another node has the lease. */
+/** State 1, standby: polls for the lease while another node holds it. */
 async function standBy(runner: Runner): Promise<State> {
   try {
-    runner.lease = await askForLease(runner);
+    runner.lease = await tryAcquireLease(runner);
     runner.failures = 0;
     runner.waitsFor = null;
   } catch (cause) {
     runner.waitsFor = cause instanceof Error ? cause.message : String(cause);
-    // Said once, however long it takes.
+    // Log only once per outage.
     if (runner.failures === 0) runner.logger.warn({ error: String(cause) }, 'waiting for the database');
     runner.failures += 1;
   }
-  if (runner.lease !== undefined) return look;
+  if (runner.lease !== undefined) return claimCheckpoint;
   await runner.clock.sleep(leasePollMs, runner.stopping.signal);
   return standBy;
 }
 
-function askForLease(runner: Runner): Promise<Lease | undefined> {
+function tryAcquireLease(runner: Runner): Promise<Lease | undefined> {
   const { database, projection, nodeId, clock, logger, isCutOff = () => false } = runner;
   const describe = () => ({ eventsPerSecond: runner.rate.perSecond(), stoppedBy: runner.stoppedBy });
   return acquireLease({
@@ -115,8 +116,8 @@ function askForLease(runner: Runner): Promise<Lease | undefined> {
   });
 }
 
-/** 2. Looking: where do the rows stand, and may this node go on with them? */
-async function look(runner: Runner): Promise<State> {
+/** State 2, claiming: claims the checkpoint, which fences off earlier writers and gives the position to resume from. */
+async function claimCheckpoint(runner: Runner): Promise<State> {
   const { database, projection, log, nodeId, claimed } = runner;
   runner.looking = new AbortController();
   runner.claimed =
@@ -125,70 +126,72 @@ async function look(runner: Runner): Promise<State> {
       : await claimAgain(database, projection, log.id, nodeId, claimed);
   if (runner.claimed === undefined) {
     runner.logger.warn({}, 'another process has claimed this projection');
-    return leave;
+    return stepDown;
   }
   standAt(runner, runner.claimed.place);
   return follow;
 }
 
-/** 3. Following: applies what the log brings, while this node has the lease. */
+/** State 3, following: applies commits from the log for as long as this node holds the lease. */
 async function follow(runner: Runner): Promise<State> {
   const { projection, database, log, clock, looking, throttle = fullSpeed, isAwaited = () => true } = runner;
-  const until = AbortSignal.any([runner.stopping.signal, runner.lease!.lost, looking.signal]);
+  const interrupted = AbortSignal.any([runner.stopping.signal, runner.lease!.lost, looking.signal]);
   const { epoch, place } = runner.claimed!;
-  const held: Held = { schema: projection.schema, epoch, place };
-  const source = openCommitSource(log, runner.position ?? 'start', { readAheadEvents: 2 * eventsPerBatchMax, signal: until });
+  const writer: Held = { schema: projection.schema, epoch, place };
+  const source = openCommitSource(log, runner.position ?? 'start', { readAheadEvents: 2 * eventsPerBatchMax, signal: interrupted });
   const { after } = projection.cleanUp ?? {};
   let isClean = after === undefined;
-  let cleanAt = 0;
+  let nextCleanupAt = 0;
   try {
     for (;;) {
       const now = clock.monotonicMs();
-      if (!isClean && now >= cleanAt) {
-        isClean = !(await cleanUpStep(database, projection, held));
-        cleanAt = clock.monotonicMs() + throttle.pauseMsAfter(clock.monotonicMs() - now);
+      if (!isClean && now >= nextCleanupAt) {
+        isClean = !(await cleanUpStep(database, projection, writer));
+        nextCleanupAt = clock.monotonicMs() + throttle.pauseMsAfter(clock.monotonicMs() - now);
       }
-      // At most one step for each batch, and one after the other where nothing waits. Events end the rest between two.
-      if (!isClean && source.waiting() === 0 && !until.aborted) {
-        const restMs = cleanAt - clock.monotonicMs();
-        await rest(projection, clock, () => (source.waiting() === 0 ? restMs : 0), until);
+      // Cleanup runs at most one step per batch. While no events are waiting, it continues at the throttled rate. New events cut the pause
+      // short.
+      if (!isClean && source.waiting() === 0 && !interrupted.aborted) {
+        const pauseMs = nextCleanupAt - clock.monotonicMs();
+        await rest(projection, clock, () => (source.waiting() === 0 ? pauseMs : 0), interrupted);
         continue;
       }
       const commits = await source.take(eventsPerBatchMax);
-      if (commits === undefined) return looking.signal.aborted ? look : leave;
+      if (commits === undefined) return looking.signal.aborted ? claimCheckpoint : stepDown;
       if (after !== undefined && commits.some((commit) => commit.events.some(({ type }) => type === after))) isClean = false;
-      const events = await apply(runner, held, commits);
+      const events = await apply(runner, writer, commits);
       if (source.waiting() < eventsPerBatchMax)
-        await rest(projection, clock, () => pauseMsAfter(projection, events, isAwaited(projection.name)), until);
+        await rest(projection, clock, () => pauseMsAfter(projection, events, isAwaited(projection.name)), interrupted);
     }
   } finally {
     source.close();
   }
 }
 
-async function apply(runner: Runner, held: Held, commits: readonly RecordedCommit[]): Promise<number> {
+async function apply(runner: Runner, writer: Held, commits: readonly RecordedCommit[]): Promise<number> {
   const { projection, database } = runner;
   try {
-    await applyCommits(database, projection, held, commits);
+    await applyCommits(database, projection, writer, commits);
   } catch (cause) {
-    // A part may have been applied. But nothing is known of a database that is away, nor of a checkpoint that others have moved.
-    if (!(cause instanceof DatabaseUnavailable || cause instanceof FenceLost)) standAt(runner, held.place);
+    // Part of the batch may have been applied, so record the progress. The position is unknown, however, if the database is unavailable or
+    // another writer has moved the checkpoint.
+    if (!(cause instanceof DatabaseUnavailable || cause instanceof FenceLost)) standAt(runner, writer.place);
     throw cause;
   }
-  standAt(runner, held.place);
+  standAt(runner, writer.place);
   return countApplied(runner, commits);
 }
 
-async function afterTrouble(runner: Runner, cause: unknown): Promise<State> {
+async function handleError(runner: Runner, cause: unknown): Promise<State> {
   const { logger, clock, lease } = runner;
-  if (lease === undefined || lease.lost.aborted || runner.stopping.signal.aborted) return leave;
+  if (lease === undefined || lease.lost.aborted || runner.stopping.signal.aborted) return stepDown;
   if (cause instanceof FenceLost) {
-    logger.info({}, 'the checkpoint has moved');
-    return look;
+    logger.info({}, 'checkpoint changed unexpectedly; reloading it');
+    return claimCheckpoint;
   }
   if (cause instanceof ProjectionOutdated) {
-    logger.warn({ error: cause.message }, 'the rows are for another version of this code');
-    return leave;
+    logger.warn({ error: cause.message }, 'read model belongs to a different version of this projection');
+    return stepDown;
   }
   if (cause instanceof DatabaseUnavailable || cause instanceof LogUnavailable) {
     const pauseMs = retryMsAfter(runner.failures);
@@ -196,19 +199,19 @@ async function afterTrouble(runner: Runner, cause: unknown): Promise<State> {
     runner.waitsFor = cause.message;
     logger.warn({ error: cause.message, pauseMs }, 'waiting for the database or the log');
     await clock.sleep(pauseMs, AbortSignal.any([runner.stopping.signal, lease.lost]));
-    return look;
+    return claimCheckpoint;
   }
   const reason = cause instanceof Error ? cause.message : String(cause);
-  if (reason !== runner.stoppedBy) logger.error({ error: reason }, 'the projection has stopped: an event cannot be read or applied');
+  if (reason !== runner.stoppedBy) logger.error({ error: reason }, 'projection stopped: an event cannot be read or applied');
   runner.stoppedBy = reason;
   return cause instanceof LogEndLost ? stoppedPastEnd : stopped;
 }
 
-/** 4. Stopped: until a replay swaps other rows in, or the database was away. Now and then it tries again by itself. */
-async function stopped(runner: Runner, isCured = async () => false): Promise<State> {
+/** State 4, stopped: waits until a replay swaps in a new read model, `resync` is called, or the periodic retry is due. */
+async function stopped(runner: Runner, isFixed = async () => false): Promise<State> {
   const { database, projection, clock, claimed } = runner;
   const lease = runner.lease!;
-  const until = AbortSignal.any([runner.stopping.signal, lease.lost, runner.looking.signal]);
+  const interrupted = AbortSignal.any([runner.stopping.signal, lease.lost, runner.looking.signal]);
   await lease.report();
   const isSwapped = () =>
     findCheckpoint(database, projection.schema).then(
@@ -217,33 +220,35 @@ async function stopped(runner: Runner, isCured = async () => false): Promise<Sta
     );
   const retryAt = clock.monotonicMs() + stoppedRetryMs;
   while (clock.monotonicMs() < retryAt) {
-    await clock.sleep(leaseRenewMs, until);
-    if (!until.aborted && !(await isSwapped()) && !(await isCured())) continue;
+    await clock.sleep(leaseRenewMs, interrupted);
+    if (!interrupted.aborted && !(await isSwapped()) && !(await isFixed())) continue;
     runner.stoppedBy = null;
     break;
   }
-  return look;
+  return claimCheckpoint;
 }
 
-/** The same while the log ends before the rows do. Its servers may get their newer disks back. */
+/**
+ * State 4 when the checkpoint is past the end of the log. Also resumes if the missing commits reappear, as when newer disks are reattached.
+ */
 function stoppedPastEnd(runner: Runner): Promise<State> {
   const { log, position } = runner;
-  const isBack = () =>
+  const hasLogRecovered = () =>
     log.commitAt(position!).then(
       (found) => found !== undefined,
       () => false,
     );
-  return stopped(runner, isBack);
+  return stopped(runner, hasLogRecovered);
 }
 
-/** Back to standing by. The pause keeps a runner whose log has closed from turning in circles. */
-async function leave(runner: Runner): Promise<State> {
-  await giveUpLease(runner);
+/** Releases the lease and returns to standby. The pause prevents a busy loop when the log has been closed. */
+async function stepDown(runner: Runner): Promise<State> {
+  await releaseLease(runner);
   await runner.clock.sleep(leasePollMs, runner.stopping.signal);
   return standBy;
 }
 
-async function giveUpLease(runner: Runner): Promise<void> {
+async function releaseLease(runner: Runner): Promise<void> {
   const { lease } = runner;
   if (lease === undefined) return;
   runner.lease = undefined;

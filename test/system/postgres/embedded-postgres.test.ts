@@ -189,7 +189,7 @@ describe('the embedded PostgreSQL', () => {
     const { host } = server.connection;
     await server.stop();
     await chmod(host, 0o777);
-    await expect(start(directory)).rejects.toThrow('is not a private folder of this user');
+    await expect(start(directory)).rejects.toThrow('is not a private folder owned by this user');
     await rm(host, { recursive: true, force: true });
   });
 

@@ -230,7 +230,7 @@ describe('a log that fails', () => {
     const bend = (log: EventLog): EventLog => ({
       ...log,
       async head(stream, how) {
-        if (how?.mayBeBehind) return log.head(stream);
+        if (how?.allowStale) return log.head(stream);
         throw new LogUnavailable('nobody leads for certain');
       },
     });
@@ -264,7 +264,7 @@ describe('a log that fails', () => {
     expect(await second).toEqual({ outcome: 'unavailable', reason: 'stopping' });
     expect(node.host.activeActors).toBe(0);
     expect(node.logged).toMatchObject([
-      { level: 'error', fields: { stream: userStreamOf(ann) }, message: 'an actor met a bug and stopped' },
+      { level: 'error', fields: { stream: userStreamOf(ann) }, message: 'actor stopped after an unexpected error' },
     ]);
     expect(await node.tell(ann, followBob, { commandId: 'c1' })).toMatchObject({ outcome: 'accepted', repeated: true });
     expect(types(await node.commitsOf(ann))).toEqual(['UserRegistered', 'UserFollowed']);

@@ -66,7 +66,7 @@ async function send(outcomes: readonly Outcome[], { seed = 1, cutOffMs = 0, look
     transport: { request } as Transport,
     space: 's',
     membership: { ...fixedMembership(clock), isCutOff: () => clock.now() - begunAt < cutOffMs },
-    mayAppend: () => looksMs === 0 || clock.sleep(looksMs).then(() => true),
+    canAppend: () => looksMs === 0 || clock.sleep(looksMs).then(() => true),
     clock,
     random: seededRandom(seed),
     logger: silentLogger,

@@ -32,7 +32,7 @@ describe('openDataDirectory', () => {
   it('is not made for who needs what is in it: an empty backup would look like a good one', async () => {
     const path = join(await tempDir(), 'mistyped');
     await expect(requireDataDirectory(path)).rejects.toThrow(
-      /there is no data directory of Starling at .*mistyped: say where it is with --data/,
+      /there is no Starling data directory at .*mistyped: set its location with --data/,
     );
     await expect(stat(path)).rejects.toMatchObject({ code: 'ENOENT' });
     await (await openDataDirectory(path)).release();
@@ -43,14 +43,14 @@ describe('openDataDirectory', () => {
     [
       'of a newer format',
       async (path: string) => writeFile(join(path, 'version'), '3\n'),
-      /has format 3, and this Starling reads up to format 2: start it with the newer Starling/,
+      /has format 3, but this version of Starling supports up to format 2: use the newer version/,
     ],
-    ['with a damaged version', async (path: string) => writeFile(join(path, 'version'), 'x'), /version is damaged: it should hold 2/],
     [
-      'of somebody else',
-      async (path: string) => writeFile(join(path, 'letter.txt'), 'x'),
-      /neither empty nor a data directory of Starling/,
+      'with a damaged version',
+      async (path: string) => writeFile(join(path, 'version'), 'x'),
+      /version is damaged: it should contain the directory's format version, 2/,
     ],
+    ['of somebody else', async (path: string) => writeFile(join(path, 'letter.txt'), 'x'), /neither empty nor a Starling data directory/],
     [
       'with half of a restore',
       async (path: string) => void (await mkdir(join(path, 'restore.unfinished'))),
@@ -67,7 +67,7 @@ describe('openDataDirectory', () => {
     const path = await tempDir();
     await writeFile(join(path, 'letter.txt'), 'x');
     for (const forRestore of [false, true])
-      await expect(openDataDirectory(path, { forRestore })).rejects.toThrow(/neither empty nor a data directory of Starling/);
+      await expect(openDataDirectory(path, { forRestore })).rejects.toThrow(/neither empty nor a Starling data directory/);
     expect(await readdir(path)).toEqual(['letter.txt']);
   });
 
@@ -87,10 +87,8 @@ describe('openDataDirectory', () => {
     const root = process.geteuid?.() === 0;
     if (root) process.seteuid?.(65_534);
     try {
-      await expect(openDataDirectory(path)).rejects.toThrow(
-        `the data directory ${path} cannot be used: this user may not read and write it`,
-      );
-      await expect(openDataDirectory(join(path, 'below'))).rejects.toThrow('this user may not read and write it: change its owner or mode');
+      await expect(openDataDirectory(path)).rejects.toThrow(`the data directory ${path} cannot be used: permission denied`);
+      await expect(openDataDirectory(join(path, 'below'))).rejects.toThrow('permission denied (change its owner or mode)');
     } finally {
       if (root) process.seteuid?.(0);
     }

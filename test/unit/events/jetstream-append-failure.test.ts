@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { StreamName } from '../../../src/events/ids.ts';
-import { JetStreamRefused } from '../../../src/events/jetstream/api.ts';
+import { JetStreamError } from '../../../src/events/jetstream/api.ts';
 import { appendFailure } from '../../../src/events/jetstream/append-failure.ts';
 
 const stream = 'user-1' as StreamName;
@@ -11,12 +11,12 @@ test.each([
   [10_167, 'too many requests'],
 ])('JetStream says %i (%s) before it stores anything, also with replicas', (code, description) => {
   for (const replicas of [1, 3])
-    expect(appendFailure(new JetStreamRefused(code, description), stream, 0, replicas)).toMatchObject({ code: 'LOG_UNAVAILABLE' });
+    expect(appendFailure(new JetStreamError(code, description), stream, 0, replicas)).toMatchObject({ code: 'LOG_UNAVAILABLE' });
 });
 
 test.each([
   [10_023, 'insufficient resources'],
   [10_077, 'no space left on device'],
 ])('with replicas, %i (%s) may come after the others have stored the message', (code, description) => {
-  expect(appendFailure(new JetStreamRefused(code, description), stream, 0, 3)).toMatchObject({ code: 'APPEND_OUTCOME_UNKNOWN' });
+  expect(appendFailure(new JetStreamError(code, description), stream, 0, 3)).toMatchObject({ code: 'APPEND_OUTCOME_UNKNOWN' });
 });

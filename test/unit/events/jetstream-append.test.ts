@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { WrongExpectedVersion } from '../../../src/events/event-log.ts';
 import type { LogId, StreamName } from '../../../src/events/ids.ts';
-import { JetStreamRefused } from '../../../src/events/jetstream/api.ts';
+import { JetStreamError } from '../../../src/events/jetstream/api.ts';
 import type { JetStreamApi } from '../../../src/events/jetstream/api.ts';
 import { createAppend } from '../../../src/events/jetstream/append.ts';
 import type { KnownCommits } from '../../../src/events/jetstream/known-commits.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 
-const busy = new JetStreamRefused(10_164, 'wrong last sequence');
-const taken = new JetStreamRefused(10_071, 'wrong last sequence: 7');
+const busy = new JetStreamError(10_164, 'wrong last sequence');
+const taken = new JetStreamError(10_071, 'wrong last sequence: 7');
 
 /** A double, since no real server is busy on demand. It gives these refusals in turn, and then takes the message. */
 function appendDespite(refusals: Error[]) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { JetStreamRefused } from '../../../src/events/jetstream/api.ts';
+import { JetStreamError } from '../../../src/events/jetstream/api.ts';
 import { createConsumerReport } from '../../../src/events/jetstream/delivery/consumer-report.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { NatsRequestFailed } from '../../../src/platform/nats/pending-requests.ts';
@@ -11,7 +11,7 @@ test('that the log gives no consumer is told once for each reason, and that it d
   report.made();
   for (let tries = 1; tries < 100; tries++) report.failed(new NatsRequestFailed('no-answer', `no answer for consumer ${tries}`));
   for (let tries = 1; tries < 100; tries++) {
-    report.failed(new JetStreamRefused(10_008, 'no leader'));
+    report.failed(new JetStreamError(10_008, 'no leader'));
     report.failed(new NatsRequestFailed('no-answer', `no answer for consumer ${tries}`));
   }
   report.made();

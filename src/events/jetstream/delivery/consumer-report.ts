@@ -1,6 +1,6 @@
 import { NatsRequestFailed } from '../../../platform/nats/pending-requests.ts';
 import type { Logger } from '../../../platform/logger.ts';
-import { JetStreamRefused } from '../api.ts';
+import { JetStreamError } from '../api.ts';
 
 /** Tells that no consumer can be made: once for each reason, until one is made. All subscriptions of a log share it, and each tries several times a second. */
 export interface ConsumerReport {
@@ -27,6 +27,6 @@ export function createConsumerReport(logger: Logger): ConsumerReport {
 /** Messages name the consumer, and that is a new one each time. */
 function reasonOf(error: unknown): unknown {
   if (error instanceof NatsRequestFailed) return error.why;
-  if (error instanceof JetStreamRefused) return error.errorCode;
+  if (error instanceof JetStreamError) return error.errorCode;
   return String(error);
 }

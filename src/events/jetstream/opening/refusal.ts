@@ -1,6 +1,6 @@
 import { NatsRequestFailed } from '../../../platform/nats/pending-requests.ts';
 import { LogUnavailable } from '../../event-log.ts';
-import { JetStreamRefused, notFound } from '../api.ts';
+import { JetStreamError, notFound } from '../api.ts';
 
 const codes = {
   noPeers: 10_005,
@@ -17,7 +17,7 @@ const codes = {
  */
 export function isNotReady(error: unknown): boolean {
   if (error instanceof NatsRequestFailed) return error.why !== 'not-allowed';
-  return error instanceof JetStreamRefused && [codes.unavailable, codes.noPeers, notFound.stream].includes(error.errorCode);
+  return error instanceof JetStreamError && [codes.unavailable, codes.noPeers, notFound.stream].includes(error.errorCode);
 }
 
 /** Why the log cannot be opened, and what to do. */
@@ -35,7 +35,7 @@ function requestRefusal({ why, message }: NatsRequestFailed, space: string): str
 }
 
 function jetStreamRefusal(cause: unknown, space: string, replicas: number): string {
-  const code = cause instanceof JetStreamRefused ? cause.errorCode : 0;
+  const code = cause instanceof JetStreamError ? cause.errorCode : 0;
   if (code === codes.noPeers || code === codes.notClustered)
     return (
       `this NATS has too few servers with JetStream for ${replicas} replicas: start more, or ask for fewer with STARLING_LOG_REPLICAS ` +

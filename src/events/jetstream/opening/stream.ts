@@ -1,7 +1,7 @@
 import type { Clock } from '../../../platform/clock.ts';
 import type { Logger } from '../../../platform/logger.ts';
 import { LogCorrupt, LogUnavailable } from '../../event-log.ts';
-import { JetStreamRefused, notFound } from '../api.ts';
+import { JetStreamError, notFound } from '../api.ts';
 import type { JetStreamApi, StreamInfo } from '../api.ts';
 import { assertStreamFits } from './check-stream.ts';
 import { assertReplicasAgree } from './compare-replicas.ts';
@@ -57,7 +57,7 @@ export async function openLogStream(options: LogStreamOptions): Promise<LogStrea
 const copyKey = 'starling_copy';
 const copyComplete = 'complete';
 
-/** Marks a copy as unfinished or complete. @throws {JetStreamRefused} @throws {NatsRequestFailed} */
+/** Marks a copy as unfinished or complete. @throws {JetStreamError} @throws {NatsRequestFailed} */
 export async function markCopy(api: JetStreamApi, space: string, unfinished: boolean): Promise<void> {
   const stream = natsStreamOf(space);
   const { config } = await api.streamInfo(stream);
@@ -67,14 +67,14 @@ export async function markCopy(api: JetStreamApi, space: string, unfinished: boo
 async function findOrMakeStream({ api, space, replicas, aboutNew }: LogStreamOptions): Promise<StreamInfo> {
   const stream = natsStreamOf(space);
   const found = await api.streamInfo(stream).catch((error: unknown) => {
-    if (error instanceof JetStreamRefused && error.errorCode === notFound.stream) return undefined;
+    if (error instanceof JetStreamError && error.errorCode === notFound.stream) return undefined;
     throw error;
   });
   if (found) return found;
   if (aboutNew === undefined) throw new LogUnavailable(`there is no event log in JetStream: it has no stream ${stream}`);
   await api.createStream(stream, streamConfig(space, replicas)).catch((error: unknown) => {
     // Another node made it a moment ago, with another number of replicas.
-    if (!(error instanceof JetStreamRefused && error.errorCode === nameInUse)) throw error;
+    if (!(error instanceof JetStreamError && error.errorCode === nameInUse)) throw error;
   });
   return api.streamInfo(stream);
 }

@@ -92,7 +92,7 @@ const createPost: Entry<CreatePost> = {
   conflictKey: ({ postId }) => postId,
   decide: (command, state) => decidePost(command, state),
   // If no event was recorded, the post already existed under the proposed id.
-  made: ({ postId }, recorded) => ({ postId: recorded.find((event) => event.type === 'PostCreated')?.postId ?? postId }),
+  replyFields: ({ postId }, recorded) => ({ postId: recorded.find((event) => event.type === 'PostCreated')?.postId ?? postId }),
 };
 
 const importPost: Entry<ImportPost> = {
@@ -106,7 +106,7 @@ const importPost: Entry<ImportPost> = {
   fingerprintFields: ({ postId }) => [postId],
   conflictKey: ({ postId }) => postId,
   decide: (command, state) => decidePost(command, state, command.history),
-  made: ({ postId }) => ({ postId }),
+  replyFields: ({ postId }) => ({ postId }),
 };
 
 function decidePost(

@@ -46,7 +46,7 @@ const createList: Entry<WithTitle<'CreateList'> & { readonly replyPolicy?: Reply
     const created = { type: 'ListCreated', listId, title } as const;
     return replyPolicy === defaultReplyPolicy ? accept(created) : accept(created, { type: 'ListReplyPolicyChanged', listId, replyPolicy });
   },
-  made: ({ listId }, recorded) => ({ listId: recorded.find((event) => event.type === 'ListCreated')?.listId ?? listId }),
+  replyFields: ({ listId }, recorded) => ({ listId: recorded.find((event) => event.type === 'ListCreated')?.listId ?? listId }),
 };
 
 const renameList: Entry<WithTitle<'RenameList'>> = {

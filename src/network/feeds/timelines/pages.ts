@@ -30,7 +30,7 @@ import type { TimelineReads } from './reads.ts';
 export const indexBehindMs = 1_000;
 
 /** When the projection runs on another node, its announcements may be in transit. The checkpoint is then queried at this interval. */
-const askAgainMs = 20;
+const resendMs = 20;
 
 /** Pass false if stale counts are acceptable. Passing a request's loaders asks for current counts, and also attaches the cache to them. */
 export type Counts = boolean | CacheConsumer;
@@ -153,7 +153,7 @@ export class TimelinePages implements Hydration {
     const { told } = caughtUp;
     const checked = this.#checked;
     if (told === undefined || checked?.told !== told || checked.index !== index) return undefined;
-    if (this.#memory.isWaiting && !caughtUp.runsHere('network') && clock.monotonicMs() - checked.at > askAgainMs) return undefined;
+    if (this.#memory.isWaiting && !caughtUp.runsHere('network') && clock.monotonicMs() - checked.at > resendMs) return undefined;
     const position = told.get('network');
     return position && comparePositions(position, checked.position) > 0 ? position : checked.position;
   }

@@ -2,7 +2,7 @@ import { LRUCache } from 'lru-cache';
 import type { UserId } from '../../../events/ids.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import { limits } from '../../../config/limits.ts';
-import { createRarely } from '../../../platform/rarely.ts';
+import { createLogLimiter } from '../../../platform/log-limiter.ts';
 import type { AttemptResult, Lease } from '../../instance/delivery/queue.ts';
 import type { DependencyHealth } from '../../instance/health/health.ts';
 import { hasProblem } from '../../instance/health/table.ts';
@@ -21,7 +21,7 @@ export function createOutcomeHandler(ports: OutcomePorts): (push: QueuedPush & L
   const { database, clock, logger, metrics, health } = ports;
   /** For each host, the users for whom it has failed since its last success on this gateway. */
   const affectedUsers = new LRUCache<string, Set<UserId>>({ max: hostsTrackedMax });
-  const rarely = createRarely(clock);
+  const rarely = createLogLimiter(clock);
   for (const outcome of ['sent', 'deferred', 'rejected', 'gone', 'expired']) metrics.webPushes.inc({ outcome }, 0);
 
   function reportFailure(host: string, userId: UserId, { outcome, reason }: Delivery): void {

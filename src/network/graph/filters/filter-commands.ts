@@ -55,7 +55,7 @@ const createFilter: Entry<CreateFilter> = {
       ...replacedWords.map((word) => ({ type: 'WordUnmuted' as const, word })),
     );
   },
-  made: ({ filter }, recorded) => ({ filterId: recorded.find((event) => event.type === 'FilterSaved')?.filterId ?? filter.id }),
+  replyFields: ({ filter }, recorded) => ({ filterId: recorded.find((event) => event.type === 'FilterSaved')?.filterId ?? filter.id }),
 };
 
 const updateFilter: Entry<UpdateFilter> = {

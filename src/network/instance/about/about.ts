@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { endsWithin } from '../../../platform/clock.ts';
+import { settlesWithin } from '../../../platform/clock.ts';
 import type { Clock } from '../../../platform/clock.ts';
 import { WrongExpectedVersion } from '../../../events/event-log.ts';
 import type { EventLog, ExpectedVersion } from '../../../events/event-log.ts';
@@ -51,7 +51,7 @@ export function createAbout(ports: { readonly log: EventLog; readonly clock: Clo
     async read() {
       if (clock.monotonicMs() - askedAt >= freshMs) {
         askedAt = clock.monotonicMs();
-        asking = endsWithin(patienceMs, log.head(siteStream, { mayBeBehind: true }).then(learn), clock);
+        asking = settlesWithin(patienceMs, log.head(siteStream, { allowStale: true }).then(learn), clock);
       }
       await asking;
       return known;

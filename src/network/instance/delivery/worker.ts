@@ -1,6 +1,6 @@
-import { endsWithin } from '../../../platform/clock.ts';
+import { settlesWithin } from '../../../platform/clock.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
-import { createRarely } from '../../../platform/rarely.ts';
+import { createLogLimiter } from '../../../platform/log-limiter.ts';
 import type { AttemptResult, DeliveryQueue, Lease } from './queue.ts';
 
 /** How one kind of job is sent. */
@@ -44,7 +44,7 @@ export function startDeliveryWorker<Payload>(
   let woken = new AbortController();
   let parkedAt = -Infinity;
   const wake = (): void => woken.abort();
-  const rarely = createRarely(clock);
+  const rarely = createLogLimiter(clock);
   const logError = (error: unknown): void =>
     rarely(() => logger.warn({ queue: queue.name, error: String(error) }, 'could not process the delivery queue'));
 
@@ -108,7 +108,7 @@ export function startDeliveryWorker<Payload>(
       wake();
       await running;
       const finished = Promise.all([...lanes.values()].map(({ done }) => done));
-      await endsWithin(stopGraceMs, finished, clock);
+      await settlesWithin(stopGraceMs, finished, clock);
       for (const { controller } of lanes.values()) controller.abort(new WorkerStopping('this node is stopping'));
       await finished;
     },

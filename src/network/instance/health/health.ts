@@ -1,6 +1,6 @@
-import { endsWithin } from '../../../platform/clock.ts';
+import { settlesWithin } from '../../../platform/clock.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
-import { createRarely } from '../../../platform/rarely.ts';
+import { createLogLimiter } from '../../../platform/log-limiter.ts';
 import { printableReason } from './describe.ts';
 import { dependencies, readDependencyFailures, saveObservation } from './table.ts';
 import type { Dependency, Observation, Severity } from './table.ts';
@@ -28,7 +28,7 @@ export function startDependencyHealth(ports: Pick<GatewayServices, 'database' | 
   const { database, clock, logger, metrics } = ports;
   const pending = new Map<string, Observation & { readonly atMs: number }>();
   const closing = new AbortController();
-  const rarely = createRarely(clock);
+  const rarely = createLogLimiter(clock);
   let writing: Promise<void> | undefined;
 
   function observe(observation: Observation): void {
@@ -57,7 +57,7 @@ export function startDependencyHealth(ports: Pick<GatewayServices, 'database' | 
   }
 
   for (const dependency of dependencies) metrics.dependencyFailures.inc({ dependency }, 0);
-  const stopMeasuring = metrics.beforePage(async () => void (await endsWithin(lookupTimeoutMs, updateGauge(), clock)));
+  const stopMeasuring = metrics.beforeScrape(async () => void (await settlesWithin(lookupTimeoutMs, updateGauge(), clock)));
 
   return {
     of: (dependency, part = '') => ({

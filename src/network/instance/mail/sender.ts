@@ -1,6 +1,6 @@
 import type { GatewayServices } from '../../../gateway/context.ts';
 import type { MailServer } from '../../../config/addresses/mail-server.ts';
-import { createRarely } from '../../../platform/rarely.ts';
+import { createLogLimiter } from '../../../platform/log-limiter.ts';
 import { createDeliveryQueue } from '../delivery/queue.ts';
 import type { AttemptResult, Lease } from '../delivery/queue.ts';
 import { startDeliveryWorker, WorkerStopping } from '../delivery/worker.ts';
@@ -20,7 +20,7 @@ export function startSender(ports: SenderPorts, server: MailServer, publicUrl: s
   const { database, clock, logger, metrics } = ports;
   const health = ports.health.of('mail');
   const queue = createDeliveryQueue<QueuedMail>(database, mailQueueOf(server));
-  const rarely = createRarely(clock);
+  const rarely = createLogLimiter(clock);
   let hasStarted = false;
   for (const outcome of ['sent', 'deferred', 'refused', 'rejected', 'expired']) metrics.mails.inc({ outcome }, 0);
 

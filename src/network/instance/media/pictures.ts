@@ -54,7 +54,7 @@ export async function startPictures(ports: PicturePorts, { media, mediaUrl }: Pi
   const storage = opened && ports.health ? monitorStorage(opened, ports.health) : opened;
   const uploads = createUploads(database);
   const decoder = new Decoder(clock);
-  const stopMeasuring = metrics.beforePage(async () => metrics.mediaWaiting.set(decoder.waiting));
+  const stopMeasuring = metrics.beforeScrape(async () => metrics.mediaWaiting.set(decoder.waiting));
   const sending = createSlots('uploads', { all: limits.uploadsAtOnceMax, each: limits.uploadsAtOncePerUserMax }, siblings);
 
   function requireStorage() {

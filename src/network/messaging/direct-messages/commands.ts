@@ -67,7 +67,7 @@ const sendMessage: CommandEntry<SendMessage, MessagesState, Refusal> = {
     if (hasSent(state, messageId)) return accept();
     return accept({ type: 'MessageSent', messageId, to, text, ...(media && { media }), ...detailsOfMessage(details) });
   },
-  made: ({ messageId }, recorded) => ({ messageId: recorded.find((event) => event.type === 'MessageSent')?.messageId ?? messageId }),
+  replyFields: ({ messageId }, recorded) => ({ messageId: recorded.find((event) => event.type === 'MessageSent')?.messageId ?? messageId }),
 };
 
 const deleteMessage: CommandEntry<DeleteMessage, MessagesState, Refusal> = {

@@ -211,8 +211,7 @@ export const moderationCommands = {
   commands: [decide, endMeasures, appeal, answerAppeal, makeNote, setRole, recordResetLink, deleteSuspendedAccount],
   changes,
   // These commands reach suspended and deleted accounts too, and handle them themselves.
-  refusalOf: (command: { readonly type: string }, state: AccountState) =>
-    state.standing === 'active' ? refusalOf(command, state) : undefined,
+  guard: (command: { readonly type: string }, state: AccountState) => (state.standing === 'active' ? refusalOf(command, state) : undefined),
 } as const;
 
 function change(state: ModerationState, to: (before: Moderated) => Moderated): void {

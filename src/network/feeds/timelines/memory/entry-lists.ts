@@ -1,8 +1,8 @@
 import type { Position } from '../../../../events/position.ts';
 import { placeOfEvent } from '../../../../events/position.ts';
 import type { Entry } from '../entry.ts';
-import { Chains } from '../../../../platform/collections/chains.ts';
-import { Figures, none } from '../../../../platform/collections/figures.ts';
+import { LinkedLists } from '../../../../platform/collections/linked-lists.ts';
+import { NumberArray, none } from '../../../../platform/collections/number-array.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import type { EntryStore } from './entry-store.ts';
 import { OwnersByPlace } from './owner-heap.ts';
@@ -34,18 +34,18 @@ export function placeOfEntry({ position }: Entry): number {
 export class EntryLists {
   readonly #store: EntryStore;
   readonly #isInactive: (owner: number) => boolean;
-  readonly #byOwner = new Chains();
+  readonly #byOwner = new LinkedLists();
   /** A post and its reposts, by a hash of its id. */
-  readonly #byPost = new Chains();
-  readonly #byAge = new Chains();
+  readonly #byPost = new LinkedLists();
+  readonly #byAge = new LinkedLists();
   // By record.
-  readonly #places = new Figures(-1);
-  readonly #owners = new Figures(none);
-  readonly #hashes = new Figures(0);
+  readonly #places = new NumberArray(-1);
+  readonly #owners = new NumberArray(none);
+  readonly #hashes = new NumberArray(0);
   // By owner. Most owners are passed over by a look at the place of their newest entry.
-  readonly #newest = new Figures(-1);
-  readonly #dropped = new Figures(-1);
-  readonly #counts = new Figures(0);
+  readonly #newest = new NumberArray(-1);
+  readonly #dropped = new NumberArray(-1);
+  readonly #counts = new NumberArray(0);
   /** Of all owners. */
   #newestDropped = -1;
   #newestUnread = -1;

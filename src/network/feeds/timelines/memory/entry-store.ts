@@ -2,7 +2,7 @@ import type { LogId, UserId } from '../../../../events/ids.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import type { UserRow } from '../../../model/user-row.ts';
 import { Entry } from '../entry.ts';
-import { Figures, none } from '../../../../platform/collections/figures.ts';
+import { NumberArray, none } from '../../../../platform/collections/number-array.ts';
 import { Records } from '../../../../platform/collections/records.ts';
 import { noMentions } from '../../../model/resolved-post.ts';
 
@@ -14,7 +14,7 @@ export class EntryStore {
   readonly authors = new Authors();
   readonly #numberOf: (user: UserId) => number;
   readonly #records = new Records<Packed>();
-  readonly #authorOf = new Figures(none);
+  readonly #authorOf = new NumberArray(none);
   readonly #unpacked = new Map<number, Entry>();
   /** All have the same. */
   #logId: LogId | undefined;
@@ -128,8 +128,8 @@ const bytesPerAuthor = 40;
 /** Those who have entries, by their numbers. All entries of a person share one object, so that a new name stands at all of them. It goes with the last. */
 class Authors {
   readonly #records = new Records<UserRow>();
-  readonly #recordOf = new Figures(none);
-  readonly #entries = new Figures(0);
+  readonly #recordOf = new NumberArray(none);
+  readonly #entries = new NumberArray(0);
   readonly #unpacked = new Map<number, UserRow>();
   readonly #released: number[] = [];
   #bytes = 0;

@@ -1,4 +1,4 @@
-import { Figures } from '../../../../platform/collections/figures.ts';
+import { NumberArray } from '../../../../platform/collections/number-array.ts';
 
 const noNumbers = new Int32Array();
 const numbersPerBuffer = 2 ** 16;
@@ -10,9 +10,9 @@ const numbersPerBuffer = 2 ** 16;
 export class NumberSets {
   readonly #buffers: Int32Array[] = [];
   /** The number of the buffer times `numbersPerBuffer`, and where the block begins in it. */
-  readonly #addresses = new Figures(0);
-  readonly #sizes = new Figures(0);
-  readonly #capacities = new Figures(0);
+  readonly #addresses = new NumberArray(0);
+  readonly #sizes = new NumberArray(0);
+  readonly #capacities = new NumberArray(0);
   /** Addresses of blocks, by the power of two that fits in. */
   readonly #free: number[][] = [];
   #usedOfLast = numbersPerBuffer;

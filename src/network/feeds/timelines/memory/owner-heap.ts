@@ -1,4 +1,4 @@
-import { none } from '../../../../platform/collections/figures.ts';
+import { none } from '../../../../platform/collections/number-array.ts';
 
 /** A binary heap with the latest place on top. */
 export class OwnersByPlace {

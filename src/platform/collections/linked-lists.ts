@@ -1,12 +1,12 @@
 import { LargeMap } from './large-collections.ts';
-import { Figures, none } from './figures.ts';
+import { NumberArray, none } from './number-array.ts';
 
-/** Lists of records by a key, linked both ways: to add or remove one costs the same in any of them. A record is in one list at the most. */
-export class Chains {
+/** Doubly linked lists of record numbers, one per key, with constant-time insertion and removal. A record can be in at most one list. */
+export class LinkedLists {
   readonly #newest = new LargeMap<number, number>();
-  readonly #older = new Figures(none);
-  /** That of the newest is the oldest. */
-  readonly #newer = new Figures(none);
+  readonly #older = new NumberArray(none);
+  /** These links are circular: the newest record points to the oldest. */
+  readonly #newer = new NumberArray(none);
 
   newest(key: number): number {
     return this.#newest.get(key) ?? none;
@@ -17,12 +17,12 @@ export class Chains {
     return newest === none ? none : this.#newer.get(newest);
   }
 
-  /** `none` behind the oldest. */
+  /** Returns `none` for the oldest record. */
   older(record: number): number {
     return this.#older.get(record);
   }
 
-  /** The oldest first. */
+  /** Iterates from oldest to newest. */
   *all(key: number): Generator<number> {
     const newest = this.newest(key);
     for (let record = this.oldest(key); record !== none; record = record === newest ? none : this.#newer.get(record)) yield record;

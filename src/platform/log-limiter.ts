@@ -1,0 +1,23 @@
+import type { Clock } from './clock.ts';
+
+/** Limits repeated log messages, so that a peer that sends invalid data cannot fill the disk. */
+const logIntervalMs = 10_000;
+
+/**
+ * Returns a function that runs its callback at most once per `everyMs`, passing the number of calls suppressed since the last run.
+ * Use it to log errors, because a broken dependency can fail in the same way a thousand times per second.
+ */
+export function createLogLimiter(clock: Clock, everyMs = logIntervalMs) {
+  let quietUntil = -Infinity;
+  let skipped = 0;
+
+  return function limitLog(work: (skipped: number) => void): void {
+    if (clock.monotonicMs() < quietUntil) {
+      skipped++;
+      return;
+    }
+    quietUntil = clock.monotonicMs() + everyMs;
+    work(skipped);
+    skipped = 0;
+  };
+}
