@@ -25,7 +25,7 @@ export const spec: CommandSpec = {
 
 export async function run(given: Arguments, context: CommandContext): Promise<number> {
   const file = resolve(given.positionals[0]!);
-  const system = { ...(await existingSystem(given)), beforeOwnNode: requireSessions };
+  const system = { ...(await existingSystem(given)), beforeTemporaryNode: requireSessions };
   // The argument is omitted unless it is set, because a running node of an older version would reject it.
   const withoutMedia = given.switches.has('without-media') && { withoutMedia: true };
   const { commits, sessions, pictures, lacking } = await context.doJob(
