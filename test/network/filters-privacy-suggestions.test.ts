@@ -98,7 +98,7 @@ describe('muted words', () => {
 
     const restarted = new MutedWords(system.node.readSide!.database, system.node.clock);
     await restarted.load((await system.node.log.tail())!.position);
-    expect(restarted.of(reader.id)).toMatchObject({ words: [{ word: 'Finale' }] });
+    expect(restarted.rulesFor(reader.id)).toMatchObject({ words: [{ word: 'Finale' }] });
 
     await reader.does('unmuteWord', 'word: "FINALE"');
     expect(await reader.texts('homeTimeline')).toHaveLength(4);

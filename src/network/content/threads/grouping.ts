@@ -27,7 +27,7 @@ export async function groupPage({ edges, pageInfo }: Connection<PostRow>, contex
   for (const edge of edges) add(edge.node, edge);
   const orphans = edges.map(({ node }) => node).filter(({ inReplyTo }) => inReplyTo !== null && !posts.has(inReplyTo));
   const { mutedWords } = context.services;
-  const rules = orphans.length === 0 ? noRules : await mutedWords.of(context.viewerId, pageInfo.position);
+  const rules = orphans.length === 0 ? noRules : await mutedWords.rulesFor(context.viewerId, pageInfo.position);
   const parents = new Map<PostId, PostId | null>();
   const { cache } = context.loaders;
   const ancestors =
@@ -37,7 +37,7 @@ export async function groupPage({ edges, pageInfo }: Connection<PostRow>, contex
   for (const { id, parentId, included } of ancestors) {
     parents.set(id, parentId);
     if (!included || (publicOnly && included.unlisted)) continue;
-    if (!hidesIn(publicOnly ? 'public' : 'home', mutedWords.foundIn(included, context.viewerId, rules))) add(included, null);
+    if (!hidesIn(publicOnly ? 'public' : 'home', mutedWords.match(included, context.viewerId, rules))) add(included, null);
   }
   // Prime the loader, so that resolving `inReplyTo` needs no extra query.
   for (const { node } of cache ? [] : edges)

@@ -15,7 +15,7 @@ import { findFollowersOnlyReplies, findThreadIds } from './queries.ts';
 
 export interface ThreadChange {
   readonly position: Position;
-  /** Null: anything may have changed. */
+  /** Null means that anything in the thread may have changed. */
   readonly postId: PostId | null;
 }
 
@@ -26,12 +26,11 @@ interface Ports {
   readonly clock: Clock;
 }
 
-/** The subscriptions to threads of one gateway. */
+/** A gateway's `threadChanges` subscriptions. */
 export class ThreadWatchers {
   readonly #ports: Ports;
   readonly #all = new Set<Stream>();
-  /** By their thread, and by their viewer. */
-  readonly #by = new SetsByKey<PostId | UserId | null, Stream>();
+  readonly #byThreadOrViewer = new SetsByKey<PostId | UserId | null, Stream>();
 
   constructor(ports: Ports) {
     this.#ports = ports;
@@ -40,18 +39,18 @@ export class ThreadWatchers {
   watch(updates: LiveUpdates, viewerId: UserId | null, threadId: PostId): Promise<Stream> {
     return updates.watch('threadChanges', this, (stream, position) => {
       this.#all.add(stream);
-      for (const key of [threadId, viewerId]) this.#by.add(key, stream);
+      for (const key of [threadId, viewerId]) this.#byThreadOrViewer.add(key, stream);
       stream.begin([itemOf({ position, postId: null })]);
       return () => {
         this.#all.delete(stream);
-        for (const key of [threadId, viewerId]) this.#by.remove(key, stream);
+        for (const key of [threadId, viewerId]) this.#byThreadOrViewer.remove(key, stream);
       };
     });
   }
 
   async onEvents(events: readonly FeedEvent[]): Promise<void> {
     const slice = new TimeSlice(this.#ports.clock);
-    for (const [item, streams] of await this.#pushesOf(events)) {
+    for (const [item, streams] of await this.#deliveriesOf(events)) {
       for (const stream of streams) {
         stream.push(item);
         await slice.step();
@@ -59,29 +58,29 @@ export class ThreadWatchers {
     }
   }
 
-  /** What the events push, and to whom. */
-  async #pushesOf(events: readonly FeedEvent[]): Promise<[FeedItem, ReadonlySet<Stream>][]> {
+  /** The subscription events to send, each with its recipients. */
+  async #deliveriesOf(events: readonly FeedEvent[]): Promise<[FeedItem, ReadonlySet<Stream>][]> {
     const { database } = this.#ports;
     const posts = events.flatMap((each) => changedPost(each) ?? []);
-    const [threadIds, closed] =
+    const [threadIds, followersOnlyIds] =
       posts.length === 0 ? [[], []] : await Promise.all([findThreadIds(database, posts), findFollowersOnlyReplies(database, posts)]);
     const threadOf = new Map(posts.map((post, at) => [post, threadIds[at]!]));
     return events.flatMap((each) => {
       const postId = changedPost(each);
-      const streams = postId === null ? this.#streamsToReload(each) : this.#by.get(threadOf.get(postId)!);
+      const streams = postId === null ? this.#streamsToReload(each) : this.#byThreadOrViewer.get(threadOf.get(postId)!);
       // Even the id of a followers-only reply is private.
-      const named = closed.some((id) => id === postId) ? null : postId;
-      return streams.size === 0 ? [] : [[itemOf({ position: each.position, postId: named }), streams]];
+      const disclosedId = followersOnlyIds.some((id) => id === postId) ? null : postId;
+      return streams.size === 0 ? [] : [[itemOf({ position: each.position, postId: disclosedId }), streams]];
     });
   }
 
   #streamsToReload({ event, user }: FeedEvent): ReadonlySet<Stream> {
-    if (event.type === 'AnswerRuleChanged') return this.#by.get(event.postId);
+    if (event.type === 'AnswerRuleChanged') return this.#byThreadOrViewer.get(event.postId);
     if (changesAccount(event)) return this.#all;
     // A muted user must not notice the mute.
     if (event.type === 'UserBlocked' || event.type === 'UserUnblocked')
-      return new Set([...this.#by.get(user), ...this.#by.get(event.blockedId)]);
-    return otherUserOf(event) === undefined ? new Set() : this.#by.get(user);
+      return new Set([...this.#byThreadOrViewer.get(user), ...this.#byThreadOrViewer.get(event.blockedId)]);
+    return otherUserOf(event) === undefined ? new Set() : this.#byThreadOrViewer.get(user);
   }
 }
 

@@ -13,7 +13,7 @@ interface ListsState {
 }
 
 interface ListState {
-  /** Actors and their snapshots hold no text. */
+  /** Titles are hashed, so that actor state and snapshots contain no user text. */
   titleHash: string;
   members: UserId[];
   /** Absent until it is changed. */
@@ -27,7 +27,7 @@ type Entry<Command extends { readonly type: string }> = CommandEntry<
   (typeof rejections)[number]
 >;
 
-/** `listId` is proposed by the sender; when the command is a repeated one, the answer names the list of the first time. */
+/** The sender proposes `listId`. A retry returns the id of the original list. */
 const createList: Entry<WithTitle<'CreateList'> & { readonly replyPolicy?: ReplyPolicy }> = {
   type: 'CreateList',
   format: 6,

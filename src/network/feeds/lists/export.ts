@@ -2,15 +2,15 @@ import { csvCell } from '../../model/export/csv.ts';
 import { batchesOf, linesOf } from '../../model/export/batches.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { live } from '../../model/live-schema.ts';
-import { findLists, presentMembersOf } from './queries.ts';
+import { findLists, activeMembersOf } from './queries.ts';
 
-/** A line for each member, as Mastodon's import knows it. */
+/** One line per member, in the format that Mastodon imports. */
 export function* files(source: ExportSource): Generator<ExportedFile> {
   const { host } = new URL(source.publicUrl);
   const members = batchesOf<{ title: string; handle: string }>(
     source,
     `select listed.place, title, handle from ${live}.lists
-      cross join lateral (select place, member_id ${presentMembersOf('$1', 'lists.id')}) listed
+      cross join lateral (select place, member_id ${activeMembersOf('$1', 'lists.id')}) listed
       join ${live}.users on users.id = member_id where lists.owner_id = $1`,
   );
   yield { name: 'lists.csv', content: linesOf(members, ({ title, handle }) => `${csvCell(title)},${handle}@${host}`) };

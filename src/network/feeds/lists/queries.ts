@@ -15,23 +15,26 @@ export interface ListRow {
   readonly memberCount: number;
 }
 
-/** SQL from `from` on. A member counts only while the owner follows it, so a list shows no post that the owner may not see. */
+/**
+ * The FROM and WHERE clauses for a list's members. Only members that the owner still follows count, so a list cannot reveal followers-only
+ * posts.
+ */
 export function membersOf(owner: UserSql, list: string): string {
   return `from ${live}.list_members member where member.owner_id = ${owner} and member.list_id = ${list}
     and (member.member_id = ${owner} or ${doesFollow(owner, 'member.member_id')})`;
 }
 
-export const presentMembersOf = (owner: UserSql, list: string): string =>
+export const activeMembersOf = (owner: UserSql, list: string): string =>
   `${membersOf(owner, list)} and not ${isInactive('member.member_id')}`;
 
-/** The oldest first. */
+/** Oldest first. */
 export function findLists(session: Session, owner: UserId, only: { readonly id?: ListId; readonly member?: UserId } = {}) {
   return session.query<ListRow>({
     name: 'lists',
     text: `select id, title, reply_policy as "replyPolicy",
-        (select count(*)::int ${presentMembersOf('$1', 'lists.id')}) as "memberCount" from ${live}.lists
+        (select count(*)::int ${activeMembersOf('$1', 'lists.id')}) as "memberCount" from ${live}.lists
       where owner_id = $1 and ($2::uuid is null or id = $2)
-        and ($3::uuid is null or exists (select ${presentMembersOf('$1', 'lists.id')} and member_id = $3))
+        and ($3::uuid is null or exists (select ${activeMembersOf('$1', 'lists.id')} and member_id = $3))
       order by place`,
     values: [owner, only.id ?? null, only.member ?? null],
   });
@@ -41,7 +44,7 @@ const members: List = {
   name: 'list-members',
   schema: live,
   entries: (condition) =>
-    `select member_id as other, place, null::bigint as related_at ${presentMembersOf('$4::uuid', 'owner.id')} and ${condition}`,
+    `select member_id as other, place, null::bigint as related_at ${activeMembersOf('$4::uuid', 'owner.id')} and ${condition}`,
 };
 
 /** In the order of `lists`. */

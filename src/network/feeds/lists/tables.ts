@@ -23,7 +23,7 @@ const lists = readModelTable({
   onAccountDeletion: { deleteBy: ['owner_id'] },
 });
 
-/** Where the member has ended the follow, the row stays as the owner's actor has it, and counts no more: see `membersOf`. */
+/** If a member removes the owner as a follower, the row remains, matching the owner's actor state. `membersOf` filters it out. */
 const listMembers = readModelTable({
   name: 'list_members',
   columns: { owner_id: 'uuid not null', list_id: 'uuid not null', member_id: 'uuid not null', place: 'bigint not null' },

@@ -13,11 +13,12 @@ import { defaultReplyPolicy } from './events.ts';
 import type { ListId, ReplyPolicy } from './events.ts';
 import { membersOf } from './queries.ts';
 
-// A list has the rules of a home whose viewer knows the members alone, except that its reply policy decides which replies show. `$4` is the list.
+// A list timeline works like the home timeline of a user who follows only the list's members, except that the list's reply policy
+// determines which replies appear. `$4` is the list id.
 
 const replyPolicyOf = (viewer: UserSql): string => `(select reply_policy from ${live}.lists where owner_id = ${viewer} and id = $4)`;
 
-/** `isReplyTarget` in `timelines/entry.ts` says the same for subscriptions. */
+/** `isReplyTarget` implements the same rule for subscriptions. */
 const replyTargets = (viewer: UserSql): string => `
   select id from known where ${replyPolicyOf(viewer)} = 'list'
   union all select id from (${viewerAndFollowees(viewer)}) followed where ${replyPolicyOf(viewer)} = 'followed'`;
@@ -36,7 +37,7 @@ export function readListTimeline(session: Session, logId: LogId, viewer: UserId,
   return readPage(session, logId, timeline, entryRows, range, [viewer, list]);
 }
 
-const missed = {
+const catchUpQuery = {
   name: 'list-hand-over',
   with: listWith('$1'),
   entries: `${entriesOfOwners('$1', afterCursor)} order by place limit $3`,
@@ -45,6 +46,11 @@ const missed = {
 
 export async function readListCatchUp(session: Session, logId: LogId, viewer: UserId, list: ListId, after: Position, limit: number) {
   const values = [viewer, placeText(after), limit + 1, list];
-  const { catchUp, more } = await readCatchUp<{ members: string | null; reply_policy: ReplyPolicy | null }>(session, logId, missed, values);
+  const { catchUp, more } = await readCatchUp<{ members: string | null; reply_policy: ReplyPolicy | null }>(
+    session,
+    logId,
+    catchUpQuery,
+    values,
+  );
   return { ...catchUp, members: idsOf(more?.members), replyPolicy: more?.reply_policy ?? defaultReplyPolicy };
 }

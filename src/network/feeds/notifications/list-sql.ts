@@ -10,19 +10,16 @@ import { hasChosen } from '../../identity/privacy/table.ts';
 import { isRenewedRequest } from './repeated-requests.ts';
 import type { NotificationList } from './notification.ts';
 
-/** SQL of a boolean: does what the actor does belong into this list? Only followers hear of who is limited. */
+/** An SQL condition: notifications from `actor` belong in this list. A limited account only notifies its own followers. */
 function belongsInList(list: NotificationList, recipient: UserSql, actor: UserSql): string {
   if (list === 'STRANGERS') return `not (${doesFollow(recipient, actor)} or ${isLimited(actor)})`;
   return `(not (${hasChosen(recipient, 'strangersApart')} or ${isLimited(actor)}) or ${doesFollow(recipient, actor)})`;
 }
 
-/** The post of the other kinds is the recipient's own. */
+/** A like or repost refers to the recipient's own post, and a follow has no post. */
 const isAboutActorsPost = `kind not in ('FOLLOW', 'LIKE', 'REPOST')`;
 
-/**
- * What others did that concerns the recipient, and where the recipient is mentioned. `recipient`: SQL of a user's id. `hides`: SQL of a boolean, for SQL of
- * another user's.
- */
+/** Selects a user's notifications, including mentions. `hides` returns the SQL condition for a user who is hidden from the recipient. */
 export const notificationsSql = (
   list: NotificationList,
   recipient: UserSql,
@@ -47,7 +44,7 @@ export const notificationsSql = (
       from (select place, post_id from ${live}.mentions
         where handle = (select handle from ${live}.users where id = ${recipient}) and not silent
           and not exists (select from ${live}.notifications quoted where (quoted.recipient, quoted.place) = (${recipient}, mentions.place) offset 0)
-          -- Not in one's own post; and an answer that also mentions its receiver is an answer.
+          -- Skip self-mentions. A reply to the recipient that also mentions them counts only as a reply.
           and exists (select from ${live}.posts where posts.id = post_id and author_id <> ${recipient}
             and parent_author_id is distinct from ${recipient} and not ${hides('posts.author_id')}
             and ${belongsInList(list, recipient, 'posts.author_id')} and not ${hasMutedWord(recipient, 'posts.id')}
@@ -58,7 +55,11 @@ export const notificationsSql = (
     ${list === 'ALL' ? `union all (${postUpdatesFor(recipient, hides)} and ${condition})` : ''}
   ) events where ${condition}`;
 
-/** The recipient took part, so it is never a stranger's. Once for each post (or rewording of a poll), and an edit that mentions the recipient is a mention. */
+/**
+ * Notifications about edits and ended polls. They are never filtered as coming from strangers, because the recipient interacted with the
+ * post. There is one per post and kind, plus one for each rewording of a poll. An edit that mentions the recipient counts as a mention
+ * instead.
+ */
 const postUpdatesFor = (recipient: UserSql, hides: (other: UserSql) => string): string => `
   select place, kind, actor, post_id, notified_at from ${live}.post_news news
   where news.recipient = ${recipient} and not ${hides('news.actor')} and not ${hasMutedWord(recipient, 'news.post_id')}
@@ -73,7 +74,7 @@ const renewedRequests = (list: NotificationList, recipient: UserSql, hides: (oth
   where request.followee = ${recipient} and ${isRenewedRequest}
     and not ${hides('request.follower')} and ${belongsInList(list, recipient, 'request.follower')}`;
 
-/** Of the recipient `$3`. */
+/** `$3` is the recipient. */
 export const notificationList = (list: NotificationList, exceptGroups?: '$4'): List => ({
   name: `notifications ${list}`,
   schema: live,

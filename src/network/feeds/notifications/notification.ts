@@ -20,16 +20,16 @@ export interface NotificationRow {
   readonly recipient: UserId;
   readonly kind: NotificationKind;
   readonly actor: UserRow;
-  /** What it is about; null for a follow. */
+  /** Null for a follow or a follow request. */
   readonly postId: PostId | null;
   readonly createdAt: number;
   readonly position: Position;
 }
 
-/** `ALL` and `MENTIONS` are without `STRANGERS` for who keeps those apart. */
+/** `STRANGERS` has notifications from users the recipient does not follow. With `strangersApart`, `ALL` and `MENTIONS` exclude those. */
 export type NotificationList = 'ALL' | 'MENTIONS' | 'STRANGERS';
 
-/** The same from a query and from a push. */
+/** Queries and subscriptions return the same edge. */
 export function notificationEdge(row: NotificationRow): Edge<NotificationRow> {
   return new Edge('notifications', row.position, row.actor.id, row);
 }

@@ -3,7 +3,7 @@ import { rowsIfPostHas } from '../../content/posts/parts.ts';
 import type { PostContent } from '../../content/posts/events.ts';
 import { patternOfPost } from '../../graph/filters/patterns.ts';
 
-/** Of posts that tell somebody, so that SQL leaves muted ones out of notifications and their count. A plain post has no row. */
+/** The normalized text of posts that can cause a notification, so that SQL can apply muted words to notification lists and counts. */
 export const postPatterns = readModelTable({
   name: 'post_patterns',
   columns: { post_id: 'uuid not null', place: 'bigint not null', pattern: 'text collate "C" not null' },

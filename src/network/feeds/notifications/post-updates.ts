@@ -8,8 +8,8 @@ import { live } from '../../model/live-schema.ts';
 import { rewordingsOf } from '../../content/polls/versions.ts';
 import type { PostId } from '../../model/post-id.ts';
 
-/** An event does not name whom it tells. So it gives one row, of which `completedBy` makes one for each of them. */
-const toAll =
+/** The event does not list its recipients. It adds one template row, which `completedBy` expands to one row per recipient. */
+const templateRow =
   (kind: string) =>
   ({ postId }: { readonly postId: PostId }, { user, time, place }: EventAbout) => ({
     post_id: postId,
@@ -20,14 +20,14 @@ const toAll =
     notified_at: time,
   });
 
-/** Who reposted or quoted a post is told of its next edit; who voted in a poll, and its author, of its end. */
+/** Users who reposted or quoted a post are notified of its next edit. A poll's voters and author are notified when it ends. */
 export const postUpdates = readModelTable({
   name: 'post_news',
   columns: {
     post_id: 'uuid not null',
     recipient: 'uuid not null',
-    // `repost`, `poll`, or the id of the post that quotes.
-    // Voters are notified of every edit that rewords the poll. That cause is `#` and the edit's place, which sorts before the others.
+    // `repost`, `poll`, or the id of the quoting post.
+    // Voters are notified of every edit that rewords the poll. That cause is `#` plus the edit's position, which sorts before the others.
     cause: 'text collate "C" not null',
     kind: 'text collate "C" not null',
     actor: 'uuid not null',
@@ -37,7 +37,7 @@ export const postUpdates = readModelTable({
   },
   key: ['post_id', 'recipient', 'cause'],
   indexes: { post_news_by_place: '(recipient, place)', post_news_by_cause: '(cause, post_id, recipient)' },
-  addedBy: { PostEdited: (edit, about) => (edit.history ? [] : toAll('EDIT')(edit, about)), PollEnded: toAll('POLL') },
+  addedBy: { PostEdited: (edit, about) => (edit.history ? [] : templateRow('EDIT')(edit, about)), PollEnded: templateRow('POLL') },
   completedBy: `
     select distinct on (1, 2, 3) batch.post_id, told.id, told.cause, kind, actor, batch.place, notified_at from batch cross join lateral (
       select user_id as id, 'repost' as cause, place from schema.reposts where kind = 'EDIT' and post_id = batch.post_id and user_id <> actor
@@ -58,7 +58,7 @@ export const postUpdates = readModelTable({
   onAccountDeletion: { deleteBy: ['recipient'] },
 });
 
-/** Whom the event at a position may tell of a post. */
+/** The users who may be notified about the edit or poll end at `position`. */
 export async function findPostUpdateRecipients(session: Session, post: PostId, position: Position): Promise<UserId[]> {
   const found = await session.query<{ recipient: UserId }>({
     name: 'told-of-post',

@@ -13,7 +13,7 @@ import { live } from '../../model/live-schema.ts';
 import type { NotificationKind, NotificationRow, NotificationList } from './notification.ts';
 import { notificationsSql, notificationList } from './list-sql.ts';
 
-/** One user may be told of the event at a position. */
+/** Identifies a notification. An event notifies each user at most once. */
 export interface NotificationKey {
   readonly recipient: UserId;
   readonly position: Position;
@@ -58,8 +58,8 @@ export function readNotifications(
   return readPage(session, logId, notificationList(list, '$4'), rows, range, [recipient, textArray(exceptGroups)]);
 }
 
-/** What the lists of some recipients have at some positions. */
-export async function findNotifications(session: Session, logId: LogId, wanted: readonly NotificationKey[]): Promise<NotificationsAsOf> {
+/** Returns one result per key, with null if the notification does not exist or is hidden from its recipient. */
+export async function findNotifications(session: Session, logId: LogId, keys: readonly NotificationKey[]): Promise<NotificationsAsOf> {
   const found = await session.query<{ read_at: string | null } & ((Columns & { number: string; place: string }) | { number: null })>({
     name: 'notifications-at',
     text: `
@@ -71,14 +71,14 @@ export async function findNotifications(session: Session, logId: LogId, wanted: 
         cross join lateral (${notificationsSql('ALL', 'wanted.recipient', (other) => isHidden('wanted.recipient', other), 'place = wanted.place')}) page
         join ${live}.users on users.id = page.actor
       ) rows on true`,
-    values: [plainArray(wanted.map(({ recipient }) => recipient)), plainArray(wanted.map(({ position }) => placeText(position)))],
+    values: [plainArray(keys.map(({ recipient }) => recipient)), plainArray(keys.map(({ position }) => placeText(position)))],
   });
-  const notifications = wanted.map((): NotificationRow | null => null);
+  const notifications = keys.map((): NotificationRow | null => null);
   for (const columns of found) if (columns.number !== null) notifications[Number(columns.number) - 1] = rows.toRow(logId, columns);
   return { position: positionOrNull(logId, found[0]?.read_at ?? null), notifications };
 }
 
-/** How many came after a position; no more than `max` are counted. */
+/** Counts the notifications after a position, up to `max`. */
 export async function countNotifications(
   session: Session,
   recipient: UserId,

@@ -2,11 +2,11 @@ import type { UserId } from '../../../events/ids.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
 import type { StateTableSql } from '../../../projections/migrate.ts';
 
-/** Up to where each user has read the notifications. It is kept beside the sessions and not in the log: it is nothing that happened. */
+/** How far each user has read their notifications. Like sessions, read markers are stored in PostgreSQL and not as events. */
 export interface ReadMarkers {
-  /** A place of the log; null when nothing was marked yet. */
+  /** Returns a log position, or null if the user has no marker yet. */
   find(user: UserId): Promise<string | null>;
-  /** Never goes back. */
+  /** Never moves the marker backward. */
   set(user: UserId, place: string): Promise<void>;
 }
 

@@ -4,7 +4,10 @@ import { live } from '../../model/live-schema.ts';
 // Following someone again reuses the first notification, so that nobody can pester a user by following and unfollowing. A request needs a decision, though.
 // It is therefore a new notification if an earlier request was accepted, or if the account has become private since the first follow.
 
-/** Where users ended their own follows or requests. One of these events precedes every repeated follow, even after the follower was removed. */
+/**
+ * The positions at which users ended their own follows or requests. Every repeated follow has one before it, even if the follower was
+ * removed.
+ */
 export const unfollows = readModelTable({
   name: 'unfollows',
   columns: { follower: 'uuid not null', followee: 'uuid not null', place: 'bigint not null' },
@@ -17,7 +20,7 @@ export const unfollows = readModelTable({
   onAccountDeletion: { deleteBy: ['follower'] },
 });
 
-/** SQL over a row `request` of `follow_requests`: does it replace the first notification? After a second unfollow it no longer does. */
+/** An SQL condition: the `follow_requests` row with the alias `request` replaces the first notification. False after a second unfollow. */
 export const isRenewedRequest = `exists (
   select from (select greatest(
       (select yes.place from ${live}.acceptances yes where (yes.followee, yes.follower) = (request.followee, request.follower)),

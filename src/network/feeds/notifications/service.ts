@@ -16,17 +16,17 @@ import type { NotificationItem } from '../timelines/subscriptions/items.ts';
 import { countNotifications, readNotifications } from './queries.ts';
 import type { NotificationList, NotificationRow } from './notification.ts';
 
-/** More unread notifications are not counted. */
+/** The unread count is capped at this number. */
 const unreadMax = 100;
 
-interface Only {
+interface ListSelection {
   readonly only?: NotificationList | null;
 }
 
 export async function listNotifications(
   context: Context,
   range: PageRange,
-  { only, exceptGroups, atLeast }: Only & AtLeast & { readonly exceptGroups?: readonly string[] | null },
+  { only, exceptGroups, atLeast }: ListSelection & AtLeast & { readonly exceptGroups?: readonly string[] | null },
 ): Promise<Page<NotificationRow>> {
   const { database, logId } = context.services;
   const viewerId = viewerOf(context);
@@ -34,7 +34,7 @@ export async function listNotifications(
   return readNotifications(database, logId, viewerId, range, only ?? 'ALL', checkGroups(exceptGroups ?? []));
 }
 
-/** One of the viewer's own, by its id; null for any other id. */
+/** Returns null unless the id belongs to one of the viewer's notifications. */
 export async function getNotification({ services, viewerId }: Context, id: string): Promise<NotificationRow | null> {
   const [, digits, recipient] = /^1(\d{17})-(.+)$/.exec(id) ?? [];
   if (digits === undefined || viewerId === null || recipient !== viewerId) return null;
@@ -47,7 +47,7 @@ export async function getNotification({ services, viewerId }: Context, id: strin
   return (await findIn('ALL')) ?? (await findIn('STRANGERS')) ?? null;
 }
 
-export async function countUnreadNotifications(context: Context, { only, atLeast }: Only & AtLeast): Promise<number> {
+export async function countUnreadNotifications(context: Context, { only, atLeast }: ListSelection & AtLeast): Promise<number> {
   const viewerId = viewerOf(context);
   await waitForAtLeast(context, ['network'], atLeast);
   return countNotifications(context.services.database, viewerId, await getReadMarker(context), unreadMax, only ?? 'ALL');

@@ -13,7 +13,7 @@ export interface ParsedSearch extends PostSearch {
 const operator = /(?<!\S)(-?(?:from|has|is|language)|before|after|during|in(?=:(?:library|all|public)(?!\S))):(\S+)/gi;
 
 /** Parses the words and operators of a search for posts. An operator with an invalid value matches nothing, since apps search while the user types. */
-export function parsePostSearch(text: string, authorOf: (typed: string) => UserId | null, now: number): ParsedSearch {
+export function parsePostSearch(text: string, authorOf: (handle: string) => UserId | null, now: number): ParsedSearch {
   const operators = Array.from(text.matchAll(operator), ([, name, value]) => ({ name: name!.toLowerCase(), value: value!.toLowerCase() }));
   const valuesOf = (wanted: string) => operators.filter(({ name }) => name === wanted).map(({ value }) => value);
   const properties = (sign: '' | '-') => [
@@ -40,12 +40,12 @@ export function hasAnyTerm(post: PostRow, terms: readonly string[]): boolean {
   return [authorWord(post.author.id), ...properties].some((term) => terms.includes(term));
 }
 
-const parseDay = (typed: string): number => (/^\d{4}-\d\d-\d\d$/.test(typed) ? Date.parse(typed) : NaN);
+const parseDay = (input: string): number => (/^\d{4}-\d\d-\d\d$/.test(input) ? Date.parse(input) : NaN);
 
-function canonicalLanguage(typed: string): string {
+function canonicalLanguage(input: string): string {
   try {
-    return Intl.getCanonicalLocales(typed)[0]!;
+    return Intl.getCanonicalLocales(input)[0]!;
   } catch {
-    return typed;
+    return input;
   }
 }

@@ -54,7 +54,7 @@ export async function searchForHashtags(context: Context, input: SearchInput): P
   const { text, kind, range } = await prepare(context, 'HASHTAGS', input);
   const { database, logId, mutedWords, popular, clock } = context.services;
   const { rows, position } = await searchHashtags(database, logId, parseHashtagPrefix(text.replaceAll(/\s/g, '')) ?? null, popular);
-  const rules = await mutedWords.of(context.viewerId, position ?? undefined);
+  const rules = await mutedWords.rulesFor(context.viewerId, position ?? undefined);
   const isMuted = (written: string) => hidesIn('public', matchRules(rules, written, clock.now()));
   return rankedConnection({ rows: rows.filter(({ tag }) => !isMuted(patternOf(`#${tag}`))), position }, kind, range, logId);
 }

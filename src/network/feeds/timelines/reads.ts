@@ -6,7 +6,7 @@ import { readHomeTimeline } from './home.ts';
 import { findNotifications, readNotifications } from '../notifications/queries.ts';
 import { findReposts } from '../../content/reactions/queries.ts';
 import { findPostCounts } from '../../content/posts/queries.ts';
-import { findFollowsBegun } from '../../graph/follow-requests/queries.ts';
+import { findNewFollowers } from '../../graph/follow-requests/queries.ts';
 import { readPublicTimeline, readUserTimelines } from './queries.ts';
 import { findHomesWith, findLastEdited } from '../../content/edits/queries.ts';
 import { findPostUpdateRecipients } from '../notifications/post-updates.ts';
@@ -40,7 +40,7 @@ function bindQueries(database: Database, logId: LogId) {
     postsAsOf: findPostsToDeliver.bind(null, database, logId),
     postsOfAllAsOf: findPostsToIndex.bind(null, database, logId),
     repostsAsOf: findReposts.bind(null, database, logId),
-    followsBegun: findFollowsBegun.bind(null, database, logId),
+    followsBegun: findNewFollowers.bind(null, database, logId),
     goneEntries: findGoneEntries.bind(null, database, logId),
     notificationsAt: findNotifications.bind(null, database, logId),
     toldOfPost: findPostUpdateRecipients.bind(null, database),

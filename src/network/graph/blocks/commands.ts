@@ -9,7 +9,7 @@ import type { MuteTiming } from '../relationships/mute-term.ts';
 
 export interface BlocksState {
   blocked: IdSet | undefined;
-  /** Of mutes for a time. */
+  /** The expiry time of each temporary mute. */
   muteEnds: Record<UserId, number> | null;
 }
 
@@ -25,7 +25,7 @@ type Entry<Command extends { readonly type: string }> = CommandEntry<
   (typeof rejections)[number]
 >;
 
-function aboutUser<Command extends BlockUser | UnblockUser | MuteUser | UnmuteUser>(
+function userCommand<Command extends BlockUser | UnblockUser | MuteUser | UnmuteUser>(
   type: Command['type'],
   decide: Entry<Command>['decide'],
 ): Entry<Command> {
@@ -42,39 +42,39 @@ function aboutUser<Command extends BlockUser | UnblockUser | MuteUser | UnmuteUs
   };
 }
 
-const blockUser = aboutUser<BlockUser>('BlockUser', ({ otherId }, { userId, blocked }) => {
+const blockUser = userCommand<BlockUser>('BlockUser', ({ otherId }, { userId, blocked }) => {
   if (otherId === userId) return reject('cannot-block-self');
   return blocked?.has(otherId) ? accept() : accept({ type: 'UserBlocked', blockedId: otherId });
 });
 
-const unblockUser = aboutUser<UnblockUser>('UnblockUser', ({ otherId }, { userId, blocked }) => {
+const unblockUser = userCommand<UnblockUser>('UnblockUser', ({ otherId }, { userId, blocked }) => {
   if (otherId === userId) return reject('cannot-block-self');
   return blocked?.has(otherId) ? accept({ type: 'UserUnblocked', blockedId: otherId }) : accept();
 });
 
-function timed<Command extends MuteUser | UnmuteUser>(type: Command['type'], decide: Entry<Command>['decide']): Entry<Command> {
-  const plain = aboutUser<Command>(type, (command, state) =>
+function muteCommand<Command extends MuteUser | UnmuteUser>(type: Command['type'], decide: Entry<Command>['decide']): Entry<Command> {
+  const plain = userCommand<Command>(type, (command, state) =>
     command.otherId === state.userId ? reject('cannot-mute-self') : decide(command, state),
   );
   return {
     ...plain,
     newerFormat: ({ term, due }) => ((term ?? due) === undefined ? undefined : 6),
     parse(body) {
-      const [command, times] = [plain.parse(body), parseMuteTiming(body)];
-      return command && times && { ...command, ...times };
+      const [command, timing] = [plain.parse(body), parseMuteTiming(body)];
+      return command && timing && { ...command, ...timing };
     },
     fingerprintFields: ({ otherId, term }) => (term ? [otherId, term.seconds] : [otherId]),
   };
 }
 
-// Actors do not know whom somebody mutes for good. So a mute that changes nothing is recorded too, and the read models ignore it.
+// Permanent mutes are not part of the actor state. A duplicate mute therefore appends an event too, which the read models ignore.
 
-const muteUser = timed<MuteUser>('MuteUser', ({ otherId: mutedId, term }) => {
+const muteUser = muteCommand<MuteUser>('MuteUser', ({ otherId: mutedId, term }) => {
   const muted = { type: 'UserMuted', mutedId } as const;
   return term ? accept(muted, { type: 'MuteTimed', mutedId, until: term.until }) : accept(muted);
 });
 
-const unmuteUser = timed<UnmuteUser>('UnmuteUser', ({ otherId: mutedId, due }, { muteEnds }) =>
+const unmuteUser = muteCommand<UnmuteUser>('UnmuteUser', ({ otherId: mutedId, due }, { muteEnds }) =>
   due === undefined || due === muteEnds?.[mutedId] ? accept({ type: 'UserUnmuted', mutedId }) : accept(),
 );
 

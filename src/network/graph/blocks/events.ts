@@ -1,12 +1,14 @@
 import { defineEvent, eventAbout, isId } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
 
-/** It also ends the follows between the two, in both directions, and no other begins while it lasts. */
+/** A block also removes follows in both directions, and prevents new ones while it lasts. */
 export type UserBlocked = { readonly type: 'UserBlocked'; readonly blockedId: UserId };
 export type UserUnblocked = { readonly type: 'UserUnblocked'; readonly blockedId: UserId };
 export type UserMuted = { readonly type: 'UserMuted'; readonly mutedId: UserId };
 export type UserUnmuted = { readonly type: 'UserUnmuted'; readonly mutedId: UserId };
-/** Follows `UserMuted` in its commit. `until`: milliseconds since the epoch. The mute holds until `UserUnmuted`, also beyond that time. */
+/**
+ * Follows `UserMuted` in the same commit. `until` is in milliseconds since the epoch. The mute only ends when `UserUnmuted` is recorded.
+ */
 export type MuteTimed = { readonly type: 'MuteTimed'; readonly mutedId: UserId; readonly until: number };
 
 export const blockEvents = {

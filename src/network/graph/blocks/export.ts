@@ -3,14 +3,14 @@ import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts'
 import { renderPages } from '../../model/export/pages.ts';
 import { live } from '../../model/live-schema.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
-import { addressLine, peopleIn, personLink } from '../relationships/export-people.ts';
+import { addressLine, relatedUsers, userLink } from '../relationships/export-users.ts';
 
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
   const { t } = source;
-  const blocked = () => peopleIn(source, 'blocks', 'blocker', 'blocked');
-  const muted = () => peopleIn(source, 'mutes', 'muter', 'muted');
-  yield* renderPages(source, 'blocked', t('Blocked'), blocked(), personLink(source));
-  yield* renderPages(source, 'muted', t('Muted'), muted(), personLink(source));
+  const blocked = () => relatedUsers(source, 'blocks', 'blocker', 'blocked');
+  const muted = () => relatedUsers(source, 'mutes', 'muter', 'muted');
+  yield* renderPages(source, 'blocked', t('Blocked'), blocked(), userLink(source));
+  yield* renderPages(source, 'muted', t('Muted'), muted(), userLink(source));
   yield { name: 'blocked_accounts.csv', content: linesOf(blocked(), addressLine(source)) };
   yield { name: 'muted_accounts.csv', content: linesOf(muted(), addressLine(source, ',true'), 'Account address,Hide notifications') };
 }

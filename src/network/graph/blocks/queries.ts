@@ -3,7 +3,7 @@ import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 
-/** When the viewer's mute of each of `others` ends; null without such a time. */
+/** When the viewer's mute of each user expires. Null if the mute is permanent or does not exist. */
 export async function findMuteExpiries(session: Session, viewer: UserId, others: readonly UserId[]): Promise<(number | null)[]> {
   const found = await session.query<{ until: number | null }>({
     name: 'mute-ends',

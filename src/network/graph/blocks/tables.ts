@@ -1,7 +1,6 @@
 import { readModelTable } from '../../model/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 
-/** Who blocks whom, while it lasts. */
 export const blocks = readModelTable({
   name: 'blocks',
   columns: {
@@ -21,7 +20,6 @@ export const blocks = readModelTable({
   onAccountDeletion: 'in-batches',
 });
 
-/** Who mutes whom, while it lasts. */
 export const mutes = readModelTable({
   name: 'mutes',
   columns: {
@@ -41,7 +39,7 @@ export const mutes = readModelTable({
   onAccountDeletion: 'in-batches',
 });
 
-/** Of mutes for a time. */
+/** The expiry times of temporary mutes. */
 export const muteEnds = readModelTable({
   name: 'mute_ends',
   columns: {

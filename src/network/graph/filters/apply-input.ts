@@ -31,7 +31,7 @@ export type FilterInput = Optional<{
 
 export const newId = (random: Random): string => numberOfHex(Buffer.from(random.bytes(8)).toString('hex'));
 
-/** Validates the input and returns the filter as it will be. @throws BAD_USER_INPUT */
+/** Validates the input and returns the updated filter. @throws BAD_USER_INPUT */
 export function applyInput(
   before: Filter,
   input: FilterInput,
@@ -41,8 +41,8 @@ export function applyInput(
   if (title === undefined) return fail('filter-title-invalid', 'title');
   const contexts = filterContexts.filter((context) => (input.contexts ?? before.contexts).includes(context));
   if (contexts.length === 0) return fail('filter-contexts-missing', 'contexts');
-  const kept = before.keywords.filter(({ id }) => !input.removeKeywordIds?.includes(id));
-  const keywords = applyKeywords(kept, input.keywords ?? [], random);
+  const remaining = before.keywords.filter(({ id }) => !input.removeKeywordIds?.includes(id));
+  const keywords = applyKeywords(remaining, input.keywords ?? [], random);
   if (typeof keywords === 'string') return fail(keywords, 'keywords');
   const { seconds } = input;
   const expiresAt = seconds === undefined ? before.expiresAt : seconds === null ? null : Math.floor(clock.now()) + seconds * 1_000;
@@ -58,12 +58,12 @@ function applyKeywords(
   let keywords = before;
   const byPattern = new Map(before.map((keyword) => [patternOf(keyword.keyword), keyword]));
   for (const input of inputs) {
-    const named = keywords.find(({ id }) => id === input.id);
-    const typed = input.keyword ?? named?.keyword ?? '';
-    checkStorable(typed, 'keyword');
-    const valid = parseMutedWord(typed);
+    const byId = keywords.find(({ id }) => id === input.id);
+    const text = input.keyword ?? byId?.keyword ?? '';
+    checkStorable(text, 'keyword');
+    const valid = parseMutedWord(text);
     if (typeof valid === 'string') return valid;
-    const old = named ?? byPattern.get(patternOf(valid.word));
+    const old = byId ?? byPattern.get(patternOf(valid.word));
     const saved = { id: old?.id ?? newId(random), keyword: valid.word, wholeWord: input.wholeWord ?? old?.wholeWord ?? true };
     if (old) byPattern.delete(patternOf(old.keyword));
     byPattern.set(patternOf(valid.word), saved);

@@ -7,16 +7,16 @@ import { parseMuteTiming } from '../relationships/mute-term.ts';
 import type { MuteTiming } from '../relationships/mute-term.ts';
 
 interface MutedWordsState {
-  /** When each ends, by `keyOf`. */
+  /** The expiry time of each muted word, keyed by `keyOf`. Null means never. */
   mutedWords: Record<string, number | null> | null;
 }
 
-type AboutWord<Type> = { readonly type: Type; readonly word: string } & MuteTiming;
+type WordCommand<Type> = { readonly type: Type; readonly word: string } & MuteTiming;
 
 const rejections = ['too-many-muted-words'] as const;
-type Entry<Type extends string> = CommandEntry<AboutWord<Type>, MutedWordsState, (typeof rejections)[number]>;
+type Entry<Type extends string> = CommandEntry<WordCommand<Type>, MutedWordsState, (typeof rejections)[number]>;
 
-/** Actors and their snapshots hold no text. */
+/** Words are hashed, so that actor state and snapshots contain no user text. */
 const keyOf = (word: string): string => hash('sha256', patternOf(word), 'base64url').slice(0, 16);
 
 function entry<const Type extends string>(type: Type, decide: Entry<Type>['decide']): Entry<Type> {
@@ -24,11 +24,11 @@ function entry<const Type extends string>(type: Type, decide: Entry<Type>['decid
     type,
     format: 6,
     parse(body) {
-      const [word, timed] = [parsed(body['word'], storableText), parseMuteTiming(body)];
-      return word && timed ? { type, word, ...timed } : undefined;
+      const [word, timing] = [parsed(body['word'], storableText), parseMuteTiming(body)];
+      return word && timing ? { type, word, ...timing } : undefined;
     },
     fingerprintFields: ({ word, term }) => [word, term?.seconds ?? null],
-    // Each changes how many more there may be.
+    // These commands conflict even for different words, because they share the limit on muted words.
     conflictKey: () => undefined,
     decide,
   };

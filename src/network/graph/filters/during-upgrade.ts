@@ -13,7 +13,8 @@ import { exclusiveWordsOf } from './list-filters.ts';
 import type { ListedFilter } from './list-filters.ts';
 import { deleteWordGroup, idOfWord, saveWordGroup } from './word-groups.ts';
 
-// Filter events cannot be written while some node of the cluster cannot read them. Until then, the filters that such nodes support are stored as word groups.
+// Filter events cannot be appended until every node in the cluster can read them. During a rolling upgrade, the filters that older nodes
+// support are stored as word groups (see `word-groups.ts`).
 
 export function isUpgrading({ cluster }: { readonly cluster: Pick<ClusterView, 'nodes'> }): boolean {
   return cluster.nodes().some(({ understands }) => understands.events < filterEvents.FilterSaved.generation);
@@ -33,13 +34,13 @@ export async function saveAsWordGroup(
   const before = all.find(({ id }) => id === filter.id);
   if (!before && all.length >= limits.filtersMax) return { ok: false, error: { code: 'too-many-filters', field: [] } };
   const { expiresAt: until } = filter;
-  const timed = until === null ? {} : { term: { until, seconds: Math.ceil((until - clock.now()) / 1_000) } };
+  const timing = until === null ? {} : { term: { until, seconds: Math.ceil((until - clock.now()) / 1_000) } };
   const keywords = filter.keywords.map((each) => ({ ...each, id: idOfWord(each.keyword) }));
-  const keptIds = new Set(keywords.map(({ id }) => id));
-  const dropped = (before ? exclusiveWordsOf(before, all) : []).filter((word) => !keptIds.has(idOfWord(word)));
+  const remainingIds = new Set(keywords.map(({ id }) => id));
+  const dropped = (before ? exclusiveWordsOf(before, all) : []).filter((word) => !remainingIds.has(idOfWord(word)));
   const mutes = keywords
     .filter(({ keyword }) => before?.expiresAt !== until || !before.mutedWords.includes(keyword))
-    .map(({ keyword }): Command => ({ type: 'MuteWord', word: keyword, ...timed }));
+    .map(({ keyword }): Command => ({ type: 'MuteWord', word: keyword, ...timing }));
   // Muting comes first, so that a rejected word removes nothing.
   const result = await sendAll(context, [...mutes, ...dropped.map(unmute)]);
   if (!result.ok) return result;

@@ -3,7 +3,7 @@ import type { EventType } from '../../../events/event-types.ts';
 import { areFilterContexts, isFilterAction, isFilterId } from './filter.ts';
 import type { FilterAction, FilterContext, FilterSettings, Keyword } from './filter.ts';
 
-/** `until`: milliseconds since the epoch, or null for good. It holds until `WordUnmuted`, also beyond that time. */
+/** `until` is in milliseconds since the epoch, or null for a permanent mute. The mute only ends when `WordUnmuted` is recorded. */
 export type WordMuted = { readonly type: 'WordMuted'; readonly word: string; readonly until: number | null };
 export type WordUnmuted = { readonly type: 'WordUnmuted'; readonly word: string };
 

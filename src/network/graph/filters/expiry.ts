@@ -13,14 +13,14 @@ const pauseMs = 1_000;
 
 type Ports = Pick<GatewayServices, 'database' | 'commands' | 'clock' | 'logger'> & { readonly cluster: Pick<ClusterView, 'nodes'> };
 
-/** Returns what stops it. */
+/** Starts the job that ends expired mutes, and returns a function that stops it. */
 export function startMuteExpiry(ports: Ports): () => Promise<void> {
-  const failure = 'mutes whose time is up could not be ended: it is tried every minute';
-  // No mute that begins between two looks ends before the second.
+  const failure = 'could not end expired mutes; retrying every minute';
+  // The interval is the minimum mute duration, so a mute created between two checks cannot expire before the second.
   return repeat(ports, { firstMs: firstCheckMs, everyMs: secondsMin * 1_000, failure }, (signal) => expireDue(ports, signal));
 }
 
-/** Actors of suspended accounts decide nothing: their mutes end when they are back. */
+/** Skips inactive accounts, whose actors would reject the command. Their mutes end once the account is restored. */
 const nextExpiries = `
   (select muter as owner, muted, null as word, until from ${live}.mute_ends where not ${isInactive('mute_ends.muter')} order by until limit 100)
   union all
@@ -28,21 +28,23 @@ const nextExpiries = `
     where until is not null and not ${isInactive('muted_words.user_id')} order by until limit 100)
   order by until limit 100`;
 
-/** Returns in how many milliseconds there is more to do. */
+/** Returns the milliseconds until the next run is due. */
 async function expireDue(ports: Ports, signal: AbortSignal): Promise<number> {
   const { database, commands, clock } = ports;
-  const ends = await database.query<{ owner: UserId; muted: UserId | null; word: string; until: string }>({ text: nextExpiries });
-  for (const { owner, muted, word, until } of ends) {
+  const expiries = await database.query<{ owner: UserId; muted: UserId | null; word: string; until: string }>({ text: nextExpiries });
+  for (const { owner, muted, word, until } of expiries) {
     const due = Number(until);
     if (due > clock.now() || signal.aborted) return Math.max(due - clock.now(), pauseMs);
     if (muted === null && !isUpgrading(ports)) await convertWordGroups(ports, owner);
     const command: Command = muted === null ? { type: 'UnmuteWord', word, due } : { type: 'UnmuteUser', otherId: muted, due };
     await commands.send(owner, command);
   }
-  return ends.length > 0 ? pauseMs : Infinity;
+  return expiries.length > 0 ? pauseMs : Infinity;
 }
 
-/** A word group would lose its keyword when the muted word ends. The rows of the groups stay, and are ignored from then on. */
+/**
+ * Converts word groups to filters, because a group would lose its keyword when the muted word expires. The old rows remain but are ignored.
+ */
 async function convertWordGroups({ database, commands }: Ports, owner: UserId): Promise<void> {
   let remaining = await listFilters(database, owner);
   for (const group of remaining.filter(({ storedAs }) => storedAs === 'word group')) {

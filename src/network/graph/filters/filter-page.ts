@@ -6,7 +6,7 @@ import type { PostRow } from '../../model/post-row.ts';
 export type Posts = Connection<PostRow>;
 export type ReadPosts = (range: PageRange) => Promise<Posts>;
 
-/** Further reads to fill one page. After that the page stays short, and its cursor points past all posts that were examined. */
+/** The most extra reads for filling one page. After that the page stays short, and its cursor points past all posts that were examined. */
 const refillsMax = 10;
 
 /** Removes unwanted posts from `first`, the page that was read for `range`, and fills it up with the posts that follow. */
@@ -14,24 +14,24 @@ export async function filterPage(first: Posts, range: PageRange, read: ReadPosts
   if (first.edges.length === 0) return first;
   const forwards = range.take === 'first';
   const inOrder = (edges: Posts['edges']) => (forwards ? edges : edges.toReversed());
-  const goesOn = ({ pageInfo }: Posts) => (forwards ? pageInfo.hasNextPage : pageInfo.hasPreviousPage);
+  const hasMore = ({ pageInfo }: Posts) => (forwards ? pageInfo.hasNextPage : pageInfo.hasPreviousPage);
   const wanted = ({ edges }: Posts) => inOrder(edges).filter(({ node }) => isWanted(node));
 
   const found = wanted(first);
   let page = first;
-  for (let refills = 0; found.length < range.count && goesOn(page) && refills < refillsMax; refills += 1) {
+  for (let refills = 0; found.length < range.count && hasMore(page) && refills < refillsMax; refills += 1) {
     const { entry, position } = inOrder(page.edges).at(-1)!.node;
     const count = refills === 0 ? limits.pageSizeDefault : limits.pageSizeMax;
     page = await read({ ...range, count, [forwards ? 'after' : 'before']: entry?.position ?? position });
     found.push(...wanted(page));
   }
 
-  const kept = found.slice(0, range.count);
-  const more = found.length > kept.length || goesOn(page);
-  const near = kept[0]?.cursor ?? null;
-  const far = (more && kept.length < range.count ? inOrder(page.edges) : kept).at(-1)?.cursor ?? null;
-  const ends = forwards
+  const selected = found.slice(0, range.count);
+  const more = found.length > selected.length || hasMore(page);
+  const near = selected[0]?.cursor ?? null;
+  const far = (more && selected.length < range.count ? inOrder(page.edges) : selected).at(-1)?.cursor ?? null;
+  const bounds = forwards
     ? { startCursor: near, endCursor: far, hasNextPage: more }
     : { startCursor: far, endCursor: near, hasPreviousPage: more };
-  return { edges: inOrder(kept), pageInfo: { ...first.pageInfo, ...ends } };
+  return { edges: inOrder(selected), pageInfo: { ...first.pageInfo, ...bounds } };
 }

@@ -11,7 +11,7 @@ import type { WordGroup } from './word-groups.ts';
 
 export interface ListedFilter extends Filter {
   readonly storedAs: 'filter' | 'word group' | 'muted word';
-  /** The muted words that exist because of it. A real filter has none. */
+  /** The muted words behind a word group or a muted word. Empty for a real filter. */
   readonly mutedWords: readonly string[];
 }
 
@@ -43,15 +43,18 @@ export async function listFilters(session: Session, user: UserId): Promise<Liste
     mutedWords: members.filter((member) => (member.until ?? Infinity) <= (until ?? Infinity) + expirySkewMs).map(({ word }) => word),
   });
 
-  const ofGroups = groups.filter(({ id }) => !filterIds.has(id)).map((group) => present('word group', group, membersOf(group)));
-  const grouped = new Set(ofGroups.flatMap(({ mutedWords }) => mutedWords));
-  const ofWords = words
+  const groupFilters = groups.filter(({ id }) => !filterIds.has(id)).map((group) => present('word group', group, membersOf(group)));
+  const grouped = new Set(groupFilters.flatMap(({ mutedWords }) => mutedWords));
+  const wordFilters = words
     .filter(({ word }) => !grouped.has(word))
     .map((muted) => present('muted word', { id: idOfWord(muted.word), title: muted.word, until: muted.until }, [muted]));
-  return [...filters.map((filter): ListedFilter => ({ ...filter, storedAs: 'filter', mutedWords: [] })), ...ofGroups, ...ofWords];
+  return [...filters.map((filter): ListedFilter => ({ ...filter, storedAs: 'filter', mutedWords: [] })), ...groupFilters, ...wordFilters];
 }
 
-/** An id that derives from a word is taken if two groups share the word, or if it was converted to a filter and then muted again. */
+/**
+ * Returns an unused id. An id derived from a word can collide if two groups share the word, or if it was converted to a filter and muted
+ * again.
+ */
 function claimId(preferred: string, taken: Set<string>): string {
   if (taken.has(preferred)) return claimId(numberOfText(preferred), taken);
   taken.add(preferred);

@@ -22,10 +22,13 @@ interface Change {
   readonly user: UserId;
 }
 
-/** Posts whose patterns are kept, since many read the same few. */
+/** The size of the cache of post patterns. Many users read the same few posts. */
 const patternsMax = 5_000;
 
-/** Caches everybody's muted words and filters, updated from the log. For a user without any, a page or a push costs one map lookup. */
+/**
+ * Caches all users' muted words and filters, updated from the log. For a user without any, a page or subscription event costs one map
+ * lookup.
+ */
 export class MutedWords {
   readonly #database: Session;
   readonly #clock: Clock;
@@ -34,35 +37,35 @@ export class MutedWords {
   readonly #patterns = new Map<string, string>();
   #byUser = new LargeMap<UserId, Rules>();
   #position: Position | undefined;
-  /** What the follower has brought so far; undefined once all is loaded. */
-  #missed: Change[] | undefined = [];
+  /** The events received from the log subscriber during the initial load. Undefined once loading has finished. */
+  #buffered: Change[] | undefined = [];
 
   constructor(database: Session, clock: Clock) {
     this.#clock = clock;
     this.#database = database;
   }
 
-  /** No older than `position`, which the read model has reached. Where memory is behind, that is asked. */
-  of(viewer: UserId | null, position?: Position): Rules | Promise<Rules> {
+  /** The viewer's rules as of `position` or later. The read model must have reached that position, and is queried if the cache has not. */
+  rulesFor(viewer: UserId | null, position?: Position): Rules | Promise<Rules> {
     if (viewer === null) return noRules;
-    const isCurrent = this.#missed === undefined && (position === undefined || comparePositions(this.#position!, position) >= 0);
+    const isCurrent = this.#buffered === undefined && (position === undefined || comparePositions(this.#position!, position) >= 0);
     return isCurrent ? (this.#byUser.get(viewer) ?? noRules) : findRules(this.#database, viewer);
   }
 
   /** The rules that match the post. None match the viewer's own posts. */
-  foundIn(post: PostRow, viewer: UserId | null, rules: Rules): Rules {
+  match(post: PostRow, viewer: UserId | null, rules: Rules): Rules {
     if (isEmpty(rules) || post.author.id === viewer) return noRules;
     if (this.#patterns.size >= patternsMax) this.#patterns.clear();
     const version = post.edited ? `${post.id} ${post.edited.count}` : post.id;
-    const written = this.#patterns.get(version) ?? patternOfPost(post);
-    this.#patterns.set(version, written);
-    return matchRules(rules, written, this.#clock.now());
+    const pattern = this.#patterns.get(version) ?? patternOfPost(post);
+    this.#patterns.set(version, pattern);
+    return matchRules(rules, pattern, this.#clock.now());
   }
 
-  /** For pushes, which cannot wait. Call `prepare` first. */
+  /** A synchronous check for subscription events. Call `prepare` first. */
   hides(post: PostRow | undefined, viewer: UserId | null, context: FilterContext): boolean {
     const rules = viewer === null ? undefined : this.#byUser.get(viewer);
-    return rules !== undefined && post !== undefined && hidesIn(context, this.foundIn(post, viewer, rules));
+    return rules !== undefined && post !== undefined && hidesIn(context, this.match(post, viewer, rules));
   }
 
   /** Calls `onChange` after each change to the user's rules, until `signal` aborts. */
@@ -72,14 +75,14 @@ export class MutedWords {
     signal.addEventListener('abort', () => this.#changes.off(user, onChange));
   }
 
-  /** Subscribers come back to a gateway that has just started before it has loaded all. */
+  /** Loads one viewer's rules early, because clients may reconnect to a restarted gateway before the initial load has finished. */
   async prepare(viewer: UserId | null): Promise<void> {
-    if (viewer === null || this.#missed === undefined) return;
+    if (viewer === null || this.#buffered === undefined) return;
     const rules = await findRules(this.#database, viewer);
-    if (this.#missed !== undefined) this.#byUser.set(viewer, rules);
+    if (this.#buffered !== undefined) this.#byUser.set(viewer, rules);
   }
 
-  /** `from`: where the follower began. The read model has reached it; events that it shows already change nothing when they come again. */
+  /** `from` is the log subscriber's starting position, which the read model must have reached. Reapplying events after it is idempotent. */
   async load(from: Position): Promise<void> {
     const byUser = new LargeMap<UserId, Rules>();
     let last: UserId | undefined;
@@ -88,17 +91,17 @@ export class MutedWords {
       for (const { user_id, words, filters } of found) byUser.set(user_id, { words, filters });
       last = found.at(-1)?.user_id;
     } while (last !== undefined);
-    const missed = this.#missed ?? [];
+    const buffered = this.#buffered ?? [];
     this.#byUser = byUser;
-    this.#missed = undefined;
-    this.take(missed, this.#position ?? from);
+    this.#buffered = undefined;
+    this.apply(buffered, this.#position ?? from);
   }
 
-  take(changes: readonly Change[], end: Position): void {
+  apply(changes: readonly Change[], end: Position): void {
     const changed = new Set<UserId>();
     for (const { event, user } of changes) {
       if (!changesMutedWords.includes(event.type) && event.type !== 'AccountDeleted') continue;
-      this.#missed?.push({ event, user });
+      this.#buffered?.push({ event, user });
       const rules = evolveRules(this.#byUser.get(user) ?? noRules, event);
       if (isEmpty(rules)) this.#byUser.delete(user);
       else this.#byUser.set(user, rules);
@@ -123,8 +126,8 @@ export async function withoutMutedWords(
   isWanted?: (post: PostRow) => boolean,
 ): Promise<Posts> {
   const first = await read(range);
-  const rules = await mutedWords.of(viewerId, first.pageInfo.position);
+  const rules = await mutedWords.rulesFor(viewerId, first.pageInfo.position);
   if (isEmpty(rules) && isWanted === undefined) return first;
-  const isShown = (post: PostRow) => (isWanted?.(post) ?? true) && !hidesIn(context, mutedWords.foundIn(post, viewerId, rules));
+  const isShown = (post: PostRow) => (isWanted?.(post) ?? true) && !hidesIn(context, mutedWords.match(post, viewerId, rules));
   return filterPage(first, range, read, isShown);
 }

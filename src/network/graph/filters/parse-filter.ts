@@ -22,8 +22,8 @@ export function parseSettings(json: unknown): FilterSettings | undefined {
   return { title, action, contexts: [...new Set(contexts)], expiresAt };
 }
 
-export function parseTitle(typed: string): string | undefined {
-  const title = typed.trim();
+export function parseTitle(input: string): string | undefined {
+  const title = input.trim();
   return title !== '' && title.length <= limits.mutedWordLengthMax ? storableText(title) : undefined;
 }
 

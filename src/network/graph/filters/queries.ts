@@ -33,20 +33,23 @@ export function findRulesAfter(session: Session, user: UserId | undefined) {
 const notificationFilters = (viewer: UserSql): string => `${live}.filters where filters.user_id = ${viewer}
   and 'notifications' = any(filters.contexts) and coalesce(filters.expires_at > extract(epoch from now()) * 1000, true)`;
 
-const hasKeywordIn = (written: string): string => `exists (select from ${keywordsOfFilter} and strpos(${written}, keywords.pattern) > 0)`;
+const hasKeywordIn = (pattern: string): string => `exists (select from ${keywordsOfFilter} and strpos(${pattern}, keywords.pattern) > 0)`;
 
-/** SQL of a boolean: does a muted word or a filter hide notifications about this post? Most users have neither, which is checked once per statement. */
+/**
+ * An SQL condition: a muted word or filter hides notifications about the post. Most users have neither, which is checked once per
+ * statement.
+ */
 export function hasMutedWord(viewer: UserSql, post: `${string}.${string}`): string {
   const muted = `select from ${live}.muted_words where muted_words.user_id = ${viewer}`;
-  const written = 'concat(post_patterns.pattern, poll_patterns.pattern)';
+  const pattern = 'concat(post_patterns.pattern, poll_patterns.pattern)';
   const hiding = `select from ${notificationFilters(viewer)} and filters.action = 'hide'`;
   return `((exists (${muted}) or exists (${hiding})) and coalesce((
-    select exists (${muted} and strpos(${written}, muted_words.pattern) > 0) or exists (${hiding} and ${hasKeywordIn(written)})
+    select exists (${muted} and strpos(${pattern}, muted_words.pattern) > 0) or exists (${hiding} and ${hasKeywordIn(pattern)})
     from ${live}.post_patterns left join ${live}.poll_patterns using (post_id) where post_patterns.post_id = ${post}
       and (select author_id from ${live}.posts filtered where filtered.id = post_patterns.post_id) <> ${viewer}), false))`;
 }
 
-/** The title of a filter that matches a post in the recipient's notifications. A push shows it in place of the text. */
+/** The title of a notification filter that matches the post. A Web Push notification shows it in place of the text. */
 export async function findNotificationWarning(session: Session, recipient: UserId, post: PostRow): Promise<string | undefined> {
   if (post.author.id === recipient) return undefined;
   const text = `select title from ${notificationFilters('$1')} and ${hasKeywordIn('$2')} order by place limit 1`;

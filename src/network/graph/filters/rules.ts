@@ -24,8 +24,8 @@ export const noRules: Rules = { words: [], filters: [] };
 export const isEmpty = ({ words, filters }: Rules): boolean => words.length === 0 && filters.length === 0;
 
 /** The rules that match the pattern of a text. Each filter in the result has only its matching keywords. */
-export function matchRules({ words, filters }: Rules, written: string, now: number): Rules {
-  const matches = ({ pattern }: { readonly pattern: string }) => written.includes(pattern);
+export function matchRules({ words, filters }: Rules, textPattern: string, now: number): Rules {
+  const matches = ({ pattern }: { readonly pattern: string }) => textPattern.includes(pattern);
   return {
     words: words.filter(matches),
     filters: filters
@@ -39,7 +39,9 @@ export function hidesIn(context: FilterContext, { words, filters }: Rules): bool
   return words.length > 0 || filters.some(({ action, contexts }) => action === 'hide' && contexts.includes(context));
 }
 
-/** Muted words, and the keywords that have the same effect, each once. Clients that know nothing of filters see both as muted words. */
+/**
+ * The muted words plus the keywords that have the same effect, deduplicated. Clients that do not support filters see both as muted words.
+ */
 export function effectiveMutedWords({ words, filters }: Rules, now: number): readonly MutedWord[] {
   if (filters.length === 0) return words;
   const byPattern = new Map(words.map((word) => [word.pattern, word]));
@@ -49,7 +51,7 @@ export function effectiveMutedWords({ words, filters }: Rules, now: number): rea
   return [...byPattern.values()];
 }
 
-/** Applying a run of events that `rules` already include leads to the same rules again. */
+/** Idempotent over a sequence of events: reapplying events that `rules` already reflects gives the same result. */
 export function evolveRules(rules: Rules, event: DomainEvent): Rules {
   const { words, filters } = rules;
   if (event.type === 'AccountDeleted') return noRules;

@@ -17,8 +17,8 @@ const changeLock: CommandEntry<{ readonly type: 'ChangeLock'; readonly locked: b
   decide: ({ locked }, state) => (locked === state.locked ? accept() : accept({ type: locked ? 'AccountLocked' : 'AccountUnlocked' })),
 };
 
-/** An actor does not know its followers. So each is recorded, and the order of the log decides what it does. */
-function aboutFollower<const Type extends string>(
+/** Followers are not part of the actor state. Each command therefore appends an event, whose effect depends on the order of the log. */
+function followerCommand<const Type extends string>(
   type: Type,
   event: 'FollowerAccepted' | 'FollowerRemoved',
 ): CommandEntry<{ readonly type: Type; readonly followerId: UserId }, { readonly userId: UserId }, 'cannot-follow-self'> {
@@ -45,8 +45,8 @@ export const followRequestCommands = {
   rejections: [],
   commands: [
     changeLock,
-    aboutFollower('AcceptFollower', 'FollowerAccepted'),
-    { ...aboutFollower('RemoveFollower', 'FollowerRemoved'), rateLimit: 'own-counter' },
+    followerCommand('AcceptFollower', 'FollowerAccepted'),
+    { ...followerCommand('RemoveFollower', 'FollowerRemoved'), rateLimit: 'own-counter' },
   ],
   changes,
 } as const;

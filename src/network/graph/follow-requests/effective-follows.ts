@@ -1,21 +1,25 @@
 import type { EventType } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
-import type { Logged } from './queries.ts';
+import type { LoggedEvent } from './queries.ts';
 
-// Memory and pushes know nothing of locks. They hear of a follow where it comes into force, and of an unfollow where it ends.
+// The timeline index and the live feed have no concept of follow requests. Events are translated for them, so that they see `UserFollowed`
+// when a follow takes effect and `UserUnfollowed` when it ends.
 
-export const mayBeginFollows: readonly EventType[] = ['UserFollowed', 'FollowerAccepted', 'AccountUnlocked'];
-export const changesFollowers: readonly EventType[] = [...mayBeginFollows, 'FollowerRemoved'];
+export const followStartEvents: readonly EventType[] = ['UserFollowed', 'FollowerAccepted', 'AccountUnlocked'];
+export const followerChangeEvents: readonly EventType[] = [...followStartEvents, 'FollowerRemoved'];
 
-/** `begun`: whose follows the event has begun. */
-export function toEffectiveFollows<Enriched extends Logged>(enriched: Enriched, begun: readonly UserId[] = []): Enriched | Enriched[] {
+/** `newFollowers` are the users whose follows took effect with this event. */
+export function toEffectiveFollows<Enriched extends LoggedEvent>(
+  enriched: Enriched,
+  newFollowers: readonly UserId[] = [],
+): Enriched | Enriched[] {
   const { event, user } = enriched;
   switch (event.type) {
     case 'UserFollowed':
-      return begun.length > 0 ? enriched : { ...enriched, event: { type: 'CommandNoted' }, request: event };
+      return newFollowers.length > 0 ? enriched : { ...enriched, event: { type: 'CommandNoted' }, request: event };
     case 'FollowerAccepted':
     case 'AccountUnlocked':
-      return begun.map((follower) => ({ ...enriched, user: follower, event: { type: 'UserFollowed', followeeId: user } }));
+      return newFollowers.map((follower) => ({ ...enriched, user: follower, event: { type: 'UserFollowed', followeeId: user } }));
     case 'FollowerRemoved':
       return { ...enriched, user: event.followerId, event: { type: 'UserUnfollowed', followeeId: user } };
     default:

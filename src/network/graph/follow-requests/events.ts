@@ -1,15 +1,15 @@
 import { bareEvent, eventAbout } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
 
-// All stand in the stream of who is followed. `UserFollowed` stays the wish of the follower.
+// These events are appended to the followee's stream. The follower's stream has `UserFollowed`, for both a follow and a follow request.
 
-/** Follows after it in the log are requests. Those before it stay. */
+/** Makes the account private. Follows later in the log become requests, and existing followers remain. */
 type AccountLocked = { readonly type: 'AccountLocked' };
-/** Accepts all who wait. */
+/** Makes the account public and accepts all pending requests. */
 type AccountUnlocked = { readonly type: 'AccountUnlocked' };
-/** Does nothing unless a request waits. */
+/** Has no effect unless a request is pending. */
 type FollowerAccepted = { readonly type: 'FollowerAccepted'; readonly followerId: UserId };
-/** Ends a follow or a request. */
+/** Removes a follower or declines a request. */
 type FollowerRemoved = { readonly type: 'FollowerRemoved'; readonly followerId: UserId };
 
 export const followRequestEvents = {

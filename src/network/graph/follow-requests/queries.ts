@@ -7,18 +7,21 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 
-/** SQL of a boolean. */
+/** An SQL condition: a follow request is pending. */
 export const hasRequested = (follower: UserSql, followee: UserSql): string =>
   `exists (select from ${live}.follow_requests where (follower, followee) = (${follower}, ${followee}))`;
 
-export interface Logged {
+export interface LoggedEvent {
   readonly event: DomainEvent;
   readonly user: UserId;
   readonly position: Position;
 }
 
-/** For each event that may begin follows: whose follows it has brought into force. Of requests, those that have ended since are left out, and some may have held before. */
-export async function findFollowsBegun(session: Session, logId: LogId, events: readonly Logged[]) {
+/**
+ * For each event, returns the users whose follows took effect with it. For accepted requests, the result omits follows that have ended
+ * since, and may include some that were already in effect.
+ */
+export async function findNewFollowers(session: Session, logId: LogId, events: readonly LoggedEvent[]) {
   const found = await session.query<{ read_at: string | null; followers: UserId[] }>({
     name: 'follows-begun',
     text: `

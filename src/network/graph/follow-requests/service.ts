@@ -7,7 +7,7 @@ import type { Idempotent, Result } from '../../model/result.ts';
 import { changeRelationship } from '../relationships/service.ts';
 import type { OtherUserInput, RelationshipResult } from '../relationships/service.ts';
 
-/** A locked account approves its followers. Unlocking it accepts all pending requests. */
+/** A locked (private) account approves its followers. Unlocking it accepts all pending requests. */
 export async function setAccountLocked(
   context: Context,
   { locked, commandId }: { readonly locked: boolean } & Idempotent,

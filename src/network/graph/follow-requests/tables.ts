@@ -4,8 +4,9 @@ import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { rowsOfUser } from '../../identity/accounts/table.ts';
 import { follows } from '../follows/table.ts';
 
-// A wish to follow is one row: in `follow_requests` while it waits, otherwise in `follows`. It waits if it came after a lock that still holds, and no
-// acceptance came after it. That compares places alone, so it does not matter where batches end. Rows move in the transaction of their batch.
+// Each `UserFollowed` results in one row: in `follow_requests` while it is pending, and otherwise in `follows`. It is pending if the
+// account was private at that position, has stayed private, and has not accepted the follower since. This compares only log positions, so
+// batch boundaries do not affect the result. Rows move between the tables in their batch's transaction.
 
 const locks = readModelTable({
   name: 'locks',
@@ -14,12 +15,12 @@ const locks = readModelTable({
   indexes: { locks_ended: '(ended) where ended is not null' },
   addedBy: { AccountLocked: (_, { user }) => ({ user_id: user, ended: null }) },
   removedBy: { AccountUnlocked: rowsOfUser },
-  // Gateways are behind the read model, and ask how it was.
+  // Gateways lag behind the read model, and need to know whether an account was private at an earlier position.
   keepsRemovedIn: 'ended',
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
-/** The last one of each follower. */
+/** The latest acceptance of each follower. */
 const acceptances = readModelTable({
   name: 'acceptances',
   columns: { followee: 'uuid not null', follower: 'uuid not null', place: 'bigint not null' },

@@ -8,15 +8,15 @@ import type { SchemaName } from '../../../projections/projection.ts';
 import type { AfterBatchHook } from '../../../projections/tables/projection-of.ts';
 import { countingSql, countsOf } from '../../../projections/tables/count-sql.ts';
 import { inSchema } from '../../../projections/tables/table-sql.ts';
-import { mayBeginFollows } from './effective-follows.ts';
+import { followStartEvents } from './effective-follows.ts';
 import { follows } from '../follows/table.ts';
 
 function* transitionsOf(schema: SchemaName, commits: readonly RecordedCommit[]): Generator<Write> {
-  const [followed, admitting] = [new Set<UserId>(), new Set<UserId>()];
+  const [followed, accepting] = [new Set<UserId>(), new Set<UserId>()];
   for (const { stream, events } of commits) {
     for (const event of events) {
       if (event.type === 'UserFollowed') followed.add(event.followeeId);
-      else if (event.type === 'FollowerAccepted' || event.type === 'AccountUnlocked') admitting.add(userOfStream(stream)!);
+      else if (event.type === 'FollowerAccepted' || event.type === 'AccountUnlocked') accepting.add(userOfStream(stream)!);
     }
   }
   const statement = (name: string, sql: string, ...values: string[]) => ({
@@ -26,20 +26,20 @@ function* transitionsOf(schema: SchemaName, commits: readonly RecordedCommit[]):
   });
   if (followed.size > 0)
     yield statement('hold back', demoteNewFollows, plainArray([...followed]), String(placeOfEvent(commits[0]!.commit, 0)));
-  if (admitting.size > 0) yield statement('let in', promoteRequests, plainArray([...admitting]));
+  if (accepting.size > 0) yield statement('let in', promoteRequests, plainArray([...accepting]));
 }
 
 const isPending = `(exists (select from schema.locks where user_id = wanted.followee and locks.place < wanted.place and ended is null)
   and not exists (select from schema.acceptances yes where (yes.followee, yes.follower) = (wanted.followee, wanted.follower) and yes.place > wanted.place))`;
 
-/** `change` changes `follows` by the rows of `moved`, and the counts of users follow. */
+/** Builds a statement that applies `change` to `follows`, using the rows of the CTE `moved`, and updates the users' counts. */
 function withCounts(moved: string, change: string, sign: '+' | '-'): string {
   return countingSql(change, countsOf([follows]), sign).replace('with', () => `with ${moved},`);
 }
 
-const demoteFollows = (which: string) =>
+const demoteFollows = (condition: string) =>
   withCounts(
-    `moved as (select * from schema.follows wanted where ${which} and ${isPending}),
+    `moved as (select * from schema.follows wanted where ${condition} and ${isPending}),
       kept as (insert into schema.follow_requests select * from moved on conflict do nothing)`,
     'delete from schema.follows using moved where (follows.follower, follows.followee) = (moved.follower, moved.followee)',
     '-',
@@ -53,5 +53,5 @@ const promoteRequests = withCounts(
   '+',
 );
 
-/** Moves rows between the two tables. */
-export const followTransitions: AfterBatchHook = { after: mayBeginFollows, statements: transitionsOf, afterLoad: demoteFollows('true') };
+/** Moves rows between `follows` and `follow_requests`. */
+export const followTransitions: AfterBatchHook = { after: followStartEvents, statements: transitionsOf, afterLoad: demoteFollows('true') };

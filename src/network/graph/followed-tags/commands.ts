@@ -6,14 +6,14 @@ import { keyOfTag } from './events.ts';
 import type { WithTag } from './events.ts';
 
 interface TagsState {
-  /** By `hashOf`. */
+  /** Keyed by `hashOf`. */
   followedTags: Record<string, true> | null;
 }
 
 const rejections = ['too-many-followed-tags'] as const;
 type Entry<Type extends string> = CommandEntry<WithTag<Type>, TagsState, (typeof rejections)[number]>;
 
-/** Actors and their snapshots hold no text. */
+/** Hashtags are hashed, so that actor state and snapshots contain no user text. */
 const hashOf = (tag: string): string => hash('sha256', keyOfTag(tag), 'base64url').slice(0, 16);
 
 function entry<const Type extends string>(type: Type, decide: Entry<Type>['decide']): Entry<Type> {
@@ -25,7 +25,7 @@ function entry<const Type extends string>(type: Type, decide: Entry<Type>['decid
       return tag ? { type, tag } : undefined;
     },
     fingerprintFields: ({ tag }) => [tag],
-    // Each changes how many more there may be.
+    // These commands conflict even for different hashtags, because they share the limit on followed hashtags.
     conflictKey: () => undefined,
     decide,
   };

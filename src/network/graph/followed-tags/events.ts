@@ -2,12 +2,12 @@ import { defineEvent, isText } from '../../../events/event-types.ts';
 import type { EventType } from '../../../events/event-types.ts';
 import { parseHashtag } from '../../../text/entities.ts';
 
-/** `tag`: as the user wrote it, in lower case and without "#". */
+/** `tag` is the user's spelling, in lower case and without "#". */
 export type WithTag<Type> = { readonly type: Type; readonly tag: string };
 
 export const followedTagEvents = { TagFollowed: withTag('TagFollowed'), TagUnfollowed: withTag('TagUnfollowed') };
 
-/** The same for all ways to write a tag. Empty for one that a copy of the log has forgotten. */
+/** The normalized key that all spellings of a hashtag share. Empty if `log copy --forget` erased the hashtag. */
 export function keyOfTag(tag: string): string {
   return parseHashtag(tag)?.key ?? '';
 }

@@ -3,7 +3,7 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import type { Hashtag } from '../../../text/entities.ts';
 import { live } from '../../model/live-schema.ts';
 
-/** The latest first. */
+/** Most recently followed first. */
 export function findFollowedTags(session: Session, user: UserId) {
   return session.query<Hashtag>({
     name: 'followed-tags',

@@ -1,7 +1,7 @@
 import { readModelTable } from '../../model/table.ts';
 import { keyOfTag } from './events.ts';
 
-/** `tag` is the key, as in `hashtags`. How their posts come home stands in `timelines/home.ts`. */
+/** `tag` is the normalized key, as in `hashtags`. Public posts with a followed hashtag appear in the user's home timeline. */
 export const followedTags = readModelTable({
   name: 'followed_tags',
   columns: { user_id: 'uuid not null', tag: 'text collate "C" not null', place: 'bigint not null', name: 'text not null' },

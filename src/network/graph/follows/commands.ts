@@ -8,11 +8,14 @@ export interface FollowState {
   followees: IdSet | undefined;
 }
 
-// That the followee exists was looked up by the gateway.
+// The gateway has already checked that the followee exists.
 export type FollowUser = {
   readonly type: 'FollowUser';
   readonly followeeId: UserId;
-  /** The read models show no such follow: a block or the followee has ended it, of which this actor was not told. So it is recorded once more. */
+  /**
+   * Records the follow even if the actor state already has it. The followee may have removed or blocked the follower, which this actor
+   * cannot see.
+   */
   readonly again?: true;
 };
 export type UnfollowUser = { readonly type: 'UnfollowUser'; readonly followeeId: UserId };
@@ -36,10 +39,10 @@ const followUser: Entry<FollowUser> = {
   conflictKey: ({ followeeId }) => followeeId,
   decide({ followeeId, again }, state) {
     if (followeeId === state.userId) return reject('cannot-follow-self');
-    const known = state.followees?.has(followeeId);
-    if (known && !again) return accept();
-    // An end comes first, so that no follow is ever recorded of what is one already.
-    if (known) return accept({ type: 'UserUnfollowed', followeeId }, { type: 'UserFollowed', followeeId });
+    const isFollowing = state.followees?.has(followeeId);
+    if (isFollowing && !again) return accept();
+    // Unfollow first, so that follows and unfollows of one user always alternate in the stream.
+    if (isFollowing) return accept({ type: 'UserUnfollowed', followeeId }, { type: 'UserFollowed', followeeId });
     return accept({ type: 'UserFollowed', followeeId });
   },
 };

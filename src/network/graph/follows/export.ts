@@ -1,14 +1,14 @@
 import { linesOf } from '../../model/export/batches.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { renderPages } from '../../model/export/pages.ts';
-import { addressLine, peopleIn, personLink } from '../relationships/export-people.ts';
+import { addressLine, relatedUsers, userLink } from '../relationships/export-users.ts';
 
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
   const { t, user } = source;
-  const following = () => peopleIn(source, 'follows', 'follower', 'followee');
-  const followers = () => peopleIn(source, 'follows', 'followee', 'follower');
-  yield* renderPages(source, 'following', t('People you follow'), following(), personLink(source));
-  yield* renderPages(source, 'followers', t('People who follow you'), followers(), personLink(source));
+  const following = () => relatedUsers(source, 'follows', 'follower', 'followee');
+  const followers = () => relatedUsers(source, 'follows', 'followee', 'follower');
+  yield* renderPages(source, 'following', t('People you follow'), following(), userLink(source));
+  yield* renderPages(source, 'followers', t('People who follow you'), followers(), userLink(source));
   yield {
     name: 'following_accounts.csv',
     content: linesOf(following(), addressLine(source, ',true,false,'), 'Account address,Show boosts,Notify on new posts,Languages'),

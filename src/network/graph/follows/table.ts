@@ -2,7 +2,10 @@ import type { UserId } from '../../../events/ids.ts';
 import { readModelTable } from '../../model/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 
-/** Who follows whom. A block ends the follows between the two, and while it lasts no other begins. What has to wait stands in `follow-requests/transitions.ts`. */
+/**
+ * Current follows. A block removes follows in both directions and prevents new ones. For pending follows, see
+ * `follow-requests/transitions.ts`.
+ */
 export const follows = readModelTable({
   name: 'follows',
   columns: {
@@ -29,7 +32,7 @@ export const follows = readModelTable({
     UserUnfollowed: ({ followeeId }, { user }) => ({ follower: user, followee: followeeId }),
     FollowerRemoved: ({ followerId }, { user }) => ({ follower: followerId, followee: user }),
     UserBlocked: ({ blockedId }, { user }) => between(user, blockedId),
-    // Those that came while it lasted, where both are applied together.
+    // Removes follows that were recorded during the block, in case they are applied in the same batch as the unblock.
     UserUnblocked: ({ blockedId }, { user }) => between(user, blockedId),
   },
   countedIn: { 'users.follower_count': 'followee', 'users.following_count': 'follower' },

@@ -2,13 +2,14 @@ import type { Clock } from '../../../platform/clock.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import type { MuteTiming } from './mute-term.ts';
 
-// A mute for a time ends by an event, as if its owner had ended it. So no list and no push looks at a clock, and a replay gives the same rows.
-// Every gateway sees to that. The owner's actor records the first who comes, and nothing for a mute that was renewed meanwhile.
+// A temporary mute ends with an ordinary unmute event. Queries and subscriptions therefore never check the clock, and a replay produces the
+// same rows. Every gateway runs the expiry job. The owner's actor ignores duplicate commands, and commands for a mute that has been
+// renewed.
 
 export const secondsMin = 60;
 const secondsMax = 366 * 86_400;
 
-/** What a command says of the `seconds` of an input. @throws BAD_USER_INPUT */
+/** Converts an input's `seconds` to the timing fields of a command. @throws BAD_USER_INPUT */
 export function parseDuration(seconds: number | null | undefined, clock: Clock): MuteTiming {
   if (seconds === null || seconds === undefined) return {};
   if (seconds < secondsMin || seconds > secondsMax)

@@ -1,22 +1,22 @@
 import { isRecord } from '../../../platform/json.ts';
 
-/** How long a mute lasts. `seconds` is the wish; `until`, in milliseconds since the epoch, is what the gateway made of it at this try. */
+/** `seconds` is the requested duration. `until` is the resulting expiry in milliseconds since the epoch, which differs between retries. */
 export interface MuteDuration {
   readonly seconds: number;
   readonly until: number;
 }
 
-/** What commands about muted people and words may say of time. */
+/** The timing fields of commands that mute or unmute a user or a word. */
 export interface MuteTiming {
-  /** Of a mute; without one it is for good. */
+  /** The duration of a mute. Absent for a permanent mute. */
   readonly term?: MuteDuration;
-  /** Of an unmute because time is up: the `until` that was read. A mute that has got another end since then stays. */
+  /** Set by the expiry job to the `until` that it read. The unmute is ignored if the expiry has changed since. */
   readonly due?: number;
 }
 
 const isInteger = (value: unknown): value is number => Number.isSafeInteger(value);
 
-/** Undefined if it is malformed. */
+/** Returns undefined for malformed input. */
 export function parseMuteTiming({ term, due }: Readonly<Record<string, unknown>>): MuteTiming | undefined {
   if (due !== undefined) return isInteger(due) ? { due } : undefined;
   if (term === undefined) return {};

@@ -5,7 +5,7 @@ import { hasRequested } from '../follow-requests/queries.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
 import type { Relation } from '../../model/viewer-state.ts';
 
-/** How `viewer` stands to each of `others`, in their order. */
+/** The viewer's relationship with each of `others`, in the same order. */
 export function findRelations(session: Session, viewer: UserId | null, others: readonly UserId[]): Promise<Relation[]> {
   return readRelations(session, { viewer, others });
 }

@@ -8,7 +8,8 @@ import { live } from '../../model/live-schema.ts';
 import { hasRequested } from '../follow-requests/queries.ts';
 import { doesFollow } from '../../visibility/accounts-sql.ts';
 
-// A suspension hides an account, but it can be lifted at any time. Users must be able to end their ties to the account before it returns.
+// A suspension hides an account, but can be lifted at any time. Users must be able to block, mute or unfollow the account before that
+// happens.
 
 /** The profile stays hidden. */
 export interface SuspendedAccount {
@@ -25,13 +26,13 @@ const relations = {
 };
 export type SuspendedRelation = keyof typeof relations;
 
-/** Like `findUserId`, for actions that keep someone away, which also apply to suspended accounts. */
-export async function findActiveOrSuspended(typedHandle: string, context: Context): Promise<UserId | undefined> {
-  return (await findUserId(typedHandle, context)) ?? (await findSuspendedByHandle(typedHandle, context))?.id;
+/** Like `findUserId`, but also finds suspended accounts. Use it for protective actions such as blocking. */
+export async function findActiveOrSuspended(handle: string, context: Context): Promise<UserId | undefined> {
+  return (await findUserId(handle, context)) ?? (await findSuspendedByHandle(handle, context))?.id;
 }
 
-export async function findSuspendedByHandle(typed: string, { services }: Context): Promise<SuspendedAccount | undefined> {
-  const handle = parseHandleInput(typed);
+export async function findSuspendedByHandle(input: string, { services }: Context): Promise<SuspendedAccount | undefined> {
+  const handle = parseHandleInput(input);
   return handle && findSuspended(services.database, userIdOf(handle, services.namespace));
 }
 

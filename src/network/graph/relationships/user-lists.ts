@@ -10,10 +10,10 @@ import type { UserColumns, UserRow } from '../../model/user-row.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Position } from '../../../events/position.ts';
 
-/** Lists of users that a user or a post has. */
+/** The lists of users that belong to a user or a post. */
 export type UserList = 'followers' | 'following' | 'requests' | 'likedBy' | 'repostedBy' | 'blocked' | 'muted';
 
-/** A user in such a list. `position` and `relatedAt` are those of the event that brought the user there; of blocks and mutes no time is kept. */
+/** `position` and `relatedAt` come from the event that added the user to the list. Blocks and mutes have no `relatedAt`. */
 export interface RelatedUserRow {
   readonly user: UserRow;
   readonly relatedAt: number | null;
@@ -21,20 +21,20 @@ export interface RelatedUserRow {
 }
 
 /**
- * `own`: the column that says whose list it is. Whom `$4` blocks, or is blocked by, is left out, and shows nobody either. The list of blocks is for its
- * owner alone.
+ * `ownerColumn` identifies the list's owner, and `$4` is the viewer. Users who have a block with the viewer are omitted, and their follower
+ * and following lists appear empty. The list of blocked users is visible only to its owner.
  */
-function listOf(name: UserList, table: string, own: string, column: string, at = 'null::bigint'): List {
-  const other = `${table}.${column}` as const;
-  const others = `and not ${isBlocked('$4::uuid', other)}`;
-  const ofProfile = `${others} and not ${isBlocked('$4::uuid', 'owner.id')}`;
-  const ofBlocks = `and ${own} = $4::uuid and not ${isInactive(other)}`;
-  const shown = name === 'blocked' ? ofBlocks : table === 'follows' ? ofProfile : others;
+function listOf(name: UserList, table: string, ownerColumn: string, userColumn: string, timeColumn = 'null::bigint'): List {
+  const other = `${table}.${userColumn}` as const;
+  const defaultFilter = `and not ${isBlocked('$4::uuid', other)}`;
+  const profileFilter = `${defaultFilter} and not ${isBlocked('$4::uuid', 'owner.id')}`;
+  const blockListFilter = `and ${ownerColumn} = $4::uuid and not ${isInactive(other)}`;
+  const filter = name === 'blocked' ? blockListFilter : table === 'follows' ? profileFilter : defaultFilter;
   return {
     name,
     schema: live,
     entries: (condition) =>
-      `select ${other} as other, place, ${at} as related_at from ${live}.${table} where ${own} = owner.id ${shown} and ${condition}`,
+      `select ${other} as other, place, ${timeColumn} as related_at from ${live}.${table} where ${ownerColumn} = owner.id ${filter} and ${condition}`,
   };
 }
 
@@ -58,7 +58,7 @@ export const relatedRows: Rows<UserColumns & { readonly related_at: string | nul
   }),
 };
 
-/** The lists of users or posts, in their order. Who came last stands first. */
+/** Returns one page per owner, in the same order. Each page has the most recently added user first. */
 export function readUserLists(
   session: Session,
   logId: LogId,

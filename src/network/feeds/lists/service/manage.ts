@@ -66,7 +66,7 @@ export async function removeFromList(context: Context, input: MemberInput): Prom
   return send(context, input, 'handle', (listId) => ({ type: 'RemoveFromList', listId, memberId }));
 }
 
-/** The actor cannot tell a follow from a request, nor from one that the other has ended. */
+/** The actor cannot distinguish a follow from a pending request, or from a follow that the other user has removed. */
 async function isFollowed(other: UserId, { loaders, services }: Context): Promise<boolean> {
   await waitForLogTail(services);
   return (await loaders.relations.clear(other).load(other)).follows;

@@ -34,8 +34,8 @@ export async function getLists(context: Context, args: { readonly with?: string 
   return handle ? findLists(database, viewerId, { member: userIdOf(handle, namespace) }) : [];
 }
 
-export async function getList(context: Context, typed: string, atLeast?: AtLeast['atLeast']): Promise<ListRow | null> {
-  const [viewerId, id] = [viewerOf(context), parseListId(typed)];
+export async function getList(context: Context, rawId: string, atLeast?: AtLeast['atLeast']): Promise<ListRow | null> {
+  const [viewerId, id] = [viewerOf(context), parseListId(rawId)];
   await waitForAtLeast(context, ['network'], atLeast);
   return (id && (await findLists(context.services.database, viewerId, { id }))[0]) ?? null;
 }
@@ -70,8 +70,8 @@ export function listMembers(context: Context, { id }: ListRow, range: PageRange)
 }
 
 /** Also finds a list that was created a moment ago. @throws BAD_USER_INPUT */
-async function requireList(typed: string, context: Context, atLeast?: AtLeast['atLeast']): Promise<ListId> {
-  const list = (await getList(context, typed, atLeast)) ?? (await getList(context, typed, await context.services.logTail()));
+async function requireList(rawId: string, context: Context, atLeast?: AtLeast['atLeast']): Promise<ListId> {
+  const list = (await getList(context, rawId, atLeast)) ?? (await getList(context, rawId, await context.services.logTail()));
   if (list === null) throw badUserInput(listErrors['list-not-found']);
   return list.id;
 }

@@ -10,7 +10,7 @@ import type { Entry } from '../entry.ts';
 import type { Posted } from '../entry.ts';
 import type { UserFollowed } from '../../../graph/follows/events.ts';
 import { changesListTimeline } from '../../lists/events.ts';
-import { changesFollowers } from '../../../graph/follow-requests/effective-follows.ts';
+import { followerChangeEvents } from '../../../graph/follow-requests/effective-follows.ts';
 import type { FeedEvent } from '../../../model/live/watchers.ts';
 
 /** An event that affects timelines, subscriptions or sessions, with what has been looked up for it. */
@@ -47,7 +47,7 @@ const changesThreads: readonly EventType[] = ['AnswerRuleChanged', 'AnswerHidden
 const relevantEvents: ReadonlySet<EventType> = new Set([
   ...changesTimelines,
   ...changesThreads,
-  ...changesFollowers,
+  ...followerChangeEvents,
   ...changesListTimeline,
   ...endsSessions,
   ...changesPost,

@@ -4,7 +4,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import { lastPositionOf } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { startOfLog } from '../../../../gateway/connections.ts';
-import { toEffectiveFollows, changesFollowers, mayBeginFollows } from '../../../graph/follow-requests/effective-follows.ts';
+import { toEffectiveFollows, followerChangeEvents, followStartEvents } from '../../../graph/follow-requests/effective-follows.ts';
 import { endsSessions, eventsOf } from './events.ts';
 import type { EnrichedEvent, Batch } from './events.ts';
 import { checkNotBehind } from '../reads.ts';
@@ -118,7 +118,9 @@ export class LogSubscriber {
     const isIndexEnabled = this.#ports.bytesMax > 0;
     if (rawEvents.length > 0 || isIndexEnabled) await this.reader.waitForReadModel(end);
     this.indexUpdater.isWaiting = false;
-    const events = rawEvents.some(({ event }) => changesFollowers.includes(event.type)) ? await this.#resolveFollows(rawEvents) : rawEvents;
+    const events = rawEvents.some(({ event }) => followerChangeEvents.includes(event.type))
+      ? await this.#resolveFollows(rawEvents)
+      : rawEvents;
     if (this.reader.isClosed) return;
     const projectedAt = clock.now();
 
@@ -128,7 +130,7 @@ export class LogSubscriber {
 
     // 3. Update the in-memory state: muted words, the hydration cache (counts, authors and reactions) and the timeline index.
     this.#position = end;
-    this.#ports.mutedWords?.take(events, end);
+    this.#ports.mutedWords?.apply(events, end);
     this.indexUpdater.updateCache(commits);
     await this.indexUpdater.take(events, end);
 
@@ -144,7 +146,7 @@ export class LogSubscriber {
    * following a private account, for example, only creates a follow request. The read model has the outcome.
    */
   async #resolveFollows(rawEvents: readonly EnrichedEvent[]): Promise<EnrichedEvent[]> {
-    const candidates = rawEvents.filter(({ event }) => mayBeginFollows.includes(event.type));
+    const candidates = rawEvents.filter(({ event }) => followStartEvents.includes(event.type));
     const newFollowers = new Map<EnrichedEvent, readonly UserId[]>();
     if (candidates.length > 0)
       await this.reader.retry('read the follows of a batch', async () => {

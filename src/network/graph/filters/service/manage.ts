@@ -63,7 +63,7 @@ export async function deleteFilter(context: Context, id: string, commandId?: str
     const isConverted = !isUpgrading(context.services) && (await sendCommand(context, conversionOf(listed, all), null)).accepted;
     if (!isConverted) return deleteUnconverted(context, listed, all);
   }
-  // A group that a conversion has left behind would reappear.
+  // Otherwise, a word group left over from an earlier conversion would reappear.
   await deleteWordGroup(context.services.database, viewerOf(context), id);
   return resultOf(await sendCommand(context, { type: 'DeleteFilter', filterId: id }, commandId), 'id');
 }
@@ -74,7 +74,7 @@ async function currentFilters(context: Context): Promise<ListedFilter[]> {
   return listFilters(context.services.database, viewer);
 }
 
-/** Names only what differs, so that parallel requests about other keywords are not undone. */
+/** Includes only the differences, so that concurrent changes to other keywords are not overwritten. */
 function updateCommand(before: Filter, { id: filterId, keywords, ...settings }: Filter, inputHash: string): Command {
   const oldKeywords = new Map(before.keywords.map((keyword) => [keyword.id, keyword]));
   return {
@@ -89,7 +89,7 @@ function updateCommand(before: Filter, { id: filterId, keywords, ...settings }: 
 
 async function save(context: Context, command: Command, filter: Filter, { commandId }: FilterInput): Promise<FilterResult> {
   const result = await sendCommand(context, command, commandId);
-  // After a retry, the first attempt has chosen other ids.
+  // On a retry, reload the filter, because the first attempt generated different ids.
   const saved =
     result.accepted && result.repeated ? (await currentFilters(context)).find(({ id }) => id === (result.filterId ?? filter.id)) : filter;
   return resultOf(result, 'keywords', { filter: saved });

@@ -143,7 +143,7 @@ function makeKnown(users: readonly number[]) {
     does(user, { type: 'TagFollowed', tag: 'birds' });
     does(100 + user, { type: 'AccountLimited' });
     does(100 + user, { type: 'AccountDeleted' });
-    mutedWords.take([{ user: idOf(user), event: { type: 'WordMuted', word: 'cats', until: null } }], at(user));
+    mutedWords.apply([{ user: idOf(user), event: { type: 'WordMuted', word: 'cats', until: null } }], at(user));
     tally.add(idOf(user), 1);
   }
   return { index, does };

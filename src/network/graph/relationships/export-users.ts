@@ -5,26 +5,26 @@ import type { ExportSource } from '../../model/export/exporter.ts';
 import { live } from '../../model/live-schema.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 
-export interface Person {
+export interface ExportedUser {
   readonly handle: string;
   readonly name: string;
 }
 
 /** The active users in the column `other` of the rows whose column `own` is the exporting user. */
-export function peopleIn(source: ExportSource, table: string, own: string, other: string): AsyncGenerator<Person[]> {
-  return batchesOf<Person>(
+export function relatedUsers(source: ExportSource, table: string, own: string, other: string): AsyncGenerator<ExportedUser[]> {
+  return batchesOf<ExportedUser>(
     source,
     `select relation.place, users.handle, users.name from ${live}.${table} relation join ${live}.users on users.id = relation.${other}
       where relation.${own} = $1 and not ${isInactive('users.id')}`,
   );
 }
 
-export function personLink({ publicUrl }: ExportSource): (person: Person) => Content {
+export function userLink({ publicUrl }: ExportSource): (user: ExportedUser) => Content {
   return ({ handle, name }) => html`<bdi>${name}</bdi> <a href="${publicUrl}/@${handle}"><bdi>@${handle}</bdi></a>`;
 }
 
 /** A CSV line as Mastodon imports it. A handle needs no quotes and cannot be a formula. */
-export function addressLine({ publicUrl }: ExportSource, otherCells = ''): (person: Person) => string {
+export function addressLine({ publicUrl }: ExportSource, otherCells = ''): (user: ExportedUser) => string {
   const { host } = new URL(publicUrl);
   return ({ handle }) => `${handle}@${host}${otherCells}`;
 }
