@@ -68,7 +68,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     evidenceLog: log,
     operators: new Operators([], log.namespace),
     sessions,
-    pictures: {} as NetworkServices['pictures'],
+    images: {} as NetworkServices['images'],
     messageWatchers: {} as NetworkServices['messageWatchers'],
     limitUpload: (_, upload) => upload(),
     accountStatusWatchers: {} as NetworkServices['accountStatusWatchers'],

@@ -1,4 +1,4 @@
-import { refusalOf } from './identity/accounts/commands.ts';
+import { checkAccountStatus } from './identity/accounts/commands.ts';
 import { enforceRateLimits } from './instance/rate-limits/commands.ts';
 import type { ActorState } from '../actors/decider.ts';
 import { deciderOf } from '../actors/decider.ts';
@@ -11,4 +11,4 @@ const concerns = features.flatMap(({ commands = [] }) => commands);
 export type UserState = ActorState & AllOf<DeclaredConcern['initial']>;
 type AllOf<Union> = (Union extends unknown ? (each: Union) => void : never) extends (all: infer All) => void ? All : never;
 
-export const decider = deciderOf<UserState>(concerns.map(enforceRateLimits), refusalOf);
+export const decider = deciderOf<UserState>(concerns.map(enforceRateLimits), checkAccountStatus);

@@ -25,7 +25,7 @@ import { createRegistrationModeStore, startRegistrationSync } from '../network/i
 import { createAbout } from '../network/instance/about/about.ts';
 import { startDependencyHealth } from '../network/instance/health/health.ts';
 import { startMail } from '../network/instance/mail/mail.ts';
-import { startPictures } from '../network/instance/media/pictures.ts';
+import { startImages } from '../network/instance/media/images.ts';
 import { startRebuildingUploads } from '../network/instance/media/rebuild-uploads.ts';
 import { startSweeper } from '../network/instance/media/sweeper.ts';
 import { startRateLimiter } from '../network/instance/rate-limits/limiter.ts';
@@ -82,7 +82,7 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
   const readMarkers = createReadMarkers(database);
   const webPush = startWebPush({ ...ports, about, health, siteKey, readMarkers }, config.pushServices);
   stack.push('Web Push', () => webPush.close());
-  const pictures = await startPictures({ ...ports, health }, config);
+  const pictures = await startImages({ ...ports, health }, config);
   stack.push('pictures', () => pictures.close());
   const services: NetworkServices = {
     ...engineServices,
@@ -98,7 +98,7 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
     mail,
     messageWatchers,
     accountStatusWatchers: new AccountStatusWatchers(database),
-    pictures,
+    images: pictures,
     timelinePages,
     mutedWords,
     gate: rates.gate,
@@ -119,7 +119,7 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
   stack.push('popular users and hashtags', () => readingAhead);
   if (siblings.isFirst) {
     await applyOperatorChanges(services);
-    const sweeper = startSweeper({ ...ports, pictures }, config);
+    const sweeper = startSweeper({ ...ports, images: pictures }, config);
     stack.push('sweeper of pictures', () => sweeper.stop());
     if (pictures.storage) stack.push('rebuild of uploads', startRebuildingUploads(ports, pictures.storage.store));
     stack.push('registration mode', await startRegistrationSync(services.registrationMode, ports));

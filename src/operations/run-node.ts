@@ -40,7 +40,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
       await loadCopiedTables(opened, database, config.databaseUrl !== undefined);
       await detectStateLoss(database, log, logger);
       const { updateUpgradeExemption } = await import('../network/instance/rate-limits/upgrade.ts');
-      const circumstances = { ratesAreSet: config.rates !== undefined, hasPictureStore: await exists(opened.inside('media/incoming')) };
+      const circumstances = { ratesAreSet: config.rates !== undefined, hasMediaStore: await exists(opened.inside('media/incoming')) };
       await updateUpgradeExemption({ database, log, eventTypes, clock: systemClock }, circumstances).catch((error: unknown) =>
         logger.warn({ error: String(error) }, 'could not check whether accounts predate rate limits: the next start tries again'),
       );

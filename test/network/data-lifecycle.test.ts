@@ -9,7 +9,7 @@ import { createTown } from '../../src/operations/demo/town.ts';
 import { verifySystem } from '../../src/operations/verify/verify-system.ts';
 import { logFolder, postgresFolder } from '../../src/platform/disk/data-directory.ts';
 import { hashPassword } from '../../src/gateway/sessions/passwords.ts';
-import { createAbout, undescribed } from '../../src/network/instance/about/about.ts';
+import { createAbout, defaultAbout } from '../../src/network/instance/about/about.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { freshData } from '../support/fresh-data.ts';
 import { gql } from '../support/graphql-client.ts';
@@ -85,7 +85,7 @@ async function doEverything({ node }: WholeSystem, person: (typeof people)[numbe
     expect([type, await send(who, { type, ...fields } as Command).catch(String)]).toEqual([type, true]);
   const [me, other, said, secret, digest] = [idOf(person), idOf(friend), `said_${person}`, `private_${person}`, digestOf(person)];
   const later = clock.now() + 3_600_000;
-  const { version, ...description } = undescribed;
+  const { version, ...description } = defaultAbout;
   await createAbout(node).describe({ ...description, name: 'Harbour' }, version, me);
 
   await node.readSide!.database.query({

@@ -14,7 +14,7 @@ import { createLogLimiter } from '../../platform/log-limiter.ts';
 import { parseCaption } from '../../network/instance/media/caption.ts';
 import { crops } from '../../network/model/image.ts';
 import type { Purpose } from '../../network/model/image.ts';
-import { uploadPicture } from '../../network/instance/media/service/uploads.ts';
+import { uploadImage } from '../../network/instance/media/service/uploads.ts';
 import { createDownloadAuthorizer } from '../../network/instance/media/service/download.ts';
 
 type ClientInfoOf = Parameters<Routes>[1]['clientInfoOf'];
@@ -34,17 +34,16 @@ export function mediaRoutes(services: NetworkServices, clientInfoOf: ClientInfoO
 }
 
 function addUpload(app: FastifyInstance, services: NetworkServices, clientInfoOf: ClientInfoOf): void {
-  const { sessions, pictures, publicUrl } = services;
+  const { sessions, images, publicUrl } = services;
   app.post('/media', { config: { slowBody: true } }, async ({ raw, headers }, reply) => {
     const session = await findSession(sessions, headers.authorization);
     if (session === null) throw apiError('UNAUTHENTICATED');
-    const picture = await uploadPicture(createNetworkContext(services, session, clientInfoOf(raw)), {
+    const picture = await uploadImage(createNetworkContext(services, session, clientInfoOf(raw)), {
       send: async (path) => parseFields(await receiveForm(raw, path)),
       isWaiting: () => !reply.raw.destroyed,
     });
     const { id, description = null, focus = null } = picture;
-    const link = (variant: Variant) =>
-      `${pictures.urlOf(id, variant, publicUrlOf(raw, publicUrl))}?signature=${pictures.signatures.sign(id)}`;
+    const link = (variant: Variant) => `${images.urlOf(id, variant, publicUrlOf(raw, publicUrl))}?signature=${images.signatures.sign(id)}`;
     return { ...picture, description, focus, url: link('original'), previewUrl: link('small') };
   });
 }
@@ -63,8 +62,8 @@ function parseFields(fields: ReadonlyMap<string, string>) {
 }
 
 function addFiles(app: FastifyInstance, services: NetworkServices): void {
-  const { pictures } = services;
-  const serve = createFileServer(() => pictures.requireStorage().store);
+  const { images } = services;
+  const serve = createFileServer(() => images.requireStorage().store);
   const authorize = createDownloadAuthorizer(services);
 
   type Download = { Params: { id: string; variant: string }; Querystring: { signature?: unknown } };

@@ -2,7 +2,7 @@ import { translatorOf } from '../../i18n/catalogue.ts';
 import type { Language } from '../../i18n/text.ts';
 import { attachmentsOf, postUrl } from '../../network/content/posts/presentation.ts';
 import { getQuote } from '../../network/content/quotes/service.ts';
-import { pictureUrl } from '../../network/instance/media/urls.ts';
+import { imageUrl } from '../../network/instance/media/urls.ts';
 import type { Context } from '../../network/model/context.ts';
 import { timeOfPost } from '../../network/model/post-id.ts';
 import type { PostRow } from '../../network/model/post-row.ts';
@@ -33,7 +33,7 @@ async function article(context: Context, language: Language, post: PostRow): Pro
   ];
   const pictures = media.map(
     (each) =>
-      html`<a href="${pictureUrl(context, each, 'original')}">${image(context, each, 'small', t('A picture without a description'))}</a>`,
+      html`<a href="${imageUrl(context, each, 'original')}">${image(context, each, 'small', t('A picture without a description'))}</a>`,
   );
   const warning = contentWarning ?? (post.sensitive && media.length > 0 ? t('Marked as sensitive') : null);
   // Links in the page are relative.

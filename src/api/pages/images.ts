@@ -1,5 +1,5 @@
 import type { Variant } from '../../media/image.ts';
-import { pictureUrl } from '../../network/instance/media/urls.ts';
+import { imageUrl } from '../../network/instance/media/urls.ts';
 import type { Attachment } from '../../network/instance/media/urls.ts';
 import type { Context } from '../../network/model/context.ts';
 import type { UserRow } from '../../network/model/user-row.ts';
@@ -10,17 +10,17 @@ import { nameOf } from './text.ts';
 
 export function image(context: Context, picture: Attachment, variant: Variant, fallbackAlt: string): Html {
   const { width, height, description } = picture;
-  const source = pictureUrl(context, picture, variant);
+  const source = imageUrl(context, picture, variant);
   return html`<img src="${source}" width="${width}" height="${height}" alt="${description || fallbackAlt}" />`;
 }
 
 export function avatarOf(context: Context, { avatar }: UserRow): Html | null {
-  return avatar ? html`<img class="face" src="${pictureUrl(context, avatar, 'small')}" width="32" height="32" alt="" />` : null;
+  return avatar ? html`<img class="face" src="${imageUrl(context, avatar, 'small')}" width="32" height="32" alt="" />` : null;
 }
 
 export function previewOf(context: Context, picture: Attachment): PreviewImage {
   const { width, height, description = null } = picture;
-  return { url: pictureUrl(context, picture, 'original'), width, height, description };
+  return { url: imageUrl(context, picture, 'original'), width, height, description };
 }
 
 export function avatarPreview(context: Context, user: UserRow): PreviewImage | undefined {

@@ -1,5 +1,5 @@
 import { limits } from '../../config/limits.ts';
-import { pictureUrl } from '../../network/instance/media/urls.ts';
+import { imageUrl } from '../../network/instance/media/urls.ts';
 import type { Attachment } from '../../network/instance/media/urls.ts';
 import type { Context } from '../../network/model/context.ts';
 
@@ -7,8 +7,8 @@ import type { Context } from '../../network/model/context.ts';
 
 export function formatMedia(context: Context, picture: Attachment): object {
   const { id, width, height, animated, description = null, focus = null, blurhash } = picture;
-  const url = pictureUrl(context, picture, 'original');
-  const previewUrl = pictureUrl(context, picture, 'small');
+  const url = imageUrl(context, picture, 'original');
+  const previewUrl = imageUrl(context, picture, 'small');
   return { id, url, previewUrl, width, height, animated, description, focus, blurhash };
 }
 

@@ -2,7 +2,7 @@ import { parseUserId } from '../../events/ids.ts';
 import { apiError } from '../../gateway/errors.ts';
 import { getSuspendedAccount } from '../../network/graph/blocks/service.ts';
 import { getUser, getViewer } from '../../network/identity/accounts/service/profile.ts';
-import { pictureUrl } from '../../network/instance/media/urls.ts';
+import { imageUrl } from '../../network/instance/media/urls.ts';
 import type { Context } from '../../network/model/context.ts';
 import { parseHandleInput } from '../../network/model/lookups.ts';
 import type { UserRow } from '../../network/model/user-row.ts';
@@ -14,7 +14,7 @@ export const userInput = { description: 'The id or the handle of a user.', requi
 export const userExample = { user_id: '5f0c2d4e-…', name: 'ada', avatar_url: 'https://example.org/media/47c0…/original' };
 
 export function formatUser(context: Context, { id, handle, avatar }: Account): object {
-  return { user_id: id, name: handle, ...(avatar && { avatar_url: pictureUrl(context, avatar, 'original') }) };
+  return { user_id: id, name: handle, ...(avatar && { avatar_url: imageUrl(context, avatar, 'original') }) };
 }
 
 /** @throws {RestError} if there is no such active user. */

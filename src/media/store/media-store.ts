@@ -1,20 +1,20 @@
 import type { Readable } from 'node:stream';
 
-/** Keeps files that never change. What they show is not its business. */
+/** Stores immutable files by key. */
 export interface MediaStore {
-  /** Takes the file at `path` away from there. It is on disk when this resolves, and nobody sees a part of it before. @throws {MediaStoreUnavailable} */
+  /** Moves the file at `path` into the store. The write is atomic, and durable once this resolves. @throws {MediaStoreUnavailable} */
   put(key: MediaKey, path: string): Promise<void>;
-  /** Undefined where there is no such file. @throws {MediaStoreUnavailable} */
+  /** Returns undefined if the file does not exist. @throws {MediaStoreUnavailable} */
   get(key: MediaKey): Promise<StoredFile | undefined>;
   /** Like `get` followed by `read`, in one request. You must consume or destroy the body. @throws {MediaStoreUnavailable} */
   open(key: MediaKey): Promise<OpenedFile | undefined>;
-  /** A file that is not there is deleted already. @throws {MediaStoreUnavailable} */
+  /** Succeeds if the file does not exist. @throws {MediaStoreUnavailable} */
   delete(key: MediaKey): Promise<void>;
   /** All files, in any order. @throws {MediaStoreUnavailable} */
   list(): AsyncIterable<{ readonly key: MediaKey; readonly bytes: number }>;
 }
 
-/** A name in base64url, and what the file is of it. */
+/** An image id and a variant. */
 export type MediaKey = `${string}.${'original' | 'small'}`;
 
 export interface StoredFile {
@@ -38,7 +38,7 @@ export interface StoreJob {
   readonly signal?: AbortSignal;
 }
 
-/** The store cannot be reached, or has no room. Callers may try again. */
+/** The store is unreachable or full. Callers may retry. */
 export class MediaStoreUnavailable extends Error {
   readonly code = 'MEDIA_STORE_UNAVAILABLE';
   override readonly name = 'MediaStoreUnavailable';
@@ -50,13 +50,13 @@ export function isMediaKey(text: string): text is MediaKey {
   return keyPattern.test(text);
 }
 
-/** A key becomes a part of a path. @throws {TypeError} */
+/** Keys become part of a path, so they must be validated. @throws {TypeError} */
 export function checkKey(key: MediaKey): MediaKey {
-  if (!isMediaKey(key)) throw new TypeError(`${JSON.stringify(key)} is no key of a file`);
+  if (!isMediaKey(key)) throw new TypeError(`${JSON.stringify(key)} is not a valid media key`);
   return key;
 }
 
-/** Four bytes are enough. */
+/** Needs only the first four bytes. */
 export function typeOfContent(content: Buffer): StoredFile['type'] {
   return content.toString('latin1', 0, 4) === 'RIFF' ? 'image/webp' : 'image/jpeg';
 }

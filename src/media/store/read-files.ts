@@ -5,18 +5,18 @@ import type { Variant } from '../image.ts';
 import { diskFailure } from './file-store.ts';
 import type { MediaKey, MediaStore } from './media-store.ts';
 
-/** Files under way at once: S3 takes its time for each. */
+/** Files are read concurrently to hide S3's latency. */
 const concurrency = 4;
 
 interface ReadFile {
   readonly id: string;
   readonly variant: Variant;
   readonly key: MediaKey;
-  /** Undefined where there is no such file. */
+  /** Undefined if the file does not exist. */
   readonly found: { readonly content: readonly Buffer[]; readonly bytes: number; readonly sha256: string } | undefined;
 }
 
-/** The files of these pictures, in their order. Only a few are in memory at a time. @throws {MediaStoreUnavailable} */
+/** Yields the files of these images in order, holding only a few in memory. @throws {MediaStoreUnavailable} */
 export function readFiles(store: MediaStore, ids: Iterable<string>, signal: AbortSignal): AsyncIterable<ReadFile> {
   async function read(key: MediaKey): Promise<ReadFile['found']> {
     const file = await store.open(key);
@@ -29,7 +29,7 @@ export function readFiles(store: MediaStore, ids: Iterable<string>, signal: Abor
       }
     } catch (cause) {
       signal.throwIfAborted();
-      // The sweeper may have been quicker.
+      // The sweeper may have just deleted the file.
       if ((await store.get(key)) === undefined) return undefined;
       throw diskFailure(cause);
     }

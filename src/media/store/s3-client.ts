@@ -42,7 +42,7 @@ export class S3Failure extends MediaStoreUnavailable {
   }
 }
 
-/** Signs requests, limits how long the server may be silent, and retries. */
+/** Signs requests, enforces an inactivity timeout, and retries. */
 export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bucket, clock: Clock, job?: StoreJob): S3Client {
   const signer = new AwsClient({ accessKeyId, secretAccessKey, region, service: 's3' });
   let wasReached = false;

@@ -10,7 +10,7 @@ import { isPublicOrUnlisted } from '../../network/content/posts/details.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import type { StreamName, UserId } from '../../events/ids.ts';
 import type { Image } from '../../network/model/image.ts';
-import { picturesInEvent } from '../../network/instance/media/pictures-in-event.ts';
+import { imagesInEvent } from '../../network/instance/media/images-in-event.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { readCommits } from './read-commits.ts';
 import { profileImageKinds } from '../../network/identity/accounts/events.ts';
@@ -77,7 +77,7 @@ export async function forgetDeleted(log: EventLog, { signal, report }: JobContex
   const isPictureForgotten = new Map<string, boolean>();
   function forget(commit: RecordedCommit): RecordedCommit {
     const redacted = withoutDeleted(commit, toForget);
-    for (const picture of redacted.events.flatMap(picturesInEvent))
+    for (const picture of redacted.events.flatMap(imagesInEvent))
       if (isPictureForgotten.get(picture.id) !== false) isPictureForgotten.set(picture.id, isPlaceholder(picture));
     return redacted;
   }

@@ -51,7 +51,7 @@ import { networkRoutes } from '../../../src/api/routes.ts';
 import type { PushCounts } from '../../../src/gateway/live/push-counts.ts';
 import type { Throughput } from '../../../src/gateway/live/throughput.ts';
 import { startTimelines } from '../../../src/network/feeds/timelines/start.ts';
-import { startPictures } from '../../../src/network/instance/media/pictures.ts';
+import { startImages } from '../../../src/network/instance/media/images.ts';
 import { createTimelineReads } from '../../../src/network/feeds/timelines/reads.ts';
 
 const operator = 'olga' as Handle;
@@ -131,7 +131,7 @@ export async function startSystem(
     throughput: {} as Throughput,
     pushCounts: {} as PushCounts,
     sessions: options.sessions?.(sessions) ?? sessions,
-    pictures: await startPictures({ ...ports, log, database }, {}),
+    images: await startImages({ ...ports, log, database }, {}),
     messageWatchers: {} as NetworkServices['messageWatchers'],
     limitUpload: (_, upload) => upload(),
     accountStatusWatchers: {} as NetworkServices['accountStatusWatchers'],

@@ -7,7 +7,7 @@ import type { Context } from '../../../network/model/context.ts';
 import type { MediaInput } from '../../../network/instance/media/service/claim.ts';
 import { isImageId } from '../../../network/model/image.ts';
 import type { Image, Purpose } from '../../../network/model/image.ts';
-import { uploadPicture, deleteUpload, describeUpload, getUpload, keepForRedraft } from '../../../network/instance/media/service/uploads.ts';
+import { uploadImage, deleteUpload, describeUpload, getUpload, keepForRedraft } from '../../../network/instance/media/service/uploads.ts';
 import { attachmentOf, redraftAttachmentOf } from '../entities/attachment.ts';
 import { hexOfNumber, numberOfHex } from '../../../network/model/numeric-ids.ts';
 import { route } from '../route.ts';
@@ -36,7 +36,7 @@ export const mediaRoutes = [
 export function takePictures(purposes: Readonly<Record<string, Purpose>>): NonNullable<Route['takeFile']> {
   return async (name, file, context) => {
     if (!Object.hasOwn(purposes, name)) throw invalid(`Send a picture as "${Object.keys(purposes).join('" or "')}".`);
-    const { id } = await uploadPicture(context, {
+    const { id } = await uploadImage(context, {
       async send(path) {
         await pipeline(file, createWriteStream(path, { mode: 0o600 })).catch((cause: Error) => Promise.reject(diskFailure(cause)));
         return { purpose: purposes[name]! };

@@ -4,7 +4,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
 import { getAccountSummaries } from '../../../network/content/posts/service/account-summary.ts';
 import type { AccountSummary } from '../../../network/content/posts/account-summary-queries.ts';
-import { pictureUrl } from '../../../network/instance/media/urls.ts';
+import { imageUrl } from '../../../network/instance/media/urls.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { numberOfHex } from '../../../network/model/numeric-ids.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
@@ -67,6 +67,6 @@ function shape(user: UserRow, summary: AccountSummary, context: Context) {
 
 /** Apps know the ending `missing.png` as "none". */
 function linksTo(face: 'avatar' | 'header', { [face]: picture }: UserRow, context: Context): [whole: string, still: string] {
-  const url = picture ? pictureUrl(context, picture, 'original') : `${context.clientInfo.publicUrl}/${face}s/original/missing.png`;
-  return [url, picture?.animated ? pictureUrl(context, picture, 'small') : url];
+  const url = picture ? imageUrl(context, picture, 'original') : `${context.clientInfo.publicUrl}/${face}s/original/missing.png`;
+  return [url, picture?.animated ? imageUrl(context, picture, 'small') : url];
 }

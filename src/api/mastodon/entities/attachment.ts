@@ -1,5 +1,5 @@
 import type { Context } from '../../../network/model/context.ts';
-import { forRedraft, pictureUrl } from '../../../network/instance/media/urls.ts';
+import { forRedraft, imageUrl } from '../../../network/instance/media/urls.ts';
 import type { Image } from '../../../network/model/image.ts';
 import { numberOfHex } from '../../../network/model/numeric-ids.ts';
 import type { Attachment } from '../../../network/instance/media/urls.ts';
@@ -14,8 +14,8 @@ export function attachmentOf(picture: Attachment, context: Context) {
     id: numberOfHex(id),
     // Also one that moves: `gifv` would be a video.
     type: 'image',
-    url: pictureUrl(context, picture, 'original'),
-    preview_url: pictureUrl(context, picture, 'small'),
+    url: imageUrl(context, picture, 'original'),
+    preview_url: imageUrl(context, picture, 'small'),
     remote_url: null,
     meta: { original: sizeOf(width, height), small: sizeOf(shrunk(width), shrunk(height)), focus },
     description,
@@ -26,7 +26,7 @@ export function attachmentOf(picture: Attachment, context: Context) {
 /** For the owner of a picture whose post was deleted. Every link that readers were given has stopped working by then. */
 export function redraftAttachmentOf(picture: Image, context: Context) {
   const attachment = attachmentOf(picture, context);
-  const query = `?signature=${context.services.pictures.signatures.sign(forRedraft(picture.id))}`;
+  const query = `?signature=${context.services.images.signatures.sign(forRedraft(picture.id))}`;
   return { ...attachment, url: attachment.url + query, preview_url: attachment.preview_url + query };
 }
 

@@ -2,7 +2,7 @@ import type { OpenedSession } from '../../../network/identity/accounts/open-sess
 import { deleteAccount } from '../../../network/identity/accounts/service/delete.ts';
 import { login, logout } from '../../../network/identity/accounts/service/sessions.ts';
 import { register } from '../../../network/identity/registration/service/register.ts';
-import { pictureUrl } from '../../../network/instance/media/urls.ts';
+import { imageUrl } from '../../../network/instance/media/urls.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { loadUserAt } from '../../../network/model/read-your-writes.ts';
 import type { Success } from '../../../network/model/result.ts';
@@ -55,7 +55,7 @@ export const accountEndpoints: readonly Endpoint[] = [
         ...formatUser(context, user),
         display_name: user.name,
         bio: user.bio,
-        ...(user.header && { header_url: pictureUrl(context, user.header, 'original') }),
+        ...(user.header && { header_url: imageUrl(context, user.header, 'original') }),
       };
     },
   }),

@@ -5,7 +5,10 @@ import { apiError, retryAfterMs } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
 import type { StateTableSql } from '../../../projections/migrate.ts';
 
-/** What is remembered between two steps of a log-in, which may reach two gateways. No backup has it: a restore must not revive what was used. */
+/**
+ * State between the steps of a login, which may reach different gateways. Excluded from backups, because a restore must not make used
+ * challenges valid again.
+ */
 export const challengesTable: StateTableSql = {
   name: 'challenges',
   schema: 'starling',
@@ -21,10 +24,10 @@ export const challengesTable: StateTableSql = {
   create index if not exists challenges_by_expiry on starling.challenges (expires_at)`,
 };
 
-/** Secrets of one kind, each good once. That of another kind is unknown here. */
-export function challengesOf<Content extends object>(kind: string, lifeMs: number = limits.challengeMs) {
+/** Creates a store of single-use secrets. A secret is valid only for the `kind` that issued it. */
+export function createChallengeStore<Content extends object>(kind: string, ttlMs: number = limits.challengeMs) {
   const keyOf = (secret: string) => hash('sha256', `${kind} ${secret}`, 'buffer');
-  const reading =
+  const readWith =
     (text: string) =>
     async ({ services }: GatewayContext, secret: string): Promise<Content | undefined> => {
       const [row] = await services.database.query<{ content: string }>({ text, values: [keyOf(secret)] });
@@ -33,35 +36,35 @@ export function challengesOf<Content extends object>(kind: string, lifeMs: numbe
 
   return {
     /** Returns the secret. @throws RATE_LIMITED */
-    async make(context: GatewayContext, content: Content): Promise<string> {
+    async create(context: GatewayContext, content: Content): Promise<string> {
       const secret = newSecret(context);
       const { client, max } = quotaOf(context, kind);
       const clientHash = hash('sha256', client, 'buffer');
-      const made = await context.services.database.query({
+      const inserted = await context.services.database.query({
         text: `with swept as (delete from starling.challenges where key in (
             select key from starling.challenges where expires_at <= now() for update skip locked))
-          insert into starling.challenges select $1, $2, now() + interval '${lifeMs} milliseconds', $3
+          insert into starling.challenges select $1, $2, now() + interval '${ttlMs} milliseconds', $3
           where (select count(*) from starling.challenges where asker = $2 and expires_at > now()) < ${max}
           returning 1`,
         values: [keyOf(secret), clientHash, JSON.stringify(content)],
       });
-      if (made.length === 0) throw apiError('RATE_LIMITED', undefined, { retryAfterMs: limits.challengeMs });
+      if (inserted.length === 0) throw apiError('RATE_LIMITED', undefined, { retryAfterMs: limits.challengeMs });
       return secret;
     },
-    /** Of several who come at once, one gets it. */
-    take: reading('delete from starling.challenges where key = $1 and expires_at > now() returning content'),
-    peek: reading('select content from starling.challenges where key = $1 and expires_at > now()'),
+    /** Consumes a challenge atomically: only one concurrent caller receives it. */
+    consume: readWith('delete from starling.challenges where key = $1 and expires_at > now() returning content'),
+    peek: readWith('select content from starling.challenges where key = $1 and expires_at > now()'),
   };
 }
 
-const begunByOperation = new WeakMap<GatewayContext, number>();
+const countByOperation = new WeakMap<GatewayContext, number>();
 
-/** Signed-in users have their own limit, which strangers at the same IP address cannot use up. @throws RATE_LIMITED */
+/** Logged-in users have their own quota, which others at the same IP address cannot exhaust. @throws RATE_LIMITED */
 function quotaOf(context: GatewayContext, kind: string): { readonly client: string; readonly max: number } {
   if (context.viewerId !== null) return { client: context.viewerId, max: limits.challengesPerUserMax };
-  const begun = (begunByOperation.get(context) ?? 0) + 1;
-  begunByOperation.set(context, begun);
-  if (begun > limits.challengesPerOperationMax)
+  const count = (countByOperation.get(context) ?? 0) + 1;
+  countByOperation.set(context, count);
+  if (count > limits.challengesPerOperationMax)
     throw apiError('RATE_LIMITED', `One operation can begin at most ${limits.challengesPerOperationMax} logins.`, { retryAfterMs });
   return { client: `${kind} ${networkOf(context.clientInfo.address)}`, max: limits.challengesPerAddressMax };
 }

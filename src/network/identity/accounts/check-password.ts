@@ -8,32 +8,32 @@ import { findOwners } from '../email/queries.ts';
 import { findCredentials } from './queries.ts';
 import type { Credentials } from './queries.ts';
 
-/** Longer than any handle: it is looked up like one, and nobody has it. */
-const nobody = '_'.repeat(limits.handleLengthMax + 1) as Handle;
+/** Too long to belong to any account, but looked up like a real handle. */
+const unknownHandle = '_'.repeat(limits.handleLengthMax + 1) as Handle;
 
-/** What an attempt counts for, as `AttemptLimits` has it. */
-type Counted = readonly [name: string, origin: string];
+/** The rate limit key of an attempt. See `AttemptLimits`. */
+type AttemptKey = readonly [name: string, origin: string];
 
 /**
- * Who has this handle and this password; null when nobody does. Counts as an attempt to log in. An unknown handle takes as long as a wrong password.
- * `ready`: waits until the read model knows the user. @throws RATE_LIMITED @throws OVERLOADED
+ * Returns the user's credentials if the password is correct, or null. Counts as a login attempt. An unknown handle takes as long as a wrong
+ * password. `ready` waits for the read model to catch up. @throws RATE_LIMITED @throws OVERLOADED
  */
 export async function checkPassword(
   { services, clientInfo }: Pick<Context, 'services' | 'clientInfo'>,
-  typedHandle: string,
+  handleInput: string,
   password: string,
   ready: () => Promise<void>,
 ): Promise<Credentials | null> {
-  const handle = parseHandleInput(typedHandle);
-  return attempt(services, [handle ?? typedHandle.toLowerCase(), clientInfo.address], async () => {
+  const handle = parseHandleInput(handleInput);
+  return withLoginLimit(services, [handle ?? handleInput.toLowerCase(), clientInfo.address], async () => {
     await ready();
-    return verifyCredentials(handle ?? nobody, password, services);
+    return verifyCredentials(handle ?? unknownHandle, password, services);
   });
 }
 
 /**
- * Like `checkPassword`, for a confirmed email address that belongs to exactly one account: trying several would reveal their number by
- * the time taken. Attempts are counted apart from the handle's, because a shared lockout would reveal whose address it is.
+ * Like `checkPassword`, for a confirmed email address that belongs to exactly one account. Trying several accounts would reveal their
+ * number through timing. Attempts are counted separately from the handle's, because a shared lockout would reveal who owns the address.
  */
 export function checkPasswordByEmail(
   { services, clientInfo }: Pick<Context, 'services' | 'clientInfo'>,
@@ -41,10 +41,10 @@ export function checkPasswordByEmail(
   password: string,
   ready: () => Promise<void>,
 ): Promise<Credentials | null> {
-  return attempt(services, [attemptNameOf(email), clientInfo.address], async () => {
+  return withLoginLimit(services, [attemptNameOf(email), clientInfo.address], async () => {
     await ready();
     const owners = await findOwners(services.database, email);
-    return verifyCredentials(owners.length === 1 ? owners[0]!.handle : nobody, password, services);
+    return verifyCredentials(owners.length === 1 ? owners[0]!.handle : unknownHandle, password, services);
   });
 }
 
@@ -54,48 +54,48 @@ function attemptNameOf(email: string): string {
 }
 
 /**
- * Does the viewer know the own password? Failures count for this session alone: nobody who fails to log in keeps the owner from it.
+ * Verifies the viewer's password. Failures are counted per session, so someone else's failed logins cannot lock the owner out of this.
  * @throws RATE_LIMITED @throws OVERLOADED
  */
 export async function confirmPassword({ services, session, loaders }: Context, password: string): Promise<boolean> {
   if (session === null) throw apiError('UNAUTHENTICATED');
   const viewer = await loaders.users.load(session.userId);
-  const check = () => verifyCredentials(viewer?.handle ?? nobody, password, services);
-  return (await attempt(services, [session.userId, session.sessionId], check)) !== null;
+  const check = () => verifyCredentials(viewer?.handle ?? unknownHandle, password, services);
+  return (await withLoginLimit(services, [session.userId, session.sessionId], check)) !== null;
 }
 
-/** Runs `check` as an attempt to log in. @throws RATE_LIMITED */
-export async function attempt(
+/** Runs `check` as a rate-limited login attempt. @throws RATE_LIMITED */
+export async function withLoginLimit(
   { attempts, metrics }: NetworkServices,
-  counted: Counted,
+  key: AttemptKey,
   check: () => Promise<Credentials | null>,
 ): Promise<Credentials | null> {
-  return attempts.enqueue(counted[1], async () => {
-    const allowed = await attempts.logIn(...counted);
+  return attempts.enqueue(key[1], async () => {
+    const allowed = await attempts.logIn(...key);
     if (!allowed.allowed) metrics.logInAttempts.inc({ outcome: 'rate-limited' });
-    allowAttempt(allowed);
+    enforceAttemptLimit(allowed);
     let found: Credentials | null;
     try {
       found = await check();
     } catch (error) {
-      // The password was not looked at: a system that is too busy must not lock out a user who tries again.
-      await attempts.refund(...counted).catch(() => undefined);
+      // The password was never checked. An overloaded server must not lock out a user who retries.
+      await attempts.refund(...key).catch(() => undefined);
       throw error;
     }
     metrics.logInAttempts.inc({ outcome: found === null ? 'wrong-credentials' : 'succeeded' });
-    if (found !== null) await attempts.loggedIn(...counted);
+    if (found !== null) await attempts.loggedIn(...key);
     return found;
   });
 }
 
 async function verifyCredentials(handle: Handle, password: string, { passwords, database }: NetworkServices): Promise<Credentials | null> {
-  const recorded = await findCredentials(database, handle);
-  const possible = [...password].length <= limits.passwordLengthMax;
-  const fits = await passwords.verify(possible ? password : '', (possible && recorded?.passwordHash) || null);
-  return fits ? recorded : null;
+  const stored = await findCredentials(database, handle);
+  const hasValidLength = [...password].length <= limits.passwordLengthMax;
+  const matches = await passwords.verify(hasValidLength ? password : '', (hasValidLength && stored?.passwordHash) || null);
+  return matches ? stored : null;
 }
 
 /** @throws RATE_LIMITED */
-export function allowAttempt(attempted: Attempt): void {
+export function enforceAttemptLimit(attempted: Attempt): void {
   if (!attempted.allowed) throw apiError('RATE_LIMITED', undefined, { retryAfterMs: attempted.retryAfterMs });
 }

@@ -7,13 +7,13 @@ import { operatorFlagFormat, parseOperatorFlag } from '../../model/operator-flag
 import { areProfileImages } from './events.ts';
 import type { ProfileImages } from './events.ts';
 
-/** UTF-16 units of a display name, a bio and a password hash as they travel: what the gateway lets through, and argon2id with room to grow. */
+/** Wire limits in UTF-16 code units. They cover everything that the gateway accepts, and leave room for longer argon2id hashes. */
 const nameLengthMax = 4_096;
 const bioLengthMax = 8_192;
 const passwordHashLengthMax = 512;
 
 export interface AccountState {
-  /** For ever: a handle is never given again. */
+  /** Never reset, because handles are not reused. */
   registered: boolean;
   standing: 'active' | 'suspended' | 'deleted';
 }
@@ -23,24 +23,27 @@ export type RegisterUser = {
   readonly handle: Handle;
   readonly name: string;
   readonly passwordHash: string;
-  /** At the identity provider. In the same commit, since it may be the only way in. */
+  /** The user's identity at the identity provider. It is linked in the same commit, because it may be the only login method. */
   readonly identity?: string;
 };
 
-/** What is absent stays as it is. */
+/** Omitted fields are unchanged. */
 export type UpdateProfile = { readonly type: 'UpdateProfile'; readonly name?: string; readonly bio?: string };
-/** The same with pictures, which older nodes would pass over. */
+/**
+ * Like `UpdateProfile`, with an avatar or header image (`faces`). It is a separate command because older nodes would silently ignore the
+ * images.
+ */
 export type ChangeFaces = { readonly type: 'ChangeFaces'; readonly faces: ProfileImages } & Omit<UpdateProfile, 'type'>;
 
-/** The gateway has demanded a proof. */
+/** The gateway must require reauthentication first. */
 export type ChangePassword = {
   readonly type: 'ChangePassword';
   readonly passwordHash: string;
-  /** The one that asks, by the hash of its token: all others end. */
+  /** The token hash of the current session. All other sessions end. */
   readonly keptSession?: string;
 } & OperatorFlag;
 export type EndSessions = { readonly type: 'EndSessions' };
-/** The gateway has demanded a proof. */
+/** The gateway must require reauthentication first. */
 export type DeleteAccount = { readonly type: 'DeleteAccount' } & OperatorFlag;
 export type SuspendAccount = { readonly type: 'SuspendAccount' } & Required<OperatorFlag>;
 export type RestoreAccount = { readonly type: 'RestoreAccount' } & Required<OperatorFlag>;
@@ -62,7 +65,7 @@ const registerUser: Entry<RegisterUser> = {
     if (name.length > nameLengthMax || typeof identity !== typeof body['identity']) return undefined;
     return { type: 'RegisterUser', handle, name, passwordHash, ...(identity && { identity }) };
   },
-  // A handle taken in the stream of another user could be taken twice.
+  // Handles are unique only if each is registered in the stream derived from it.
   ownerOf: ({ handle }, namespace) => userIdOf(handle, namespace),
   fingerprintFields: ({ handle, name }) => [handle, name],
   conflictKey: () => undefined,
@@ -171,10 +174,10 @@ const restoreAccount: Entry<RestoreAccount> = {
 };
 
 /**
- * Why nothing is decided for this user, or undefined where it is. Who is suspended can do nothing, but operators can go on; who is deleted is as if
- * never there, except that the handle is taken, and that operators still close what the user has reported.
+ * Returns the rejection that the account's status requires, if any. A suspended account accepts only operator commands. A deleted account
+ * behaves as if it never existed, except that its handle stays taken and staff can still close the reports that it filed.
  */
-export function refusalOf(command: { readonly type: string } & OperatorFlag, { registered, standing }: AccountState) {
+export function checkAccountStatus(command: { readonly type: string } & OperatorFlag, { registered, standing }: AccountState) {
   if (command.type === 'RegisterUser') return undefined;
   if (!registered || (standing === 'deleted' && command.type !== 'CloseReport')) return 'user-not-found';
   return standing === 'suspended' && !command.byOperator ? 'account-suspended' : undefined;

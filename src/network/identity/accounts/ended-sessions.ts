@@ -2,8 +2,8 @@ import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 
 /**
- * SQL of a boolean over a row of `starling.sessions`: has the log ended it? That holds whatever else happened to the table: a process may have died
- * before it ended the sessions, and a restore brings old ones back.
+ * SQL condition on a `starling.sessions` row: an event has revoked the session. Deleting rows is not enough, because a process may crash
+ * before it deletes them, and a restore brings old ones back.
  */
 export const isRevoked = `(${isInactive('sessions.user_id')} or exists (
   select from ${live}.users where users.id = sessions.user_id and sessions.place < users.sessions_from

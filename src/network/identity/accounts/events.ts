@@ -12,26 +12,26 @@ export type UserRegistered = {
   readonly name: string;
   readonly passwordHash: string;
 };
-/** What is absent stays as it was. */
+/** Omitted fields are unchanged. */
 export type ProfileChanged = { readonly type: 'ProfileChanged'; readonly name?: string; readonly bio?: string } & ProfileImages;
-/** The pictures of a profile. Null takes one away. */
+/** Null removes the image. */
 export type ProfileImages = { [Kind in (typeof profileImageKinds)[number]]?: Image | null };
 export const profileImageKinds = ['avatar', 'header'] as const;
-/** It ends the sessions that were open, as do the next three, but for one: `keptSession`, by the hash of its token. */
+/** Ends all of the user's sessions except `keptSession` (a token hash). The next three events end them all. */
 export type PasswordChanged = {
   readonly type: 'PasswordChanged';
   readonly passwordHash: string;
   readonly keptSession?: string;
 } & OperatorFlag;
 export type SessionsEnded = { readonly type: 'SessionsEnded' };
-/** By an operator: nobody sees the user or what belongs to the user, until the account is restored. */
+/** The user and their content are hidden until the account is restored. */
 export type AccountSuspended = { readonly type: 'AccountSuspended' };
-/** For good. The handle is never given again. */
+/** Permanent. The handle is never reused. */
 export type AccountDeleted = { readonly type: 'AccountDeleted' } & OperatorFlag;
 export type AccountRestored = { readonly type: 'AccountRestored' };
-/** It replaces the one before. */
+/** Replaces the previous code. */
 export type RecoveryCodeMade = { readonly type: 'RecoveryCodeMade'; readonly codeHash: string };
-/** Or made void. */
+/** Also recorded when a code is revoked. */
 export type RecoveryCodeUsed = { readonly type: 'RecoveryCodeUsed' };
 
 export const accountEvents = {
@@ -61,7 +61,7 @@ export const accountEvents = {
       ...(bio !== null && { bio }),
       ...changed,
     }),
-    // Version 1 had no pictures.
+    // Version 1 had no images.
     upcasters: { 1: (fields) => fields },
   }),
 
@@ -71,7 +71,7 @@ export const accountEvents = {
     personal: ['passwordHash'],
     oldest: ({ byOperator, keptSession }) =>
       byOperator || keptSession !== undefined ? { version: 2, generation: 3 } : { version: 1, generation: 2 },
-    // An operator keeps no session.
+    // `byOperator` and `keptSession` share a field, because a change by an operator preserves no session.
     toFields: (event) => [event.passwordHash, ...(event.keptSession === undefined ? operatorField(event) : ([event.keptSession] as const))],
     fits: ([passwordHash, ...rest]) => isText(passwordHash) && (isOperatorField(rest) || isSessionField(rest)),
     fromFields([passwordHash, by]) {
@@ -79,7 +79,7 @@ export const accountEvents = {
       if (by === undefined) return changed;
       return by === true ? { ...changed, byOperator: by } : { ...changed, keptSession: by };
     },
-    // Version 1 did not say whose doing it was.
+    // Version 1 did not record who made the change.
     upcasters: { 1: (fields) => fields },
   }),
 
@@ -107,16 +107,16 @@ export const accountEvents = {
   }),
 };
 
-/** The pictures that change, to be spread over a row of the user; undefined if none does. */
+/** Returns the changed images, ready to spread over a user row, or undefined if there are none. */
 export function profileImagesOf({ avatar, header }: ProfileImages): ProfileImages | undefined {
   if (avatar === undefined && header === undefined) return undefined;
   return { ...(avatar !== undefined && { avatar }), ...(header !== undefined && { header }) };
 }
 
 export function areProfileImages(value: unknown): value is ProfileImages {
-  const fits = ([name, picture]: [string, unknown]) =>
-    profileImageKinds.some((kind) => kind === name) && (picture === null || isImage(picture));
-  return isRecord(value) && Object.entries(value).every(fits);
+  const isValid = ([name, image]: [string, unknown]) =>
+    profileImageKinds.some((kind) => kind === name) && (image === null || isImage(image));
+  return isRecord(value) && Object.entries(value).every(isValid);
 }
 
 /** The hash of a token: SHA-256 in base64url. */

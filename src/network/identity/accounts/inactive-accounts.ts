@@ -1,12 +1,12 @@
 import { readModelTable } from '../../model/table.ts';
 
-/** Whom nobody sees: users who are suspended, or whose account is deleted. */
+/** Suspended and deleted accounts, which are hidden from other users. */
 export const inactiveAccounts = readModelTable({
   name: 'absences',
   columns: {
     user_id: 'uuid not null',
     place: 'bigint not null',
-    // `suspended`, or of a deleted account: `leaving` while its rows are being removed, and `gone` for ever.
+    // `suspended`, `leaving` (deleted, and its rows are being removed) or `gone` (deletion is complete).
     state: 'text collate "C" not null',
   },
   key: ['user_id'],
@@ -17,13 +17,13 @@ export const inactiveAccounts = readModelTable({
   },
   removedBy: {
     AccountRestored: (_, { user }) => ({ user_id: user }),
-    // Of one that was suspended before.
+    // Replaces the row if the account was suspended.
     AccountDeleted: (_, { user }) => ({ user_id: user }),
   },
   onAccountDeletion: 'by-feature',
 });
 
-/** SQL for the `unless` of a table: was the account deleted before the row came? `user`: SQL of its id, with its table. */
+/** SQL condition for a table's `unless`: the account was deleted before the new row's position. `user` is a table-qualified id column. */
 export function wasDeleted(user: `${string}.${string}`): string {
   return `exists (select from schema.absences where absences.user_id = ${user} and state <> 'suspended' and absences.place < new.place)`;
 }

@@ -22,7 +22,7 @@ export interface Issuer {
 
 export const commandLine: Issuer = { id: null, role: 'OPERATOR', term: null };
 
-/** A signed-in caller must be a moderator or an operator. @throws UNAUTHENTICATED @throws FORBIDDEN */
+/** A logged-in caller must be a moderator or an operator. @throws UNAUTHENTICATED @throws FORBIDDEN */
 export async function authorizeIssuer(caller: Caller): Promise<Issuer> {
   if (isCommandLine(caller)) return commandLine;
   const { services } = caller;
@@ -50,7 +50,7 @@ function termOf(user: string, role: string): string {
 
 /**
  * A change of `--operators` leaves no event, so a starting gateway deletes what the change has revoked.
- * An empty list is more likely a forgotten flag: the operators' links and invitations are then refused, but kept.
+ * An empty list is more likely a forgotten flag: the operators' links and invitations are then rejected, but not deleted.
  */
 export async function applyOperatorChanges({
   database,

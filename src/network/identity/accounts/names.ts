@@ -3,10 +3,10 @@ import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { checkStorable } from '../../model/storable.ts';
 
-/** Line breaks, other controls, and what changes the direction of text: a name must not affect the text beside it. */
-const unfitForName = /[\p{Cc}\p{Zl}\p{Zp}\u202A-\u202E\u2066-\u2069]/u;
+/** Line breaks, control characters and bidirectional controls. A name must not affect the surrounding text. */
+const forbiddenInName = /[\p{Cc}\p{Zl}\p{Zp}\u202A-\u202E\u2066-\u2069]/u;
 
-/** What a user says of themselves, without space around it; it may be empty. @throws BAD_USER_INPUT */
+/** Trims and validates a bio, which may be empty. @throws BAD_USER_INPUT */
 export function parseBio(text: string): string {
   checkStorable(text, 'bio');
   const bio = text.trim();
@@ -16,11 +16,11 @@ export function parseBio(text: string): string {
   return bio;
 }
 
-/** A name to show, without space around it. Undefined for one that shows nothing. @throws BAD_USER_INPUT */
+/** Trims and validates a display name. Returns undefined if it has no visible characters. @throws BAD_USER_INPUT */
 export function parseName(text: string): string | undefined {
   checkStorable(text, 'name');
   const name = text.trim();
-  if (unfitForName.test(name)) throw badUserInput('A name is one line without control characters.');
+  if (forbiddenInName.test(name)) throw badUserInput('A name is one line without control characters.');
   if (Buffer.byteLength(name) > limits.nameBytesMax || hasMoreGraphemes(name, limits.nameGraphemesMax)) {
     throw badUserInput(`A name has at most ${limits.nameGraphemesMax} characters, and ${limits.nameBytesMax} bytes.`);
   }

@@ -18,7 +18,7 @@ export interface OpenedSession {
 /** `suspendedId` is set if the user has authenticated, but is suspended. */
 export type SessionResult = (Success & OpenedSession) | (Failure & { readonly suspendedId?: UserId });
 
-/** The last step of every sign-in method. `authenticatedAt`: when the user authenticated, if that was before this request. */
+/** The last step of every login method. Pass `authenticatedAt` if the user authenticated before this request. */
 export async function completeSignIn(context: Context, credentials: Credentials, authenticatedAt?: number): Promise<SessionResult> {
   const { services } = context;
   if (credentials.suspended) return { ...fail('account-suspended'), suspendedId: credentials.userId };
@@ -27,8 +27,8 @@ export async function completeSignIn(context: Context, credentials: Credentials,
 }
 
 /**
- * `place`: where the log stood when the password was known to be right. If it has been changed since, or the account suspended, the session has ended
- * before it begins.
+ * `place` is a log position at which the credentials were valid. If the password was changed or the account suspended after it, the new
+ * session is already revoked.
  */
 export function signIn(
   { services, clientInfo }: Pick<Context, 'services' | 'clientInfo'>,
@@ -42,7 +42,7 @@ export function signIn(
     if (authenticatedAt !== undefined) await setAuthenticatedAt(services.database, sessionId, authenticatedAt);
     return { token, expiresAt };
   });
-  // Whoever awaits it reports the error. A new account exists regardless.
+  // The caller that awaits the session reports the error. A newly registered account exists either way.
   session.catch(() => undefined);
   return { userId, session };
 }

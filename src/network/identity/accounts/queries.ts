@@ -8,16 +8,15 @@ import { userColumns, userRow } from '../../model/user-row.ts';
 import { live } from '../../model/live-schema.ts';
 import type { KeptSignInMethods } from './sign-in-methods.ts';
 
-/** What a log-in needs to know of a user. */
 export interface Credentials {
   readonly userId: UserId;
   readonly passwordHash: string;
-  /** A place of the log: sessions that were opened before it have ended. */
+  /** Sessions created before this log position are revoked. */
   readonly sessionsFrom: string;
   readonly suspended: boolean;
 }
 
-/** In the order asked for; null for who is not there. */
+/** Returns one result per id, in order, with null for unknown or inactive users. */
 export async function findUsersById(session: Session, ids: readonly UserId[]): Promise<(UserRow | null)[]> {
   if (ids.length === 0) return [];
   const found = await session.query<UserColumns>({
@@ -38,20 +37,24 @@ export async function findUserByHandle(session: Session, handle: Handle): Promis
   return found ? userRow(found) : null;
 }
 
-/** What a log-in needs to know; null for who is not there, or is deleted. */
-export async function findCredentials(session: Session, who: Handle | UserId, by: 'handle' | 'id' = 'handle'): Promise<Credentials | null> {
+/** Returns null for unknown and deleted users. Suspended users are included. */
+export async function findCredentials(
+  session: Session,
+  handleOrId: Handle | UserId,
+  by: 'handle' | 'id' = 'handle',
+): Promise<Credentials | null> {
   const [found] = await session.query<{ id: UserId; password_hash: string; sessions_from: string; suspended: boolean }>({
     name: `credentials-by-${by}`,
     text: `select id, password_hash, sessions_from, state is not null as suspended
       from ${live}.users left join ${live}.absences on user_id = id where ${by} = $1 and coalesce(state, 'suspended') = 'suspended'`,
-    values: [who],
+    values: [handleOrId],
   });
   return found
     ? { userId: found.id, passwordHash: found.password_hash, sessionsFrom: found.sessions_from, suspended: found.suspended }
     : null;
 }
 
-/** The ways in that a user has had since this place of the log, or longer. */
+/** Returns the user's current login methods that were added at or before this log position. */
 export async function findSignInMethodsUpTo(session: Session, userId: UserId, place: string): Promise<KeptSignInMethods> {
   const old = (table: string) => `from ${live}.${table} where user_id = $1 and place <= $2`;
   const [found] = await session.query<KeptSignInMethods>({

@@ -6,7 +6,7 @@ import { fail } from '../../model/result.ts';
 import type { Failure, Result } from '../../model/result.ts';
 import { confirmPassword } from './check-password.ts';
 
-// A token alone must not be enough to take an account over. Changing its sign-in methods therefore needs reauthentication.
+// A stolen token must not be enough to take over an account, so changing login methods requires reauthentication.
 
 /**
  * Returns a failure unless the password is right or, without one, the user has authenticated recently. `field` names the password in the input.
@@ -38,7 +38,7 @@ export async function recordReauthentication(context: Context): Promise<Result> 
   return { ok: true };
 }
 
-/** `time`: milliseconds since the epoch. */
+/** `time` is in epoch milliseconds. */
 export async function setAuthenticatedAt(database: Session, sessionId: string, time: number): Promise<void> {
   await database.query({
     text: 'update starling.sessions set proved_at = $2 where token_hash = $1',

@@ -19,7 +19,7 @@ declare module '../../model/graphql/sources.ts' {
     Session: OwnSession;
     SessionPayload: Payload & Partial<OpenedSession> & { readonly suspendedId?: UserId };
     UserPayload: Payload;
-    /** Its fields are about the viewer. */
+    /** The viewer's login methods. Each field has its own resolver. */
     WaysIn: object;
   }
 }

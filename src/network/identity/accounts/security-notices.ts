@@ -17,7 +17,7 @@ export type SecurityChange =
 export async function sendSecurityNotice(services: NetworkServices, userId: UserId, change: SecurityChange): Promise<void> {
   const { database, mail, logger } = services;
   try {
-    const owner = mail.on ? await findAddress(database, userId) : undefined;
+    const owner = mail.enabled ? await findAddress(database, userId) : undefined;
     if (owner === undefined) return;
     const { allowed } = await countMail(services, 'security notices of user', `${userId} ${owner.address} ${change.kind}`);
     if (allowed) await mail.toUsers([userId], (t, site) => contentFor(change, t, site, owner.handle));

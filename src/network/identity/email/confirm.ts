@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { placeText } from '../../../events/position.ts';
 import { limits } from '../../../config/limits.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
-import { allowAttempt } from '../accounts/check-password.ts';
+import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { countMail } from '../../instance/mail/rate-limits.ts';
@@ -22,15 +22,15 @@ export async function proposeAddress(
   { id: userId, handle }: { readonly id: UserId; readonly handle: string },
   recipient: Recipient,
 ): Promise<void> {
-  if (!services.mail.on) return;
-  allowAttempt(await countMail(services, 'confirmations of user', userId));
-  allowAttempt(await countMail(services, 'confirmations to address', mailboxOf(recipient.address)));
+  if (!services.mail.enabled) return;
+  enforceAttemptLimit(await countMail(services, 'confirmations of user', userId));
+  enforceAttemptLimit(await countMail(services, 'confirmations to address', mailboxOf(recipient.address)));
   await waitForLogTail(services);
   await services.mail.transaction(async (session, send) => {
     await lockAddress(session, userId);
     await deleteLinks(session, userId, ['confirm']);
-    const goodForMs = limits.confirmLinkMs;
-    const link = await createLink(session, services.random, { purpose: 'confirm', userId, recipient, goodForMs });
+    const ttlMs = limits.confirmLinkMs;
+    const link = await createLink(session, services.random, { purpose: 'confirm', userId, recipient, ttlMs });
     if (link === undefined) return;
     await send({ ...recipient, userId }, (t, site) => ({
       subject: t('Confirm your address for {site}', { site }),
@@ -39,7 +39,7 @@ export async function proposeAddress(
         link,
         t('If you did not ask for this, ignore this mail. Nothing changes.'),
       ],
-      goodForMs,
+      ttlMs,
     }));
   });
 }
@@ -48,7 +48,7 @@ export async function proposeAddress(
 export async function keepUnconfirmed(services: NetworkServices, userId: UserId, recipient: Recipient): Promise<void> {
   await waitForLogTail(services);
   if ((await findOpenLinks(services, userId, 'confirm')).length > 0) return;
-  await createLink(services.database, services.random, { purpose: 'confirm', userId, recipient, goodForMs: limits.confirmLinkMs });
+  await createLink(services.database, services.random, { purpose: 'confirm', userId, recipient, ttlMs: limits.confirmLinkMs });
 }
 
 /** Puts the address of a link in the place of the user's, or with null none. False if the link was used meanwhile. */
@@ -64,14 +64,14 @@ export async function replaceAddress(
     const old = await findAddress(session, userId);
     await storeAddress(session, userId, confirmed?.recipient ?? null);
     await deleteLinks(session, userId, ['confirm', 'reset']);
-    if (!mail.on || old === undefined || old.address === confirmed?.recipient?.address) return true;
+    if (!mail.enabled || old === undefined || old.address === confirmed?.recipient?.address) return true;
 
     const undo = old.isEstablished
       ? await createLink(session, random, {
           purpose: 'undo',
           userId,
           recipient: old,
-          goodForMs: limits.undoLinkMs,
+          ttlMs: limits.undoLinkMs,
           place: tail && placeText(tail),
           endsOnPromotion: !operators.named.includes(userId),
         })
@@ -116,7 +116,7 @@ export function restoreAddress({ mail, random }: NetworkServices, undo: Link): P
     await deleteLinks(session, userId, ['confirm', 'reset']);
     // A thief who changed the address twice holds an undo too. The earlier one wins, whichever is used first.
     await deleteLinks(session, userId, ['undo'], undo);
-    return (await createLink(session, random, { purpose: 'reset', userId, goodForMs: limits.resetLinkMs }))?.token;
+    return (await createLink(session, random, { purpose: 'reset', userId, ttlMs: limits.resetLinkMs }))?.token;
   });
 }
 
@@ -127,7 +127,7 @@ function addressChanged(handle: string, undo?: { readonly path: string }): MailT
       t('The account {handle} on {site} no longer uses this address.', { handle, site }),
       ...(undo ? [t('If that was not you, undo it within a week:'), undo] : [t('If this was not you, contact the operators of the site.')]),
     ],
-    goodForMs: limits.undoLinkMs,
+    ttlMs: limits.undoLinkMs,
   });
 }
 

@@ -39,7 +39,7 @@ export interface Link {
 interface NewLink {
   readonly purpose: Purpose;
   readonly userId: UserId;
-  readonly goodForMs: number;
+  readonly ttlMs: number;
   readonly recipient?: Recipient;
   readonly place?: string | undefined;
   readonly issuer?: Issuer;
@@ -55,7 +55,7 @@ const expiresAt = 'floor(extract(epoch from expires_at) * 1000)::float8 as "expi
 export async function createLink(
   session: Session,
   random: Random,
-  { purpose, userId, goodForMs, recipient, place, issuer, endsOnPromotion = false }: NewLink,
+  { purpose, userId, ttlMs, recipient, place, issuer, endsOnPromotion = false }: NewLink,
 ): Promise<{ token: string; path: string; expiresAt: number } | undefined> {
   // Mail programs would cut a dash off the end of a link, so no base64url.
   const token = Buffer.from(random.bytes(20)).toString('hex');
@@ -71,7 +71,7 @@ export async function createLink(
       userId,
       recipient?.address ?? null,
       recipient?.language ?? null,
-      goodForMs,
+      ttlMs,
       place ?? null,
       issuer?.id ?? null,
       issuer?.role ?? null,

@@ -16,7 +16,7 @@ import {
 export const resolvers = {
   Query: {
     email: (_, __, context) => getEmail(context),
-    sendsMail: (_, __, { services }) => services.mail.on,
+    sendsMail: (_, __, { services }) => services.mail.enabled,
     async unconfirmedEmail(_, __, context) {
       const [link] = await listOwnLinks(context, 'confirm');
       return link && { ...link.recipient!, refused: link.refused };

@@ -8,7 +8,7 @@ import { waitForLogTail, waitForPosition } from '../../model/read-your-writes.ts
 import { fail } from '../../model/result.ts';
 import type { Result, Success } from '../../model/result.ts';
 import { loadViewer } from '../../model/viewer.ts';
-import { allowAttempt } from '../accounts/check-password.ts';
+import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import { requireReauthentication } from '../accounts/reauthentication.ts';
 import { findSignInMethodsUpTo } from '../accounts/queries.ts';
 import { noPassword } from '../accounts/sign-in-methods.ts';
@@ -47,10 +47,10 @@ export async function changeEmail(context: Context, input: ChangeEmailInput): Pr
   const viewer = await loadViewer({ ...context, viewerId: viewerOf(context) });
   const recipient = parseRecipient(input.address, input.language);
   if (viewer === null) return fail('account-suspended');
-  if (!services.mail.on) return fail('no-mail');
+  if (!services.mail.enabled) return fail('no-mail');
   const refusal = await requireReauthentication(context, input.password);
   if (refusal) return refusal;
-  allowAttempt(await countMail(services, 'requests of client', networkOf(clientInfo.address)));
+  enforceAttemptLimit(await countMail(services, 'requests of client', networkOf(clientInfo.address)));
   await proposeAddress(services, viewer, recipient);
   return done;
 }

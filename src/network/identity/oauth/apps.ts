@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import type { GatewayContext } from '../../../gateway/context.ts';
 import type { AppGrant } from '../../../gateway/sessions/sessions.ts';
 import { newSecret } from '../accounts/challenges.ts';
-import { allowAttempt } from '../accounts/check-password.ts';
+import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import { recordUse } from './idle-apps.ts';
 
 /** As it describes itself. Anybody may register one, under any name. */
@@ -20,7 +20,7 @@ const hashOf = (secret: string) => hash('sha256', secret, 'buffer');
 /** @throws RATE_LIMITED */
 export async function registerApp(context: GatewayContext, app: Omit<App, 'id'>): Promise<App & { readonly secret: string }> {
   const { attempts, database, random } = context.services;
-  allowAttempt(await attempts.app(context.clientInfo.address));
+  enforceAttemptLimit(await attempts.app(context.clientInfo.address));
   const id = String(10n ** 17n + (Buffer.from(random.bytes(8)).readBigUInt64BE() >> 5n));
   const secret = newSecret(context);
   await database.query({
@@ -45,7 +45,7 @@ export async function findApp({ services }: GatewayContext, id: string, secret?:
 /** A token without a user. @throws RATE_LIMITED */
 export async function createAppToken(context: GatewayContext, { id, scopes }: AppGrant): Promise<string> {
   const { attempts, database } = context.services;
-  allowAttempt(await attempts.app(context.clientInfo.address));
+  enforceAttemptLimit(await attempts.app(context.clientInfo.address));
   const token = `sc_${newSecret(context)}`;
   await database.query({
     text: 'insert into starling.app_tokens values ($1, $2, $3)',

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
-import { challengesOf } from '../accounts/challenges.ts';
+import { createChallengeStore } from '../accounts/challenges.ts';
 import { findCredentials } from '../accounts/queries.ts';
 import { signIn } from '../accounts/open-session.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
@@ -10,7 +10,7 @@ import { makeAppPermanent } from './idle-apps.ts';
 import { beginRedemption, finishRedemption, markReused } from './redemptions.ts';
 import type { AppRequest } from './request.ts';
 
-const codes = challengesOf<Omit<AppRequest, 'state'> & { userId: UserId; sessionId: string }>('OAuth', limits.appCodeMs);
+const codes = createChallengeStore<Omit<AppRequest, 'state'> & { userId: UserId; sessionId: string }>('OAuth', limits.appCodeMs);
 
 export interface Granted {
   readonly token: string;
@@ -28,7 +28,7 @@ interface Claim {
 export async function createCode(context: Context, { app, redirectUri, challenge }: AppRequest): Promise<string> {
   const { userId, sessionId } = context.session!;
   await makeAppPermanent(context.services.database, app.id);
-  return codes.make(context, { app, redirectUri, challenge, userId, sessionId });
+  return codes.create(context, { app, redirectUri, challenge, userId, sessionId });
 }
 
 /** Exchanges a code for a token. Repeating the exchange revokes that token. */
@@ -52,7 +52,7 @@ export async function redeemCode(context: Context, claim: Claim): Promise<Grante
 /** Uses the code up, also when the claim is wrong. */
 async function grant(context: Context, { code, appId, redirectUri, verifier }: Claim): Promise<Granted | undefined> {
   const { services } = context;
-  const allowed = await codes.take(context, code);
+  const allowed = await codes.consume(context, code);
   if (allowed?.app.id !== appId || allowed.redirectUri !== redirectUri) return undefined;
   // A verifier without a challenge means that somebody has taken the challenge out (RFC 9700, 4.8).
   if (allowed.challenge !== (verifier === undefined ? null : hash('sha256', verifier, 'base64url'))) return undefined;

@@ -6,7 +6,7 @@ import { parseUrl } from '../../../text/parse-url.ts';
 import type { Context } from '../../model/context.ts';
 import { fail } from '../../model/result.ts';
 import type { Failure, Result } from '../../model/result.ts';
-import { challengesOf, newSecret } from '../accounts/challenges.ts';
+import { createChallengeStore, newSecret } from '../accounts/challenges.ts';
 import { currentOwner } from './ownership.ts';
 import type { Flow, Person } from './provider.ts';
 
@@ -41,7 +41,7 @@ export async function beginFlow(purpose: Purpose, input: BeginInput, context: Co
     verifier: newSecret(context),
     ...(purpose === 'proof' && { maxAge: limits.providerAuthenticationAgeMs / 1_000 }),
   };
-  return { ok: true, url: await provider.urlOf(flow, purpose !== 'login'), ticket: await flows.make(context, flow) };
+  return { ok: true, url: await provider.urlOf(flow, purpose !== 'login'), ticket: await flows.create(context, flow) };
 }
 
 export async function finishFlow(
@@ -50,7 +50,7 @@ export async function finishFlow(
   context: Context,
 ): Promise<Failure | (Person & { readonly owner: UserId | undefined })> {
   // First, since a provider that sees a code twice takes back what it gave for it.
-  const flow = await flowsOf(purpose, context).take(context, input.ticket);
+  const flow = await flowsOf(purpose, context).consume(context, input.ticket);
   if (flow === undefined) return fail('login-expired');
   const person = await context.services.provider?.personOf(flow, input.answer);
   return person ? { ...person, owner: await currentOwner(context.services, person.identity) } : fail('provider-refused');
@@ -58,7 +58,9 @@ export async function finishFlow(
 
 /** What a session has begun, no other can finish. @throws UNAUTHENTICATED */
 function flowsOf(purpose: Purpose, context: Context) {
-  return challengesOf<Flow>(purpose === 'login' ? 'provider' : `provider-${purpose}-${viewerOf(context)}-${context.session!.sessionId}`);
+  return createChallengeStore<Flow>(
+    purpose === 'login' ? 'provider' : `provider-${purpose}-${viewerOf(context)}-${context.session!.sessionId}`,
+  );
 }
 
 function parseRedirectUri(text: string, origins: readonly string[]): string {

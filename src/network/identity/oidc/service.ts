@@ -6,7 +6,7 @@ import { parseHandleInput } from '../../model/lookups.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { fail } from '../../model/result.ts';
 import type { Result } from '../../model/result.ts';
-import { challengesOf } from '../accounts/challenges.ts';
+import { createChallengeStore } from '../accounts/challenges.ts';
 import { parseName } from '../accounts/names.ts';
 import { completeSignIn, signIn } from '../accounts/open-session.ts';
 import type { OpenedSession, SessionResult } from '../accounts/open-session.ts';
@@ -39,7 +39,7 @@ interface SignUpOffer {
 
 type LoginResult = Result<Partial<OpenedSession> & { readonly newcomer?: SignUpOffer }> & { readonly logoutUrl?: string | undefined };
 
-const newcomers = challengesOf<{ identity: string }>('newcomer');
+const newcomers = createChallengeStore<{ identity: string }>('newcomer');
 
 export function beginProviderLogin(context: Context, input: BeginInput): Promise<BeginResult> {
   return beginFlow('login', input, context);
@@ -56,7 +56,7 @@ export async function loginByProvider(context: Context, input: ProviderResponse)
   if (credentials) return { ...(await completeSignIn(context, credentials, authenticatedAt)), logoutUrl };
   const application = await findApplicationState(services, identity);
   const claims = await person.claims();
-  const [ticket, handle] = await Promise.all([newcomers.make(context, { identity }), proposeHandle(services, claims)]);
+  const [ticket, handle] = await Promise.all([newcomers.create(context, { identity }), proposeHandle(services, claims)]);
   return {
     newcomer: { ticket, handle, name: nameFor(claims), admitted: services.provider!.admitsAll, application },
     logoutUrl,
@@ -72,7 +72,7 @@ export async function joinByProvider(context: Context, input: JoinInput): Promis
   const name = parseName(input.name ?? '') ?? handle;
   const joined = await signUpWithIdentity(context, identity, { ...input, handle, name });
   if (!joined.ok) return joined;
-  await newcomers.take(context, input.ticket);
+  await newcomers.consume(context, input.ticket);
   return { ...joined, ...signIn(context, joined.userId, placeText(joined.position)) };
 }
 

@@ -7,7 +7,7 @@ import type { Context } from '../../model/context.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { fail, resultOf } from '../../model/result.ts';
 import type { Failure, Result } from '../../model/result.ts';
-import { challengesOf } from '../accounts/challenges.ts';
+import { createChallengeStore } from '../accounts/challenges.ts';
 import { parseDigest } from '../accounts/commands.ts';
 import { parseName } from '../accounts/names.ts';
 import { completeSignIn } from '../accounts/open-session.ts';
@@ -31,8 +31,8 @@ interface CredentialInput {
 /** What the browser needs for WebAuthn, as JSON. */
 type OptionsResult = Result<{ readonly options: string }>;
 
-const creations = challengesOf<{ sessionId: string }>('new passkey');
-const requests = challengesOf('passkey');
+const creations = createChallengeStore<{ sessionId: string }>('new passkey');
+const requests = createChallengeStore('passkey');
 
 const wrongPasskey: Failure = {
   ok: false,
@@ -53,7 +53,7 @@ export async function beginPasskey(context: Context): Promise<OptionsResult> {
   const viewer = await context.loaders.users.load(userId);
   if (viewer === null) return fail('user-not-found');
   return {
-    options: creationOptions(context.clientInfo.publicUrl, await creations.make(context, { sessionId }), viewer, own),
+    options: creationOptions(context.clientInfo.publicUrl, await creations.create(context, { sessionId }), viewer, own),
     ok: true,
   };
 }
@@ -63,7 +63,7 @@ export async function registerPasskey(context: Context, input: CredentialInput):
   const { clientInfo, session } = context;
   const name = parseName(input.name ?? '') ?? deviceOf(clientInfo.userAgent) ?? 'Passkey';
   const parsed = parseCredential(input.credential);
-  if ((await creations.take(context, parsed.challenge))?.sessionId !== session!.sessionId) return wrongPasskey;
+  if ((await creations.consume(context, parsed.challenge))?.sessionId !== session!.sessionId) return wrongPasskey;
   const key = await verifyCreation(clientInfo.publicUrl, parsed);
   const command = key && addPasskey.parse({ ...key, name });
   if (command === undefined) return wrongPasskey;
@@ -108,11 +108,11 @@ export async function reauthenticateByPasskey(context: Context, input: Credentia
 }
 
 async function request(context: Context, allowed: readonly Passkey[]): Promise<OptionsResult> {
-  return { ok: true, options: requestOptions(context.clientInfo.publicUrl, await requests.make(context, {}), allowed) };
+  return { ok: true, options: requestOptions(context.clientInfo.publicUrl, await requests.create(context, {}), allowed) };
 }
 
 async function verifyAssertion(context: Context, userId: UserId, parsed: ParsedCredential): Promise<boolean> {
-  if ((await requests.take(context, parsed.challenge)) === undefined) return false;
+  if ((await requests.consume(context, parsed.challenge)) === undefined) return false;
   return hasValidSignature(context.clientInfo.publicUrl, parsed, await currentKeys(context, userId));
 }
 

@@ -16,14 +16,14 @@ export async function mailResetLinks(services: NetworkServices, owners: readonly
 }
 
 function mailTo({ mail, random }: NetworkServices, owners: readonly OwnedAddress[]): Promise<void> {
-  const goodForMs = limits.resetLinkMs;
+  const ttlMs = limits.resetLinkMs;
   return mail.transaction(async (session, send) => {
     const links: { handle: string; path: string }[] = [];
     for (const { userId, handle, address } of owners) {
       // An address that was replaced a moment ago must get no link.
       await lockAddress(session, userId);
       if ((await findAddress(session, userId))?.address !== address) continue;
-      const link = await createLink(session, random, { purpose: 'reset', userId, goodForMs });
+      const link = await createLink(session, random, { purpose: 'reset', userId, ttlMs });
       if (link) links.push({ handle, path: link.path });
     }
     if (links.length === 0) return;
@@ -33,7 +33,7 @@ function mailTo({ mail, random }: NetworkServices, owners: readonly OwnedAddress
         ...links.flatMap(({ handle, path }) => [t('Choose a new password for {handle} within an hour:', { handle }), { path }]),
         t('If you did not ask for this, ignore this mail. Nothing changes.'),
       ],
-      goodForMs,
+      ttlMs,
     }));
   });
 }

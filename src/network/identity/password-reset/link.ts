@@ -18,7 +18,7 @@ export async function issueResetLink(
   const link = await createLink(database, random, {
     purpose: 'reset',
     userId,
-    goodForMs: limits.operatorLinkMs,
+    ttlMs: limits.operatorLinkMs,
     issuer,
     endsOnPromotion: issuer.id !== null,
   });

@@ -12,7 +12,7 @@ import { waitForLogTail, waitForPosition } from '../../model/read-your-writes.ts
 import { fail } from '../../model/result.ts';
 import type { Result } from '../../model/result.ts';
 import { checkStorable } from '../../model/storable.ts';
-import { allowAttempt } from '../accounts/check-password.ts';
+import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import { signIn } from '../accounts/open-session.ts';
 import type { SessionResult } from '../accounts/open-session.ts';
 import { findCredentials } from '../accounts/queries.ts';
@@ -29,8 +29,8 @@ export async function requestPasswordReset({ services, clientInfo }: Context, in
   const address = parseEmailAddress(input.account);
   const handle = address === undefined ? parseHandleInput(input.account) : undefined;
   if (!address && !handle) throw badUserInput('Give one handle or one e-mail address.');
-  if (!mail.on) return fail('no-mail');
-  allowAttempt(await countMail(services, 'requests of client', networkOf(clientInfo.address)));
+  if (!mail.enabled) return fail('no-mail');
+  enforceAttemptLimit(await countMail(services, 'requests of client', networkOf(clientInfo.address)));
   mail.inBackground(async () => {
     const owners = await (handle ? findAddresses(database, [userIdOf(handle, namespace)]) : findOwners(database, address!));
     await mailResetLinks(services, owners);

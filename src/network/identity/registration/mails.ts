@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { networkOf } from '../../../gateway/attempts/client-network.ts';
-import { allowAttempt } from '../accounts/check-password.ts';
+import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import { keepUnconfirmed, proposeAddress } from '../email/confirm.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { countMail } from '../../instance/mail/rate-limits.ts';
@@ -18,7 +18,7 @@ export async function requestEmailConfirmation(
   if (mailbox === null) return;
   await bestEffort(services, async () => {
     try {
-      if (clientAddress !== null) allowAttempt(await countMail(services, 'requests of client', networkOf(clientAddress)));
+      if (clientAddress !== null) enforceAttemptLimit(await countMail(services, 'requests of client', networkOf(clientAddress)));
       await proposeAddress(services, { id, handle }, mailbox);
     } catch (error) {
       await keepUnconfirmed(services, id, mailbox);

@@ -4,14 +4,14 @@ import { userIdOf } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { parseClientCommandId, sendCommand } from '../../../gateway/send-command.ts';
-import { parseText } from '../../instance/about/typed-text.ts';
+import { parseText } from '../../instance/about/text-input.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { fail, failureOf } from '../../model/result.ts';
 import type { Position } from '../../../events/position.ts';
 import type { Result } from '../../model/result.ts';
-import { allowAttempt } from '../accounts/check-password.ts';
+import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import type { RegisterUser } from '../accounts/commands.ts';
 import { apply, findApplication, removeApplication } from './applications.ts';
 import type { Applicant, Application } from './applications.ts';
@@ -54,7 +54,8 @@ export async function signUp(context: Context, newcomer: SignUpRequest): Promise
   ]);
   const code = invitation && mode !== 'CLOSED' && (await isInvited(services, invitation, userId)) ? invitation : undefined;
   // Invitations have their own limit, and a whole school may share one IP address.
-  const countAttempt = async () => code || newcomer.admitted || allowAttempt(await services.attempts.register(context.clientInfo.address));
+  const countAttempt = async () =>
+    code || newcomer.admitted || enforceAttemptLimit(await services.attempts.register(context.clientInfo.address));
   const isReserved = services.operators.isReserved(userId);
 
   // The actor decides for an existing user, because a client may retry a command whose response was lost.

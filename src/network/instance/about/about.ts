@@ -10,67 +10,70 @@ import { siteStream } from './events.ts';
 import type { Description } from './events.ts';
 
 export interface About extends Description {
-  /** How often the site has been described. */
+  /** Incremented on every edit. */
   readonly version: number;
 }
 
 export interface AboutSite {
-  /** At most a second old. It never fails: while the log does not answer, it is what was read last. */
+  /** Cached for one second. Never fails: while the log is unavailable, it returns the last known value. */
   read(): Promise<About>;
-  /** `seen`: the version that the operator has edited. False when somebody else was faster. @throws as `EventLog.append` does. */
-  describe(description: Description, seen: number, by: UserId): Promise<boolean>;
+  /**
+   * `expectedVersion` is the version that the operator edited. Returns false after a concurrent edit. @throws the errors of
+   * `EventLog.append`.
+   */
+  describe(description: Description, expectedVersion: number, by: UserId): Promise<boolean>;
 }
 
-export const undescribed: About = { name: 'Starling', description: '', rules: [], contact: '', privacy: '', language: 'en', version: 0 };
+export const defaultAbout: About = { name: 'Starling', description: '', rules: [], contact: '', privacy: '', language: 'en', version: 0 };
 
-const freshMs = 1_000;
-/** How long a page waits for the log. */
-const patienceMs = 500;
+const cacheTtlMs = 1_000;
+/** How long a request waits for the log before it uses the cached value. */
+const readTimeoutMs = 500;
 
-/** Asks the log only when it is asked itself, and needs no read model. */
+/** Reads the site description from the log on demand, without a read model. */
 export function createAbout(ports: { readonly log: EventLog; readonly clock: Clock; readonly siblings?: Siblings }): AboutSite {
   const { log, clock, siblings = noSiblings } = ports;
-  const tellAll = siblings.inEach('site described', remember);
-  let known = undescribed;
-  let askedAt = -Infinity;
-  let asking: Promise<unknown> | undefined;
+  const broadcast = siblings.inEach('site described', updateCache);
+  let cached = defaultAbout;
+  let refreshedAt = -Infinity;
+  let refreshing: Promise<unknown> | undefined;
 
-  async function learn(head: ExpectedVersion): Promise<void> {
-    if (head === 'no-stream' || versionOf(head) <= known.version) return;
+  async function load(head: ExpectedVersion): Promise<void> {
+    if (head === 'no-stream' || versionOf(head) <= cached.version) return;
     const event = (await log.commitAt(head.position))?.events[0];
     if (event?.type !== 'SiteDescribed') return;
     const { name, description, rules, contact, privacy, language } = event;
-    remember({ name, description, rules, contact, privacy, language, version: versionOf(head) });
+    updateCache({ name, description, rules, contact, privacy, language, version: versionOf(head) });
   }
 
-  function remember(about: About): void {
-    if (about.version > known.version) known = about;
+  function updateCache(about: About): void {
+    if (about.version > cached.version) cached = about;
   }
 
   return {
     async read() {
-      if (clock.monotonicMs() - askedAt >= freshMs) {
-        askedAt = clock.monotonicMs();
-        asking = settlesWithin(patienceMs, log.head(siteStream, { allowStale: true }).then(learn), clock);
+      if (clock.monotonicMs() - refreshedAt >= cacheTtlMs) {
+        refreshedAt = clock.monotonicMs();
+        refreshing = settlesWithin(readTimeoutMs, log.head(siteStream, { allowStale: true }).then(load), clock);
       }
-      await asking;
-      return known;
+      await refreshing;
+      return cached;
     },
 
-    async describe(description, seen, by) {
+    async describe(description, expectedVersion, by) {
       const head = await log.head(siteStream);
-      await learn(head);
-      // So who repeats it after a lost answer gets a yes.
-      if (isDeepStrictEqual(known, { ...description, version: versionOf(head) })) return true;
-      if (versionOf(head) !== seen) return false;
+      await load(head);
+      // Makes a retry after a lost response succeed.
+      if (isDeepStrictEqual(cached, { ...description, version: versionOf(head) })) return true;
+      if (versionOf(head) !== expectedVersion) return false;
       try {
         await log.append(siteStream, head, { time: clock.now(), events: [{ type: 'SiteDescribed', by, ...description }] });
       } catch (error) {
         if (!(error instanceof WrongExpectedVersion)) throw error;
-        await learn(await log.head(siteStream));
+        await load(await log.head(siteStream));
         return false;
       }
-      await tellAll({ ...description, version: seen + 1 });
+      await broadcast({ ...description, version: expectedVersion + 1 });
       return true;
     },
   };

@@ -2,21 +2,21 @@ import { defineEvent, isId, isText } from '../../../events/event-types.ts';
 import type { StreamName, UserId } from '../../../events/ids.ts';
 import type { Language } from '../../../i18n/text.ts';
 
-/** It belongs to no user, so it outlives the account of whoever wrote in it. */
+/** This stream belongs to no user, so it survives the deletion of an operator's account. */
 export const siteStream = 'site' as StreamName;
 
-/** What operators say of their site. All but the name and the language may be empty. */
+/** The site's public description. Only the name and the language are required. */
 export interface Description {
   readonly name: string;
   readonly description: string;
-  /** They are numbered from 1. */
+  /** Rules are numbered from 1. */
   readonly rules: readonly string[];
   readonly contact: string;
   readonly privacy: string;
   readonly language: Language;
 }
 
-/** Each says everything, so the last one holds, and the others tell which rule held when. */
+/** Each event contains the full description. The latest is current, and earlier ones record which rules applied at the time. */
 export type SiteDescribed = { readonly type: 'SiteDescribed'; readonly by: UserId } & Description;
 
 export const aboutEvents = {
@@ -24,7 +24,7 @@ export const aboutEvents = {
     version: 1,
     generation: 4,
     personal: [],
-    // A rule is one line.
+    // Rules cannot contain line breaks.
     toFields: (event) => [event.by, event.rules.join('\n'), event.name, event.description, event.contact, event.privacy, event.language],
     fits: ([by, ...texts]) => isId(by) && texts.length === 6 && texts.every(isText),
     fromFields([by, lines, name, description, contact, privacy, language]) {

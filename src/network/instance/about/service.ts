@@ -10,7 +10,7 @@ import type { Result } from '../../model/result.ts';
 import type { About } from './about.ts';
 import { aboutEvents } from './events.ts';
 import type { Description } from './events.ts';
-import { parseLine, parseText } from './typed-text.ts';
+import { parseLine, parseText } from './text-input.ts';
 
 type DescribeSiteInput = Omit<About, 'language'> & { readonly language: string };
 

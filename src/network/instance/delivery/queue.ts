@@ -34,7 +34,7 @@ export interface QueueDefinition {
 
 export interface Lease {
   readonly id: string;
-  /** Including this one. */
+  /** Includes the current attempt. */
   readonly attempts: number;
   readonly destination: string;
   readonly lane: string;
@@ -98,7 +98,7 @@ export function createDeliveryQueue<Payload extends object>(database: Database, 
     });
   }
 
-  /** Only the probe ends a failure: a job that was already on its way must not cancel a pause that began after it. */
+  /** Only the probe can close the breaker: a job that was already in flight must not cancel a pause that began after it. */
   async function endProbe(session: Session, lease: Lease, hasRecovered: boolean): Promise<void> {
     if (lease.failures === 0) return;
     const change = hasRecovered ? `delete from ${destinations}` : `update ${destinations} set probe_until = null`;

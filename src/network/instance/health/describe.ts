@@ -4,7 +4,7 @@ import type { Dependency, DependencyFailure } from './table.ts';
 const names: Readonly<Record<Dependency, string>> = {
   mail: 'mail delivery',
   push: 'Web Push delivery',
-  storage: 'picture storage',
+  storage: 'media storage',
   'identity-provider': 'the identity provider',
 };
 

@@ -2,21 +2,21 @@ import { translatorOf } from '../../../i18n/catalogue.ts';
 import { directionOf } from '../../../i18n/text.ts';
 import type { Language } from '../../../i18n/text.ts';
 
-/** What a mail says. A path is relative to the site, and becomes a link. */
+/** The content of an email. Paths are relative to the site's URL and are rendered as links. */
 export interface MailContent {
   readonly subject: string;
   /** Paragraphs. */
   readonly text: readonly (string | { readonly path: string })[];
-  /** Stands below the text. */
+  /** A link to show below the text. */
   readonly path?: string;
-  /** After this it is not worth sending. */
-  readonly goodForMs?: number;
+  /** The email is dropped if it cannot be sent within this time. */
+  readonly ttlMs?: number;
 }
 
-/** `site`: its name. */
+/** `site` is the site's name. */
 export type MailTemplate = (t: ReturnType<typeof translatorOf>, site: string) => MailContent;
 
-/** A letter as it is sent. */
+/** A rendered email. */
 export interface Message {
   readonly senderName: string;
   readonly language: Language;
@@ -25,14 +25,14 @@ export interface Message {
   readonly html: string;
 }
 
-/** The HTML says the same as the text: plain text cannot tell a mail program that it runs from right to left. */
-export function compose(write: MailTemplate, language: Language, site: { readonly name: string; readonly url: string }) {
-  const { subject, text, path, goodForMs } = write(translatorOf(language), site.name);
+/** Renders the same content as text and HTML. The HTML part is needed because plain text cannot declare a right-to-left direction. */
+export function compose(template: MailTemplate, language: Language, site: { readonly name: string; readonly url: string }) {
+  const { subject, text, path, ttlMs } = template(translatorOf(language), site.name);
   const parts = [...text, ...(path === undefined ? [] : [{ path }])];
   const plain = (part: (typeof parts)[number]) => (typeof part === 'string' ? part : `${site.url}/${part.path}`);
   const paragraphs = parts.map((part) => {
-    const shown = plain(part).replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
-    return typeof part === 'string' ? `<p>${shown.replaceAll('\n', '<br>')}</p>` : `<p><a dir="ltr" href="${shown}">${shown}</a></p>`;
+    const escaped = plain(part).replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+    return typeof part === 'string' ? `<p>${escaped.replaceAll('\n', '<br>')}</p>` : `<p><a dir="ltr" href="${escaped}">${escaped}</a></p>`;
   });
   const message: Message = {
     senderName: oneLine(site.name),
@@ -41,7 +41,7 @@ export function compose(write: MailTemplate, language: Language, site: { readonl
     text: `${parts.map(plain).join('\n\n')}\n`,
     html: `<div lang="${language}" dir="${directionOf(language)}">\n${paragraphs.join('\n')}\n</div>\n`,
   };
-  return { message, goodForMs };
+  return { message, ttlMs };
 }
 
 const oneLine = (text: string): string => text.replace(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, ' ');

@@ -35,7 +35,7 @@ export const mailFeature: Feature<'mail'> = {
       mailsState,
     ],
   },
-  export: { noneBecause: 'it stores only queued mail and single-use links' },
+  export: { noneBecause: 'it stores only queued email and single-use links' },
 };
 
 declare module '../../model/feature.ts' {

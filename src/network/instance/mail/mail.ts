@@ -10,18 +10,20 @@ import { startSender } from './sender.ts';
 import type { SenderPorts } from './sender.ts';
 import type { MailServer } from '../../../config/addresses/mail-server.ts';
 
-/** With `userId`, a mail that still waits leaves with that account. */
-type Send = (to: Recipient & { readonly userId?: UserId }, write: MailTemplate) => Promise<void>;
+/** If `userId` is set, deleting that account also deletes the queued email. */
+type Send = (to: Recipient & { readonly userId?: UserId }, template: MailTemplate) => Promise<void>;
 
-/** A mail is a row first: nobody waits for the mail server. Without a server, mails are dropped. */
+/** Emails are queued in the database, so requests never wait for the mail server. They are dropped if no server is configured. */
 export interface Mail {
-  readonly on: boolean;
-  /** To those of them who have a confirmed address that takes mail. */
-  toUsers(users: readonly UserId[], write: MailTemplate): Promise<void>;
+  readonly enabled: boolean;
+  /** Skips users who have no confirmed address, or whose address the mail server has rejected. */
+  toUsers(users: readonly UserId[], template: MailTemplate): Promise<void>;
   readonly toAddress: Send;
-  /** For changes that must not happen without their mail. */
+  /** Commits database changes and their emails atomically. */
   transaction<T>(work: (session: Session, send: Send) => Promise<T>): Promise<T>;
-  /** For work whose time would tell the asker who has an address here. It is done in order. @throws OVERLOADED */
+  /**
+   * Runs tasks in order, outside the request, so that response times cannot reveal which email addresses are registered. @throws OVERLOADED
+   */
   inBackground(work: () => Promise<void>): void;
   close(): Promise<void>;
 }
@@ -44,9 +46,9 @@ export function startMail(
   const transaction: Mail['transaction'] = async (work) => {
     const site = { name: (await about.read()).name, url: publicUrl };
     const result = await database.transaction({}, (session) =>
-      work(session, async ({ userId = null, address, language }, write) => {
-        const { message, goodForMs = limits.mailKeptMs } = compose(write, language, site);
-        if (sender) await enqueue(session, { userId, address, message }, goodForMs);
+      work(session, async ({ userId = null, address, language }, template) => {
+        const { message, ttlMs = limits.mailKeptMs } = compose(template, language, site);
+        if (sender) await enqueue(session, { userId, address, message }, ttlMs);
       }),
     );
     sender?.wake();
@@ -54,14 +56,14 @@ export function startMail(
   };
 
   return {
-    on: sender !== undefined,
+    enabled: sender !== undefined,
     transaction,
-    toAddress: (to, write) => transaction((_, send) => send(to, write)),
+    toAddress: (to, template) => transaction((_, send) => send(to, template)),
 
-    async toUsers(users, write) {
+    async toUsers(users, template) {
       if (!sender) return;
       await transaction(async (session, send) => {
-        for (const to of await ports.findAddresses(session, users)) if (!to.refused) await send(to, write);
+        for (const to of await ports.findAddresses(session, users)) if (!to.refused) await send(to, template);
       });
     },
 
@@ -70,7 +72,7 @@ export function startMail(
       background.count++;
       background.done = background.done
         .then(work)
-        .catch((error: unknown) => logger.warn({ error: String(error) }, 'a mail could not be queued'))
+        .catch((error: unknown) => logger.warn({ error: String(error) }, 'could not queue an email'))
         .finally(() => background.count--);
     },
 

@@ -23,20 +23,20 @@ export function mailQueueOf({ host, port, from }: MailServer): QueueDefinition {
     // Gateways may use different servers. The hash is safe to put into SQL.
     destination: `'${hash('sha256', [host, port, from].join(' '))}'::text`,
     lane: 'job.id::text',
-    // Fewest attempts first, so that a mail that makes the server fail is not the one that probes it every time.
+    // Fewest attempts first, so that an email that makes the server fail is not always the probe.
     orderBy: 'job.attempts, job.expires_at',
     backoffMsMax: limits.mailBackoffMsMax,
   };
 }
 
-export async function enqueue(session: Session, mail: Omit<QueuedMail, 'id'>, goodForMs: number): Promise<void> {
+export async function enqueue(session: Session, mail: Omit<QueuedMail, 'id'>, ttlMs: number): Promise<void> {
   await session.query({
     text: `insert into starling.mails (user_id, address, message, expires_at) values ($1, $2, $3, ${inMs('$4')})`,
-    values: [mail.userId, mail.address, JSON.stringify(mail.message), goodForMs],
+    values: [mail.userId, mail.address, JSON.stringify(mail.message), ttlMs],
   });
 }
 
-/** Records whether the user's address was refused, even if it is not confirmed yet. */
+/** Records whether the mail server rejected the user's address, even if it is not confirmed yet. */
 export async function markAddress(session: Session, { userId, address }: QueuedMail, refused: boolean): Promise<void> {
   for (const table of ['addresses', 'links'])
     await session.query({

@@ -11,18 +11,18 @@ const perHourMax = {
   'requests of client': limits.mailsPerClientMax,
 };
 
-/** Counts a mail that somebody asks for, for all gateways. An hour begins with its first one. */
+/** Counts an email against a cluster-wide hourly limit. The window starts with its first email. */
 export async function countMail(
   { database, namespace }: Pick<GatewayServices, 'database' | 'namespace'>,
   counter: keyof typeof perHourMax,
-  whose: string,
+  subject: string,
 ): Promise<Attempt> {
   const [counted] = await database.query<{ count: number; leftMs: number }>({
     text: `insert into starling.mail_counts as counts values ($1, 1, now() + interval '1 hour') on conflict (key) do update set
         count = case when counts.expires_at > now() then counts.count + 1 else 1 end,
         expires_at = case when counts.expires_at > now() then counts.expires_at else excluded.expires_at end
       returning count, ceil(extract(epoch from expires_at - now()) * 1000)::float8 as "leftMs"`,
-    values: [createHash('sha256').update([namespace, counter, whose].join('\n')).digest()],
+    values: [createHash('sha256').update([namespace, counter, subject].join('\n')).digest()],
   });
   return counted!.count <= perHourMax[counter] ? { allowed: true } : { allowed: false, retryAfterMs: counted!.leftMs };
 }

@@ -9,13 +9,13 @@ export interface Recipient {
 }
 
 /** @throws BAD_USER_INPUT */
-export function parseRecipient(typed: string, language?: string | null): Recipient {
-  const address = parseEmailAddress(typed);
+export function parseRecipient(input: string, language?: string | null): Recipient {
+  const address = parseEmailAddress(input);
   if (address === undefined) throw badUserInput('Give one e-mail address, such as ada@example.org.');
   return { address, language: nearestLanguage(language) };
 }
 
-/** German for `de-AT`, and English for a language without texts. */
+/** Maps a tag such as `de-AT` to a supported language, falling back to English. */
 export function nearestLanguage(tag?: string | null): Language {
   return languageOfTag(tag ?? '') ?? 'en';
 }

@@ -15,7 +15,7 @@ export interface SenderPorts extends Pick<GatewayServices, 'database' | 'clock' 
   readonly health: DependencyHealth;
 }
 
-/** Sends queued mail, one message at a time on each gateway. */
+/** Sends queued emails, one at a time on each gateway. */
 export function startSender(ports: SenderPorts, server: MailServer, publicUrl: string): DeliveryWorker {
   const { database, clock, logger, metrics } = ports;
   const health = ports.health.of('mail');
@@ -25,7 +25,7 @@ export function startSender(ports: SenderPorts, server: MailServer, publicUrl: s
   for (const outcome of ['sent', 'deferred', 'refused', 'rejected', 'expired']) metrics.mails.inc({ outcome }, 0);
 
   async function prepare(): Promise<boolean> {
-    // Operators restart after correcting the password, and expect the next mail to go out at once.
+    // Operators restart after correcting the password, and expect the next email to be sent immediately.
     if (!hasStarted) await queue.endPauses();
     hasStarted = true;
     const waiting = await countWaiting(database);
@@ -40,9 +40,11 @@ export function startSender(ports: SenderPorts, server: MailServer, publicUrl: s
     if (failure === undefined) return complete(mail, false);
 
     const { cause, reason } = failure;
-    rarely((skipped) => logger.warn({ outcome: outcomeOf(failure), reason, skipped }, 'the server of STARLING_MAIL did not take a mail'));
+    rarely((skipped) =>
+      logger.warn({ outcome: outcomeOf(failure), reason, skipped }, 'could not deliver an email to the mail server (STARLING_MAIL)'),
+    );
     if (cause === 'recipient') return complete(mail, true);
-    // Once another mail has been accepted, retries of an unclear rejection must not raise the alert again.
+    // Once another email has been accepted, retries of an unclear rejection must not raise the alert again.
     health.failed(reason, cause === 'server' || (cause === 'unclear' && mail.attempts === 1) ? 'problem' : 'warning');
     if (cause === 'server') return { type: 'unavailable', reason };
     return { type: cause === 'content' ? 'discard' : 'retry' };
@@ -50,7 +52,7 @@ export function startSender(ports: SenderPorts, server: MailServer, publicUrl: s
 
   async function complete(mail: QueuedMail, refused: boolean): Promise<AttemptResult> {
     health.succeeded();
-    // Throwing here would send the mail a second time.
+    // Throwing here would send the email a second time.
     await markAddress(database, mail, refused).catch((error: unknown) =>
       logger.warn({ error: String(error) }, 'could not record whether an email address accepts mail'),
     );

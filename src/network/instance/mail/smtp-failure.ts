@@ -22,13 +22,13 @@ export interface SmtpFailure {
 
 // Postfix and Exim report problems with the sender, the greeting and relaying only at RCPT TO, so the command does not show the cause. The enhanced
 // status code (RFC 3463) is not enough either: Exim sends none, and Postfix uses the same words and class for unknown senders and recipients.
-const aboutSender =
+const senderProblem =
   /^(?:421|53[0458])\b|\b[45]\.(?:1\.[78]|4\.5)\b|\b(?:sender|helo|ehlo|from address|client host|authentication required|(?:daily|sending|relay) (?:\w+ )?(?:quota|limit|rate))\b/i;
-const aboutPolicy = /\b5\.7\.\d|\brelay(?:ing)?\b(?! recipient)/i;
+const policyProblem = /\b5\.7\.\d|\brelay(?:ing)?\b(?! recipient)/i;
 const unknownMailbox =
   /\b5\.(?:1\.(?:[1236]|10)|2\.1)\b|\b(?:(?:no such|unknown|invalid) (?:user|mailbox|recipient)|(?:user|mailbox|recipient) (?:unknown|not found|does not exist)|unroute?able address)\b/i;
 const fullMailbox = /^552\b|\b5\.2\.2\b/;
-const aboutContent = /\b5\.(?:6\.\d+|3\.4|2\.3)\b/;
+const contentProblem = /\b5\.(?:6\.\d+|3\.4|2\.3)\b/;
 
 export function classifySmtpError(error: SmtpError, recipient: string, password: string | undefined): SmtpFailure {
   const { message, code, command = '', response } = error;
@@ -49,9 +49,9 @@ function causeOf(command: string, response: string, recipient: string): SmtpFail
   if (command === 'MAIL FROM' && /\P{ASCII}/u.test(recipient)) return 'unclear';
   if (command !== 'RCPT TO' && command !== 'DATA') return 'server';
   // Some servers repeat the bare local part, and a user with the address sender@… must not pause everyone's mail.
-  if (aboutSender.test(response)) return aboutSender.test(recipient) ? 'unclear' : 'server';
-  if (command === 'DATA') return aboutContent.test(response) ? 'content' : 'unclear';
-  if (aboutPolicy.test(response)) return 'unclear';
+  if (senderProblem.test(response)) return senderProblem.test(recipient) ? 'unclear' : 'server';
+  if (command === 'DATA') return contentProblem.test(response) ? 'content' : 'unclear';
+  if (policyProblem.test(response)) return 'unclear';
   if (!response.startsWith('5') || fullMailbox.test(response)) return 'temporary';
   return unknownMailbox.test(response) ? 'recipient' : 'unclear';
 }

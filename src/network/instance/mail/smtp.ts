@@ -6,7 +6,7 @@ import type { QueuedMail } from './queue.ts';
 import { classifySmtpError } from './smtp-failure.ts';
 import type { SmtpError, SmtpFailure } from './smtp-failure.ts';
 
-/** Hands one mail to the server. Returns undefined if the server accepted it. */
+/** Submits one email. Returns undefined if the server accepted it. */
 export async function deliver(
   server: MailServer,
   publicUrl: string,
@@ -16,7 +16,7 @@ export async function deliver(
   const { createTransport } = await import('nodemailer');
   const { host, port, tls, auth, from, timeoutMs } = server;
   const { senderName, language, ...content } = message;
-  // The socket is ours, since nodemailer cannot be told to give up a mail.
+  // We open the socket ourselves, because nodemailer cannot abort a send.
   const connection = connect({ host, port, noDelay: true });
   const broken = new Promise<never>((_, reject) => connection.on('error', reject));
   const stop = () => connection.destroy(signal.reason as Error);
@@ -29,9 +29,9 @@ export async function deliver(
     const sending = createTransport({ host, port, connection, ...greeting, ...security, ...(auth && { auth }) }).sendMail({
       ...content,
       from: { name: senderName, address: from },
-      // A text would be read as a list.
+      // A plain string would be parsed as a list of addresses.
       to: { name: '', address },
-      // The same in each attempt: a server that fell silent may have taken the mail.
+      // Stable across retries, because a server that timed out may still have accepted the email.
       messageId: `<${id}@${from.split('@')[1]}>`,
       headers: { 'Auto-Submitted': 'auto-generated', 'Content-Language': language },
     });

@@ -1,6 +1,6 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
 
-/** No backup has these: a restore must neither send old mails nor revive used links. */
+/** Excluded from backups, because a restore must not resend old emails or make used links valid again. */
 export const mailTables: StateTableSql = {
   name: 'mails and their links',
   schema: 'starling',
@@ -35,7 +35,7 @@ create table if not exists starling.mail_counts (
   expires_at timestamptz not null);`,
 };
 
-/** SQL of the moment that lies so many milliseconds ahead, by the one clock that all gateways share. */
+/** SQL for the time `parameter` milliseconds from now. It uses PostgreSQL's clock, which all gateways share. */
 export const inMs = (parameter: `$${number}`): string => `now() + ${parameter}::float8 * interval '1 millisecond'`;
 
 /** Rows from earlier releases and their backups have null here, and stay valid. */

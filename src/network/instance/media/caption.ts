@@ -11,8 +11,8 @@ export interface CaptionInput {
 }
 
 /** @throws BAD_USER_INPUT */
-export function parseCaption({ description: typed, focus }: CaptionInput): Caption {
-  const description = typed?.trim() ?? '';
+export function parseCaption({ description: input, focus }: CaptionInput): Caption {
+  const description = input?.trim() ?? '';
   const { mediaDescriptionGraphemesMax: graphemesMax, mediaDescriptionBytesMax: bytesMax } = limits;
   checkStorable(description, 'description');
   if (Buffer.byteLength(description) > bytesMax || hasMoreGraphemes(description, graphemesMax))

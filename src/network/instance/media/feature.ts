@@ -1,12 +1,12 @@
 import type { Feature } from '../../model/feature.ts';
 import type { StateTable } from '../../model/state-table.ts';
 import { mediaErrors } from './errors.ts';
-import type { Pictures } from './pictures.ts';
+import type { Images } from './images.ts';
 import { uploadsTable } from './uploads.ts';
 
 export const uploadsState: StateTable = {
   name: 'starling.uploads',
-  description: 'unposted uploads and the checksums of pictures',
+  description: 'unposted uploads and image checksums',
   backup: 'all',
   onAccountDeletion: 'by-feature',
   expiry: 'by-feature',
@@ -19,7 +19,7 @@ export const mediaFeature: Feature<'media'> = {
     tables: [
       {
         name: 'starling.sweeper_rests',
-        description: 'the pause in deleting unused pictures after a restore',
+        description: 'the pause in deleting unused images after a restore',
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: { timestamp: 'until' },
@@ -28,7 +28,7 @@ export const mediaFeature: Feature<'media'> = {
     ],
   },
   resolvers: () => import('./resolvers.ts'),
-  export: { noneBecause: 'pictures are exported with the posts, messages and profiles that show them' },
+  export: { noneBecause: 'images are exported with the posts, messages and profiles that show them' },
 };
 
 declare module '../../model/feature.ts' {
@@ -39,6 +39,6 @@ declare module '../../model/feature.ts' {
 
 declare module '../../model/context.ts' {
   interface NetworkServices {
-    readonly pictures: Pictures;
+    readonly images: Images;
   }
 }

@@ -8,15 +8,15 @@ import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import { live } from '../../model/live-schema.ts';
-import { picturesInEvent } from './pictures-in-event.ts';
+import { imagesInEvent } from './images-in-event.ts';
 import { insertMissingUploads } from './uploads.ts';
 
-// After the database was lost, the log still describes every picture that was ever posted, and the store still has the files. This job rebuilds
-// `uploads` from both. Pictures of deleted posts get a row too, because the sweeper deletes only files that have one.
+// If the database is lost, the log still describes every image that was ever posted, and the store still has the files. This job rebuilds
+// `uploads` from both. Images of deleted posts get a row too, because the sweeper deletes only files that have one.
 
 const rebuildEveryMs = 3_600_000;
 const retryMs = 1_000;
-const picturesPerBatch = 500;
+const imagesPerBatch = 500;
 
 interface Ports extends Pick<GatewayServices, 'database' | 'caughtUp' | 'clock' | 'logger'> {
   readonly log: Pick<EventLog, 'id' | 'tail' | 'commitAt'>;
@@ -24,7 +24,7 @@ interface Ports extends Pick<GatewayServices, 'database' | 'caughtUp' | 'clock' 
 
 /** Returns a function that stops the job. */
 export function startRebuildingUploads(ports: Ports, store: MediaStore): () => Promise<void> {
-  const failure = 'the table of uploads could not be checked against the picture store: retrying every hour';
+  const failure = 'could not check the uploads table against the media store; retrying every hour';
   return repeat(ports, { firstMs: 0, everyMs: rebuildEveryMs, failure }, async (signal) => {
     const end = (await ports.log.tail())?.position;
     if (end && !(await ports.caughtUp.waitFor(['network'], end, retryMs, true))) return retryMs;
@@ -44,7 +44,7 @@ async function scanStoreOnce(database: Database, store: MediaStore, signal: Abor
   for await (const { key } of store.list()) {
     signal.throwIfAborted();
     hasFiles = true;
-    if (ids.push(key.slice(0, key.indexOf('.'))) === picturesPerBatch) await flush();
+    if (ids.push(key.slice(0, key.indexOf('.'))) === imagesPerBatch) await flush();
   }
   await flush();
   // The operator may not have copied the files yet.
@@ -56,7 +56,7 @@ async function completeRows({ database, log }: Ports, store: MediaStore, signal:
   for (let after = ''; ;) {
     const rows = await database.query<{ id: string; place: string | null }>({
       text: `select id, (select min(place) from ${live}.picture_uses uses where uses.id = uploads.id and ended is null) as place
-        from starling.uploads where files is null and state <> 'going' and id > $1 order by id limit ${picturesPerBatch}`,
+        from starling.uploads where files is null and state <> 'going' and id > $1 order by id limit ${imagesPerBatch}`,
       values: [after],
     });
     if (rows.length === 0) return;
@@ -67,10 +67,10 @@ async function completeRows({ database, log }: Ports, store: MediaStore, signal:
         if (found) files[variant] = { bytes: found.bytes, sha256: found.sha256 };
       if (!files.original || !files.small) continue;
       const commit = place === null ? undefined : await log.commitAt(positionOf(log.id, place));
-      const picture = commit?.events.flatMap(picturesInEvent).find((each) => each.id === id);
+      const image = commit?.events.flatMap(imagesInEvent).find((each) => each.id === id);
       await database.query({
         text: 'update starling.uploads set picture = $2, files = $3, bytes = $4 where id = $1 and files is null',
-        values: [id, picture ? JSON.stringify(picture) : null, JSON.stringify(files), files.original.bytes + files.small.bytes],
+        values: [id, image ? JSON.stringify(image) : null, JSON.stringify(files), files.original.bytes + files.small.bytes],
       });
     }
     after = rows.at(-1)!.id;

@@ -1,5 +1,5 @@
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { pictureUrl } from './urls.ts';
+import { imageUrl } from './urls.ts';
 import type { Attachment } from './urls.ts';
 
 declare module '../../model/graphql/sources.ts' {
@@ -10,7 +10,7 @@ declare module '../../model/graphql/sources.ts' {
 
 export const resolvers = {
   Media: {
-    url: (picture, _, context) => pictureUrl(context, picture, 'original'),
-    previewUrl: (picture, _, context) => pictureUrl(context, picture, 'small'),
+    url: (image, _, context) => imageUrl(context, image, 'original'),
+    previewUrl: (image, _, context) => imageUrl(context, image, 'small'),
   },
 } satisfies Resolvers;

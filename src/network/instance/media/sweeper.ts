@@ -9,23 +9,25 @@ import { placeText } from '../../../events/position.ts';
 import type { Database, Session } from '../../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
 import { repeat } from '../../../platform/repeat.ts';
-import type { Pictures } from './pictures.ts';
+import type { Images } from './images.ts';
 import { insertMissingUploads, newLease, wasUsed } from './uploads.ts';
 import { live } from '../../model/live-schema.ts';
 
-// Deletes the files that nothing shows. A post may be on its way to the log, or from there to the read model. So:
+// Garbage-collects unused media. A post that uses an image may not have reached the log or the read model yet, so the order of steps
+// matters:
 //
-//   1. Note the time, and then the end of the log.
-//   2. In one statement, which sees the read model at that end, mark uploads whose lease ended before that time and that are not in use.
-//   3. Delete their files, and then their rows. What is marked cannot be claimed.
+//   1. Record the current time, and then the end of the log.
+//   2. Once the read model has reached that position, mark in one statement all unused uploads whose lease expired before that time.
+//   3. Delete their files, and then their rows. Marked uploads can no longer be claimed.
 //
-// test/network/instance/media/sweeper-rule.test.ts tries all orders of events. Any number of sweepers may run, and die at any step.
+// test/network/instance/media/sweeper-rule.test.ts checks every interleaving. Any number of sweepers may run, and each may crash at any
+// step.
 
 const firstSweepMs = 60_000;
 const sweepEveryMs = 3_600_000;
 
 export interface SweeperPorts {
-  readonly pictures: Pick<Pictures, 'uploads' | 'storage'>;
+  readonly images: Pick<Images, 'uploads' | 'storage'>;
   readonly log: Pick<EventLog, 'tail'>;
   readonly database: Database;
   readonly caughtUp: Pick<CaughtUp, 'waitFor'>;
@@ -35,12 +37,12 @@ export interface SweeperPorts {
 }
 
 interface SweeperSettings {
-  /** Takes the place of `limits.sweepDoubtfulMax`. */
+  /** Overrides `limits.sweepDoubtfulMax`. */
   readonly sweepMax?: number | undefined;
 }
 
 export function startSweeper(ports: SweeperPorts, settings: SweeperSettings): { stop(): Promise<void> } {
-  const routine = { firstMs: firstSweepMs, everyMs: sweepEveryMs, failure: 'unused pictures could not be deleted: it is tried every hour' };
+  const routine = { firstMs: firstSweepMs, everyMs: sweepEveryMs, failure: 'could not delete unused images; retrying every hour' };
   return { stop: repeat(ports, routine, async (signal) => void (await sweep(ports, settings, signal))) };
 }
 
@@ -49,42 +51,51 @@ export async function sweep(
   { sweepMax = limits.sweepDoubtfulMax }: SweeperSettings = {},
   signal?: AbortSignal,
 ): Promise<void> {
-  const { pictures, database, log, caughtUp, logger, metrics } = ports;
-  if (pictures.storage === undefined) return;
-  await pictures.storage.removeAbandoned();
+  const { images, database, log, caughtUp, logger, metrics } = ports;
+  if (images.storage === undefined) return;
+  await images.storage.removeAbandoned();
   if ((await database.query({ text: 'select from starling.sweeper_rests where until > now()' })).length > 0) return;
-  const [noted] = await database.query<{ now: string }>({ text: 'select now()::text' });
+  const [cutoff] = await database.query<{ now: string }>({ text: 'select now()::text' });
   const end = (await log.tail())?.position;
   if (end === undefined || !(await caughtUp.waitFor(['network'], end, limits.caughtUpTimeoutMs, true))) return;
   const spared = await database.transaction({ unlimited: true }, async (session) => {
-    // Two sweepers could lock rows in different orders.
+    // Concurrent sweepers could deadlock by locking rows in different orders.
     await session.query({ text: `select pg_advisory_xact_lock(hashtext('starling.sweeper'))` });
-    await followUses(session);
-    return mark(session, noted!.now, placeText(end), sweepMax);
+    await updateLeases(session);
+    return mark(session, cutoff!.now, placeText(end), sweepMax);
   });
   metrics.mediaSpared.set(spared);
   if (spared > 0)
     logger.warn(
       { pictures: spared },
-      'many pictures are for posts that the read model lacks, and are spared: if no posts are lost, start with --sweep-max and this number',
+      'not deleting many images whose posts are missing from the read model; if no posts were lost, restart with --sweep-max set to this count',
     );
-  await deleteMarked(ports, pictures.storage.store, signal);
+  await deleteMarked(ports, images.storage.store, signal);
 }
 
-/** SQL over a row of `picture_uses`: was it the avatar or header image when a still open report about the profile was filed? */
-export const isReportedProfilePicture = `exists (select from ${live}.reports
+/**
+ * SQL condition on a `picture_uses` row: it was the avatar or header image when a report about the profile was filed, and that report is
+ * still open.
+ */
+export const isReportedProfileImage = `exists (select from ${live}.reports
   where reports.user_id = picture_uses.shown_by and reports.post_id is null and closed_at is null
     and reports.place between picture_uses.place and picture_uses.ended)`;
 
-/** SQL over a row of `picture_uses`. Deleting a reported post does not destroy the evidence. */
-const holds = `(ended is null or shown_by in (select post_id from ${live}.reports where closed_at is null) or ${isReportedProfilePicture})`;
-const isInUse = `exists (select from ${live}.picture_uses where picture_uses.id = uploads.id and ${holds})`;
+/**
+ * SQL condition on a `picture_uses` row: the use is current, or is evidence in an open report. Deleting a reported post must not destroy
+ * the evidence.
+ */
+const isRetained = `(ended is null or shown_by in (select post_id from ${live}.reports where closed_at is null) or ${isReportedProfileImage})`;
+const isInUse = `exists (select from ${live}.picture_uses where picture_uses.id = uploads.id and ${isRetained})`;
 
-/** What falls out of use gets one more lease, for who deletes a post to write it again. None of this shortens a picture's life. */
-async function followUses(session: Session): Promise<void> {
+/**
+ * Updates leases from the read model. An image that is no longer used gets one more lease, so that its owner can delete and redraft a post.
+ * No statement here shortens an image's life.
+ */
+async function updateLeases(session: Session): Promise<void> {
   const statements = [
-    // After PostgreSQL was lost, the log still knows these.
-    insertMissingUploads(holds),
+    // Recreates rows after the loss of PostgreSQL. The uses themselves are replayed from the log.
+    insertMissingUploads(isRetained),
     `update starling.uploads set lease_ends = null, state = 'claimed' where lease_ends is not null and state <> 'going' and ${isInUse}`,
     `update starling.uploads set lease_ends = ${newLease} where lease_ends is null and not ${isInUse}`,
   ];
@@ -92,10 +103,10 @@ async function followUses(session: Session): Promise<void> {
 }
 
 /**
- * Returns how many it spared. A picture is doubtful if it was claimed, but the read model never heard of it. A refused post leaves some of those;
- * very many mean that something is lost.
+ * Marks unused uploads for deletion, and returns how many doubtful ones it skipped. An upload is doubtful if it was claimed but never
+ * appeared in the read model. Rejected posts leave a few of these, but a large number suggests data loss.
  */
-async function mark(session: Session, noted: string, end: string, doubtfulMax: number): Promise<number> {
+async function mark(session: Session, cutoff: string, end: string, doubtfulMax: number): Promise<number> {
   const [found] = await session.query<{ count: string }>({
     text: `
       with unused as (
@@ -106,11 +117,11 @@ async function mark(session: Session, noted: string, end: string, doubtfulMax: n
         select id from unused
         where doubtful and (select count(*) from unused where doubtful) > greatest($3, (select count(*) / 100 from starling.uploads))
       ), marked as (
-        -- The lease once more: PostgreSQL checks it again for a row that is being claimed right now.
+        -- The lease condition is repeated so that PostgreSQL rechecks it on a row that is being claimed concurrently.
         update starling.uploads set state = 'going' where lease_ends < $1 and id in (select id from unused except select id from spared)
       )
       select count(*) from spared`,
-    values: [noted, end, doubtfulMax],
+    values: [cutoff, end, doubtfulMax],
   });
   return Number(found!.count);
 }

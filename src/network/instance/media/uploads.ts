@@ -9,8 +9,8 @@ import { live } from '../../model/live-schema.ts';
 import type { StateTableSql } from '../../../projections/migrate.ts';
 
 /**
- * A row for each picture that may have files. It is kept beside the sessions: an upload is nothing that happened to anybody else.
- * Leases go by the clock of PostgreSQL, since those of nodes may differ.
+ * One row for each image that may have stored files. Uploads are not events, because they affect no other user. Leases use PostgreSQL's
+ * clock, since node clocks may differ.
  */
 export const uploadsTable: StateTableSql = {
   name: 'uploads',
@@ -35,22 +35,25 @@ export const uploadsTable: StateTableSql = {
   create table if not exists starling.sweeper_rests (until timestamptz not null default now() + interval '7 days')`,
 };
 
-/** SQL of the end of a lease that begins now. */
+/** SQL for the expiry time of a lease that starts now. */
 export const newLease = `now() + interval '${limits.uploadLeaseMs} milliseconds'`;
-/** SQL over a row of `uploads`: has a post or a profile ever shown it? */
+/** SQL condition on an `uploads` row: the image has been used at least once. */
 export const wasUsed = `exists (select from ${live}.picture_uses where picture_uses.id = uploads.id)`;
 
-/** SQL that recreates lost rows for the pictures whose row in `picture_uses` meets the condition. */
+/** SQL that recreates lost rows for the images whose row in `picture_uses` meets the condition. */
 export const insertMissingUploads = (condition: string): string => `insert into starling.uploads (id, owner, purpose, state)
   select id, owner, case purpose when 'message' then 'post' else purpose end, 'claimed' from ${live}.picture_uses
   where ${condition} and not exists (select from starling.uploads where uploads.id = picture_uses.id) order by id on conflict do nothing`;
 
-/** The files are public, or need a signed link. `claimed` needs one too, but a post with it may be on its way to the read model. `redraft` is for the owner alone. */
+/**
+ * `signed` requires a signed URL. So does `claimed`, but a post with the image may be about to reach the read model. `redraft` allows only
+ * the owner.
+ */
 export type Access = 'public' | 'signed' | 'claimed' | 'redraft' | 'none';
 
 export interface Upload {
   readonly picture: Image;
-  /** A post, direct message or profile shows it now. */
+  /** Whether a post, direct message or profile currently uses the image. */
   readonly isShown: boolean;
   readonly wasShown: boolean;
 }
@@ -61,14 +64,14 @@ export function createUploads(database: Database) {
   const query = <Row extends object>(name: string, text: string, ...values: unknown[]) => database.query<Row>({ name, text, values });
 
   return {
-    async add(owner: UserId, purpose: Purpose, picture: Image, files: Encoded['files']): Promise<void> {
+    async add(owner: UserId, purpose: Purpose, image: Image, files: Encoded['files']): Promise<void> {
       const insert = `insert into starling.uploads values ($1, $2, $3, 'new', ${newLease}, $4, $5, $6)`;
       const bytes = files.original.bytes + files.small.bytes;
-      await query('add-upload', insert, picture.id, owner, purpose, JSON.stringify(picture), JSON.stringify(files), bytes);
+      await query('add-upload', insert, image.id, owner, purpose, JSON.stringify(image), JSON.stringify(files), bytes);
     },
 
-    /** Leaves it to the sweeper. */
-    async giveUp(id: string): Promise<void> {
+    /** Marks the upload for deletion by the sweeper. */
+    async discard(id: string): Promise<void> {
       await query('give-up-upload', `update starling.uploads set state = 'going' where id = $1`, id);
     },
 
@@ -79,12 +82,12 @@ export function createUploads(database: Database) {
       return (await query<Upload>('upload-at', select, idPrefix, owner))[0];
     },
 
-    async saveCaption(owner: UserId, picture: Image): Promise<void> {
+    async saveCaption(owner: UserId, image: Image): Promise<void> {
       const update = 'update starling.uploads set picture = $3 where id = $1 and owner = $2';
-      await query('describe-upload', update, picture.id, owner, JSON.stringify(picture));
+      await query('describe-upload', update, image.id, owner, JSON.stringify(image));
     },
 
-    /** Leaves the upload to the sweeper. Returns false if it has been claimed. */
+    /** Marks the upload for deletion. Returns false if it has been claimed. */
     async discardUnclaimed(owner: UserId, id: string): Promise<boolean> {
       const update = `update starling.uploads set state = 'going' where id = $1 and owner = $2 and state = 'new' returning id`;
       return (await query('discard-upload', update, id, owner)).length > 0;
@@ -95,7 +98,10 @@ export function createUploads(database: Database) {
       return Number((await query<{ count: string }>('unused-uploads', count, owner))[0]!.count);
     },
 
-    /** Before a command names it: renews the lease, so that the sweeper spares it. Undefined if it has gone, or is somebody else's. */
+    /**
+     * Renews the lease before a command refers to the upload, so that the sweeper skips it. Returns undefined if it is deleted or belongs
+     * to another user.
+     */
     async claim(owner: UserId, id: string): Promise<{ readonly purpose: Purpose; readonly picture: Image } | undefined> {
       const renew = `update starling.uploads set state = 'claimed', lease_ends = ${newLease}
         where id = $1 and owner = $2 and state <> 'going' and picture is not null returning purpose, picture`;
@@ -103,7 +109,7 @@ export function createUploads(database: Database) {
       return found && { purpose: found.purpose, picture: JSON.parse(found.picture) as Image };
     },
 
-    /** In the order asked for. Once a picture was used, the read model alone decides. */
+    /** Returns one result per id, in order. Once an image has been used, only the read model determines access. */
     async accessTo(ids: readonly string[]): Promise<Access[]> {
       const select = `select coalesce(
           (select case when ${isInactive('uses.owner')} then 'none' when ended is not null then 'redraft' when open then 'public' else 'signed' end

@@ -13,7 +13,7 @@ import { isExempt } from './exemptions.ts';
 import { chargesOf, policyOf, withoutDropped } from './policy.ts';
 import { startReplication } from './replication.ts';
 import type { ReplicationPorts } from './replication.ts';
-import { Tally } from './tally.ts';
+import { SlidingWindowCounters } from './sliding-window.ts';
 
 // Hourly rate limits per account. Gateways count in memory, and query the database only when an account exceeds the limit for new accounts.
 // Imports and the demo send commands directly, and are not counted.
@@ -39,11 +39,11 @@ interface RateLimiter {
 interface Allowances {
   readonly isNew: boolean;
   readonly exempt: boolean;
-  /** For each charge: does its `to` follow the account? */
+  /** For each charge, whether its recipient follows the account. */
   readonly followedBy: readonly boolean[];
 }
 
-interface Bill {
+interface ChargeRequest {
   readonly charges: readonly Charge[];
   readonly allowances?: Allowances;
 }
@@ -77,21 +77,21 @@ export function startRateLimiter(ports: Ports, { rates, publicUrl }: Settings): 
   const { perHour, newDays } = rates ?? defaultRates;
   // Local trials and benchmarks should not be limited. With a public URL, however, a local proxy may be forwarding everyone's requests.
   const exemptsLoopback = rates === undefined && publicUrl === undefined;
-  const tally = new Tally(ports.clock);
+  const counters = new SlidingWindowCounters(ports.clock);
   const { siblings = noSiblings } = ports;
-  // A node with several gateways is the only node.
-  const replication = siblings.count === 1 ? startReplication(ports, tally) : undefined;
+  // A node with several gateway processes is never part of a cluster.
+  const replication = siblings.count === 1 ? startReplication(ports, counters) : undefined;
 
-  // Counted before it is sent, and in one place, or a thousand at once would all fit.
-  const countOrRefuse = siblings.inFirst('count rates', (bill: Bill) => count(tally, perHour, bill));
+  // Commands are counted in one process before they are sent. Otherwise, a concurrent burst would bypass the limit.
+  const tryCharge = siblings.inFirst('count rates', (request: ChargeRequest) => count(counters, perHour, request));
   const refund = siblings.inFirst('take rates back', (charges: readonly Charge[]) => {
-    for (const { key, amount } of charges) tally.refund(key, amount);
+    for (const { key, amount } of charges) counters.refund(key, amount);
   });
 
   async function admit(context: Context, charges: readonly Charge[]): Promise<Verdict> {
-    const verdict = await countOrRefuse({ charges });
+    const verdict = await tryCharge({ charges });
     return verdict.refusal
-      ? countOrRefuse({ charges, allowances: await loadAllowances(context, charges, newDays, ports.clock.now()) })
+      ? tryCharge({ charges, allowances: await loadAllowances(context, charges, newDays, ports.clock.now()) })
       : verdict;
   }
 
@@ -139,17 +139,17 @@ export function startRateLimiter(ports: Ports, { rates, publicUrl }: Settings): 
   };
 }
 
-/** Without `allowances`, the strictest limits apply and any excess is refused, so that the caller loads them. */
-function count(tally: Tally, perHour: RateSettings['perHour'], { charges, allowances }: Bill): Verdict {
+/** Without `allowances`, the strictest limits apply and any excess is rejected, so that the caller loads them. */
+function count(counters: SlidingWindowCounters, perHour: RateSettings['perHour'], { charges, allowances }: ChargeRequest): Verdict {
   const maxOf = ({ rate }: Charge) => perHour[rate][(allowances?.isNew ?? true) ? 1 : 0];
-  const waitMs = (charge: Charge) => tally.waitMs(charge.key, charge.amount, maxOf(charge));
+  const waitMs = (charge: Charge) => counters.waitMs(charge.key, charge.amount, maxOf(charge));
   const isWaived = ({ waivedBy = [] }: Charge, index: number) =>
-    allowances?.followedBy[index] === true || waivedBy.some((key) => tally.has(key));
+    allowances?.followedBy[index] === true || waivedBy.some((key) => counters.has(key));
   const exceeded = allowances?.exempt ? [] : charges.filter((charge, index) => waitMs(charge) > 0 && !isWaived(charge, index));
   const dropped = allowances ? exceeded.filter(({ isBystander }) => isBystander) : [];
   const [longest] = except(dropped, exceeded).toSorted((a, b) => waitMs(b) - waitMs(a));
   if (longest) return { refusal: { message: refusals[longest.rate](maxOf(longest)), retryAfterMs: waitMs(longest) }, dropped };
-  for (const { key, amount } of except(dropped, charges)) tally.add(key, amount);
+  for (const { key, amount } of except(dropped, charges)) counters.add(key, amount);
   return { dropped };
 }
 

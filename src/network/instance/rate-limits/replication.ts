@@ -4,7 +4,7 @@ import { isRecord } from '../../../platform/json.ts';
 import type { Logger } from '../../../platform/logger.ts';
 import type { Random } from '../../../platform/random.ts';
 import type { Transport } from '../../../transport/transport.ts';
-import type { Tally } from './tally.ts';
+import type { SlidingWindowCounters } from './sliding-window.ts';
 
 export interface ReplicationPorts {
   readonly transport: Transport;
@@ -22,11 +22,14 @@ interface Replication {
 }
 
 const kind = { type: 'RatesReport', format: 1 };
-/** A busy gateway sends one report for what came within this time, or for so many counts. */
-const [gatherMs, countsMax] = [50, 1_000];
+/** Counts are batched for this long, or until there are this many. */
+const [batchMs, countsMax] = [50, 1_000];
 
 /** Gateways publish their counts to each other. If a report is lost, an account can slightly exceed its limit. */
-export function startReplication({ transport, space, clock, random, logger }: ReplicationPorts, tally: Tally): Replication {
+export function startReplication(
+  { transport, space, clock, random, logger }: ReplicationPorts,
+  counters: SlidingWindowCounters,
+): Replication {
   const subject = `starling.${space}.rates`;
   const sender = newCommandId(random);
   const unsent: Counted[] = [];
@@ -35,9 +38,11 @@ export function startReplication({ transport, space, clock, random, logger }: Re
   const subscription = transport.subscribe(subject, ({ type, format, body }) => {
     if (type !== kind.type || format !== kind.format || !isRecord(body) || body['sender'] === sender || !Array.isArray(body['counts']))
       return;
-    for (const [key, amount] of body['counts'].filter(isCounted)) tally.add(key, amount);
+    for (const [key, amount] of body['counts'].filter(isCounted)) counters.add(key, amount);
   });
-  subscription.catch((error: unknown) => logger.warn({ err: error }, 'no reports of other gateways come: this one counts rates by itself'));
+  subscription.catch((error: unknown) =>
+    logger.warn({ err: error }, 'cannot receive rate limit counts from other gateways; counting locally only'),
+  );
 
   function send(): void {
     cancel?.();
@@ -48,7 +53,7 @@ export function startReplication({ transport, space, clock, random, logger }: Re
   return {
     publish(...counted: Counted): void {
       if (unsent.push(counted) >= countsMax) send();
-      else cancel ??= clock.after(gatherMs, send);
+      else cancel ??= clock.after(batchMs, send);
     },
     async stop(): Promise<void> {
       send();

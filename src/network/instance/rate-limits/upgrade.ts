@@ -21,19 +21,19 @@ interface Ports {
 
 interface Circumstances {
   readonly ratesAreSet: boolean;
-  /** Pictures arrived in the same release as rate limits. */
-  readonly hasPictureStore: boolean;
+  /** Image support was added in the same release as rate limits. */
+  readonly hasMediaStore: boolean;
 }
 
 /** Call at every start, after the rows of a backup have been restored. */
 export async function updateUpgradeExemption(
   { database, log, eventTypes, clock }: Ports,
-  { ratesAreSet, hasPictureStore }: Circumstances,
+  { ratesAreSet, hasMediaStore }: Circumstances,
 ): Promise<void> {
   if (ratesAreSet)
     await database.query({ text: 'update starling.rate_limit_upgrade set exempt_before = null where exempt_before is not null' });
   if ((await database.query({ text: 'select from starling.rate_limit_upgrade' })).length > 0) return;
-  const exempts = !ratesAreSet && !hasPictureStore && (await predatesRateLimits(log, eventTypes));
+  const exempts = !ratesAreSet && !hasMediaStore && (await predatesRateLimits(log, eventTypes));
   await database.query({
     text: 'insert into starling.rate_limit_upgrade values (true, $1) on conflict do nothing',
     values: [exempts ? Math.floor(clock.now()) : null],

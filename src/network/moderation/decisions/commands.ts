@@ -4,7 +4,7 @@ import type { UserEvent } from '../../../events/event-types.ts';
 import { parseUserId } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
-import { refusalOf } from '../../identity/accounts/commands.ts';
+import { checkAccountStatus } from '../../identity/accounts/commands.ts';
 import type { AccountState } from '../../identity/accounts/commands.ts';
 import { hasSent } from '../../messaging/direct-messages/commands.ts';
 import type { MessagesState } from '../../messaging/direct-messages/commands.ts';
@@ -211,7 +211,8 @@ export const moderationCommands = {
   commands: [decide, endMeasures, appeal, answerAppeal, makeNote, setRole, recordResetLink, deleteSuspendedAccount],
   changes,
   // These commands reach suspended and deleted accounts too, and handle them themselves.
-  guard: (command: { readonly type: string }, state: AccountState) => (state.standing === 'active' ? refusalOf(command, state) : undefined),
+  guard: (command: { readonly type: string }, state: AccountState) => (
+    state.standing === 'active' ? checkAccountStatus(command, state) : undefined),
 } as const;
 
 function change(state: ModerationState, to: (before: Moderated) => Moderated): void {

@@ -22,7 +22,7 @@ export const resolvers = {
   },
 
   EvidencePicture: {
-    url: ({ id }, _, { services: { pictures }, clientInfo }) =>
-      `${pictures.urlOf(id, 'original', clientInfo.publicUrl)}?signature=${pictures.signatures.sign(asEvidence(id))}`,
+    url: ({ id }, _, { services: { images }, clientInfo }) =>
+      `${images.urlOf(id, 'original', clientInfo.publicUrl)}?signature=${images.signatures.sign(asEvidence(id))}`,
   },
 } satisfies Resolvers;

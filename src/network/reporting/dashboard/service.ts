@@ -44,7 +44,7 @@ export function getDashboard(context: Context): DashboardView {
 /** @throws FORBIDDEN */
 export async function getPictureStatus({ services, viewerId }: Context): Promise<PictureStatus> {
   services.operators.authorize(viewerId);
-  return readPictureStatus(services.database, services.pictures.storage?.address, services.clock);
+  return readPictureStatus(services.database, services.images.storage?.address, services.clock);
 }
 
 export function getCluster({ services }: Context): ClusterSummary {

@@ -56,8 +56,8 @@ export function createOwnExport(
       throw apiError('RATE_LIMITED', 'Another export is under way. Try again when it is done.');
     void ended.then(() => running.free(viewerId));
     await waitForLogTail(services);
-    const { database, logId, about, pictures } = services;
-    const ports = { database, logId, about, features, store: pictures.storage?.store, publicUrl: context.clientInfo.publicUrl };
+    const { database, logId, about, images } = services;
+    const ports = { database, logId, about, features, store: images.storage?.store, publicUrl: context.clientInfo.publicUrl };
     const archive = await exportAccount(ports, viewerId, language);
     if (archive === undefined) throw apiError('UNAUTHENTICATED');
     return archive;

@@ -3,7 +3,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { createMetrics } from '../../../platform/metrics.ts';
 import { live } from '../../../network/model/live-schema.ts';
 import type { Caption, Image, Purpose } from '../../../network/model/image.ts';
-import { type Sender, startPictures } from '../../../network/instance/media/pictures.ts';
+import { type UploadSource, startImages } from '../../../network/instance/media/images.ts';
 import type { PostId } from '../../../network/model/post-id.ts';
 import type { Node } from '../../../node/node.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
@@ -26,7 +26,7 @@ export async function openIntake(node: Node): Promise<Intake | undefined> {
   if (media === undefined || node.readSide === undefined) return undefined;
   const { database } = node.readSide;
   // The node's metrics tell of its gateway's decoder.
-  const pictures = await startPictures({ ...node, database, metrics: createMetrics() }, { media }, {});
+  const pictures = await startImages({ ...node, database, metrics: createMetrics() }, { media }, {});
   return {
     findWritten: (ids) =>
       database.query({
@@ -36,7 +36,7 @@ export async function openIntake(node: Node): Promise<Intake | undefined> {
       }),
     check: (file) => pictures.check(senderOf(file, {})),
     async take(owner, file, caption, purpose) {
-      const picture = await pictures.takeFromOperator(owner, senderOf(file, caption, purpose));
+      const picture = await pictures.uploadAsOperator(owner, senderOf(file, caption, purpose));
       await pictures.uploads.claim(owner, picture.id);
       return picture;
     },
@@ -44,7 +44,7 @@ export async function openIntake(node: Node): Promise<Intake | undefined> {
   };
 }
 
-function senderOf(file: InputFile, caption: Caption, purpose: Purpose = 'post'): Sender {
+function senderOf(file: InputFile, caption: Caption, purpose: Purpose = 'post'): UploadSource {
   return {
     async send(to) {
       await (typeof file === 'string' ? copyFile(file, to) : writeFile(to, file.read()));

@@ -80,12 +80,12 @@ test('storage that can be read but not written is reported, less urgently with t
   const incoming = system.node.directory.inside('media/incoming');
   await rename(incoming, `${incoming}.away`);
   expect((await upload(system.urls[1], token)).status).toBe(503);
-  expect(await warningAbout(system, 'picture storage (uploads)')).toContain('ENOENT');
+  expect(await warningAbout(system, 'media storage (uploads)')).toContain('ENOENT');
   await untilAlertIs(system, 'storage', 1);
 
   await sql(`update starling.dependency_health set observed_at = now() - interval '1 hour'`);
   await untilAlertIs(system, 'storage', 0);
-  await warningAbout(system, 'picture storage (uploads)');
+  await warningAbout(system, 'media storage (uploads)');
 
   await rename(`${incoming}.away`, incoming);
   expect(await upload(system.urls[0], token)).toMatchObject({ status: 200 });

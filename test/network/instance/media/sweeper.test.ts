@@ -103,7 +103,7 @@ test('a claim renews the lease, but not of what is marked', async () => {
   await claim(id);
   await sweepAfter(0);
   expect(await filesOf(id)).toBe(2);
-  await system.services.pictures.uploads.giveUp(id);
+  await system.services.pictures.uploads.discard(id);
   expect(await claim(id)).toBeUndefined();
 });
 

@@ -2,7 +2,7 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createSchema } from '../../../../src/gateway/graphql/schema.ts';
 import { createGateway } from '../../../../src/gateway/http/server.ts';
-import { startPictures } from '../../../../src/network/instance/media/pictures.ts';
+import { startImages } from '../../../../src/network/instance/media/images.ts';
 import { gql } from '../../../support/graphql-client.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';
 import { postPictures, upload } from '../../../support/pictures.ts';
@@ -20,7 +20,7 @@ export async function startPictureSystem() {
   const { log, database } = system;
   const clock = createManualClock();
   const ports = { ...system.services, log, database, clock };
-  const services = { ...ports, pictures: await startPictures(ports, { media: { folder: folder.path } }) };
+  const services = { ...ports, pictures: await startImages(ports, { media: { folder: folder.path } }) };
   const gateway = await createGateway(services, {
     schema: createSchema(networkApi),
     ready: async () => ({ ready: true, details: {} }),

@@ -222,9 +222,9 @@ test('pictures need their signed link; an export has all, and a deleted account 
   const { database } = node.readSide!;
   const pictures = { uploads: createUploads(database), storage: await openStorage(node.media!, node.clock) };
   const sweepLater = async () => {
-    await sweep({ ...node, ...node.readSide!, pictures });
+    await sweep({ ...node, ...node.readSide!, images: pictures });
     await sql(`update starling.uploads set lease_ends = lease_ends - interval '2 days'`);
-    await sweep({ ...node, ...node.readSide!, pictures });
+    await sweep({ ...node, ...node.readSide!, images: pictures });
   };
   const media = [{ id: (await upload(urls[0], ann.token!)).id }];
   expect(await send(ben, [ann], '', { media })).toBe('media-not-found');

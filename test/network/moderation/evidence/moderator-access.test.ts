@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
-import { isReportedProfilePicture } from '../../../../src/network/instance/media/sweeper.ts';
+import { isReportedProfileImage } from '../../../../src/network/instance/media/sweeper.ts';
 import { password } from '../../../support/lived-in/people.ts';
 import { quietJob, useModeratedSite } from '../../../support/moderated-site.ts';
 import type { Member } from '../../../support/moderated-site.ts';
@@ -111,7 +111,7 @@ describe('a case', () => {
     expect(profiles).toEqual(ids.slice(1).map((id) => ({ avatar: { url: expect.stringContaining(id) }, header: null })));
     expect((await download(profiles[0].avatar.url)).status).toBe(200);
     const sparedBySweeper = () =>
-      site.system.node.readSide!.database.query({ text: `select id from ${live}.picture_uses where ${isReportedProfilePicture}` });
+      site.system.node.readSide!.database.query({ text: `select id from ${live}.picture_uses where ${isReportedProfileImage}` });
     expect(await sparedBySweeper()).toEqual([{ id: ids[1] }]);
 
     expect(await decide(site.mod, ben, 'REMOVE_AVATAR REMOVE_HEADER')).toBe('ok');

@@ -12,8 +12,8 @@ interface DeleteAccountInput {
 
 export async function deleteAccount(context: Context, input: DeleteAccountInput): Promise<Result> {
   const viewerId = viewerOf(context);
-  const refusal = await requireReauthentication(context, input.password);
-  if (refusal) return refusal;
+  const failure = await requireReauthentication(context, input.password);
+  if (failure) return failure;
   const result = await sendCommand(context, { type: 'DeleteAccount' }, input.commandId);
   if (result.accepted) await context.services.sessions.endAll(viewerId, result.position);
   return resultOf(result, 'password');

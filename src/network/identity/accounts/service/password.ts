@@ -26,9 +26,9 @@ export async function changePassword(context: Context, input: ChangePasswordInpu
   const isRepeatable = typeof input.commandId === 'string';
   checkStorable(input.newPassword, 'newPassword');
   if (!isLongEnough(input.newPassword)) return fail('password-too-short', 'newPassword');
-  const refusal = await requireReauthentication(context, input.oldPassword, 'oldPassword');
+  const failure = await requireReauthentication(context, input.oldPassword, 'oldPassword');
   // In a retry after a lost response, the old password is no longer valid.
-  if (refusal && !(isRepeatable && input.oldPassword != null && (await confirmPassword(context, input.newPassword)))) return refusal;
+  if (failure && !(isRepeatable && input.oldPassword != null && (await confirmPassword(context, input.newPassword)))) return failure;
 
   const passwordHash = await services.passwords.hash(input.newPassword);
   const keptSession = session!.sessionId;
@@ -45,8 +45,8 @@ export async function changePassword(context: Context, input: ChangePasswordInpu
 }
 
 export async function removePassword(context: Context): Promise<Result> {
-  const refusal = await requireReauthentication(context);
-  if (refusal) return refusal;
+  const failure = await requireReauthentication(context);
+  if (failure) return failure;
   const { userId, sessionId } = context.session!;
   await unlinkDuplicateIdentity(context);
   const hadPassword = await hasPassword(context);

@@ -2,7 +2,7 @@ import { userIdOf } from '../../../../events/ids.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { apiError } from '../../../../gateway/errors.ts';
-import { claimPicture } from '../../../instance/media/service/claim.ts';
+import { claimImage } from '../../../instance/media/service/claim.ts';
 import type { Context } from '../../../model/context.ts';
 import { parseHandleInput } from '../../../model/lookups.ts';
 import { waitForAtLeast } from '../../../model/read-your-writes.ts';
@@ -42,15 +42,15 @@ export async function getUser(context: Context, args: { readonly handle: string 
 
 export async function updateProfile(context: Context, input: UpdateProfileInput): Promise<Result> {
   const viewerId = viewerOf(context);
-  const typed = typeof input.name === 'string' ? parseName(input.name) : undefined;
+  const enteredName = typeof input.name === 'string' ? parseName(input.name) : undefined;
   // An empty name falls back to the handle.
-  const name = input.name == null ? undefined : (typed ?? (await context.loaders.users.load(viewerId))?.handle);
+  const name = input.name == null ? undefined : (enteredName ?? (await context.loaders.users.load(viewerId))?.handle);
   const bio = input.bio == null ? undefined : parseBio(input.bio);
   const changed: ProfileImages = {};
   for (const kind of profileImageKinds) {
     const id = input[kind];
     if (id === undefined) continue;
-    changed[kind] = id === null ? null : await claimPicture(context, kind, { id });
+    changed[kind] = id === null ? null : await claimImage(context, kind, { id });
     if (changed[kind] === undefined) return fail('media-not-found', kind);
   }
   const texts = { ...(name !== undefined && { name }), ...(bio !== undefined && { bio }) };

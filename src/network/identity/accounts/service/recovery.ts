@@ -11,7 +11,7 @@ import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, resultOf } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
-import { attempt } from '../check-password.ts';
+import { withLoginLimit } from '../check-password.ts';
 import { completeSignIn, signIn } from '../open-session.ts';
 import type { SessionResult } from '../open-session.ts';
 import { requireReauthentication } from '../reauthentication.ts';
@@ -25,8 +25,8 @@ interface RecoverInput {
 }
 
 export async function createRecoveryCode(context: Context): Promise<Result<{ readonly code: string }>> {
-  const refusal = await requireReauthentication(context);
-  if (refusal) return refusal;
+  const failure = await requireReauthentication(context);
+  if (failure) return failure;
   const code = newCode(context);
   const result = await sendCommand(context, { type: 'MakeRecoveryCode', codeHash: hashOfCode(viewerOf(context), code) }, null);
   if (!result.accepted) return fail(result.rejection);
@@ -46,11 +46,11 @@ export async function recoverAccount(context: Context, input: RecoverInput): Pro
   if (handle === undefined) return fail('wrong-recovery-code');
   const userId = userIdOf(handle, services.namespace);
   const codeHash = hashOfCode(userId, input.code);
-  // Counted apart from passwords: whoever comes here has often used those attempts up.
-  const credentials = await attempt(services, [`code of ${handle}`, clientInfo.address], async () => {
+  // Counted separately from passwords, because users who need recovery have often exhausted those attempts.
+  const credentials = await withLoginLimit(services, [`code of ${handle}`, clientInfo.address], async () => {
     await waitForLogTail(services);
-    const fits = (await findRecoveryCode(services.database, userId))?.codeHash === codeHash;
-    return fits ? findCredentials(services.database, handle) : null;
+    const matches = (await findRecoveryCode(services.database, userId))?.codeHash === codeHash;
+    return matches ? findCredentials(services.database, handle) : null;
   });
   if (credentials === null) return fail('wrong-recovery-code');
   if (credentials.suspended) return completeSignIn(context, credentials);
@@ -66,15 +66,15 @@ export async function recoverAccount(context: Context, input: RecoverInput): Pro
 /** Without I and O, which look like digits. */
 const letters = 'ABCDEFGHJKLMNPQRSTUVWXYZ';
 
-/** 16 letters in groups of four: 73 bits, too many to guess also from a fast hash. */
+/** 16 letters in groups of four give 73 bits, too many to brute-force even with a fast hash. */
 function newCode({ services }: Context): string {
   const letter = () => letters[Buffer.from(services.random.bytes(4)).readUInt32BE() % letters.length];
   return Array.from({ length: 4 }, () => Array.from({ length: 4 }, letter).join('')).join('-');
 }
 
-function hashOfCode(userId: UserId, typed: string): string {
+function hashOfCode(userId: UserId, input: string): string {
   // Normalizing takes quadratic time in a run of combining marks.
-  const plain = typed
+  const plain = input
     .replaceAll(/[\p{M}\p{Lm}]{2,}/gu, '')
     .normalize('NFKC')
     .replaceAll(/[^a-z]/gi, '');

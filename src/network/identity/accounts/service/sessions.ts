@@ -16,7 +16,7 @@ interface LoginInput {
   readonly password: string;
 }
 
-/** How long a log-in waits for the read model before it looks for the user. */
+/** How long a login waits for the read model before it looks up the user. */
 const logInCaughtUpTimeoutMs = 1_000;
 
 const wrongEmailOrPassword: Failure = {
@@ -66,7 +66,7 @@ export async function endSession(context: Context, id: string): Promise<Result> 
   return { ok: true };
 }
 
-/** For users who have just registered. Every log-in waits alike, so that the time does not tell who exists. */
+/** Lets users log in right after registering. Every login waits, so that timing does not reveal which accounts exist. */
 async function catchUpBriefly({ logTail, caughtUp }: NetworkServices): Promise<void> {
   const tail = await logTail();
   if (tail) await caughtUp.waitFor(['network'], tail, logInCaughtUpTimeoutMs);

@@ -2,7 +2,7 @@ import { limits } from '../../../../config/limits.ts';
 import type { Handle } from '../../../../platform/handle.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
-import { parseLine } from '../../../instance/about/typed-text.ts';
+import { parseLine } from '../../../instance/about/text-input.ts';
 import { authorizeIssuer } from '../../accounts/issuers.ts';
 import { findUsersById } from '../../accounts/queries.ts';
 import { authorizeModerator, catchUp, isCommandLine } from '../../roles/caller.ts';

@@ -7,7 +7,7 @@ import { parseHandleInput } from '../../../model/lookups.ts';
 import { waitForPosition } from '../../../model/read-your-writes.ts';
 import { fail } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
-import { allowAttempt, checkPassword } from '../../accounts/check-password.ts';
+import { enforceAttemptLimit, checkPassword } from '../../accounts/check-password.ts';
 import { parseName } from '../../accounts/names.ts';
 import { signIn } from '../../accounts/open-session.ts';
 import type { SessionResult } from '../../accounts/open-session.ts';
@@ -38,7 +38,7 @@ export async function register(context: Context, input: RegisterInput, app?: App
   if (handle === undefined) return fail('handle-invalid', 'handle');
   if (!isLongEnough(password)) return fail('password-too-short', 'password');
   const name = typedName ?? handle;
-  const mailbox = input.email && services.mail.on ? parseRecipient(input.email, input.language) : null;
+  const mailbox = input.email && services.mail.enabled ? parseRecipient(input.email, input.language) : null;
 
   const joined = await signUp(context, {
     handle,
@@ -50,7 +50,7 @@ export async function register(context: Context, input: RegisterInput, app?: App
     command: async () => ({ type: 'RegisterUser', handle, name, passwordHash: await services.passwords.hash(password) }),
     async hasSent(application) {
       // It is a guess at a password like any other.
-      allowAttempt(await services.attempts.logIn(handle, context.clientInfo.address));
+      enforceAttemptLimit(await services.attempts.logIn(handle, context.clientInfo.address));
       return isPasswordOf(services, application, password);
     },
   });

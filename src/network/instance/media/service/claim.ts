@@ -16,7 +16,7 @@ export interface MediaInput extends CaptionInput {
   readonly id: string;
 }
 
-/** Claims the `media` of a post or direct message. Pictures that are already `attached` need no upload. @throws BAD_USER_INPUT */
+/** Claims the `media` of a post or direct message. Images that are already `attached` need no upload. @throws BAD_USER_INPUT */
 export async function claimAttachments(
   context: Context,
   inputs: readonly MediaInput[],
@@ -26,24 +26,24 @@ export async function claimAttachments(
   if (new Set(inputs.map(({ id }) => id)).size < inputs.length) throw badUserInput('A post has each picture once.');
   const media = await Promise.all(
     inputs.map(async (input) => {
-      const kept = attached.find(({ id }) => id === input.id);
-      return kept ? withCaption(kept, input) : claimPicture(context, 'post', input);
+      const existing = attached.find(({ id }) => id === input.id);
+      return existing ? withCaption(existing, input) : claimImage(context, 'post', input);
     }),
   );
-  if (media.every((picture) => picture !== undefined)) return { ok: true, media };
+  if (media.every((image) => image !== undefined)) return { ok: true, media };
   return fail('media-not-found', 'media', String(media.indexOf(undefined)));
 }
 
 /** Returns undefined if the viewer has no such upload. @throws BAD_USER_INPUT */
-export async function claimPicture(context: Context, purpose: Purpose, input: MediaInput): Promise<Image | undefined> {
-  const found = isImageId(input.id) ? await context.services.pictures.uploads.claim(viewerOf(context), input.id) : undefined;
+export async function claimImage(context: Context, purpose: Purpose, input: MediaInput): Promise<Image | undefined> {
+  const found = isImageId(input.id) ? await context.services.images.uploads.claim(viewerOf(context), input.id) : undefined;
   if (found === undefined) return undefined;
   if (found.purpose !== purpose)
     throw badUserInput(`This picture was uploaded with the purpose "${found.purpose}". Upload it with "${purpose}".`);
   return withCaption(found.picture, input);
 }
 
-function withCaption({ description: oldDescription, focus: oldFocus, ...picture }: Image, input: CaptionInput): Image {
+function withCaption({ description: oldDescription, focus: oldFocus, ...image }: Image, input: CaptionInput): Image {
   const { description = oldDescription, focus = oldFocus } = input;
-  return { ...picture, ...parseCaption({ description, focus }) };
+  return { ...image, ...parseCaption({ description, focus }) };
 }

@@ -4,12 +4,12 @@ import { isImageId } from '../../../model/image.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { asEvidence, forRedraft } from '../urls.ts';
 
-/** Returns how the response may be cached, or undefined if the URL does not give access to the picture. */
-export type AuthorizeDownload = (pictureId: string, signature: unknown) => Promise<'public' | 'private' | undefined>;
+/** Returns how the response may be cached, or undefined if the URL does not give access to the image. */
+export type AuthorizeDownload = (imageId: string, signature: unknown) => Promise<'public' | 'private' | undefined>;
 
-/** Downloads have no session: a picture is either public or needs a signed URL. Create one authorizer for all requests. */
+/** Downloads have no session: an image is either public or needs a signed URL. Create one authorizer for all requests. */
 export function createDownloadAuthorizer(services: NetworkServices): AuthorizeDownload {
-  const { uploads, signatures } = services.pictures;
+  const { uploads, signatures } = services.images;
   // Concurrent requests share a statement. Nothing is cached, so a deletion takes effect at once.
   const accesses = new DataLoader((ids: readonly string[]) => uploads.accessTo(ids), { cache: false, batchScheduleFn: setImmediate });
 

@@ -4,7 +4,7 @@ import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { hasMoreGraphemes, isVisible } from '../../../../text/visible-text.ts';
-import { allowAttempt } from '../../../identity/accounts/check-password.ts';
+import { enforceAttemptLimit } from '../../../identity/accounts/check-password.ts';
 import type { Context } from '../../../model/context.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import { newReportId } from '../../../model/report-id.ts';
@@ -70,7 +70,7 @@ async function file(context: Context, target: ReportTarget, reason: string, comm
   const viewerId = viewerOf(context);
   const { services } = context;
   // Failed attempts count too, because checking past access reads from the event log.
-  allowAttempt(await services.attempts.report(viewerId));
+  enforceAttemptLimit(await services.attempts.report(viewerId));
   const subject = await findSubject(target, context);
   if ('error' in subject) return subject;
   const reportId = newReportId(services.clock, services.random);

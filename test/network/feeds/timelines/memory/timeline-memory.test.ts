@@ -6,7 +6,7 @@ import { part } from '../../../../../src/platform/collections/large-collections.
 import { defaultTimelineMemoryMb } from '../../../../../src/platform/machine-memory.ts';
 import { MutedWords } from '../../../../../src/network/graph/filters/muted-words.ts';
 import type { PostId } from '../../../../../src/network/model/post-id.ts';
-import { Tally } from '../../../../../src/network/instance/rate-limits/tally.ts';
+import { SlidingWindowCounters } from '../../../../../src/network/instance/rate-limits/sliding-window.ts';
 import { Entry } from '../../../../../src/network/feeds/timelines/entry.ts';
 import { rowOfNewPost } from '../../../../../src/network/content/posts/new-row.ts';
 import { unpacked } from '../../../../../src/network/feeds/timelines/memory/entry-store.ts';
@@ -134,7 +134,7 @@ test.each([
 function makeKnown(users: readonly number[]) {
   const { index, does, post } = createIndex();
   const mutedWords = new MutedWords({ query: () => Promise.resolve([]) }, systemClock);
-  const tally = new Tally(createManualClock());
+  const tally = new SlidingWindowCounters(createManualClock());
   for (const user of users) {
     post(user, user);
     does(user, { type: 'UserFollowed', followeeId: idOf(user + 1) });

@@ -1,9 +1,9 @@
 import type { DomainEvent } from '../../../events/event-types.ts';
 import type { Image } from '../../model/image.ts';
 
-/** The pictures that an event attaches to a post, a direct message or a profile. */
-export function picturesInEvent(event: DomainEvent): readonly Image[] {
+/** The images that an event attaches to a post, a direct message or a profile. */
+export function imagesInEvent(event: DomainEvent): readonly Image[] {
   if (event.type === 'PostCreated' || event.type === 'PostEdited') return event.details?.media ?? [];
   if (event.type === 'MessageSent') return event.media ?? [];
-  return event.type === 'ProfileChanged' ? [event.avatar, event.header].flatMap((picture) => picture ?? []) : [];
+  return event.type === 'ProfileChanged' ? [event.avatar, event.header].flatMap((image) => image ?? []) : [];
 }

@@ -21,96 +21,96 @@ import { crops } from '../../model/image.ts';
 import type { Caption, Image, Purpose } from '../../model/image.ts';
 import { createUploads } from './uploads.ts';
 
-interface PicturePorts {
+interface ImagePorts {
   readonly log: Pick<EventLog, 'namespace'>;
   readonly database: Database;
   readonly clock: Clock;
   readonly random: Random;
   readonly metrics: Metrics;
   readonly siblings?: Siblings;
-  /** Commands leave it out: they report failures to their caller. */
+  /** CLI commands omit this, because they report failures directly. */
   readonly health?: DependencyHealth;
 }
 
-interface PictureSettings {
-  /** Without one, pictures are refused. */
+interface ImageSettings {
+  /** Uploads are rejected if this is not set. */
   readonly media?: StoreAddress | undefined;
   readonly mediaUrl?: string | undefined;
 }
 
-/** Where a picture comes from. */
-export interface Sender {
+export interface UploadSource {
   /** Writes the file to `path`. */
   send(path: string): Promise<Caption & { readonly purpose: Purpose }>;
   readonly isWaiting?: () => boolean;
 }
 
-export type Pictures = Awaited<ReturnType<typeof startPictures>>;
+export type Images = Awaited<ReturnType<typeof startImages>>;
 
-/** All that a gateway needs for pictures. Close it after the gateway. */
-export async function startPictures(ports: PicturePorts, { media, mediaUrl }: PictureSettings, job?: StoreJob) {
+/** Starts a gateway's image services. Close them after the gateway. */
+export async function startImages(ports: ImagePorts, { media, mediaUrl }: ImageSettings, job?: StoreJob) {
   const { log, database, clock, random, metrics, siblings } = ports;
   const opened = media && (await openStorage(media, clock, job));
   const storage = opened && ports.health ? monitorStorage(opened, ports.health) : opened;
   const uploads = createUploads(database);
   const decoder = new Decoder(clock);
   const stopMeasuring = metrics.beforeScrape(async () => metrics.mediaWaiting.set(decoder.waiting));
-  const sending = createSlots('uploads', { all: limits.uploadsAtOnceMax, each: limits.uploadsAtOncePerUserMax }, siblings);
+  const uploadSlots = createSlots('uploads', { all: limits.uploadsAtOnceMax, each: limits.uploadsAtOncePerUserMax }, siblings);
 
   function requireStorage() {
     if (storage) return storage;
     throw new MediaRefused('media-unavailable', 'This network has no place for pictures yet. Its operator names one with STARLING_MEDIA.');
   }
 
-  async function encodeAndStore(folder: string, owner: UserId, sender: Sender): Promise<Image> {
+  async function encodeAndStore(folder: string, owner: UserId, source: UploadSource): Promise<Image> {
     const path = join(folder, 'sent');
-    const { purpose, ...caption } = await sender.send(path);
-    const measure = metrics.mediaSeconds.startTimer();
-    const { files, ...facts } = await decoder.encode({ path, folder, crop: crops[purpose] }, sender.isWaiting);
-    const picture = { id: Buffer.from(random.bytes(16)).toString('hex'), ...facts, ...caption };
-    // The row comes first, so that no crash leaves files of which the sweeper knows nothing.
-    await uploads.add(owner, purpose, picture, files);
+    const { purpose, ...caption } = await source.send(path);
+    const stopTimer = metrics.mediaSeconds.startTimer();
+    const { files, ...metadata } = await decoder.encode({ path, folder, crop: crops[purpose] }, source.isWaiting);
+    const image = { id: Buffer.from(random.bytes(16)).toString('hex'), ...metadata, ...caption };
+    // Insert the row first, so that a crash cannot leave files that the sweeper does not know about.
+    await uploads.add(owner, purpose, image, files);
     try {
-      for (const variant of variants) await requireStorage().store.put(`${picture.id}.${variant}`, join(folder, variant));
+      for (const variant of variants) await requireStorage().store.put(`${image.id}.${variant}`, join(folder, variant));
     } catch (cause) {
-      await uploads.giveUp(picture.id);
+      await uploads.discard(image.id);
       throw cause;
     }
-    measure();
+    stopTimer();
     metrics.mediaBytes.inc(files.original.bytes + files.small.bytes);
-    return picture;
+    return image;
   }
 
   return {
     uploads,
     storage,
     requireStorage,
-    // All nodes know the name space, no client does, and it outlives PostgreSQL.
+    // The namespace serves as the signing key: every node has it, clients never see it, and it survives the loss of PostgreSQL.
     signatures: createUrlSigner(log.namespace, clock),
     urlOf: (id: string, variant: Variant, publicUrl: string) => `${mediaUrl ?? publicUrl}/media/${id}/${variant}`,
 
-    /** Resolves when its files are stored. @throws {MediaRefused} @throws {MediaStoreUnavailable} */
-    async take(owner: UserId, sender: Sender): Promise<Image> {
-      const slot = await sending.take(owner);
+    /** Resolves once the image's files are stored. @throws {MediaRefused} @throws {MediaStoreUnavailable} */
+    async upload(owner: UserId, source: UploadSource): Promise<Image> {
+      const slot = await uploadSlots.take(owner);
       if (slot === 'all in use') throw new MediaRefused('media-unavailable');
       if (slot === 'own in use')
         throw new MediaRefused('media-too-many-uploads', `Send at most ${limits.uploadsAtOncePerUserMax} pictures at the same time.`);
       try {
         if ((await uploads.countUnused(owner)) >= limits.uploadsUnusedMax) throw new MediaRefused('media-too-many-uploads');
-        return await requireStorage().withFolder((folder) => encodeAndStore(folder, owner, sender));
+        return await requireStorage().withFolder((folder) => encodeAndStore(folder, owner, source));
       } finally {
-        await sending.free(owner);
+        await uploadSlots.free(owner);
       }
     },
 
-    /** As `take`, without the limits on how many somebody sends. */
-    takeFromOperator: (owner: UserId, sender: Sender) => requireStorage().withFolder((folder) => encodeAndStore(folder, owner, sender)),
+    /** Like `upload`, without the limits on concurrent and unused uploads. */
+    uploadAsOperator: (owner: UserId, source: UploadSource) =>
+      requireStorage().withFolder((folder) => encodeAndStore(folder, owner, source)),
 
-    /** Refuses the files that `take` would, and keeps nothing. */
-    check: (sender: Sender): Promise<void> =>
+    /** Validates a file as `upload` would, without storing it. */
+    check: (source: UploadSource): Promise<void> =>
       requireStorage().withFolder(async (folder) => {
         const path = join(folder, 'sent');
-        const { purpose } = await sender.send(path);
+        const { purpose } = await source.send(path);
         await decoder.encode({ path, folder, crop: crops[purpose] });
       }),
 
