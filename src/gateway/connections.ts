@@ -87,10 +87,10 @@ export interface PageArguments {
  */
 export function pageRange(args: PageArguments, kind: CursorKind, logId: LogId): PageRange {
   const { first, last } = args;
-  if (isGiven(first) && isGiven(last)) throw badUserInput('Ask for the first or for the last entries, not for both.');
+  if (isGiven(first) && isGiven(last)) throw badUserInput('Use either "first" or "last", not both.');
   const take = isGiven(last) ? 'last' : 'first';
   const count = first ?? last ?? limits.pageSizeDefault;
-  if (count < 0 || count > limits.pageSizeMax) throw badUserInput(`"${take}" is 0 to ${limits.pageSizeMax}, not ${count}.`);
+  if (count < 0 || count > limits.pageSizeMax) throw badUserInput(`"${take}" must be from 0 to ${limits.pageSizeMax}, not ${count}.`);
   return {
     take,
     count,

@@ -39,7 +39,8 @@ export function parseCursor(kind: CursorKind, text: string, logId: LogId): Posit
   // The last character has unused bits, so several strings decode to the same bytes. Accept only the canonical one.
   if (bytes.toString('base64url') !== text) throw apiError('CURSOR_INVALID');
   if (bytes[0] !== formatVersion || bytes.readUInt32BE(checkedBytes) !== checksum(kind, bytes)) throw apiError('CURSOR_INVALID');
-  if (bytes.toString('hex', 1, 17) !== logId.replaceAll('-', '')) throw apiError('CURSOR_INVALID', 'This cursor is one of another log.');
+  if (bytes.toString('hex', 1, 17) !== logId.replaceAll('-', ''))
+    throw apiError('CURSOR_INVALID', 'This cursor belongs to a different event log. Start again without it.');
   const commit = Number(bytes.readBigUInt64BE(17));
   const index = bytes.readUInt16BE(25);
   // Only a forged cursor has such values, and they would cause a database error.
@@ -58,13 +59,10 @@ export interface ResumeArguments {
 }
 
 /** Returns the position to resume from, or undefined to start now. @throws BAD_USER_INPUT, CURSOR_INVALID */
-export function resumePosition(
-  { after, since }: ResumeArguments,
-  kind: CursorKind,
-  { logId }: Pick<GatewayServices, 'logId'>,
-): Position | undefined {
-  if (typeof after === 'string' && since) throw badUserInput('Resume "after" a cursor or "since" a position, not both.');
+export function resumePosition({ after, since }: ResumeArguments, kind: CursorKind, { logId }: Pick<GatewayServices, 'logId'>,): Position | undefined {
+  if (typeof after === 'string' && since) throw badUserInput('Use either "after" ( a cursor) or "since" ( a position), not both.');
   if (typeof after === 'string') return parseCursor(kind, after, logId);
-  if (since && since.logId !== logId) throw apiError('CURSOR_INVALID', 'This position is one of another log.');
+  if (since && since.logId !== logId)
+    throw apiError('CURSOR_INVALID', 'This position belongs to a different event log. Start again without it.');
   return since ?? undefined;
 }

@@ -10,6 +10,7 @@ import type { Random } from '../platform/random.ts';
 import { apiError, badUserInput, isErrorCode, retryAfterMs } from './errors.ts';
 import { limitReached } from './graphql/query-limits.ts';
 import { createOutageLog } from './outage-log.ts';
+import { serverMessage } from '../i18n/server-message.ts';
 
 export type ErrorMask = (error: unknown) => GraphQLFormattedError;
 
@@ -49,7 +50,8 @@ function maskCause(cause: unknown, { logger, random, reportOutage }: MaskPorts, 
   const dependency = areReadModelsUnavailable ? 'read models' : cause instanceof LogUnavailable ? 'event log' : undefined;
   if (dependency !== undefined) {
     reportOutage(dependency, cause as Error);
-    return apiError('OVERLOADED', `The ${dependency} cannot be reached at the moment. Try again.`, { retryAfterMs });
+    const message = serverMessage(areReadModelsUnavailable ? 'error.databaseUnavailable' : 'error.logUnavailable');
+    return apiError('OVERLOADED', message, { retryAfterMs });
   }
   const errorId = Buffer.from(random.bytes(9)).toString('base64url');
   logger.error({ error: describe(cause), errorId, path }, 'operation failed with an unexpected error');

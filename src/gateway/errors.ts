@@ -1,5 +1,8 @@
 import { GraphQLError } from 'graphql';
+import type { GraphQLFormattedError } from 'graphql';
 import { limits } from '../config/limits.ts';
+import { serverMessage, toServerMessage } from '../i18n/server-message.ts';
+import type { ServerMessage } from '../i18n/server-message.ts';
 
 /** The retry delay for OVERLOADED, unless an actor supplies its own. */
 export const retryAfterMs = 1_000;
@@ -9,26 +12,26 @@ export const retryAfterMs = 1_000;
  * default message.
  */
 const errors = {
-  UNAUTHENTICATED: { status: 401, message: 'Sign in first: send the header "Authorization: Bearer TOKEN".' },
-  FORBIDDEN: { status: 403, message: 'This is not allowed.' },
-  BAD_USER_INPUT: { status: 400, message: 'This request cannot be understood.' },
-  NOT_CAUGHT_UP: { status: 400, message: 'The read models have not reached that position yet. Try again in a moment.' },
-  CURSOR_INVALID: { status: 400, message: 'This cursor is not one of this connection.' },
+  UNAUTHENTICATED: { status: 401, message: serverMessage('error.loginRequired') },
+  FORBIDDEN: { status: 403, message: serverMessage('error.forbidden') },
+  BAD_USER_INPUT: { status: 400, message: 'The request is malformed.' },
+  NOT_CAUGHT_UP: { status: 400, message: serverMessage('error.notCaughtUp') },
+  CURSOR_INVALID: { status: 400, message: 'This cursor does not belong to this connection.' },
   CURSOR_TOO_OLD: {
     status: 400,
-    message: `More than ${limits.resumeEntriesMax} entries came after it. Query the list again and resume from there.`,
+    message: `This cursor is more than ${limits.resumeEntriesMax} entries behind. Query the list again and resume from its newest cursor.`,
   },
   CONSUMER_TOO_SLOW: {
     status: 400,
-    message: 'More was waiting for this subscriber than can be kept. Resume from the last cursor.',
+    message: 'The subscriber is reading too slowly, and its buffer is full. Resume from the last cursor that you received.',
   },
-  TIMEOUT: { status: 504, message: 'No answer came in time, so the outcome is unknown. Repeat it with this commandId.' },
-  OVERLOADED: { status: 503, message: 'Too much is waiting. Try again.' },
-  RATE_LIMITED: { status: 429, message: 'Too many attempts. Try again later.' },
+  TIMEOUT: { status: 504, message: serverMessage('error.timeout') },
+  OVERLOADED: { status: 503, message: serverMessage('error.overloaded') },
+  RATE_LIMITED: { status: 429, message: serverMessage('error.tooManyAttempts') },
   QUERY_TOO_COMPLEX: { status: 400, message: 'The document is too large.' },
   /** Apollo clients expect this message and status, and then retry with the full document. */
   PERSISTED_QUERY_NOT_SUPPORTED: { status: 200, message: 'PersistedQueryNotSupported' },
-  INTERNAL: { status: 500, message: 'Something went wrong on our side.' },
+  INTERNAL: { status: 500, message: serverMessage('error.internal') },
 } as const;
 export type ErrorCode = keyof typeof errors;
 export const errorCodes = Object.keys(errors);
@@ -41,12 +44,19 @@ export interface ErrorDetails {
   readonly errorId?: string;
 }
 
-export function apiError(code: ErrorCode, message: string = errors[code].message, details: ErrorDetails = {}): GraphQLError {
-  return new GraphQLError(message, { extensions: { code, ...details } });
+export function apiError(code: ErrorCode, reason: string | ServerMessage = errors[code].message, details: ErrorDetails = {}): GraphQLError {
+  const { message, ...translatable } = toServerMessage(reason);
+  return new GraphQLError(message, { extensions: { code, ...details, ...translatable } });
 }
 
-export function badUserInput(message: string): GraphQLError {
+export function badUserInput(message: string | ServerMessage): GraphQLError {
   return apiError('BAD_USER_INPUT', message);
+}
+
+/** The message of an `apiError`, for routes that do not respond in GraphQL's format. */
+export function serverMessageOf({ message, extensions = {} }: Pick<GraphQLFormattedError, 'message' | 'extensions'>): ServerMessage {
+  const { messageId, messageParameters } = extensions as Partial<ServerMessage>;
+  return { message, messageId, messageParameters };
 }
 
 export function isErrorCode(code: unknown): code is ErrorCode {

@@ -1,6 +1,7 @@
 import type { Handle } from '../platform/handle.ts';
 import type { UserId } from '../events/ids.ts';
 import { userIdOf } from '../events/ids.ts';
+import { serverMessage } from '../i18n/server-message.ts';
 import { apiError } from './errors.ts';
 
 /** The users listed in `--operators`. */
@@ -27,6 +28,6 @@ export class Operators {
 
   /** @throws FORBIDDEN unless the viewer is an operator. */
   authorize(viewerId: UserId | null): void {
-    if (!this.has(viewerId)) throw apiError('FORBIDDEN', 'Only operators see this. The setting --operators names them by their handles.');
+    if (!this.has(viewerId)) throw apiError('FORBIDDEN', serverMessage( 'error.operatorRequired'));
   }
 }

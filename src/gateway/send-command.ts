@@ -2,6 +2,7 @@ import type { CommandId, UserId } from '../events/ids.ts';
 import type { Command } from '../actors/decider.ts';
 import { parseCommandId } from '../events/ids.ts';
 import { limits } from '../config/limits.ts';
+import { serverMessage } from '../i18n/server-message.ts';
 import { apiError, badUserInput, retryAfterMs } from './errors.ts';
 import { viewerOf } from './context.ts';
 import type { GatewayContext, CommandResult } from './context.ts';
@@ -38,9 +39,9 @@ async function sendToActor(
       if (answer.rejection === 'user-not-found') throw apiError('UNAUTHENTICATED');
       return { accepted: false, rejection: answer.rejection, commandId };
     case 'overloaded':
-      throw apiError('OVERLOADED', 'Too much is waiting for this account. Try again.', { commandId, retryAfterMs: answer.retryAfterMs });
+      throw apiError('OVERLOADED', serverMessage('error.accountOverloaded'), { commandId, retryAfterMs: answer.retryAfterMs });
     case 'unavailable':
-      throw apiError('OVERLOADED', 'Nothing can be written at the moment, and nothing was. Try again.', { commandId, retryAfterMs });
+      throw apiError('OVERLOADED', serverMessage('error.writesUnavailable'), { commandId, retryAfterMs });
     case 'unknown':
       throw apiError('TIMEOUT', undefined, { commandId });
   }
@@ -50,6 +51,6 @@ async function sendToActor(
 export function parseClientCommandId(text: string | null | undefined): { commandId?: CommandId } {
   if (text === null || text === undefined) return {};
   const commandId = parseCommandId(text);
-  if (commandId === undefined) throw badUserInput(`A commandId has 1 to ${limits.commandIdLengthMax} printable characters.`);
+  if (commandId === undefined) throw badUserInput(`"commandId" must have 1 to ${limits.commandIdLengthMax} printable characters.`);
   return { commandId };
 }

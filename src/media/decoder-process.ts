@@ -16,7 +16,7 @@ process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'));
 process.on('message', (job: Job) => {
   void runJob(job)
     .catch((error: unknown): Outcome =>
-      error instanceof MediaRefused ? { refused: error.code, message: error.message } : { failed: String(error) },
+      error instanceof MediaRefused ? { refused: error.code, message: error.reason } : { failed: String(error) },
     )
     .then((outcome) => process.send!(outcome));
 });

@@ -2,6 +2,8 @@ import { fork } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import type { Clock } from '../platform/clock.ts';
 import { limits } from '../config/limits.ts';
+import { serverMessage } from '../i18n/server-message.ts';
+import type { ServerMessage } from '../i18n/server-message.ts';
 import { Semaphore } from '../platform/semaphore.ts';
 import { MediaRefused } from './image.ts';
 import type { Encoded, RefusalCode, Size } from './image.ts';
@@ -22,7 +24,7 @@ export interface Job {
 }
 export type Outcome =
   | { readonly encoded: Encoded }
-  | { readonly refused: RefusalCode; readonly message?: string }
+  | { readonly refused: RefusalCode; readonly message?: ServerMessage }
   | { readonly failed: string };
 
 /** Decodes untrusted files one at a time in a child process, so that a crash fails only one upload. */
@@ -45,13 +47,13 @@ export class Decoder {
 
   /** `isWanted` is checked just before the job starts. @throws {MediaRefused} */
   async encode(job: Job, isWanted = () => true): Promise<Encoded> {
-    if (this.waiting >= limits.mediaWaitingMax) throw new MediaRefused('media-unavailable', 'Too many pictures are waiting. Try again.');
+    if (this.waiting >= limits.mediaWaitingMax) throw new MediaRefused('media-unavailable', serverMessage( 'error.mediaOverloaded'));
     const outcome = await this.#semaphore.run<Outcome>(async () =>
       isWanted() && !this.#closed ? this.#runJob(job) : { refused: 'media-unavailable' },
     );
     if ('encoded' in outcome) return outcome.encoded;
     if ('refused' in outcome) throw new MediaRefused(outcome.refused, outcome.message);
-    throw new MediaRefused('media-unavailable', 'This picture could not be finished. Try again.', { cause: outcome.failed });
+    throw new MediaRefused('media-unavailable', serverMessage('error.imageProcessingFailed'), { cause: outcome.failed });
   }
 
   async close(): Promise<void> {

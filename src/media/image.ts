@@ -1,4 +1,6 @@
 import { limits } from '../config/limits.ts';
+import { serverMessage, toServerMessage } from '../i18n/server-message.ts';
+import type { ServerMessage } from '../i18n/server-message.ts';
 
 export interface Size {
   readonly width: number;
@@ -16,32 +18,32 @@ export interface Encoded extends Size {
 export const variants = ['original', 'small'] as const;
 export type Variant = (typeof variants)[number];
 
-const formats = 'JPEG, PNG, WebP, GIF or AVIF';
-const megapixels = (pixels: number) => `${pixels / 1e6} megapixels`;
+
 
 /** The HTTP status and message for each upload or download error. */
 const refusals = {
-  'media-form-invalid': [400, 'Send a whole form of the type multipart/form-data, with the picture as "file".'],
-  'media-not-found': [404, 'There is no such picture.'],
-  'media-file-too-large': [413, `A picture has at most ${limits.mediaBytesMax / 2 ** 20} MiB. Send a smaller one.`],
-  'media-too-many-files': [413, 'Send one picture at a time.'],
-  'media-file-missing': [422, 'The form has no picture. Send it as "file".'],
-  'media-field-invalid': [422, 'A field of the form is too long.'],
-  'media-unreadable': [422, `This file is no picture, or a part of it is missing. Send ${formats}.`],
-  'media-type-unsupported': [
-    422,
-    'This picture is HEIC, which cannot be read here: send it as JPEG. An iPhone makes those with Settings, Camera, Formats, Most Compatible.',
-  ],
+  'media-form-invalid': [400, 'Send a complete multipart/form-data body, with the image in the "file" field.'],
+  'media-not-found': [404, serverMessage('error.imageNotFound')],
+  'media-file-too-large': [413, serverMessage('error.imageFileTooLarge', { max: limits.mediaBytesMax / 2 ** 20 })],
+  'media-too-many-files': [413, 'Upload one image per request.'],
+  'media-file-missing': [422, 'The form contains no image. Send it in the "file" field.'],
+  'media-field-invalid': [422, 'A form field is too long.'],
+  'media-unreadable': [422, serverMessage('error.imageUnreadable')],
+  'media-type-unsupported': [422, serverMessage('error.heicUnsupported')],
   'media-too-large': [
     422,
-    `A picture can have up to ${megapixels(limits.mediaPixelsMax)} (progressive: ${limits.mediaProgressivePixelsMax / 1e6}, AVIF: ${limits.mediaAvifPixelsMax / 1e6}). Scale it down.`,
+    serverMessage('error.imageTooLarge', {
+      max: limits.mediaPixelsMax / 1e6,
+      progressive: limits.mediaProgressivePixelsMax / 1e6,
+      avif: limits.mediaAvifPixelsMax / 1e6,
+    }),
   ],
   'media-too-long': [
     422,
-    `An animation has at most ${limits.mediaFramesMax} frames, and ${megapixels(limits.mediaFramePixelsMax)} in all of them. Shorten it, or scale it down.`,
+    serverMessage('error.animationTooLong', { frames: limits.mediaFramesMax, max: limits.mediaFramePixelsMax / 1e6 }),
   ],
-  'media-too-many-uploads': [429, `${limits.uploadsUnusedMax} of your pictures are not used yet. Use some, or try again tomorrow.`],
-  'media-unavailable': [503, 'Pictures cannot be stored or read at the moment. Try again.'],
+  'media-too-many-uploads': [429, serverMessage('error.tooManyUnusedUploads', { max: limits.uploadsUnusedMax })],
+  'media-unavailable': [503, serverMessage('error.mediaUnavailable')],
 } as const;
 export type RefusalCode = keyof typeof refusals;
 
@@ -50,9 +52,12 @@ export class MediaRefused extends Error {
   override readonly name = 'MediaRefused';
   readonly code: RefusalCode;
   readonly status: number;
+  readonly reason: ServerMessage;
 
-  constructor(code: RefusalCode, message: string = refusals[code][1], options?: ErrorOptions) {
-    super(message, options);
+  constructor(code: RefusalCode, message: string | ServerMessage = refusals[code][1], options?: ErrorOptions) {
+    const reason = toServerMessage(message);
+    super(reason.message, options);
+    this.reason = reason;
     this.code = code;
     this.status = refusals[code][0];
   }

@@ -1,4 +1,4 @@
-import { MediaRefused } from './image.ts';
+import { serverMessage } from '../i18n/server-message.ts';import { MediaRefused } from './image.ts';
 
 /** Formats that people try to post, by their first bytes read as Latin-1. */
 const signatures: Readonly<Record<string, RegExp>> = {
@@ -15,9 +15,8 @@ const signatures: Readonly<Record<string, RegExp>> = {
 /** Explains why a file could not be decoded. */
 export function refusalOfUnreadable(file: Buffer): MediaRefused {
   const start = file.toString('latin1', 0, 512);
-  if (start.startsWith('ftypavis', 4))
-    return new MediaRefused('media-type-unsupported', 'Animated AVIF files are not supported. Send the animation as GIF, WebP or PNG.');
+  if (start.startsWith('ftypavis', 4)) return new MediaRefused('media-type-unsupported', serverMessage('error.animatedAvifUnsupported'));
   const format = Object.keys(signatures).find((name) => signatures[name]!.test(start));
   if (format === undefined) return new MediaRefused('media-unreadable');
-  return new MediaRefused('media-type-unsupported', `${format} files are not supported. Send JPEG, PNG, WebP, GIF or AVIF.`);
+  return new MediaRefused('media-type-unsupported', serverMessage('error.formatUnsupported', { format }));
 }

@@ -43,56 +43,56 @@ describe('register', () => {
       'a handle that is taken, in any case',
       { handle: 'ADA_1815', password: 'correct horse' },
       'handle-taken',
-      'This handle is taken.',
+      'This username is already taken.',
       'handle',
     ],
     [
       'the Kelvin sign',
       { handle: '\u212Aelvin', password: 'correct horse' },
       'handle-invalid',
-      'A handle has 1 to 30 of the letters a to z, digits and underscores.',
+      'A username can only contain letters (a to z), numbers and underscores, up to 30 characters.',
       'handle',
     ],
     [
       'the long s',
       { handle: '\u017Fam', password: 'correct horse' },
       'handle-invalid',
-      'A handle has 1 to 30 of the letters a to z, digits and underscores.',
+      'A username can only contain letters (a to z), numbers and underscores, up to 30 characters.',
       'handle',
     ],
     [
       'a Cyrillic look-alike',
       { handle: '\u0430da', password: 'correct horse' },
       'handle-invalid',
-      'A handle has 1 to 30 of the letters a to z, digits and underscores.',
+      'A username can only contain letters (a to z), numbers and underscores, up to 30 characters.',
       'handle',
     ],
     [
       'an empty handle',
       { handle: '', password: 'correct horse' },
       'handle-invalid',
-      'A handle has 1 to 30 of the letters a to z, digits and underscores.',
+      'A username can only contain letters (a to z), numbers and underscores, up to 30 characters.',
       'handle',
     ],
     [
       'a handle of 31',
       { handle: 'a'.repeat(31), password: 'correct horse' },
       'handle-invalid',
-      'A handle has 1 to 30 of the letters a to z, digits and underscores.',
+      'A username can only contain letters (a to z), numbers and underscores, up to 30 characters.',
       'handle',
     ],
     [
       'a handle with NUL',
       { handle: 'ada\0', password: 'correct horse' },
       'handle-invalid',
-      'A handle has 1 to 30 of the letters a to z, digits and underscores.',
+      'A username can only contain letters (a to z), numbers and underscores, up to 30 characters.',
       'handle',
     ],
     [
       'a password of 7',
       { handle: 'shorty', password: '1234567' },
       'password-too-short',
-      'A password has at least 8 characters.',
+      'Your password must have at least 8 characters.',
       'password',
     ],
   ])('refuses %s', async (_, input, code, message, field) => {
@@ -106,26 +106,26 @@ describe('register', () => {
   });
 
   test.each([
-    ['a password of 257', { handle: 'longy', password: 'x'.repeat(257) }, 'A password has at most 256 characters.'],
+    ['a password of 257', { handle: 'longy', password: 'x'.repeat(257) }, 'Your password can have at most 256 characters.'],
     [
       'a name of 51',
       { handle: 'longy', password: 'correct horse', name: 'x'.repeat(51) },
-      'A name has at most 50 characters, and 1024 bytes.',
+      'The name can have at most 50 characters (1024 bytes).',
     ],
     [
       'a name with half a surrogate pair',
       { handle: 'longy', password: 'correct horse', name: '\ud83d' },
-      '"name" holds a character that no text can hold: NUL, or half of a surrogate pair.',
+      '"name" contains an invalid character: NUL or an unpaired surrogate.',
     ],
     [
       'a command id of 101',
       { handle: 'longy', password: 'correct horse', commandId: 'x'.repeat(101) },
-      'A commandId has 1 to 100 printable characters.',
+      '"commandId" must have 1 to 100 printable characters.',
     ],
     [
       'an empty command id',
       { handle: 'longy', password: 'correct horse', commandId: '' },
-      'A commandId has 1 to 100 printable characters.',
+      '"commandId" must have 1 to 100 printable characters.',
     ],
   ])('refuses %s', async (_, input, message) => {
     const answer = await system.ask(registerDocument, { input });
@@ -189,7 +189,7 @@ describe('login', () => {
       token: null,
       user: null,
       position: null,
-      userErrors: [{ code: 'wrong-credentials', message: 'Handle or password are wrong.', field: null }],
+      userErrors: [{ code: 'wrong-credentials', message: 'Incorrect username or password.', field: null }],
     };
     for (const input of [
       { handle: 'linus', password: 'wrong horse' },
@@ -244,7 +244,7 @@ test('a log-in whose password nobody had time to look at is not counted', async 
   let busy = true;
   const { passwords } = system.services;
   const verify: typeof passwords.verify = (...what) =>
-    busy ? Promise.reject(apiError('OVERLOADED', 'Too many are logging in at the moment. Try again.')) : passwords.verify(...what);
+    busy ? Promise.reject(apiError('OVERLOADED', 'Too many people are logging in right now. Try again.')) : passwords.verify(...what);
   const services = { ...system.services, passwords: { ...passwords, verify } };
   const gateway = await createGateway(services, { schema: createSchema(networkApi), ready: async () => ({ ready: true, details: {} }) });
   const { url } = await gateway.listen({ host: '127.0.0.1', port: 0 });
@@ -316,9 +316,7 @@ describe('a session', () => {
     expect(after).toEqual({
       status: 401,
       data: null,
-      errors: [
-        { message: 'This session has ended, or the token is not one of ours. Log in again.', extensions: { code: 'UNAUTHENTICATED' } },
-      ],
+      errors: [{ message: 'Your session has expired or is invalid. Log in again.', extensions: { code: 'UNAUTHENTICATED' } }],
       extensions: {},
     });
     expect((await system.gql('{ viewer { handle } }', {}, other)).viewer.handle).toBe('leaver');
@@ -417,7 +415,11 @@ describe('posting', () => {
     const again = await create({ text: 'once', commandId: 'post-1' });
     expect(again).toEqual(first);
     expect((await create({ text: 'twice', commandId: 'post-1' })).userErrors).toEqual([
-      { code: 'command-id-reused', message: 'This command id was used for something else.', field: ['input', 'commandId'] },
+      {
+        code: 'command-id-reused',
+        message: 'This commandId was already used for a different request. Use a new one.',
+        field: ['input', 'commandId'],
+      },
     ]);
     const { user } = await system.gql('{ user(handle: "poster") { postCount } }');
     expect(user.postCount).toBe(2);
@@ -451,7 +453,7 @@ describe('posting', () => {
       status: 413,
       data: null,
       extensions: {},
-      errors: [{ message: 'A request has at most 131072 bytes.', extensions: { code: 'BAD_USER_INPUT' } }],
+      errors: [{ message: 'The request is too large. The limit is 131072 bytes.', extensions: { code: 'BAD_USER_INPUT' } }],
     });
   });
 
@@ -506,7 +508,7 @@ describe('posting', () => {
       data: null,
       errors: [
         {
-          message: 'Sign in first: send the header "Authorization: Bearer TOKEN".',
+          message: 'Log in first. API clients send the header "Authorization: Bearer TOKEN".',
           path: ['createPost'],
           locations: [{ line: 1, column: 39 }],
           extensions: { code: 'UNAUTHENTICATED' },

@@ -241,7 +241,7 @@ test.skipIf(!canMount())(
     expect(acknowledged.length).toBeGreaterThan(journalAreaBytes / 10_000);
     expect(answer.errors).toMatchObject([
       {
-        message: 'Nothing can be written at the moment, and nothing was. Try again.',
+        message: 'Your change was not saved, because the server is temporarily unavailable. Try again.',
         path: ['createPost'],
         extensions: { code: 'OVERLOADED', retryAfterMs: 1_000 },
       },

@@ -1,6 +1,6 @@
 import { finished } from 'node:stream';
 import type { FastifyPluginAsync } from 'fastify';
-import { apiError, statusOf } from '../../gateway/errors.ts';
+import { apiError, statusOf, serverMessageOf } from '../../gateway/errors.ts';
 import { findSession } from '../../gateway/sessions/find-session.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { languageOfTag } from '../../i18n/text.ts';
@@ -8,6 +8,7 @@ import type { NetworkServices } from '../../network/model/context.ts';
 import { createNetworkContext } from '../context.ts';
 import type { IncomingMessage } from 'node:http';
 import type { ClientInfo } from '../../gateway/context.ts';
+import { serverMessage } from '../../i18n/server-message.ts';
 import { features } from '../../network/registry.ts';
 import { createOwnExport } from '../../network/reporting/export/service.ts';
 
@@ -35,11 +36,11 @@ export function exportRoutes(services: NetworkServices, clientInfoOf: (request: 
     );
 
     app.setErrorHandler((error: Error, _, reply) => {
-      const told = error instanceof MediaStoreUnavailable ? apiError('OVERLOADED', 'The export broke off. Try again.') : error;
-      const { message, extensions } = maskError(told);
-      const code = extensions?.['code'];
+      const told = error instanceof MediaStoreUnavailable ? apiError('OVERLOADED', serverMessage('error.exportInterrupted')) : error;
+      const masked = maskError(told);
+      const code = masked.extensions?.['code'];
       reply.removeHeader('content-disposition').type('application/json');
-      return reply.code(code === 'NOT_CAUGHT_UP' ? 503 : statusOf(code)).send({ error: { code, message } });
+      return reply.code(code === 'NOT_CAUGHT_UP' ? 503 : statusOf(code)).send({ error: { code, ...serverMessageOf(masked) } });
     });
   };
 }

@@ -2,7 +2,7 @@ import type { FastifyInstance, FastifyPluginAsync, FastifyReply } from 'fastify'
 import type { NetworkServices } from '../../network/model/context.ts';
 import { createNetworkContext } from '../context.ts';
 import type { Routes } from '../../gateway/http/server.ts';
-import { apiError, statusOf } from '../../gateway/errors.ts';
+import { apiError, statusOf, serverMessageOf } from '../../gateway/errors.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
 import { findSession } from '../../gateway/sessions/find-session.ts';
 import { MediaRefused } from '../../media/image.ts';
@@ -16,6 +16,7 @@ import { crops } from '../../network/model/image.ts';
 import type { Purpose } from '../../network/model/image.ts';
 import { uploadImage } from '../../network/instance/media/service/uploads.ts';
 import { createDownloadAuthorizer } from '../../network/instance/media/service/download.ts';
+import type { ServerMessage } from '../../i18n/server-message.ts';
 
 type ClientInfoOf = Parameters<Routes>[1]['clientInfoOf'];
 
@@ -50,14 +51,14 @@ function addUpload(app: FastifyInstance, services: NetworkServices, clientInfoOf
 
 function parseFields(fields: ReadonlyMap<string, string>) {
   const purpose = fields.get('purpose') || 'post';
-  if (!Object.hasOwn(crops, purpose)) throw new MediaRefused('media-field-invalid', 'A purpose is "post", "avatar" or "header".');
+  if (!Object.hasOwn(crops, purpose)) throw new MediaRefused('media-field-invalid', '"purpose" must be "post", "avatar" or "header".');
   const typed = fields.get('focus');
   const [, x, y] = /^([^,]+),([^,]+)$/.exec(typed ?? '') ?? [];
   const focus = typed ? { x: Number(x), y: Number(y) } : undefined;
   try {
     return { purpose: purpose as Purpose, ...parseCaption({ description: fields.get('description'), focus }) };
   } catch (error) {
-    throw new MediaRefused('media-field-invalid', (error as Error).message);
+    throw new MediaRefused('media-field-invalid', serverMessageOf(error as Error));
   }
 }
 
@@ -87,24 +88,33 @@ function handleErrors(app: FastifyInstance, { clock, logger, metrics, maskError 
   function describe(error: Error & { code?: string }): {
     status: number;
     code: string;
-    message: string;
+    reason: ServerMessage;
     cause?: unknown;
     retryAfterMs?: unknown;
   } {
     if (error instanceof MediaRefused) return error;
     if (error instanceof MediaStoreUnavailable) return new MediaRefused('media-unavailable', undefined, { cause: error.message });
     if (error.code === 'FST_ERR_CTP_INVALID_MEDIA_TYPE') return new MediaRefused('media-form-invalid');
-    const { message, extensions } = maskError(error);
+    const masked = maskError(error);
+    const { extensions } = masked;
     const code = String(extensions?.['code']);
-    return { status: code === 'NOT_CAUGHT_UP' ? 503 : statusOf(code), code, message, retryAfterMs: extensions?.['retryAfterMs'] };
+    return {
+      status: code === 'NOT_CAUGHT_UP' ? 503 : statusOf(code),
+      code,
+      reason: serverMessageOf(masked),
+      retryAfterMs: extensions?.['retryAfterMs'],
+    };
   }
 
   app.setErrorHandler((error: Error, { method }, reply): FastifyReply => {
-    const { status, code, message, cause, retryAfterMs = retryAfterMsDefault } = describe(error);
+    const { status, code, reason, cause, retryAfterMs = retryAfterMsDefault } = describe(error);
     if (cause !== undefined) rarely((skipped) => logger.warn({ error: cause, skipped }, 'a picture could not be stored or read'));
     if (method === 'POST') metrics.mediaUploads.inc({ outcome: code });
     if (status === 503 || status === 429) reply.header('retry-after', Math.ceil(Number(retryAfterMs) / 1_000));
     if (status === 401) reply.header('www-authenticate', 'Bearer');
-    return reply.code(status).header('cache-control', 'no-store').send({ error: { code, message } });
+    return reply
+      .code(status)
+      .header('cache-control', 'no-store')
+      .send({ error: { code, ...reason } });
   });
 }

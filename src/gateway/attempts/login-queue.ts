@@ -1,3 +1,4 @@
+import { serverMessage } from '../../i18n/server-message.ts';
 import { Semaphore } from '../../platform/semaphore.ts';
 import { apiError, retryAfterMs } from '../errors.ts';
 import { shareOf } from '../siblings.ts';
@@ -16,7 +17,7 @@ export function createLoginQueue(siblings?: Siblings): <T>(address: string, logI
     const network = networkOf(address);
     const semaphore = semaphores.get(network) ?? new Semaphore(shareOf(concurrentPerAddress, siblings));
     if (semaphore.size >= shareOf(logInsPerAddressMax, siblings))
-      throw apiError('OVERLOADED', 'Too many are logging in at the moment. Try again.', { retryAfterMs });
+      throw apiError('OVERLOADED', serverMessage( 'error.tooManyLogins'), { retryAfterMs });
     semaphores.set(network, semaphore);
     try {
       return await semaphore.run(logIn);

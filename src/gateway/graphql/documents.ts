@@ -45,7 +45,7 @@ export function prepareDocument(schema: GraphQLSchema, source: string): Prepared
 function getOrParse(schema: GraphQLSchema, source: string): CacheEntry {
   // Check the size first, so that an oversized document never becomes a cache key.
   if (source.length > limits.queryBytesMax || Buffer.byteLength(source) > limits.queryBytesMax) {
-    return { parsed: { errors: [apiError('QUERY_TOO_COMPLEX', `A document has at most ${limits.queryBytesMax} bytes.`)] } };
+    return { parsed: { errors: [apiError('QUERY_TOO_COMPLEX', `A document can have at most ${limits.queryBytesMax} bytes.`)] } };
   }
   let documents = cacheBySchema.get(schema);
   if (documents === undefined) cacheBySchema.set(schema, (documents = new LRUCache({ max: cachedDocumentsMax })));
@@ -66,7 +66,7 @@ function parseAndMeasure(schema: GraphQLSchema, source: string): Prepared {
   } catch (error) {
     if (!(error instanceof GraphQLError)) throw error;
     const tooMany = error.message.includes(`more that ${limits.queryTokensMax} tokens`);
-    return { errors: [tooMany ? apiError('QUERY_TOO_COMPLEX', `A document has at most ${limits.queryTokensMax} tokens.`) : error] };
+    return { errors: [tooMany ? apiError('QUERY_TOO_COMPLEX', `A document can have at most ${limits.queryTokensMax} tokens.`) : error] };
   }
 }
 

@@ -7,9 +7,10 @@ import type { Variables, Measures } from './measure.ts';
 /** @throws QUERY_TOO_COMPLEX */
 export function checkShape({ depth, aliases }: Measures): void {
   const { queryDepthMax, queryAliasesMax } = limits;
-  if (depth > queryDepthMax) throw apiError('QUERY_TOO_COMPLEX', `Fields may be nested ${queryDepthMax} deep; these are ${depth} deep.`);
+  if (depth > queryDepthMax)
+    throw apiError('QUERY_TOO_COMPLEX', `Fields can be nested at most ${queryDepthMax} levels deep. This document has ${depth} levels.`);
   if (aliases > queryAliasesMax)
-    throw apiError('QUERY_TOO_COMPLEX', `A document may have ${queryAliasesMax} aliases; this one has ${aliases}.`);
+    throw apiError('QUERY_TOO_COMPLEX', `A document can have at most ${queryAliasesMax} aliases. This one has ${aliases}.`);
 }
 
 /**
@@ -23,11 +24,11 @@ export function checkComplexity(measures: Measures, operationName: string | null
   if (complexity <= queryComplexityMax) return complexity;
   throw apiError(
     'QUERY_TOO_COMPLEX',
-    `The complexity is ${complexity}, and at most ${queryComplexityMax}: ask for smaller pages or fewer fields.`,
+    `The query complexity is ${complexity}, and the limit is ${queryComplexityMax}. Request smaller pages or fewer fields.`,
   );
 }
 
-const comparisonsOver = `To compare the fields of this document in pairs costs more than ${limits.queryComparisonMax}: ask for each field once.`;
+const comparisonsOver = `Validating the repeated fields in this document exceeds the cost limit of ${limits.queryComparisonMax}. Select each field only once.`;
 
 /** Maps the terse messages of graphql-js's own limits to QUERY_TOO_COMPLEX. Returns undefined for other messages. */
 export function limitReached(message: string): GraphQLError | undefined {

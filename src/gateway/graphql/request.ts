@@ -15,7 +15,7 @@ export function readQueryString({ query, operationName, variables, extensions }:
   try {
     return { ...others, variables: JSON.parse(variables) as unknown };
   } catch {
-    throw badUserInput('"variables" has to be a JSON object.');
+    throw badUserInput('"variables" must be a JSON object.');
   }
 }
 
@@ -23,13 +23,13 @@ export function readQueryString({ query, operationName, variables, extensions }:
  * Ignores unknown properties. @throws BAD_USER_INPUT @throws PERSISTED_QUERY_NOT_SUPPORTED if the request has a query hash but no query.
  */
 export function parseRequest(body: unknown): GraphqlRequest {
-  if (!isRecord(body)) throw badUserInput('A request is a JSON object with a "query", or an array of such objects.');
+  if (!isRecord(body)) throw badUserInput('The request must be a JSON object with a "query", or an array of such objects.');
   const { query, variables, operationName, extensions } = body;
   if (query === undefined && isRecord(extensions) && isRecord(extensions['persistedQuery']))
     throw apiError('PERSISTED_QUERY_NOT_SUPPORTED');
-  if (typeof query !== 'string' || query === '') throw badUserInput('"query" has to be a GraphQL document, as a string.');
-  if (variables !== undefined && variables !== null && !isRecord(variables)) throw badUserInput('"variables" has to be a JSON object.');
+  if (typeof query !== 'string' || query === '') throw badUserInput('"query" must be a string that contains a GraphQL document.');
+  if (variables !== undefined && variables !== null && !isRecord(variables)) throw badUserInput('"variables" must be a JSON object.');
   if (operationName !== undefined && operationName !== null && typeof operationName !== 'string')
-    throw badUserInput('"operationName" has to be a string.');
+    throw badUserInput('"operationName" must be a string.');
   return { query, ...(variables ? { variables } : {}), ...(operationName ? { operationName } : {}) };
 }

@@ -39,7 +39,7 @@ export const scalars = { DateTime: dateTime, Position: position, Long: long };
 
 function positionFrom(value: unknown): Position {
   const parsed = typeof value === 'string' ? parsePosition(value) : undefined;
-  if (parsed === undefined) throw badUserInput('This is not a position: hand back one that an answer contained.');
+  if (parsed === undefined) throw badUserInput('Invalid position. Use a position from an earlier response, unchanged.');
   return parsed;
 }
 

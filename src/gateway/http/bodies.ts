@@ -25,7 +25,7 @@ function readBody(payload: IncomingMessage): Promise<Buffer> {
     if (Number(payload.headers['content-length']) > limits.bodyBytesMax) return reject(new errorCodes.FST_ERR_CTP_BODY_TOO_LARGE());
     payload.on('data', onData);
     payload.once('end', () => resolve(buffer.subarray(0, length)));
-    payload.once('error', () => reject(badUserInput('The body broke off.')));
+    payload.once('error', () => reject(badUserInput('The request body is incomplete.')));
 
     function onData(chunk: Buffer): void {
       const newLength = length + chunk.length;

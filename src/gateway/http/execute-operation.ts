@@ -58,7 +58,7 @@ export function createOperationExecutor(options: {
       if ('errors' in parsed) return failed(parsed.errors);
       const definition = getOperationAST(parsed.document, operation.operationName);
       if (definition?.operation === 'subscription')
-        throw badUserInput('Subscriptions go over a WebSocket, with the protocol graphql-transport-ws.');
+        throw badUserInput('Subscriptions require a WebSocket connection with the graphql-transport-ws protocol.');
       spent.complexity = checkComplexity(parsed.measures, operation.operationName, operation.variables, spent.complexity);
       const session = await authenticate(definition, request.headers.authorization);
       const context = createContext(services, session, new HttpClientInfo(request, { trustedProxies, publicUrl }));

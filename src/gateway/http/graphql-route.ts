@@ -50,9 +50,9 @@ export async function addGraphqlRoute(
 
   /** Runs sequentially, so that each operation sees the changes of earlier ones. */
   async function executeBatch(bodies: readonly unknown[], request: FastifyRequest): Promise<Json> {
-    if (bodies.length === 0) throw badUserInput('A batch has at least one operation.');
+    if (bodies.length === 0) throw badUserInput('A batch must contain at least one operation.');
     if (bodies.length > limits.batchSizeMax)
-      throw apiError('QUERY_TOO_COMPLEX', `A batch has at most ${limits.batchSizeMax} operations; this one has ${bodies.length}.`);
+      throw apiError('QUERY_TOO_COMPLEX', `A batch can have at most ${limits.batchSizeMax} operations. This one has ${bodies.length}.`);
     const results: OperationResult[] = [];
     const spent = { complexity: 0 };
     for (const body of bodies) results.push(await executeOperation(body, request.raw, spent));
@@ -73,7 +73,7 @@ export async function addGraphqlRoute(
     async handler(request, reply) {
       const parameters = request.method === 'POST' ? request.body : readQueryString(request.query as Record<string, unknown>);
       if (request.method !== 'POST' && isMutation(options.schema, parseRequest(parameters)))
-        return sendError(reply.header('allow', 'POST'), badUserInput('Mutations are sent with POST.'), 405);
+        return sendError(reply.header('allow', 'POST'), badUserInput('Mutations must be sent with POST.'), 405);
       if (Array.isArray(parameters)) return sendJson(reply, 200, await executeBatch(parameters, request));
       const result = await executeOperation(parameters, request.raw);
       // An executed operation returns 200 even if it has errors.
@@ -83,13 +83,14 @@ export async function addGraphqlRoute(
   app.route({
     method: ['PUT', 'PATCH', 'DELETE'],
     url: '/graphql',
-    handler: (_, reply) => sendError(reply.header('allow', 'GET, POST'), badUserInput('GraphQL takes GET and POST.'), 405),
+    handler: (_, reply) =>
+      sendError(reply.header('allow', 'GET, POST'), badUserInput('The GraphQL endpoint only accepts GET and POST.'), 405),
   });
   app.setErrorHandler((error, _, reply) => {
     const failure = describeRequestError(error);
     return sendError(reply, failure.error, failure.status);
   });
-  app.setNotFoundHandler((_, reply) => sendError(reply, badUserInput('There is nothing here. GraphQL is at /graphql.'), 404));
+  app.setNotFoundHandler((_, reply) => sendError(reply, badUserInput('Not found. The GraphQL endpoint is /graphql.'), 404));
 
   function sendError(reply: FastifyReply, error: unknown, status?: number): FastifyReply {
     const masked = maskError(error);

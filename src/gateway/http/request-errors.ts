@@ -1,4 +1,6 @@
 import { limits } from '../../config/limits.ts';
+import { serverMessage } from '../../i18n/server-message.ts';
+import type { ServerMessage } from '../../i18n/server-message.ts';
 import { badUserInput } from '../errors.ts';
 
 /** The Accept header allows none of the supported media types. */
@@ -16,14 +18,14 @@ export class CompressedBody extends Error {
 }
 
 /** Messages by error code. Most of the codes are Fastify's. */
-const messages: Readonly<Record<string, string>> = {
-  NOT_ACCEPTABLE: 'Answers are JSON: accept "application/graphql-response+json". Subscriptions go over a WebSocket.',
+const messages: Readonly<Record<string, string | ServerMessage>> = {
+  NOT_ACCEPTABLE: 'Responses are JSON, so the Accept header must allow "application/graphql-response+json". Subscriptions require a WebSocket.',
   COMPRESSED_BODY: 'Send the body without compression, and without the header "Content-Encoding".',
   FST_ERR_CTP_INVALID_MEDIA_TYPE: 'Send JSON, with the header "Content-Type: application/json".',
-  FST_ERR_CTP_BODY_TOO_LARGE: `A request has at most ${limits.bodyBytesMax} bytes.`,
-  FST_ERR_CTP_EMPTY_JSON_BODY: 'The body is empty; it has to be a JSON object with a "query".',
+  FST_ERR_CTP_BODY_TOO_LARGE: serverMessage('error.requestTooLarge', { max: limits.bodyBytesMax }),
+  FST_ERR_CTP_EMPTY_JSON_BODY: 'The body is empty. Send a JSON object with a "query".',
   FST_ERR_CTP_INVALID_JSON_BODY: 'The body is not JSON.',
-  FST_ERR_CTP_INVALID_CONTENT_LENGTH: 'The body is not as long as its Content-Length says.',
+  FST_ERR_CTP_INVALID_CONTENT_LENGTH: 'The length of the body does not match the Content-Length header.',
 };
 
 /** Maps an error that occurred before the operation was parsed. `status` is the status code that Fastify assigned. */
@@ -33,5 +35,5 @@ export function describeRequestError(error: unknown): { readonly error: unknown;
   const message = Object.hasOwn(messages, code) ? messages[code] : error instanceof SyntaxError ? 'The body is not JSON.' : undefined;
   if (message !== undefined) return { error: badUserInput(message), ...status };
   const isClientError = status.status !== undefined && status.status < 500;
-  return { error: isClientError ? badUserInput('This request cannot be understood.') : error, ...status };
+  return { error: isClientError ? badUserInput('The request is malformed.') : error, ...status };
 }

@@ -85,11 +85,7 @@ export async function createGateway(services: GatewayServices, options: GatewayO
     http: { headersTimeout: limits.headersTimeoutMs, connectionsCheckingInterval: timeoutsCheckMs },
     // An undecodable path bypasses all routes and hooks.
     frameworkErrors: (_, request, reply) =>
-      void sendGraphqlError(
-        reply.headers(origins.headersFor(request.raw)),
-        400,
-        maskError(badUserInput('This request cannot be understood.')),
-      ),
+      void sendGraphqlError(reply.headers(origins.headersFor(request.raw)), 400, maskError(badUserInput('The request is malformed.')),),
   });
   const admit = guardRequests(app, services, { ...options, origins });
   await addGraphqlRoute(app, services, { ...options, admit });

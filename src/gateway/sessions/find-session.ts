@@ -1,3 +1,4 @@
+import { serverMessage } from '../../i18n/server-message.ts';
 import type { Sessions, SignedIn } from './sessions.ts';
 import { apiError } from '../errors.ts';
 
@@ -11,7 +12,8 @@ const bearerPattern = /^bearer +([\x21-\x7e]{1,200}) *$/i;
  */
 export async function findSession(sessions: Sessions, authorization: string | undefined | null): Promise<SignedIn | null> {
   const session = await findScopedSession(sessions, authorization);
-  if (session?.app) throw apiError('FORBIDDEN', 'The token of an app opens only the API for apps. Log in to get one for this API.');
+  if (session?.app)
+    throw apiError('FORBIDDEN', 'OAuth app tokens only work with the Mastodon API. Log in to get a session token for this API.');
   return session;
 }
 
@@ -20,6 +22,6 @@ export async function findScopedSession(sessions: Sessions, authorization: strin
   if (authorization === undefined || authorization === null || authorization === '') return null;
   const token = bearerPattern.exec(authorization)?.[1];
   const session = token === undefined ? null : await sessions.find(token);
-  if (session === null) throw apiError('UNAUTHENTICATED', 'This session has ended, or the token is not one of ours. Log in again.');
+  if (session === null) throw apiError('UNAUTHENTICATED', serverMessage('error.sessionExpired'));
   return session;
 }

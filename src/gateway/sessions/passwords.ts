@@ -1,5 +1,6 @@
 import { hash, verify } from '@node-rs/argon2';
 import { limits } from '../../config/limits.ts';
+import { serverMessage } from '../../i18n/server-message.ts';
 import { Semaphore } from '../../platform/semaphore.ts';
 import { apiError, badUserInput, retryAfterMs } from '../errors.ts';
 
@@ -27,7 +28,7 @@ export function hashPassword(password: string): Promise<string> {
 /** Checks the minimum length of a new password. @throws BAD_USER_INPUT if it is too long. */
 export function isLongEnough(password: string): boolean {
   const length = [...password].length;
-  if (length > limits.passwordLengthMax) throw badUserInput(`A password has at most ${limits.passwordLengthMax} characters.`);
+  if (length > limits.passwordLengthMax) throw badUserInput(serverMessage('error.passwordTooLong', { max: limits.passwordLengthMax }));
   return length >= limits.passwordLengthMin;
 }
 
@@ -38,7 +39,7 @@ export function createPasswords(bounds: { readonly concurrent: number; readonly 
 
   function run<T>(work: () => Promise<T>): Promise<T> {
     if (semaphore.size < bounds.concurrent + bounds.waitingMax) return semaphore.run(work);
-    throw apiError('OVERLOADED', 'Too many are logging in at the moment. Try again.', { retryAfterMs });
+    throw apiError('OVERLOADED', serverMessage('error.tooManyLogins'), { retryAfterMs });
   }
 
   return {

@@ -68,7 +68,8 @@ export class Operations {
       if ('errors' in prepared) return prepared.errors;
       const { document, measures } = prepared;
       const definition = getOperationAST(document, operationName);
-      if (!definition) throw badUserInput('The document has no such operation, or several and "operationName" names none.');
+      if (!definition)
+        throw badUserInput('Cannot determine which operation to run. Set "operationName" to the name of an operation in the document.');
       if (definition.operation === 'subscription') checkSize(client.messageBytes, document);
       checkComplexity(measures, operationName, variables);
       for (const other of client.starting) if (other.id === id) other.replaced = true;
@@ -151,7 +152,7 @@ function withWebSocketAuthHint(error: GraphQLFormattedError): GraphQLFormattedEr
 function checkCount(operations: number): void {
   const max = limits.subscriptionsPerSocketMax;
   if (operations <= max) return;
-  const message = `A connection has at most ${max} operations at the same time. Complete one, or open another connection.`;
+  const message = `A connection can have at most ${max} active operations. Complete one, or open another connection.`;
   throw apiError('RATE_LIMITED', message, { retryAfterMs });
 }
 
@@ -159,15 +160,18 @@ function checkCount(operations: number): void {
 function checkSize(messageBytes: number, { tokenCount = 0 }: DocumentNode): void {
   const { subscribeBytesMax, subscribeTokensMax } = limits;
   if (messageBytes > subscribeBytesMax)
-    throw apiError('QUERY_TOO_COMPLEX', `A message that subscribes has at most ${subscribeBytesMax} bytes; this one has ${messageBytes}.`);
+    throw apiError('QUERY_TOO_COMPLEX', `A subscribe message can have at most ${subscribeBytesMax} bytes. This one has ${messageBytes}.`);
   if (tokenCount > subscribeTokensMax)
-    throw apiError('QUERY_TOO_COMPLEX', `A document that subscribes has at most ${subscribeTokensMax} tokens; this one has ${tokenCount}.`);
+    throw apiError(
+      'QUERY_TOO_COMPLEX',
+      `A subscription document can have at most ${subscribeTokensMax} tokens. This one has ${tokenCount}.`,
+    );
 }
 
 async function openStream(args: OperationArgs): Promise<LiveStream<LiveItem>> {
   const source = await createSourceEventStream(args);
   if (source instanceof LiveStream) return source as LiveStream<LiveItem>;
-  throw new SubscribeFailed(('errors' in source && source.errors) || [badUserInput('The subscription selects nothing.')]);
+  throw new SubscribeFailed(('errors' in source && source.errors) || [badUserInput('The subscription must select a field.')]);
 }
 
 function isReplaced({ starting }: OperationArgs): boolean {

@@ -2,10 +2,11 @@ import type { UserId } from '../../events/ids.ts';
 import { viewerOf } from '../../gateway/context.ts';
 import type { GatewayContext } from '../../gateway/context.ts';
 import { apiError } from '../../gateway/errors.ts';
+import { serverMessage } from '../../i18n/server-message.ts';
 
 /** Returns the viewer's id if `--operators` lists them. @throws UNAUTHENTICATED @throws FORBIDDEN */
 export function requireOperator(context: GatewayContext): UserId {
   const viewerId = viewerOf(context);
   if (context.services.operators.named.includes(viewerId)) return viewerId;
-  throw apiError('FORBIDDEN', 'Only operators do this. The setting --operators names them by their handles.');
+  throw apiError('FORBIDDEN', serverMessage('error.operatorRequired'));
 }

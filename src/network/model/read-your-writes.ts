@@ -30,7 +30,7 @@ export async function waitForPosition(
   position: Position | null | undefined,
 ): Promise<void> {
   if (position === null || position === undefined) return;
-  if (position.logId !== logId) throw apiError('CURSOR_INVALID', 'This position is one of another log.');
+  if (position.logId !== logId) throw apiError('CURSOR_INVALID', 'This position belongs to a different event log. Start again without it.');
   if (position.commit === 0) return;
   if (!(await caughtUp.waitFor(projections, position, limits.caughtUpTimeoutMs))) throw apiError('NOT_CAUGHT_UP');
 }

@@ -6,5 +6,5 @@ import { isStorable } from '../../actors/decider.ts';
  * @throws BAD_USER_INPUT
  */
 export function checkStorable(text: string, what: string): void {
-  if (!isStorable(text)) throw badUserInput(`"${what}" holds a character that no text can hold: NUL, or half of a surrogate pair.`);
+  if (!isStorable(text)) throw badUserInput(`"${what}" contains an invalid character: NUL or an unpaired surrogate.`);
 }

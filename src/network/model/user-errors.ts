@@ -1,11 +1,13 @@
+import { serverMessage } from '../../i18n/server-message.ts';
+import type { ServerMessage } from '../../i18n/server-message.ts';
 import type { Declared } from './feature.ts';
 
 /** Errors that any feature can return. Features declare their own in `errors.ts`. */
 export const commonErrors = {
-  'account-suspended': 'This account is suspended.',
-  'user-not-found': 'There is no such user.',
-  'post-not-found': 'There is no such post.',
-  'command-id-reused': 'This command id was used for something else.',
+  'account-suspended': serverMessage('error.accountSuspended'),
+  'user-not-found': serverMessage('error.userNotFound'),
+  'post-not-found': serverMessage('error.postNotFound'),
+  'command-id-reused': 'This commandId was already used for a different request. Use a new one.',
 };
 
 type CodesOf<Messages> = Messages extends unknown ? keyof Messages : never;
@@ -15,6 +17,6 @@ export type UserErrorCode = CodesOf<typeof commonErrors | Declared<'errors'>>;
 export interface UserError {
   readonly code: UserErrorCode;
   /** Replaces the code's usual message. */
-  readonly message?: string;
+  readonly message?: ServerMessage;
   readonly field: readonly string[] | null;
 }

@@ -113,10 +113,10 @@ describe('the home timeline', () => {
   });
 
   test.each([
-    [{ first: -1 }, '"first" is 0 to 100, not -1.'],
-    [{ first: 101 }, '"first" is 0 to 100, not 101.'],
-    [{ last: 101 }, '"last" is 0 to 100, not 101.'],
-    [{ first: 1, last: 1 }, 'Ask for the first or for the last entries, not for both.'],
+    [{ first: -1 }, '"first" must be from 0 to 100, not -1.'],
+    [{ first: 101 }, '"first" must be from 0 to 100, not 101.'],
+    [{ last: 101 }, '"last" must be from 0 to 100, not 101.'],
+    [{ first: 1, last: 1 }, 'Use either "first" or "last", not both.'],
   ])('refuses %o', async (variables, message) => {
     const answer = await system.ask(homeDocument, variables, reader.token);
     expect(answer.errors).toMatchObject([{ message, path: ['homeTimeline'], extensions: { code: 'BAD_USER_INPUT' } }]);
@@ -187,7 +187,7 @@ describe('atLeast', () => {
       data: null,
       errors: [
         {
-          message: 'The read models have not reached that position yet. Try again in a moment.',
+          message: 'The server is still processing recent changes. Try again in a moment.',
           path: ['publicTimeline'],
           extensions: { code: 'NOT_CAUGHT_UP' },
         },

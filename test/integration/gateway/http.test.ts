@@ -24,17 +24,17 @@ const json = (body: unknown) => JSON.stringify(body);
 describe('a request that is not one', () => {
   test.each([
     ['no JSON', '{ "query": ', 'The body is not JSON.'],
-    ['nothing', '', 'The body is empty; it has to be a JSON object with a "query".'],
-    ['a text', '"{ viewer { id } }"', 'A request is a JSON object with a "query", or an array of such objects.'],
-    ['null', 'null', 'A request is a JSON object with a "query", or an array of such objects.'],
-    ['no query', '{}', '"query" has to be a GraphQL document, as a string.'],
-    ['a query that is no text', '{ "query": 7 }', '"query" has to be a GraphQL document, as a string.'],
-    ['an empty query', '{ "query": "" }', '"query" has to be a GraphQL document, as a string.'],
-    ['variables that are a list', '{ "query": "{ viewer { id } }", "variables": [] }', '"variables" has to be a JSON object.'],
-    ['variables that are a text', '{ "query": "{ viewer { id } }", "variables": "{}" }', '"variables" has to be a JSON object.'],
-    ['an operation that is a number', '{ "query": "{ viewer { id } }", "operationName": 1 }', '"operationName" has to be a string.'],
+    ['nothing', '', 'The body is empty. Send a JSON object with a "query".'],
+    ['a text', '"{ viewer { id } }"', 'The request must be a JSON object with a "query", or an array of such objects.'],
+    ['null', 'null', 'The request must be a JSON object with a "query", or an array of such objects.'],
+    ['no query', '{}', '"query" must be a string that contains a GraphQL document.'],
+    ['a query that is no text', '{ "query": 7 }', '"query" must be a string that contains a GraphQL document.'],
+    ['an empty query', '{ "query": "" }', '"query" must be a string that contains a GraphQL document.'],
+    ['variables that are a list', '{ "query": "{ viewer { id } }", "variables": [] }', '"variables" must be a JSON object.'],
+    ['variables that are a text', '{ "query": "{ viewer { id } }", "variables": "{}" }', '"variables" must be a JSON object.'],
+    ['an operation that is a number', '{ "query": "{ viewer { id } }", "operationName": 1 }', '"operationName" must be a string.'],
     ['a poisoned prototype', '{ "query": "{ viewer { id } }", "__proto__": { "x": 1 } }', 'The body is not JSON.'],
-    ['an empty batch', '[]', 'A batch has at least one operation.'],
+    ['an empty batch', '[]', 'A batch must contain at least one operation.'],
   ])('such as %s is refused', async (_, body, message) => {
     const answer = await system.post(body);
     expect({ status: answer.status, body: answer.body }).toEqual({ status: 400, body: badInput(message) });
@@ -55,18 +55,18 @@ describe('a request that is not one', () => {
 
   test('because there is nothing at its path is refused', async () => {
     const response = await fetch(`${system.url}/graphqll`, { method: 'POST' });
-    expect([response.status, await response.json()]).toEqual([404, badInput('There is nothing here. GraphQL is at /graphql.')]);
+    expect([response.status, await response.json()]).toEqual([404, badInput('Not found. The GraphQL endpoint is /graphql.')]);
   });
 
   test.each(['/%zz', '/graphql/%c3%28'])('because its path %s is no path is refused', async (path) => {
     const response = await fetch(`${system.url}${path}`);
-    expect([response.status, await response.json()]).toEqual([400, badInput('This request cannot be understood.')]);
+    expect([response.status, await response.json()]).toEqual([400, badInput('The request is malformed.')]);
     expect(response.headers.get('x-content-type-options')).toBe('nosniff');
   });
 
   test('because it is too large is refused, with the connection closed to what is left', async () => {
     const answer = await system.post(json({ query: `{ viewer { id } } #${'x'.repeat(200_000)}` }));
-    expect(answer).toMatchObject({ status: 413, body: badInput('A request has at most 131072 bytes.') });
+    expect(answer).toMatchObject({ status: 413, body: badInput('The request is too large. The limit is 131072 bytes.') });
   });
 
   test('because it is no HTTP is closed', async () => {
@@ -155,7 +155,7 @@ describe('a document that is wrong', () => {
     const answer = await system.post(json({ query: 'subscription { homeTimeline { cursor } }' }));
     expect({ status: answer.status, body: answer.body }).toEqual({
       status: 400,
-      body: badInput('Subscriptions go over a WebSocket, with the protocol graphql-transport-ws.'),
+      body: badInput('Subscriptions require a WebSocket connection with the graphql-transport-ws protocol.'),
     });
   });
 });
@@ -172,22 +172,25 @@ describe('limits', () => {
 
   test('bound depth, aliases, tokens, bytes and complexity', async () => {
     const deep = `{ viewer { ${'posts { edges { node { author { '.repeat(3)} id ${'} } } } '.repeat(3)} } }`;
-    expect(await tooComplex({ query: deep })).toEqual([400, [[code, 'Fields may be nested 12 deep; these are 14 deep.']]]);
+    expect(await tooComplex({ query: deep })).toEqual([
+      400,
+      [[code, 'Fields can be nested at most 12 levels deep. This document has 14 levels.']],
+    ]);
     const aliases = Array.from({ length: 2_000 }, (_, index) => `a${index}:id`).join(' ');
-    expect(await tooComplex({ query: `{ viewer { ${aliases} } }` })).toEqual([400, [[code, 'A document has at most 1000 tokens.']]]);
+    expect(await tooComplex({ query: `{ viewer { ${aliases} } }` })).toEqual([400, [[code, 'A document can have at most 1000 tokens.']]]);
     expect(await tooComplex({ query: `{ viewer { ${aliases.slice(0, 250)} } }` })).toEqual([
       400,
       [[code, expect.stringMatching(/^A document may have 30 aliases; this one has \d+\.$/)]],
     ]);
     expect(await tooComplex({ query: `{ viewer { id } } #${'x'.repeat(40_000)}` })).toEqual([
       400,
-      [[code, 'A document has at most 32768 bytes.']],
+      [[code, 'A document can have at most 32768 bytes.']],
     ]);
     const nested =
       'query ($n: Int) { viewer { followers(first: $n) { edges { node { following(first: $n) { edges { node { id } } } } } } } }';
     expect(await tooComplex({ query: nested, variables: { n: 100 } })).toEqual([
       400,
-      [[code, 'The complexity is 35251, and at most 20000: ask for smaller pages or fewer fields.']],
+      [[code, 'The query complexity is 35251, and the limit is 20000. Request smaller pages or fewer fields.']],
     ]);
     expect((await system.post(json({ query: nested, variables: { n: 5 } }))).status).toBe(200);
   });
@@ -198,7 +201,7 @@ describe('limits', () => {
       status: 200,
       body: Array(10).fill({ data: { viewer: null } }),
     });
-    expect(await tooComplex(Array(11).fill(viewer))).toEqual([400, [[code, 'A batch has at most 10 operations; this one has 11.']]]);
+    expect(await tooComplex(Array(11).fill(viewer))).toEqual([400, [[code, 'A batch can have at most 10 operations. This one has 11.']]]);
     const large = {
       query:
         '{ publicTimeline(first: 100) { edges { node { id text createdAt author { id handle name bio createdAt postCount followerCount followingCount a: id b: id c: id d: id e: id f: id g: id h: id i: id j: id k: id l: id m: id n: id o: id p: id q: id r: id s: id t: id u: id v: id } } } } }',
@@ -227,7 +230,7 @@ describe('limits', () => {
       [
         { data: { createPost: { post: { text: 'one', author: { postCount: 1 } } } } },
         { errors: [{ message: 'Cannot query field "nonsense" on type "Query".' }] },
-        { errors: [{ message: 'A request is a JSON object with a "query", or an array of such objects.' }] },
+        { errors: [{ message: 'The request must be a JSON object with a "query", or an array of such objects.' }] },
         { data: { createPost: { post: { text: 'two', author: { postCount: 2 } } } } },
       ],
     ]);
@@ -257,7 +260,7 @@ describe('limits', () => {
         errors: [{ message: 'Variable "$handle" of required type "String!" was not provided.' }],
       });
       expect((await system.ask(query, { handle: 'large_asker' }, token)).errors).toMatchObject([
-        { message: '"first" is 0 to 100, not -1.', path: ['home'], extensions: { code: 'BAD_USER_INPUT' } },
+        { message: '"first" must be from 0 to 100, not -1.', path: ['home'], extensions: { code: 'BAD_USER_INPUT' } },
       ]);
     }
     const wrong = await system.ask(query.replace('bio', 'salary'), { handle: 'large_asker' }, token);

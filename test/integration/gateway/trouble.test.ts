@@ -58,7 +58,7 @@ describe('a command without a sure answer', () => {
     expect(lost.data).toBeNull();
     expect(lost.errors).toMatchObject([
       {
-        message: 'No answer came in time, so the outcome is unknown. Repeat it with this commandId.',
+        message: 'The request timed out, but may still have succeeded. API clients can safely retry with the same commandId.',
         path: ['createPost'],
         extensions: { code: 'TIMEOUT', commandId: expect.any(String) },
       },
@@ -86,7 +86,7 @@ describe('a command without a sure answer', () => {
       answered = { outcome: 'unavailable', reason };
       expect((await create({ text: 'x', commandId: 'mine' })).errors).toMatchObject([
         {
-          message: 'Nothing can be written at the moment, and nothing was. Try again.',
+          message: 'Your change was not saved, because the server is temporarily unavailable. Try again.',
           extensions: { code: 'OVERLOADED', retryAfterMs: 1_000, commandId: 'mine' },
         },
       ]);
@@ -144,7 +144,7 @@ test.each([
     data: null,
     errors: [
       {
-        message: 'The event log cannot be reached at the moment. Try again.',
+        message: 'The event log is temporarily unavailable. Try again.',
         path: ['it'],
         extensions: { code: 'OVERLOADED', retryAfterMs: 1_000 },
       },
@@ -156,7 +156,7 @@ describe('a session that cannot be stored', () => {
   const registering =
     'mutation ($input: RegisterInput!) { register(input: $input) { token expiresAt user { handle } position userErrors { code } } }';
   const failed = (path: string[]) => ({
-    message: 'The read models cannot be reached at the moment. Try again.',
+    message: 'The database is temporarily unavailable. Try again.',
     path,
     extensions: { code: 'OVERLOADED', retryAfterMs: 1_000 },
   });
@@ -209,7 +209,7 @@ test('a PostgreSQL that dies is a clear error, and nothing acknowledged is lost 
     'pages again after an error',
     30_000,
   );
-  for (const error of seen) expect(error).toBe('OVERLOADED: The read models cannot be reached at the moment. Try again.');
+  for (const error of seen) expect(error).toBe('OVERLOADED: The database is temporarily unavailable. Try again.');
   expect(texts.length).toBeGreaterThan(0);
   await eventually(
     async () => {

@@ -43,7 +43,7 @@ describe('a cursor', () => {
   });
 
   test('of another log is refused, and says so', () => {
-    expect(() => parseCursor('home', cursor, otherLog)).toThrow('This cursor is one of another log.');
+    expect(() => parseCursor('home', cursor, otherLog)).toThrow('This cursor belongs to a different event log. Start again without it.');
     expect(codeOf(() => parseCursor('home', cursor, otherLog))).toBe('CURSOR_INVALID');
   });
 

@@ -84,7 +84,7 @@ describe('an error that reaches a client', () => {
   test('of a database that is away says when to come back', () => {
     const shown = mask(located(new DatabaseUnavailable('connect ENOENT /secret/path')));
     expect(shown).toEqual({
-      message: 'The read models cannot be reached at the moment. Try again.',
+      message: 'The database is temporarily unavailable. Try again.',
       path: ['post'],
       extensions: { code: 'OVERLOADED', retryAfterMs: 1_000 },
     });

@@ -29,11 +29,11 @@ describe('the arguments of a connection', () => {
   });
 
   test('outside of that are refused, never cut in silence', () => {
-    expect(failure({ first: -1 })).toBe('BAD_USER_INPUT: "first" is 0 to 100, not -1.');
-    expect(failure({ first: 101 })).toBe('BAD_USER_INPUT: "first" is 0 to 100, not 101.');
-    expect(failure({ last: 101 })).toBe('BAD_USER_INPUT: "last" is 0 to 100, not 101.');
-    expect(failure({ first: 1, last: 1 })).toBe('BAD_USER_INPUT: Ask for the first or for the last entries, not for both.');
-    expect(failure({ first: 0, last: 0 })).toBe('BAD_USER_INPUT: Ask for the first or for the last entries, not for both.');
+    expect(failure({ first: -1 })).toBe('BAD_USER_INPUT: "first" must be from 0 to 100, not -1.');
+    expect(failure({ first: 101 })).toBe('BAD_USER_INPUT: "first" must be from 0 to 100, not 101.');
+    expect(failure({ last: 101 })).toBe('BAD_USER_INPUT: "last" must be from 0 to 100, not 101.');
+    expect(failure({ first: 1, last: 1 })).toBe('BAD_USER_INPUT: Use either "first" or "last", not both.');
+    expect(failure({ first: 0, last: 0 })).toBe('BAD_USER_INPUT: Use either "first" or "last", not both.');
   });
 
   test('may be cursors at both ends', () => {
@@ -41,7 +41,7 @@ describe('the arguments of a connection', () => {
     const before = { logId, commit: 3, index: 1 };
     const args = { first: 5, after: formatCursor('home', after, id), before: formatCursor('home', before, id) };
     expect(range(args)).toEqual({ take: 'first', count: 5, after, before });
-    expect(failure({ after: '' })).toBe('CURSOR_INVALID: This cursor is not one of this connection.');
+    expect(failure({ after: '' })).toBe('CURSOR_INVALID: This cursor does not belong to this connection.');
   });
 });
 

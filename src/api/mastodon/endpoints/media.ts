@@ -52,7 +52,7 @@ export function mediaIn(call: Call, attached: readonly Image[] = []): Promise<Me
   return Promise.all(
     idsIn(call, limits.mediaPerPostMax, 'media_ids').map(async (number) => {
       const picture = attached.find(({ id }) => numberOfHex(id) === number) ?? (await uploadAt(number, call.context))?.picture;
-      if (picture === undefined) throw invalid(mediaErrors['media-not-found']);
+      if (picture === undefined) throw invalid(mediaErrors['media-not-found'].message);
       const caption = captions.find((each) => each.text('id') === number);
       return { id: picture.id, ...(caption && captionIn(caption, picture)) };
     }),

@@ -1,7 +1,8 @@
 import { limits } from '../../../config/limits.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 
 export const editErrors = {
-  'too-many-edits': `A post can be edited ${limits.editsMax} times. Write a new one.`,
-  'edited-meanwhile': 'This post is being edited elsewhere. Try again.',
-  'cannot-edit-others': 'Only its author can edit a post.',
+  'too-many-edits': serverMessage('error.tooManyEdits', { max: limits.editsMax }),
+  'edited-meanwhile': serverMessage('error.editConflict'),
+  'cannot-edit-others': serverMessage('error.cannotEditOthers'),
 };

@@ -1,6 +1,7 @@
 import { limits } from '../../../config/limits.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 
 export const pinErrors = {
-  'cannot-pin-others': 'Only its author can pin a post.',
-  'too-many-pins': `At most ${limits.pinsMax} posts can be pinned: unpin another one first.`,
+  'cannot-pin-others': 'You can only pin your own posts.',
+  'too-many-pins': serverMessage('error.tooManyPins', { max: limits.pinsMax }),
 };

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { badUserInput } from '../../../gateway/errors.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Context } from '../../model/context.ts';
 import { editEvents } from '../edits/events.ts';
 import { parseDuration, parseOptions } from './input.ts';
@@ -31,7 +32,7 @@ export function editPoll(poll: Poll, { options, seconds, repeatsDuration }: Poll
 function reword(before: readonly string[], input: readonly string[]): string[] {
   const options = parseOptions(input);
   if (options.length === before.length && options.every((text, at) => text === before[at] || !before.includes(text))) return options;
-  throw badUserInput('You can reword the options of a poll, but not add, remove or reorder them.');
+  throw badUserInput(serverMessage('error.pollOptionsFixed'));
 }
 
 /** A duration that only repeats the original or the remaining time, or that cannot be applied, must not affect an edit of the text. */

@@ -1,5 +1,7 @@
+import { serverMessage } from '../../../i18n/server-message.ts';
+
 export const pollErrors = {
-  'already-voted': 'You have voted already.',
-  'poll-ended': 'This poll has ended.',
-  'no-poll': 'This post has no poll.',
+  'already-voted': serverMessage('error.alreadyVoted'),
+  'poll-ended': serverMessage('error.pollEnded'),
+  'no-poll': serverMessage('error.noPoll'),
 };

@@ -1,6 +1,7 @@
 import type { Clock } from '../../../platform/clock.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 import { isValidPoll, pollSecondsMax, pollSecondsMin } from '../../model/poll.ts';
 import type { Poll } from '../../model/poll.ts';
 
@@ -9,15 +10,13 @@ export function parseOptions(input: readonly string[]): string[] {
   // Truncate first, because normalizing a run of combining marks takes quadratic time. A truncated option still fails validation.
   const options = input.map((text) => text.trim().replace(/\s+/g, ' ').slice(0, limits.postBytesMax).normalize());
   if (isValidPoll({ options })) return options;
-  throw badUserInput(
-    `A poll has 2 to ${limits.pollOptionsMax} different options, each of 1 to ${limits.pollOptionGraphemesMax} characters.`,
-  );
+  throw badUserInput(serverMessage('error.pollOptionsInvalid', { options: limits.pollOptionsMax, max: limits.pollOptionGraphemesMax }));
 }
 
 /** `now` is in milliseconds since the epoch. @throws BAD_USER_INPUT */
 export function parseDuration(seconds: number, now: number): Pick<Poll, 'endsAt' | 'seconds'> {
   if (seconds < pollSecondsMin || seconds > pollSecondsMax)
-    throw badUserInput(`"seconds" is ${pollSecondsMin} to ${pollSecondsMax}, 31 days.`);
+    throw badUserInput(`"seconds" must be from ${pollSecondsMin} to ${pollSecondsMax} (31 days).`);
   return { endsAt: Math.round(now) + seconds * 1_000, seconds };
 }
 
@@ -31,7 +30,9 @@ export interface PollInput {
 export function parseChoices(input: readonly number[], { options, multiple }: Poll): number[] {
   const choices = [...options.keys()].filter((at) => input.includes(at));
   if (choices.length === input.length && (multiple ? choices.length > 0 : choices.length === 1)) return choices;
-  throw badUserInput(`"choices" takes ${multiple ? 'one or more different numbers' : 'one number'} from 0 to ${options.length - 1}.`);
+  throw badUserInput(
+    `"choices" must contain ${multiple ? 'one or more different numbers' : 'one number'} from 0 to ${options.length - 1}.`,
+  );
 }
 
 /** Validates the poll of a new post. @throws BAD_USER_INPUT */

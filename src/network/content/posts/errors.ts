@@ -1,8 +1,9 @@
 import { limits } from '../../../config/limits.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 
 export const postErrors = {
-  'not-the-author': 'Only its author can delete a post.',
-  'post-empty': 'A post needs some text.',
-  'post-too-long': `A post has at most ${limits.postGraphemesMax} characters, and ${limits.postBytesMax} bytes.`,
-  'post-closed': 'A post for followers cannot be reposted or quoted.',
+  'not-the-author': 'You can only delete your own posts.',
+  'post-empty': serverMessage('error.postEmpty'),
+  'post-too-long': serverMessage('error.postTooLong', { max: limits.postGraphemesMax, bytes: limits.postBytesMax }),
+  'post-closed': serverMessage('error.postFollowersOnly'),
 };

@@ -3,6 +3,7 @@ import type { Context } from '../../model/context.ts';
 import { limits } from '../../../config/limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 import { checkStorable } from '../../model/storable.ts';
 import type { Idempotent } from '../../model/result.ts';
 import type { PostDetails } from './details.ts';
@@ -36,7 +37,7 @@ function parseContentWarning(input: string): string {
   const warning = input.trim();
   if (isVisible(warning) && Buffer.byteLength(warning) <= limits.postBytesMax && !hasMoreGraphemes(warning, limits.postGraphemesMax))
     return warning;
-  throw badUserInput(`A content warning has 1 to ${limits.postGraphemesMax} characters, and at most ${limits.postBytesMax} bytes.`);
+  throw badUserInput(serverMessage('error.contentWarningInvalid', { max: limits.postGraphemesMax, bytes: limits.postBytesMax }));
 }
 
 /** Returns the canonical form of a BCP 47 tag. */
@@ -47,7 +48,7 @@ function parseLanguage(input: string): string {
   } catch {
     // Not a tag.
   }
-  throw badUserInput('A language is a tag of BCP 47, such as "en" or "pt-BR".');
+  throw badUserInput('The language must be a BCP 47 tag, such as "en" or "pt-BR".');
 }
 
 /** The text to store for what a user typed into a post, an edit or a direct message. */

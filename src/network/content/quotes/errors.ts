@@ -1,3 +1,5 @@
+import { serverMessage } from '../../../i18n/server-message.ts';
+
 export const quoteErrors = {
-  'not-quoted': 'This post quotes none of yours.',
+  'not-quoted': serverMessage('error.notQuoted'),
 };

@@ -75,5 +75,5 @@ export async function markNotificationsRead(context: Context, upTo: Position): P
 
 function checkGroups(groups: readonly string[]): readonly string[] {
   if (groups.length <= limits.pageSizeMax && groups.every((group) => /^(?:LIKE|REPOST)-[\da-f-]{36}$/.test(group))) return groups;
-  throw badUserInput(`"exceptGroups" takes up to ${limits.pageSizeMax} values of Notification.group.`);
+  throw badUserInput(`"exceptGroups" can have at most ${limits.pageSizeMax} values of Notification.group.`);
 }

@@ -6,6 +6,7 @@ import type { CursorKind } from '../../../gateway/cursors.ts';
 import type { PageArguments, Connection } from '../../../gateway/connections.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Page, PageRange } from '../../../projections/pages.ts';
 import { parseHashtagPrefix } from '../../../text/entities.ts';
 import { searchWordsOf } from '../../../text/search-words.ts';
@@ -62,7 +63,7 @@ export async function searchForHashtags(context: Context, input: SearchInput): P
 async function prepare(context: Context, type: SearchType, args: SearchInput) {
   const { text } = args;
   if (text.length > limits.searchLengthMax)
-    throw badUserInput(`A search has at most ${limits.searchLengthMax} characters; this one has ${text.length.toLocaleString('en')}.`);
+    throw badUserInput(serverMessage('error.searchTooLong', { max: limits.searchLengthMax, length: text.length }));
   const kind = searchCursorKind(type, text);
   const range = pageRange(args, kind, context.services.logId);
   await waitForAtLeast(context, ['network'], args.atLeast);

@@ -20,6 +20,7 @@ import { readHashtagTimeline } from './queries.ts';
 import { createPageLoader } from '../../model/page-loader.ts';
 import type { PostStream } from './subscriptions/live-feed.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
 
 export interface CountsOption {
@@ -119,7 +120,7 @@ export async function watchUserTimeline(
   // Rejects a deleted viewer, and waits for one who has just registered.
   if (viewerId !== null) await loadViewer({ ...context, viewerId });
   const authorId = await findUserId(input.handle, context);
-  if (authorId === undefined) throw badUserInput('There is no user of that handle.');
+  if (authorId === undefined) throw badUserInput(serverMessage('error.userNotFound'));
   return services.liveFeed.userTimeline(viewerId, authorId, resumePosition(input, `user/${authorId}`, services), counts);
 }
 
@@ -138,6 +139,6 @@ export function watchHashtagTimeline(
 
 function readTag(typed: string): Hashtag {
   const tag = parseHashtag(typed);
-  if (tag === undefined) throw badUserInput('A hashtag has 1 to 100 letters, digits and underscores, and at least one letter.');
+  if (tag === undefined) throw badUserInput(serverMessage('error.tagInvalid'));
   return tag;
 }

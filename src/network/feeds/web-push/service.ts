@@ -16,8 +16,12 @@ export async function subscribeToPush(context: Context, input: Input): Promise<R
   const { services, clientInfo } = context;
   const sessionId = sessionIdOf(context);
   const endpoint = parseEndpoint(input.endpoint, services.webPush.ownServices)?.href;
-  if (!endpoint) throw badUserInput('A push service has an https address with a public name. Operators allow others with --push-services.');
-  if (!hasKeys(input)) throw badUserInput('"p256dh" is a point of P-256 and "auth" 16 bytes, both in base64url without padding.');
+  if (!endpoint)
+    throw badUserInput(
+      'The push endpoint must be an HTTPS URL with a public host name. Operators can allow other hosts with --push-services.',
+    );
+  if (!hasKeys(input))
+    throw badUserInput('"p256dh" must be a P-256 public key and "auth" must be 16 bytes, both in base64url without padding.');
   const language = languageOfTag(input.language ?? '') ?? 'en';
   await beginCollecting(services.database, await services.logTail());
   await saveSubscription(services.database, sessionId, { ...input, endpoint, language, site: clientInfo.publicUrl });

@@ -1,5 +1,7 @@
+import { serverMessage } from '../../../i18n/server-message.ts';
+
 export const blockErrors = {
-  'cannot-block-self': 'Nobody can block themselves.',
-  'cannot-mute-self': 'Nobody can mute themselves.',
-  blocked: 'One of the two blocks the other.',
+  'cannot-block-self': 'You cannot block yourself.',
+  'cannot-mute-self': 'You cannot mute yourself.',
+  blocked: serverMessage('error.blocked'),
 };

@@ -1,6 +1,7 @@
 import { limits } from '../../../config/limits.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 
 export const followedTagErrors = {
-  'too-many-followed-tags': `You can follow at most ${limits.followedTagsMax} hashtags: unfollow another one first.`,
-  'tag-invalid': 'A hashtag has 1 to 100 letters, digits and underscores, and at least one letter.',
+  'too-many-followed-tags': serverMessage('error.tooManyFollowedTags', { max: limits.followedTagsMax }),
+  'tag-invalid': serverMessage('error.tagInvalid'),
 };

@@ -1,3 +1,3 @@
 export const followErrors = {
-  'cannot-follow-self': 'Nobody can follow themselves.',
+  'cannot-follow-self': 'You cannot follow yourself.',
 };

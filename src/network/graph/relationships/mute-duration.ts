@@ -13,6 +13,6 @@ const secondsMax = 366 * 86_400;
 export function parseDuration(seconds: number | null | undefined, clock: Clock): MuteTiming {
   if (seconds === null || seconds === undefined) return {};
   if (seconds < secondsMin || seconds > secondsMax)
-    throw badUserInput(`"seconds" is ${secondsMin} to ${secondsMax}, a year. Leave it out to mute for good.`);
+    throw badUserInput(`"seconds" must be from ${secondsMin} to ${secondsMax} (one year). Omit it to mute indefinitely.`);
   return { term: { seconds, until: Math.round(clock.now()) + seconds * 1_000 } };
 }

@@ -1,12 +1,13 @@
 import { limits } from '../../../config/limits.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 
 export const accountErrors = {
-  'handle-taken': 'This handle is taken.',
-  'last-way-in': 'This is your last way in. Add another one first.',
-  'wrong-recovery-code': 'Handle or code are wrong, or the code was used.',
-  'handle-invalid': `A handle has 1 to ${limits.handleLengthMax} of the letters a to z, digits and underscores.`,
-  'password-too-short': `A password has at least ${limits.passwordLengthMin} characters.`,
-  'login-expired': 'This log-in is too old, or was used already. Begin again.',
-  'proof-needed': 'Confirm that it is you first, or log in again.',
-  'wrong-credentials': 'Handle or password are wrong.',
+  'handle-taken': serverMessage('error.handleTaken'),
+  'last-way-in': serverMessage('error.lastLoginMethod'),
+  'wrong-recovery-code': serverMessage('error.wrongRecoveryCode'),
+  'handle-invalid': serverMessage('error.handleInvalid', { max: limits.handleLengthMax }),
+  'password-too-short': serverMessage('error.passwordTooShort', { min: limits.passwordLengthMin }),
+  'login-expired': serverMessage('error.loginExpired'),
+  'proof-needed': serverMessage('error.reauthenticationRequired'),
+  'wrong-credentials': serverMessage('error.wrongCredentials'),
 };

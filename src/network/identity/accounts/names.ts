@@ -1,6 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 import { checkStorable } from '../../model/storable.ts';
 
 /** Line breaks, control characters and bidirectional controls. A name must not affect the surrounding text. */
@@ -11,7 +12,7 @@ export function parseBio(text: string): string {
   checkStorable(text, 'bio');
   const bio = text.trim();
   if (Buffer.byteLength(bio) > limits.bioBytesMax || hasMoreGraphemes(bio, limits.bioGraphemesMax)) {
-    throw badUserInput(`A bio has at most ${limits.bioGraphemesMax} characters, and ${limits.bioBytesMax} bytes.`);
+    throw badUserInput(serverMessage('error.bioTooLong', { max: limits.bioGraphemesMax, bytes: limits.bioBytesMax }));
   }
   return bio;
 }
@@ -20,9 +21,9 @@ export function parseBio(text: string): string {
 export function parseName(text: string): string | undefined {
   checkStorable(text, 'name');
   const name = text.trim();
-  if (forbiddenInName.test(name)) throw badUserInput('A name is one line without control characters.');
+  if (forbiddenInName.test(name)) throw badUserInput(serverMessage('error.nameInvalid'));
   if (Buffer.byteLength(name) > limits.nameBytesMax || hasMoreGraphemes(name, limits.nameGraphemesMax)) {
-    throw badUserInput(`A name has at most ${limits.nameGraphemesMax} characters, and ${limits.nameBytesMax} bytes.`);
+    throw badUserInput(serverMessage('error.nameTooLong', { max: limits.nameGraphemesMax, bytes: limits.nameBytesMax }));
   }
   return isVisible(name) ? name : undefined;
 }

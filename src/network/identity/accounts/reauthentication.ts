@@ -1,5 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import { viewerOf } from '../../../gateway/context.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { Context } from '../../model/context.ts';
 import { fail } from '../../model/result.ts';
@@ -21,7 +22,7 @@ export async function requireReauthentication(
   if (typeof password === 'string')
     return (await confirmPassword(context, password))
       ? undefined
-      : { ok: false, error: { code: 'wrong-credentials', message: 'This password is wrong.', field: [field] } };
+      : { ok: false, error: { code: 'wrong-credentials', message: serverMessage('error.wrongPassword'), field: [field] } };
   const { database, clock } = context.services;
   const fresh = await database.query({
     text: 'select from starling.sessions where token_hash = $1 and coalesce(proved_at, created_at) > $2',

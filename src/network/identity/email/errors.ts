@@ -1,3 +1,5 @@
+import { serverMessage } from '../../../i18n/server-message.ts';
+
 export const emailErrors = {
-  'link-invalid': 'This link is used, too old or incomplete.',
+  'link-invalid': serverMessage('error.linkInvalid'),
 };

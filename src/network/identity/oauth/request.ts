@@ -1,6 +1,7 @@
 import type { GatewayContext } from '../../../gateway/context.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import type { AppGrant } from '../../../gateway/sessions/sessions.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 import { parseUrl } from '../../../text/parse-url.ts';
 import { findApp } from './apps.ts';
 import { parseScopes } from './scopes.ts';
@@ -21,17 +22,17 @@ const outOfBand = 'urn:ietf:wg:oauth:2.0:oob';
 export async function parseRequest(context: GatewayContext, query: string): Promise<AppRequest> {
   const params = new URLSearchParams(query);
   const app = await findApp(context, params.get('client_id') ?? '');
-  if (app === undefined) throw badUserInput('This app is not registered here. Remove this server in the app, and add it again.');
+  if (app === undefined) throw badUserInput(serverMessage('error.appNotRegistered'));
   const redirectUri = params.get('redirect_uri') ?? '';
   if (!app.redirectUris.some((registered) => matchesRedirectUri(registered, redirectUri)))
-    throw badUserInput('"redirect_uri" has to be exactly one that the app has registered.');
-  if (params.get('response_type') !== 'code') throw badUserInput('"response_type" has to be "code".');
-  if ((params.get('response_mode') || 'query') !== 'query') throw badUserInput('"response_mode" has to be "query".');
+    throw badUserInput('"redirect_uri" must exactly match one of the URIs that the app registered.');
+  if (params.get('response_type') !== 'code') throw badUserInput('"response_type" must be "code".');
+  if ((params.get('response_mode') || 'query') !== 'query') throw badUserInput('"response_mode" must be "query".');
   const scopes = parseScopes(params.get('scope'), app.scopes);
-  if (scopes === undefined) throw badUserInput(`"scope" has to be within what the app has registered: ${app.scopes.join(' ')}.`);
+  if (scopes === undefined) throw badUserInput(`"scope" can only contain scopes that the app registered: ${app.scopes.join(' ')}.`);
   const [challenge, method] = [params.get('code_challenge') || null, params.get('code_challenge_method')];
   if ((challenge || method) && !(method === 'S256' && /^[\w-]{43}$/.test(challenge ?? '')))
-    throw badUserInput('"code_challenge" has to be 43 characters of base64url, and "code_challenge_method" "S256".');
+    throw badUserInput('"code_challenge" must be 43 base64url characters, and "code_challenge_method" must be "S256".');
   return { app: { id: app.id, name: app.name, scopes }, redirectUri, state: params.get('state'), challenge };
 }
 

@@ -66,5 +66,5 @@ function flowsOf(purpose: Purpose, context: Context) {
 function parseRedirectUri(text: string, origins: readonly string[]): string {
   const url = text.length <= redirectUriLengthMax && !/[?#]/.test(text) ? parseUrl(text) : undefined;
   if (url && (origins.includes('*') || origins.includes(`${url.protocol}//${url.host}`))) return url.href;
-  throw badUserInput('"redirectUri" is a page without "?" and "#", of this site or of an origin that --origins names.');
+  throw badUserInput('"redirectUri" must be a URL on this site or on an origin listed in --origins, without a query or fragment.');
 }

@@ -3,6 +3,7 @@ import type { ClientAuth, Configuration } from 'openid-client';
 import { apiError } from '../../../gateway/errors.ts';
 import type { Logger } from '../../../platform/logger.ts';
 import type { ProviderAddress } from '../../../config/addresses/provider-address.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 import type { DependencyHealth, HealthReporter } from '../../instance/health/health.ts';
 import { isOutage, reasonOf } from './provider-failures.ts';
 
@@ -42,7 +43,7 @@ export function createProvider(address: ProviderAddress, origins: readonly strin
     const reason = await reasonOf(cause);
     step.failed(reason);
     logger.warn({ error: reason }, 'the identity provider cannot be used: bring it back, or correct STARLING_OIDC');
-    throw apiError('OVERLOADED', 'The identity provider cannot be reached. Try again later, or take another way in.', {
+    throw apiError('OVERLOADED', serverMessage('error.providerUnavailable'), {
       retryAfterMs: 5_000,
     });
   }

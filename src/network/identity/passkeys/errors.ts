@@ -1,3 +1,5 @@
+import { serverMessage } from '../../../i18n/server-message.ts';
+
 export const passkeyErrors = {
-  'too-many-passkeys': 'You have too many passkeys. Remove one first.',
+  'too-many-passkeys': serverMessage('error.tooManyPasskeys'),
 };

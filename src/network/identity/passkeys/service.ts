@@ -3,6 +3,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { deviceOf } from '../../../gateway/sessions/device.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Context } from '../../model/context.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { fail, resultOf } from '../../model/result.ts';
@@ -36,7 +37,7 @@ const requests = createChallengeStore('passkey');
 
 const wrongPasskey: Failure = {
   ok: false,
-  error: { code: 'wrong-credentials', message: 'This passkey does not work here. Try again, or take another way in.', field: null },
+  error: { code: 'wrong-credentials', message: serverMessage('error.passkeyRejected'), field: null },
 };
 
 export function listPasskeys(context: Context): Promise<readonly Passkey[]> {

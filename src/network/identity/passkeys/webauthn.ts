@@ -53,7 +53,7 @@ export function parseCredential(text: string): ParsedCredential {
   } catch {
     // The cure is the same, whatever is missing.
   }
-  throw badUserInput('"credential" is what navigator.credentials has answered, as JSON.');
+  throw badUserInput('"credential" must be the credential that navigator.credentials returned, serialized as JSON.');
 }
 
 /** The key that was made for this site, or undefined. */

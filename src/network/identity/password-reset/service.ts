@@ -5,6 +5,7 @@ import { networkOf } from '../../../gateway/attempts/client-network.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { isLongEnough } from '../../../gateway/sessions/passwords.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 import { countMail } from '../../instance/mail/rate-limits.ts';
 import type { Context } from '../../model/context.ts';
 import { parseHandleInput } from '../../model/lookups.ts';
@@ -28,7 +29,7 @@ export async function requestPasswordReset({ services, clientInfo }: Context, in
   const { database, mail, namespace } = services;
   const address = parseEmailAddress(input.account);
   const handle = address === undefined ? parseHandleInput(input.account) : undefined;
-  if (!address && !handle) throw badUserInput('Give one handle or one e-mail address.');
+  if (!address && !handle) throw badUserInput(serverMessage('error.usernameOrEmailRequired'));
   if (!mail.enabled) return fail('no-mail');
   enforceAttemptLimit(await countMail(services, 'requests of client', networkOf(clientInfo.address)));
   mail.inBackground(async () => {

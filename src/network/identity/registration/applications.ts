@@ -6,6 +6,7 @@ import { networkOf } from '../../../gateway/attempts/client-network.ts';
 import type { GatewayContext, GatewayServices } from '../../../gateway/context.ts';
 import { apiError } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Recipient } from '../../instance/mail/recipient.ts';
 
 // A handle is never given again, so spam would burn good names. An application is therefore a row that holds its handle for a while, and no event.
@@ -52,11 +53,7 @@ export function apply({ services, clientInfo }: GatewayContext, { handle, name, 
       values: [now, network],
     });
     if (pending.length >= limits.applicationsPerAddressMax)
-      throw apiError(
-        'RATE_LIMITED',
-        'Too many requests to join are pending from your network. Try again later, or ask for an invitation.',
-        { retryAfterMs },
-      );
+      throw apiError('RATE_LIMITED', serverMessage('error.tooManyApplications'), { retryAfterMs });
     const added = await session.query({
       text: `insert into starling.applications as former (handle, id, name, reason, mailbox, command, state, created_at, expires_at, network)
         values ($1, $2, $3, $4, $5, $6, 'waiting', $7, $8, $9)

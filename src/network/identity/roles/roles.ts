@@ -2,6 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { GatewayContext, GatewayServices } from '../../../gateway/context.ts';
 import { apiError } from '../../../gateway/errors.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
@@ -22,7 +23,7 @@ export async function roleOf({ operators, database }: Services, userId: UserId):
 export async function requireModerator(context: GatewayContext): Promise<UserId> {
   const viewerId = viewerOf(context);
   if ((await roleOf(context.services, viewerId)) !== null) return viewerId;
-  throw apiError('FORBIDDEN', 'Only moderators do this. An operator can make you one.');
+  throw apiError('FORBIDDEN', serverMessage('error.moderatorRequired'));
 }
 
 /** Operators and moderators who can sign in, in the order of their handles. */

@@ -1,3 +1,5 @@
+import { serverMessage } from '../../../i18n/server-message.ts';
+
 export const aboutErrors = {
-  'site-changed': 'Another operator has changed the site meanwhile. Look at it before you save again.',
+  'site-changed': serverMessage('error.siteChanged'),
 };

@@ -1,5 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import { apiError, badUserInput, retryAfterMs } from '../../../gateway/errors.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 import { languageNames } from '../../../i18n/text.ts';
 import type { Language } from '../../../i18n/text.ts';
 import { rethrowAsApiError } from '../../model/append-failure.ts';
@@ -19,17 +20,18 @@ export async function describeSite(context: Context, input: DescribeSiteInput): 
   const operator = requireOperator(context);
   const description = parseDescription(input);
   if (!services.cluster.understands?.(aboutEvents.SiteDescribed.generation))
-    throw apiError('OVERLOADED', 'A node of an older version could not read this. Upgrade all nodes first.', { retryAfterMs });
+    throw apiError('OVERLOADED', serverMessage('error.upgradeRequired'), { retryAfterMs });
   const isSaved = await services.about.describe(description, input.version, operator).catch(rethrowAsApiError);
   return isSaved ? { ok: true } : fail('site-changed', 'version');
 }
 
 function parseDescription(input: DescribeSiteInput): Description {
   const name = parseLine(input.name, 'name', limits.siteNameLengthMax);
-  if (name === '') throw badUserInput('A site needs a name.');
+  if (name === '') throw badUserInput(serverMessage('error.siteNameRequired'));
   const rules = input.rules.map((rule) => parseLine(rule, 'rules', limits.siteTextLengthMax)).filter((rule) => rule !== '');
-  if (rules.length > limits.siteRulesMax) throw badUserInput(`A site has at most ${limits.siteRulesMax} rules.`);
-  if (!Object.hasOwn(languageNames, input.language)) throw badUserInput(`"language" is one of ${Object.keys(languageNames).join(', ')}.`);
+  if (rules.length > limits.siteRulesMax) throw badUserInput(serverMessage('error.tooManyRules', { max: limits.siteRulesMax }));
+  if (!Object.hasOwn(languageNames, input.language))
+    throw badUserInput(`"language" must be one of ${Object.keys(languageNames).join(', ')}.`);
   return {
     name,
     description: parseText(input.description, 'description', limits.siteTextLengthMax),

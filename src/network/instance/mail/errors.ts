@@ -1,3 +1,5 @@
+import { serverMessage } from '../../../i18n/server-message.ts';
+
 export const mailErrors = {
-  'no-mail': 'This site sends no mail. Its moderators can give you a link for a new password.',
+  'no-mail': serverMessage('error.emailDisabled'),
 };

@@ -2,6 +2,7 @@ import { badUserInput } from '../../../gateway/errors.ts';
 import { languageOfTag } from '../../../i18n/text.ts';
 import type { Language } from '../../../i18n/text.ts';
 import { parseEmailAddress } from '../../../config/addresses/mail-address.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 
 export interface Recipient {
   readonly address: string;
@@ -11,7 +12,7 @@ export interface Recipient {
 /** @throws BAD_USER_INPUT */
 export function parseRecipient(input: string, language?: string | null): Recipient {
   const address = parseEmailAddress(input);
-  if (address === undefined) throw badUserInput('Give one e-mail address, such as ada@example.org.');
+  if (address === undefined) throw badUserInput(serverMessage('error.emailInvalid'));
   return { address, language: nearestLanguage(language) };
 }
 

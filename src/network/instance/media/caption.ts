@@ -1,6 +1,7 @@
 import { badUserInput } from '../../../gateway/errors.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { limits } from '../../../config/limits.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
 import { isFocus } from '../../model/image.ts';
 import type { Caption } from '../../model/image.ts';
@@ -16,7 +17,8 @@ export function parseCaption({ description: input, focus }: CaptionInput): Capti
   const { mediaDescriptionGraphemesMax: graphemesMax, mediaDescriptionBytesMax: bytesMax } = limits;
   checkStorable(description, 'description');
   if (Buffer.byteLength(description) > bytesMax || hasMoreGraphemes(description, graphemesMax))
-    throw badUserInput(`A description has at most ${graphemesMax} characters, and ${bytesMax} bytes.`);
-  if (focus && !isFocus(focus)) throw badUserInput('A focus is two numbers from -1 to 1, x and y: in a form "0.5,-0.25".');
+    throw badUserInput(serverMessage('error.altTextTooLong', { max: graphemesMax, bytes: bytesMax }));
+  if (focus && !isFocus(focus))
+    throw badUserInput('The focal point must be two numbers, x and y, from -1 to 1. In a form, write it as "0.5,-0.25".');
   return { ...(isVisible(description) && { description }), ...(focus && { focus: { x: focus.x, y: focus.y } }) };
 }

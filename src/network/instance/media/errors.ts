@@ -1,3 +1,5 @@
+import { serverMessage } from '../../../i18n/server-message.ts';
+
 export const mediaErrors = {
-  'media-not-found': 'You have no such picture, or it was not used for a day. Upload it again.',
+  'media-not-found': serverMessage('error.uploadNotFound'),
 };

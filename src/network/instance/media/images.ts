@@ -11,6 +11,7 @@ import { MediaRefused, variants } from '../../../media/image.ts';
 import type { Variant } from '../../../media/image.ts';
 import { openStorage } from '../../../media/storage.ts';
 import type { StoreAddress } from '../../../config/addresses/media-store.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 import type { StoreJob } from '../../../media/store/media-store.ts';
 import type { Metrics } from '../../../platform/metrics.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
@@ -58,7 +59,7 @@ export async function startImages(ports: ImagePorts, { media, mediaUrl }: ImageS
 
   function requireStorage() {
     if (storage) return storage;
-    throw new MediaRefused('media-unavailable', 'This network has no place for pictures yet. Its operator names one with STARLING_MEDIA.');
+    throw new MediaRefused('media-unavailable', serverMessage('error.mediaDisabled'));
   }
 
   async function encodeAndStore(folder: string, owner: UserId, source: UploadSource): Promise<Image> {
@@ -93,7 +94,10 @@ export async function startImages(ports: ImagePorts, { media, mediaUrl }: ImageS
       const slot = await uploadSlots.take(owner);
       if (slot === 'all in use') throw new MediaRefused('media-unavailable');
       if (slot === 'own in use')
-        throw new MediaRefused('media-too-many-uploads', `Send at most ${limits.uploadsAtOncePerUserMax} pictures at the same time.`);
+        throw new MediaRefused(
+          'media-too-many-uploads',
+          serverMessage('error.tooManyConcurrentUploads', { max: limits.uploadsAtOncePerUserMax }),
+        );
       try {
         if ((await uploads.countUnused(owner)) >= limits.uploadsUnusedMax) throw new MediaRefused('media-too-many-uploads');
         return await requireStorage().withFolder((folder) => encodeAndStore(folder, owner, source));

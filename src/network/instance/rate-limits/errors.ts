@@ -1,3 +1,5 @@
+import { serverMessage } from '../../../i18n/server-message.ts';
+
 export const rateLimitErrors = {
-  'too-fast': 'This account has done too much within an hour. Try again later.',
+  'too-fast': serverMessage('error.tooFast'),
 };

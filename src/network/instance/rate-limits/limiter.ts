@@ -14,6 +14,7 @@ import { chargesOf, policyOf, withoutDropped } from './policy.ts';
 import { startReplication } from './replication.ts';
 import type { ReplicationPorts } from './replication.ts';
 import { SlidingWindowCounters } from './sliding-window.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 
 // Hourly rate limits per account. Gateways count in memory, and query the database only when an account exceeds the limit for new accounts.
 // Imports and the demo send commands directly, and are not counted.
@@ -49,7 +50,8 @@ interface ChargeRequest {
 }
 
 interface Refusal {
-  readonly message: string;
+  readonly rate: RateName;
+  readonly max: number;
   readonly retryAfterMs: number;
 }
 
@@ -59,16 +61,16 @@ interface Verdict {
   readonly dropped: readonly Charge[];
 }
 
-const refusals: Record<RateName, (max: number) => string> = {
-  posts: (max) => `Your account may post or repost ${max} times an hour.`,
-  mentions: (max) => `Your account may mention or answer ${max} people an hour.`,
-  unanswered: (max) => `Your account may write ${max} times an hour to somebody who neither follows nor answers you.`,
-  messages: (max) => `Your account may send ${max} messages an hour.`,
-  follows: (max) => `Your account may follow ${max} people an hour.`,
-  uploads: (max) => `Your account may upload ${max} pictures an hour.`,
-  profile: (max) => `Your account may change its profile ${max} times an hour.`,
-  commands: (max) => `Your account may perform ${max} actions an hour.`,
-};
+const messageIds = {
+  posts: 'error.postRateLimit',
+  mentions: 'error.mentionRateLimit',
+  unanswered: 'error.unansweredRateLimit',
+  messages: 'error.messageRateLimit',
+  follows: 'error.followRateLimit',
+  uploads: 'error.uploadRateLimit',
+  profile: 'error.profileRateLimit',
+  commands: 'error.actionRateLimit',
+} as const;
 
 const loopback = /^(?:(?:::ffff:)?127\.|::1$)/;
 
@@ -148,7 +150,7 @@ function count(counters: SlidingWindowCounters, perHour: RateSettings['perHour']
   const exceeded = allowances?.exempt ? [] : charges.filter((charge, index) => waitMs(charge) > 0 && !isWaived(charge, index));
   const dropped = allowances ? exceeded.filter(({ isBystander }) => isBystander) : [];
   const [longest] = except(dropped, exceeded).toSorted((a, b) => waitMs(b) - waitMs(a));
-  if (longest) return { refusal: { message: refusals[longest.rate](maxOf(longest)), retryAfterMs: waitMs(longest) }, dropped };
+  if (longest) return { refusal: { rate:longest.rate, max:maxOf(longest), retryAfterMs: waitMs(longest) }, dropped };
   for (const { key, amount } of except(dropped, charges)) counters.add(key, amount);
   return { dropped };
 }
@@ -170,6 +172,6 @@ function except(dropped: readonly Charge[], charges: readonly Charge[]): Charge[
 
 const isNewlyAccepted = (result: CommandResult): boolean => result.accepted && !result.repeated;
 
-function errorOf({ message, retryAfterMs }: Refusal): Error {
-  return apiError('RATE_LIMITED', `${message} Try again in ${Math.ceil(retryAfterMs / 60_000)} min.`, { retryAfterMs });
+function errorOf({ rate, max, retryAfterMs }: Refusal): Error {
+  return apiError('RATE_LIMITED', serverMessage(messageIds[rate], { max, minutes: Math.ceil(retryAfterMs / 60_000) }), { retryAfterMs });
 }

@@ -1,9 +1,10 @@
 import { limits } from '../../../config/limits.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 
 export const directMessageErrors = {
-  'message-empty': 'A message needs some text or a picture.',
-  'message-too-long': `A message has at most ${limits.messageGraphemesMax} characters, and ${limits.postBytesMax} bytes.`,
-  'message-not-found': 'You have no such message.',
-  'conversation-closed': 'You cannot write here, because of a block or because the others are gone.',
-  'conversation-not-found': 'You have no such conversation.',
+  'message-empty': serverMessage('error.messageEmpty'),
+  'message-too-long': serverMessage('error.messageTooLong', { max: limits.messageGraphemesMax, bytes: limits.postBytesMax }),
+  'message-not-found': serverMessage('error.messageNotFound'),
+  'conversation-closed': serverMessage('error.conversationClosed'),
+  'conversation-not-found': serverMessage('error.conversationNotFound'),
 };

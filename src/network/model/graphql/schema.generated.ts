@@ -714,6 +714,8 @@ export interface ObjectTypes {
   };
   Happening: {
     readonly at: number;
+    readonly messageId?: string | null;
+    readonly messageParameters: ReadonlyArray<Source<'MessageParameter'>>;
     readonly text: string;
   };
   Hashtag: {
@@ -837,6 +839,10 @@ export interface ObjectTypes {
   MessageEdge: {
     readonly cursor: string;
     readonly node: Source<'Message'>;
+  };
+  MessageParameter: {
+    readonly name: string;
+    readonly value: string;
   };
   MessagePayload: {
     readonly commandId?: string | null;
@@ -1510,6 +1516,8 @@ export interface ObjectTypes {
     readonly code: string;
     readonly field?: ReadonlyArray<string> | null;
     readonly message: string;
+    readonly messageId?: string | null;
+    readonly messageParameters: ReadonlyArray<Source<'MessageParameter'>>;
   };
   UserPayload: {
     readonly commandId?: string | null;

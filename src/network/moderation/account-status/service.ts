@@ -3,6 +3,7 @@ import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { apiError } from '../../../gateway/errors.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Context } from '../../model/context.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
@@ -98,6 +99,6 @@ async function authenticate(context: Context, { pass }: PassInput): Promise<User
   await waitForLogTail(context.services);
   if (pass == null) return viewerOf(context);
   const userId = await findPassOwner(context.services.database, pass);
-  if (userId === undefined) throw apiError('UNAUTHENTICATED', 'This pass has ended. Log in again.');
+  if (userId === undefined) throw apiError('UNAUTHENTICATED', serverMessage('error.sessionExpired'));
   return userId;
 }

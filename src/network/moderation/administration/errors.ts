@@ -1,3 +1,5 @@
+import { serverMessage } from '../../../i18n/server-message.ts';
+
 export const administrationErrors = {
-  'no-link-for-staff': 'Moderators and operators get such a link by e-mail or from the command line.',
+  'no-link-for-staff': serverMessage('error.noLinkForStaff'),
 };

@@ -1,6 +1,8 @@
+import { serverMessage } from '../../../i18n/server-message.ts';
+
 export const decisionErrors = {
-  'already-decided': 'Somebody else has decided meanwhile. Read that first.',
-  'cannot-appeal': 'Each decision against you can be appealed once.',
-  'account-deleted': 'This account is deleted.',
-  'not-your-own': 'This is about you, so somebody else has to do it.',
+  'already-decided': serverMessage('error.alreadyDecided'),
+  'cannot-appeal': serverMessage('error.cannotAppeal'),
+  'account-deleted': serverMessage('error.accountDeleted'),
+  'not-your-own': serverMessage('error.cannotModerateSelf'),
 };

@@ -1,5 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
+import type { ServerMessage } from '../../../i18n/server-message.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { allMeasures, isStrike } from './events.ts';
@@ -18,16 +20,19 @@ export function parseMeasures(input: MeasuresInput, now: number): Pick<Decided, 
   const has = (measure: Measure) => input.measures.includes(measure);
   const measures = allMeasures.filter(has);
   const [rule, words, hours] = [parseWords(input.rule, 'rule'), parseWords(input.words), input.hours ?? null];
-  const problems: readonly (readonly [boolean, string])[] = [
-    [has('DELETE') && input.postId == null, 'DELETE is for a post: give its "postId".'],
-    [(has('LIMIT') && has('UNLIMIT')) || (has('SUSPEND') && has('RESTORE')), 'A decision takes a measure or lifts it, not both.'],
-    [isStrike(measures) && rule + words === '', 'Say why: name a rule, or write a sentence.'],
-    [has('MESSAGE') && rule + words === '', 'Write a few words.'],
-    [measures.length === 0 && rule + words !== '', 'Without a measure the person is told nothing: add MESSAGE, or make a note.'],
-    [hours !== null && !has('LIMIT') && !has('SUSPEND'), 'Only LIMIT and SUSPEND have an end: leave out "hours".'],
+  const problems: readonly (readonly [boolean, string | ServerMessage])[] = [
+    [has('DELETE') && input.postId == null, 'The DELETE action requires "postId".'],
+    [(has('LIMIT') && has('UNLIMIT')) || (has('SUSPEND') && has('RESTORE')), 'A decision cannot both apply and lift the same action.'],
+    [isStrike(measures) && rule + words === '', serverMessage('error.decisionReasonRequired')],
+    [has('MESSAGE') && rule + words === '', serverMessage('error.textRequired')],
+    [
+      measures.length === 0 && rule + words !== '',
+      'A decision without an action does not notify the user. Add the MESSAGE action, or write a staff note instead.',
+    ],
+    [hours !== null && !has('LIMIT') && !has('SUSPEND'), '"hours" only applies to LIMIT and SUSPEND.'],
     [
       hours !== null && (hours < 1 || hours > limits.measureHoursMax),
-      `"hours" is 1 to ${limits.measureHoursMax}. Without it there is no end.`,
+      `"hours" must be from 1 to ${limits.measureHoursMax}. Omit it for an action that does not expire.`,
     ],
   ];
   for (const [applies, message] of problems) if (applies) throw badUserInput(message);
@@ -40,13 +45,13 @@ export function parseWords(typed: string | null | undefined, field = 'words'): s
   const words = typed?.trim() ?? '';
   checkStorable(words, field);
   if (Buffer.byteLength(words) > bytesMax || hasMoreGraphemes(words, graphemesMax))
-    throw badUserInput(`"${field}" has at most ${graphemesMax} characters, and ${bytesMax} bytes.`);
+    throw badUserInput(serverMessage('error.fieldTooLarge', { field, max: graphemesMax, bytes: bytesMax }));
   return isVisible(words) ? words : '';
 }
 
 /** @throws BAD_USER_INPUT */
 export function requireWords(typed: string): string {
   const words = parseWords(typed);
-  if (words === '') throw badUserInput('Write a few words.');
+  if (words === '') throw badUserInput(serverMessage('error.textRequired'));
   return words;
 }

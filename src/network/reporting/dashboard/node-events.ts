@@ -1,10 +1,14 @@
 import type { Clock } from '../../../platform/clock.ts';
 import { limits } from '../../../config/limits.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
+import type { ServerMessage } from '../../../i18n/server-message.ts';
 
 /** Something that people should hear of, and when, in milliseconds since the epoch. */
 export interface NodeEvent {
   readonly at: number;
   readonly text: string;
+  readonly messageId: ServerMessage['messageId'];
+  readonly messageParameters: NonNullable<ServerMessage['messageParameters']>;
 }
 
 /** What is looked at of a node. */
@@ -52,24 +56,26 @@ export class NodeEvents {
       if (members.has(id)) continue;
       // One that stops says goodbye. One that was killed is missed after a while.
       const isSilent = now - member.lastSeenAt >= limits.memberSilentMs;
-      this.#note(`${about(member)} ${isSilent ? 'does not answer any more' : 'has stopped'}${shardsOf(member, 'move to other nodes')}`);
+      this.#note(describeDeparture(member, isSilent));
     }
     for (const [id, member] of members) {
       const known = before.get(id);
-      if (known === undefined) this.#note(`${about(member)} has joined`);
-      if ((known?.shards.length ?? 0) === 0 && member.shards.length > 0) this.#note(`${about(member)} serves${shardsOf(member, '')}`);
+      if (known === undefined) this.#note(serverMessage('nodeEvent.joined', { node: about(member) }));
+      if ((known?.shards.length ?? 0) === 0 && member.shards.length > 0)
+        this.#note(serverMessage('nodeEvent.serving', { node: about(member), shards: member.shards.length }));
     }
   }
 
-  #note(text: string): void {
-    this.latest.unshift({ at: this.#clock.now(), text });
+  #note({ message, messageId, messageParameters = [] }: ServerMessage): void {
+    this.latest.unshift({ at: this.#clock.now(), text: message, messageId, messageParameters });
     this.latest.splice(keptMax);
   }
 }
 
 const about = (member: WatchedNode): string => `${nameOf(member)}${member.pid === undefined ? '' : ` (pid ${member.pid})`}`;
 
-function shardsOf({ shards }: WatchedNode, what: string): string {
-  if (shards.length === 0) return '';
-  return what === '' ? ` ${shards.length} shards` : `: its ${shards.length} shards ${what}`;
+function describeDeparture(member: WatchedNode, isUnresponsive: boolean): ServerMessage {
+  const [node, shards] = [about(member), member.shards.length];
+  if (shards === 0) return serverMessage(isUnresponsive ? 'nodeEvent.unresponsive' : 'nodeEvent.stopped', { node });
+  return serverMessage(isUnresponsive ? 'nodeEvent.unresponsiveWithShards' : 'nodeEvent.stoppedWithShards', { node, shards });
 }

@@ -4,6 +4,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { apiError } from '../../../gateway/errors.ts';
 import { createSlots } from '../../../gateway/siblings.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Language } from '../../../i18n/text.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import type { ExportSource } from '../../model/export/exporter.ts';
@@ -52,8 +53,7 @@ export function createOwnExport(
   const running = createSlots('exports', { all: limits.exportsAtOnceMax, each: 1 }, services.siblings);
   return async (context, { language, ended }) => {
     const viewerId = viewerOf(context);
-    if ((await running.take(viewerId)) !== 'taken')
-      throw apiError('RATE_LIMITED', 'Another export is under way. Try again when it is done.');
+    if ((await running.take(viewerId)) !== 'taken') throw apiError('RATE_LIMITED', serverMessage('error.exportInProgress'));
     void ended.then(() => running.free(viewerId));
     await waitForLogTail(services);
     const { database, logId, about, images } = services;

@@ -34,7 +34,7 @@ export async function getRun({ services: { database, logId } }: Context, id: Run
 export function watchThroughput({ services }: Context, everyMs: number): ThroughputStream {
   const { throughputEveryMsMin, throughputEveryMsMax } = limits;
   if (everyMs < throughputEveryMsMin || everyMs > throughputEveryMsMax)
-    throw badUserInput(`"everyMs" is ${throughputEveryMsMin} to ${throughputEveryMsMax}, not ${everyMs}.`);
+    throw badUserInput(`"everyMs" must be from ${throughputEveryMsMin} to ${throughputEveryMsMax}, not ${everyMs}.`);
   return services.throughput.open(everyMs);
 }
 

@@ -2,8 +2,8 @@ import { limits } from '../../../config/limits.ts';
 import { keywordLengthMax, keywordsMax } from './matcher.ts';
 
 export const trackerErrors = {
-  'track-invalid': `A tracker has 1 to ${keywordsMax} keywords, each with a letter or digit and at most ${keywordLengthMax} characters.`,
-  'source-not-allowed': 'The operator has configured no such source.',
-  'too-many-trackers': `At most ${limits.trackersPerUserMax} of your trackers can run: stop another one first.`,
-  'tracker-not-found': 'You have no such tracker.',
+  'track-invalid': `A tracker needs 1 to ${keywordsMax} keywords. Each must contain a letter or digit, and can have at most ${keywordLengthMax} characters.`,
+  'source-not-allowed': 'This tracker source is not configured on the server.',
+  'too-many-trackers': `You can have at most ${limits.trackersPerUserMax} running trackers. Stop one first.`,
+  'tracker-not-found': 'Tracker not found.',
 };

@@ -93,9 +93,9 @@ export async function watchTracker(
   args: { readonly trackerId: string } & ResumeArguments,
 ): Promise<LiveStream<PushedMessage>> {
   const { trackers: store, clock, logId } = context.services;
-  if (typeof args.after === 'string' && args.since) throw badUserInput('Resume "after" a cursor or "since" a position, not both.');
+  if (typeof args.after === 'string' && args.since) throw badUserInput('Use either "after" (a cursor) or "since" (a position), not both.');
   const tracker = await getTracker(context, args.trackerId);
-  if (tracker === null) throw badUserInput('You have no such tracker.');
+  if (tracker === null) throw badUserInput('Tracker not found.');
   const kind = kindOf(tracker.id);
   const after = typeof args.after === 'string' ? String(parseCursor(kind, args.after, logId).commit) : undefined;
   const newest = await store.messages(tracker.id, { take: 'first', count: 1 });

@@ -33,10 +33,10 @@ test('name and bio change, each by itself, and everybody sees it', async () => {
 });
 
 test.each([
-  [{ name: 'n'.repeat(51) }, 'A name has at most 50 characters, and 1024 bytes.'],
-  [{ name: 'two\nlines' }, 'A name is one line without control characters.'],
-  [{ bio: 'b'.repeat(501) }, 'A bio has at most 500 characters, and 8192 bytes.'],
-  [{ bio: 'nul \0' }, '"bio" holds a character that no text can hold: NUL, or half of a surrogate pair.'],
+  [{ name: 'n'.repeat(51) }, 'The name can have at most 50 characters (1024 bytes).'],
+  [{ name: 'two\nlines' }, 'The name cannot contain line breaks or control characters.'],
+  [{ bio: 'b'.repeat(501) }, 'Your bio can have at most 500 characters (8192 bytes).'],
+  [{ bio: 'nul \0' }, '"bio" contains an invalid character: NUL or an unpaired surrogate.'],
 ])('is refused: %#', async (input, message) => {
   const { token } = await system.register(`refused_${Object.values(input)[0]!.length}`);
   const { errors } = await system.ask(update, { input }, token);

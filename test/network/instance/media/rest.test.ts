@@ -38,7 +38,7 @@ test('a tweet takes pictures without a text, and the longest lists show them', a
 test('pictures of others, too many, and none without a text are refused', async () => {
   const write = (ids: string[]) => ask('/tweet/ada', JSON.stringify({ media_ids: ids }));
   expect(await write([(await bob.upload()).id])).toMatchObject({ status: 404, code: 'media-not-found' });
-  expect(await write([...'abcde'])).toMatchObject({ status: 400, message: 'A post has at most 4 pictures.' });
+  expect(await write([...'abcde'])).toMatchObject({ status: 400, message: 'You can attach at most 4 images.' });
   expect(await write([])).toMatchObject({ status: 422, code: 'post-empty' });
 });
 

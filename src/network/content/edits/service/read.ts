@@ -23,7 +23,7 @@ export async function watchPostChanges(
   context: Context,
   { ids }: { readonly ids?: readonly string[] | null } = {},
 ): Promise<LiveStream<PostChange>> {
-  if (ids && ids.length > limits.pageSizeMax) throw badUserInput(`"ids" takes up to ${limits.pageSizeMax} posts.`);
+  if (ids && ids.length > limits.pageSizeMax) throw badUserInput(`"ids" can have at most ${limits.pageSizeMax} entries.`);
   const { postWatchers, readModel } = context.services;
   const postIds = ids?.flatMap((id) => parsePostId(id) ?? []);
   return postWatchers.watch(ids ? context.viewerId : viewerOf(context), postIds, readModel);

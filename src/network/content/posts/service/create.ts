@@ -87,6 +87,7 @@ export async function createPost(context: Context, input: CreatePostInput): Prom
 
 function parseReplyRestriction({ replyRule, inReplyTo }: CreatePostInput): PostDetails['answers'] {
   if (!replyRule || replyRule === 'everybody') return undefined;
-  if (typeof inReplyTo === 'string') throw badUserInput('The first post of a thread says who may answer: leave that out of an answer.');
+  if (typeof inReplyTo === 'string')
+    throw badUserInput('Reply controls can only be set on the first post of a thread. Omit "whoMayAnswer" from replies.');
   return replyRule;
 }

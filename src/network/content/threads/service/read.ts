@@ -3,6 +3,7 @@ import { connectionOf, pageRange } from '../../../../gateway/connections.ts';
 import type { Connection, PageArguments } from '../../../../gateway/connections.ts';
 import { apiError, badUserInput } from '../../../../gateway/errors.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
+import { serverMessage } from '../../../../i18n/server-message.ts';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
 import type { Context } from '../../../model/context.ts';
 import { postEdge } from '../../../model/edges.ts';
@@ -47,8 +48,8 @@ export async function listDescendants(
   post: PostRow,
   { first, skip }: { readonly first?: number | null; readonly skip?: number | null },
 ): Promise<readonly PostRow[]> {
-  if (!first || first < 1 || first > postsMax) throw badUserInput(`"first" is 1 to ${postsMax}, not ${first}.`);
-  if (skip && skip < 0) throw badUserInput(`"skip" is 0 or more, not ${skip}.`);
+  if (!first || first < 1 || first > postsMax) throw badUserInput(`"first" must be from 1 to ${postsMax}, not ${first}.`);
+  if (skip && skip < 0) throw badUserInput(`"skip" must be 0 or more, not ${skip}.`);
   // Most posts have no replies.
   if ((await loaders.cache?.withCounts(post))?.replyCount === 0) return [];
   return readDescendants(services.database, services.logId, viewerId, post.id, skip ?? 0, first);
@@ -64,10 +65,10 @@ export async function listDescendantLines(
   { id }: PostRow,
   { first, after }: { readonly first: number; readonly after?: string | null },
 ): Promise<ThreadLine[]> {
-  if (first < 1 || first > linesMax) throw badUserInput(`"first" is 1 to ${linesMax}, not ${first}.`);
+  if (first < 1 || first > linesMax) throw badUserInput(`"first" must be from 1 to ${linesMax}, not ${first}.`);
   const ids = await readDescendantIds(context.services.database, context.viewerId, id);
   const start = ids.findIndex((each) => each === after) + 1;
-  if (typeof after === 'string' && start === 0) throw apiError('CURSOR_INVALID', '"after" is the id of a line below this post.');
+  if (typeof after === 'string' && start === 0) throw apiError('CURSOR_INVALID', '"after" must be the id of a reply below this post.');
   return Promise.all(ids.slice(start, start + first).map((each) => loadLine(each, context)));
 }
 
@@ -104,7 +105,7 @@ export async function isParticipant(context: Context, post: PostRow): Promise<bo
 /** Subscribes to changes in the whole thread of a post. */
 export async function watchThread(context: Context, { id }: { readonly id: string }): Promise<LiveStream<FeedItem>> {
   const post = await findPost(id, context);
-  if (post === undefined) throw badUserInput('There is no such post.');
+  if (post === undefined) throw badUserInput(serverMessage('error.postNotFound'));
   const { threadId } = await getThread(context, post);
   const { threadWatchers, liveUpdates } = context.services;
   return threadWatchers.watch(liveUpdates, context.viewerId, threadId);

@@ -3,6 +3,7 @@ import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import type { OwnSession } from '../../../../gateway/sessions/sessions.ts';
+import { serverMessage } from '../../../../i18n/server-message.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
 import { fail, resultOf } from '../../../model/result.ts';
 import type { Failure, Result } from '../../../model/result.ts';
@@ -23,7 +24,7 @@ const wrongEmailOrPassword: Failure = {
   ok: false,
   error: {
     code: 'wrong-credentials',
-    message: 'Incorrect e-mail address or password. If the address is unconfirmed or shared by several accounts, use your handle.',
+    message: serverMessage('error.wrongEmailOrPassword'),
     field: null,
   },
 };

@@ -2,7 +2,7 @@ import { limits } from '../../../../config/limits.ts';
 import type { Handle } from '../../../../platform/handle.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
-import { parseLine } from '../../../instance/about/text-input.ts';
+import { serverMessage } from '../../../../i18n/server-message.ts';import { parseLine } from '../../../instance/about/text-input.ts';
 import { authorizeIssuer } from '../../accounts/issuers.ts';
 import { findUsersById } from '../../accounts/queries.ts';
 import { authorizeModerator, catchUp, isCommandLine } from '../../roles/caller.ts';
@@ -16,8 +16,10 @@ import type { Invitation, WantedInvitation } from '../invitations.ts';
 /** @throws BAD_USER_INPUT */
 export async function invite(caller: Caller, { uses, days, note }: WantedInvitation): Promise<Invitation> {
   const issuer = await authorizeIssuer(caller);
-  if (uses < 1 || uses > limits.invitationUsesMax) throw badUserInput(`"uses" is a number from 1 to ${limits.invitationUsesMax}.`);
-  if (days < 1 || days > limits.invitationDaysMax) throw badUserInput(`"days" is a number from 1 to ${limits.invitationDaysMax}.`);
+  if (uses < 1 || uses > limits.invitationUsesMax)
+    throw badUserInput(serverMessage('error.fieldOutOfRange', { field: 'uses', max: limits.invitationUsesMax }));
+  if (days < 1 || days > limits.invitationDaysMax)
+    throw badUserInput(serverMessage('error.fieldOutOfRange', { field: 'days', max: limits.invitationDaysMax }));
   const until = caller.services.clock.now() + days * 86_400_000;
   if (isCommandLine(caller)) return createInvitation(caller.services, { uses, days, note }, issuer, until);
   const wanted = { uses, days, note: parseLine(note, 'note', limits.siteNameLengthMax) };

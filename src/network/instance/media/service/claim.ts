@@ -1,6 +1,7 @@
 import { limits } from '../../../../config/limits.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
+import { serverMessage } from '../../../../i18n/server-message.ts';
 import type { Context } from '../../../model/context.ts';
 import { isImageId } from '../../../model/image.ts';
 import type { Image, Purpose } from '../../../model/image.ts';
@@ -22,8 +23,8 @@ export async function claimAttachments(
   inputs: readonly MediaInput[],
   attached: readonly Image[] = [],
 ): Promise<Result<{ readonly media: readonly Image[] }>> {
-  if (inputs.length > limits.mediaPerPostMax) throw badUserInput(`A post has at most ${limits.mediaPerPostMax} pictures.`);
-  if (new Set(inputs.map(({ id }) => id)).size < inputs.length) throw badUserInput('A post has each picture once.');
+  if (inputs.length > limits.mediaPerPostMax) throw badUserInput(serverMessage('error.tooManyImages', { max: limits.mediaPerPostMax }));
+  if (new Set(inputs.map(({ id }) => id)).size < inputs.length) throw badUserInput('The same image cannot be attached twice.');
   const media = await Promise.all(
     inputs.map(async (input) => {
       const existing = attached.find(({ id }) => id === input.id);
@@ -39,7 +40,7 @@ export async function claimImage(context: Context, purpose: Purpose, input: Medi
   const found = isImageId(input.id) ? await context.services.images.uploads.claim(viewerOf(context), input.id) : undefined;
   if (found === undefined) return undefined;
   if (found.purpose !== purpose)
-    throw badUserInput(`This picture was uploaded with the purpose "${found.purpose}". Upload it with "${purpose}".`);
+    throw badUserInput(`This image was uploaded with the purpose "${found.purpose}". Upload it again with the purpose "${purpose}".`);
   return withCaption(found.picture, input);
 }
 

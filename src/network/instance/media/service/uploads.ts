@@ -24,7 +24,7 @@ export async function getUpload(context: Context, idPrefix: string): Promise<Upl
 /** Replaces the alt text and focal point of an upload that is not in use. @throws BAD_USER_INPUT */
 export async function describeUpload(context: Context, upload: Upload, caption: CaptionInput): Promise<Result<Upload>> {
   const owner = viewerOf(context);
-  if (upload.isShown) throw badUserInput('This picture was posted. Edit the post to describe it anew.');
+  if (upload.isShown) throw badUserInput('This image has already been posted. Edit the post to change its alt text.');
   const { description, focus } = parseCaption(caption);
   const image = { ...upload.picture, description, focus };
   await context.services.images.uploads.saveCaption(owner, image);
@@ -34,7 +34,7 @@ export async function describeUpload(context: Context, upload: Upload, caption: 
 /** @throws BAD_USER_INPUT if the image has been posted. */
 export async function deleteUpload(context: Context, { picture: image }: Upload): Promise<Result> {
   if (await context.services.images.uploads.discardUnclaimed(viewerOf(context), image.id)) return { ok: true };
-  throw badUserInput('This picture was posted. It goes with its post.');
+  throw badUserInput('This image has already been posted. Delete the post to remove it.');
 }
 
 /** Saves the latest captions of a deleted post's images, so that the viewer can post them again. */

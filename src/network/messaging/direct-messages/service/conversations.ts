@@ -6,6 +6,7 @@ import { Edge, connectionOf, pageRange } from '../../../../gateway/connections.t
 import type { Connection, PageArguments } from '../../../../gateway/connections.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
+import { serverMessage } from '../../../../i18n/server-message.ts';
 import type { Page, PageRange } from '../../../../projections/pages.ts';
 import type { Context } from '../../../model/context.ts';
 import { findUserId } from '../../../model/lookups.ts';
@@ -73,7 +74,7 @@ export async function getConversation(context: Context, input: ConversationSelec
   await waitForAtLeast(context, ['network'], input.atLeast);
   if (id != null && handles == null) return findById(context, id);
   if (handles != null && id == null) return findByHandles(context, handles);
-  throw badUserInput('Name a conversation either by its id or by the handles of the others.');
+  throw badUserInput('Specify either the id of a conversation or the handles of the other participants.');
 }
 
 /** Reads one of the viewer's conversations without waiting for the read model. */
@@ -116,6 +117,6 @@ async function findByHandles(context: Context, handles: readonly string[]): Prom
   if (!found.every((other) => other !== undefined)) return undefined;
   const others = [...new Set(found)].filter((other) => other !== viewerId);
   if (others.length === 0 || others.length >= limits.conversationPeopleMax)
-    throw badUserInput(`A message goes to 1 to ${limits.conversationPeopleMax - 1} other people.`);
+    throw badUserInput(serverMessage('error.recipientsInvalid', { max: limits.conversationPeopleMax - 1 }));
   return conversationWith(context.services.database, viewerId, others);
 }

@@ -54,6 +54,6 @@ async function updateMarkers(
 function parseUpTo({ services }: Context, upTo: MarkerInput['upTo']): string | null {
   if (upTo == null) return null;
   const position = positionOfNumber(services.logId, upTo);
-  if (position === undefined) throw badUserInput('"upTo" is the number of a message.');
+  if (position === undefined) throw badUserInput('"upTo" must be the number of a message.');
   return placeText(position);
 }

@@ -5,6 +5,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
+import { serverMessage } from '../../../../i18n/server-message.ts';
 import { normalizeText, parsePostOptions } from '../../../content/posts/input.ts';
 import type { MediaInput } from '../../../instance/media/service/claim.ts';
 import type { Context } from '../../../model/context.ts';
@@ -48,7 +49,8 @@ export async function sendMessage(context: Context, input: SendMessageInput): Pr
   const recipientField = input.to ? 'to' : 'conversationId';
   const conversation = await findDestination(context, input);
   if (conversation === undefined) return fail(input.to ? 'user-not-found' : 'conversation-not-found', recipientField);
-  if ((input.media?.length ?? 0) > limits.mediaPerPostMax) throw badUserInput(`A message has at most ${limits.mediaPerPostMax} pictures.`);
+  if ((input.media?.length ?? 0) > limits.mediaPerPostMax)
+    throw badUserInput(serverMessage('error.tooManyImages', { max: limits.mediaPerPostMax }));
   const attached = await claimAttachments(context, input.media ?? []);
   if (!attached.ok) return attached;
   const { media } = attached;

@@ -156,6 +156,6 @@ async function decisionResultOf(
 
 function requireDecisionId(text: string): DecisionId {
   const id = parseDecisionId(text);
-  if (id === undefined) throw badUserInput('This is not the id of a decision: hand back one that an answer contained.');
+  if (id === undefined) throw badUserInput('Invalid decision id. Use an id from an earlier response, unchanged.');
   return id;
 }

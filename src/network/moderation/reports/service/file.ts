@@ -3,6 +3,7 @@ import type { Position } from '../../../../events/position.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
+import { serverMessage } from '../../../../i18n/server-message.ts';
 import { hasMoreGraphemes, isVisible } from '../../../../text/visible-text.ts';
 import { enforceAttemptLimit } from '../../../identity/accounts/check-password.ts';
 import type { Context } from '../../../model/context.ts';
@@ -88,18 +89,19 @@ function parseReason(text: string, category = ''): string {
   const reason = [category, comment].filter((part) => part !== '').join(': ');
   checkStorable(reason, 'reason');
   if (Buffer.byteLength(reason) <= bytesMax && !hasMoreGraphemes(comment, graphemesMax) && isVisible(reason)) return reason;
-  throw badUserInput(`The reason of a report has 1 to ${graphemesMax} characters, and at most ${bytesMax} bytes.`);
+  throw badUserInput(serverMessage('error.reportReasonInvalid', { max: graphemesMax, bytes: bytesMax }));
 }
 
 /** @throws BAD_USER_INPUT unless the input names exactly one target. */
 function targetOf({ postId, messageId, author = null, handle }: ReportInput): ReportTarget {
   if (messageId != null) {
-    if ((postId ?? handle) != null) throw badUserInput('A report of a message has "messageId" alone, without "postId" and "handle".');
+    if ((postId ?? handle) != null)
+      throw badUserInput('To report a direct message, specify only "messageId", without "postId" or "handle".');
     return { messageId };
   }
   if (postId != null && handle == null) return { postId, author };
   if (handle != null && postId == null) return { handle };
-  throw badUserInput('A report is about either a post or a user: give "postId" or "handle".');
+  throw badUserInput('Specify either "postId" to report a post or "handle" to report a user.');
 }
 
 async function findTarget({ services }: Context, item: ReportedItem, author: string): Promise<ReportTarget | undefined> {
