@@ -1,361 +1,459 @@
-/** The limits that users and operators meet, with units and reasons. docs/reference/limits.md is made of them. Tuning constants are in the files that use them. */
+/**
+ * The limits that users and operators can run into. Tuning constants are in the files that use them.
+ *
+ * docs/reference/limits.md is generated from this file: the first sentence of each comment names the limit, and the rest are its notes.
+ */
 export const limits = {
-  // ---- what users write
-  /** Characters of a handle: fits every client and a subject of NATS. */
+  // ---- User content
+  /** Characters in a handle. This fits every client and a NATS subject. */
   handleLengthMax: 30,
-  /** Graphemes of a post: what a reader counts as characters. A link counts as at most 23. */
+  /** Graphemes in a post. A link counts as at most 23. */
   postGraphemesMax: 500,
-  /** Bytes of a post as UTF-8, with its links in full: 500 graphemes of many combining marks must not become a megabyte. */
+  /**
+   * Size of a post in UTF-8, with its links in full. A grapheme can contain any number of combining marks, so texts also have a byte
+   * limit.
+   */
   postBytesMax: 8 * 1024,
-  /** Bytes of a post imported from a personal archive, which has no limit in graphemes: the longest tweets have 25,000 characters of up to four bytes. */
+  /**
+   * Size of a post imported from a personal archive. No grapheme limit applies, because the longest tweets have 25,000 characters of up to
+   * four bytes.
+   */
   historyPostBytesMax: 128 * 1024,
-  /** Words that a user may mute. */
+  /** Muted words per user. */
   mutedWordsMax: 200,
-  /** Characters of a muted word, and of the title or a keyword of a filter. */
+  /** Characters in a muted word, filter title or filter keyword. */
   mutedWordLengthMax: 100,
-  /** Filters of a user, and the keywords of all of them together: every post that the user reads is compared with each keyword. */
+  /** Filters per user. */
   filtersMax: 400,
+  /** Keywords in all of a user's filters. Every post that the user reads is compared with each keyword. */
   filterKeywordsMax: 400,
-  /** Hashtags that a user may follow. */
+  /** Followed hashtags per user. */
   followedTagsMax: 100,
-  /** Private notes that a user can keep about other users. */
+  /** Private notes per user. */
   privateNotesMax: 10_000,
-  /** Graphemes of a private note, and its bytes as UTF-8: the length is Mastodon's, and one grapheme can have any number of bytes. */
+  /** Graphemes in a private note. This matches Mastodon. */
   privateNoteGraphemesMax: 2_000,
+  /** Size of a private note in UTF-8. */
   privateNoteBytesMax: 32 * 1024,
-  /** Lists of a user. */
+  /** Lists per user. */
   listsMax: 50,
-  /** People in a list. */
+  /** Members per list. */
   listMembersMax: 500,
-  /** Characters of the title of a list. */
+  /** Characters in a list title. */
   listTitleLengthMax: 100,
-  /** Edits of one post. */
+  /** Edits per post. */
   editsMax: 50,
-  /** Options of a poll. */
+  /** Options per poll. */
   pollOptionsMax: 4,
-  /** Graphemes of one option. */
+  /** Graphemes in a poll option. */
   pollOptionGraphemesMax: 50,
-  /** Graphemes of a message. Its bytes are limited as those of a post. */
+  /** Graphemes in a direct message. The byte limit is the same as for a post. */
   messageGraphemesMax: 2_000,
-  /** People in a conversation of messages, with who began it. */
+  /** Participants in a conversation, including the user who started it. */
   conversationPeopleMax: 8,
-  /** Posts that a user may pin. */
+  /** Pinned posts per user. */
   pinsMax: 5,
-  /** People who are told of an answer because they are in the talk, besides those whom it answers or mentions. */
+  /** Thread participants who are notified about a reply. The parent post's author and mentioned users do not count. */
   addresseesMax: 20,
-  /** Newest replies of a thread that are searched to find out whether the viewer takes part. This bounds the cost for very long threads. */
+  /**
+   * Recent replies that are searched to determine whether the viewer takes part in a thread. This bounds the cost for very long threads.
+   */
   participationRepliesMax: 500,
-  /** Graphemes of a display name. */
+  /** Graphemes in a display name. */
   nameGraphemesMax: 50,
-  /** Bytes of a display name as UTF-8: 50 graphemes of many combining marks must not become a page. */
+  /** Size of a display name in UTF-8. */
   nameBytesMax: 1_024,
-  /** Graphemes of a bio, and its bytes as UTF-8: as for a post. */
+  /** Graphemes in a bio. */
   bioGraphemesMax: 500,
+  /** Size of a bio in UTF-8. */
   bioBytesMax: 8 * 1024,
-  /** Graphemes of the reason of a report, and its bytes as UTF-8: as for a post. */
+  /** Graphemes in the reason for a report. */
   reportReasonGraphemesMax: 500,
+  /** Size of the reason for a report in UTF-8. */
   reportReasonBytesMax: 8 * 1024,
-  /** Graphemes of a moderator's words, a note or an appeal, and their bytes as UTF-8. */
+  /** Graphemes in a moderator's explanation, a staff note or an appeal. */
   moderationWordsGraphemesMax: 1_000,
+  /** Size of a moderator's explanation, a staff note or an appeal in UTF-8. */
   moderationWordsBytesMax: 16 * 1024,
-  /** Reports that one decision closes: its event names each. */
+  /** Reports that one moderation decision closes. The decision's event lists each of them. */
   reportsPerDecisionMax: 1_000,
-  /** Hours of a limit or suspension that has an end. */
+  /** Hours that a temporary limit or suspension can last. */
   measureHoursMax: 366 * 24,
-  /** Characters of a password, from and to: the least that argon2id can make safe, the most that one hash should have to read. */
+  /** Minimum characters in a password. Argon2id cannot make a shorter one safe. */
   passwordLengthMin: 8,
+  /** Maximum characters in a password. This bounds the cost of hashing. */
   passwordLengthMax: 256,
-  /** Characters of a search: a sentence fits, and each of its words is looked up. */
+  /** Characters in a search query. Each word needs a lookup. */
   searchLengthMax: 200,
-  /** Characters of a command id that a client chooses. */
+  /** Characters in a `commandId`. */
   commandIdLengthMax: 100,
-
-  /** Trackers of one user that run: each costs a little with every message. */
+  /** Running trackers per user. Each one adds work for every incoming message. */
   trackersPerUserMax: 100,
 
-  // ---- mail
-  /** Mails of one kind that can be asked for in an hour, for one account. */
+  // ---- Email
+  /** Emails of one kind per account per hour. */
   mailsPerAccountMax: 3,
-  /** The same from one network, and confirmations to one mailbox: a school shares both. */
+  /** Email requests per IP network, and confirmation emails per recipient, per hour. A school may share both a network and a mailbox. */
   mailsPerClientMax: 100,
-  /** How long a mail without a secret link is tried. */
+  /** How long delivery is retried for an email without a secret link. */
   mailKeptMs: 2 * 24 * 3_600_000,
-  /** How long links are good. Mails and commands say it in words. */
+  /** Lifetime of an emailed password reset link. The text of the email also states it. */
   resetLinkMs: 3_600_000,
+  /** Lifetime of a password reset link that an operator creates. The command's output also states it. */
   operatorLinkMs: 24 * 3_600_000,
+  /** Lifetime of an email confirmation link. The text of the email also states it. */
   confirmLinkMs: 24 * 3_600_000,
+  /** Lifetime of the link that undoes a change of email address. The text of the email also states it. */
   undoLinkMs: 7 * 24 * 3_600_000,
-  /** How long an email address must have been confirmed to get an undo link: brief access to an account must not leave a key to it. */
+  /**
+   * How long an email address must have been confirmed to receive an undo link. Someone with brief access to an account must not gain a
+   * way back in.
+   */
   undoAddressAgeMs: 24 * 3_600_000,
 
-  // ---- pictures
-  /** Pictures of a post. */
+  // ---- Images
+  /** Images per post. */
   mediaPerPostMax: 4,
-  /** Graphemes of a description, and its bytes as UTF-8. */
+  /** Graphemes in alt text. */
   mediaDescriptionGraphemesMax: 1_500,
+  /** Size of alt text in UTF-8. */
   mediaDescriptionBytesMax: 8 * 1024,
-  /** Bytes of a file that is sent. */
+  /** Size of an uploaded file. */
   mediaBytesMax: 16 * 1024 * 1024,
-  /** Its pixels; fewer for AVIF and progressive files, which are in memory as a whole. */
+  /** Pixels in an uploaded image. */
   mediaPixelsMax: 70_000_000,
+  /** Pixels in a progressive image. The decoder holds the whole image in memory. */
   mediaProgressivePixelsMax: 34_000_000,
+  /** Pixels in an AVIF image. The decoder holds the whole image in memory. */
   mediaAvifPixelsMax: 25_000_000,
-  /** Frames of an animation, and the pixels of all of them. */
+  /** Frames in an animation. */
   mediaFramesMax: 500,
+  /** Pixels in all frames of an animation. */
   mediaFramePixelsMax: 48_000_000,
-  /** Pixels that are kept: an area, so that tall screenshots stay readable. */
+  /** Pixels in a stored image. Larger images are scaled down by area, so that tall screenshots stay readable. */
   mediaPixelsKept: 3_840 * 2_160,
-  /** Pictures that wait for the decoder of a gateway, and how long it may take for one. */
+  /** Images queued for decoding per gateway. */
   mediaWaitingMax: 32,
+  /** Timeout for decoding one image. */
   mediaDecodeMs: 90_000,
-  /** How long S3 may be silent, before or during a response. */
+  /** Inactivity timeout for an S3 request. */
   mediaStoreMs: 15_000,
-  /** How long a failed S3 request is retried while a user waits, and in a job such as a backup. */
+  /** How long a failed S3 request is retried while a user waits. */
   mediaStoreRetryMs: 3_000,
+  /** How long a failed S3 request is retried in a job, such as a backup. */
   mediaStoreJobRetryMs: 120_000,
-  /** Bytes that pictures leave free on their disk: the log may be there too. */
+  /** Disk space that uploads must leave free. The event log may be on the same disk. */
   mediaFreeBytesMin: 256 * 1024 * 1024,
-  /** Bytes that a backup leaves free on the disk of the data directory: the log and PostgreSQL must be able to grow. */
+  /** Disk space that a backup must leave free for the data directory. The event log and PostgreSQL must be able to grow. */
   backupFreeBytesMin: 256 * 1024 * 1024,
-  /** How long a slow phone may take to send a picture. */
+  /** Timeout for an upload. This allows for slow mobile connections. */
   uploadTimeoutMs: 10 * 60_000,
-  /** Uploads under way at one node, and those of one user. */
+  /** Concurrent uploads per node. */
   uploadsAtOnceMax: 256,
+  /** Concurrent uploads per user. */
   uploadsAtOncePerUserMax: 8,
-  /** Unused uploads of one user, and how long each is kept. */
+  /** Unused uploads per user. */
   uploadsUnusedMax: 100,
+  /** Lifetime of an unused upload. */
   uploadLeaseMs: 24 * 3_600_000,
-  /** Pictures of unknown posts that one sweep deletes, or 1 % of all: more look like lost posts. */
+  /**
+   * Images that belong to unknown posts and that one cleanup run may delete, or 1% of all images. A larger number suggests that posts were
+   * lost. `--sweep-max` changes this limit.
+   */
   sweepDoubtfulMax: 100,
 
-  // ---- event log
-  /** Events of one commit: the index must fit the ten bits it has inside a place (see `events/position.ts`). */
+  // ---- Event log
+  /** Events per commit. The event's index must fit in ten bits (see `events/position.ts`). */
   eventsPerCommitMax: 1024,
-  /** Encoded bytes of one commit: a message of NATS holds 1 MiB with its headers. */
+  /** Size of an encoded commit. A NATS message holds 1 MiB, including headers. */
   commitBytesMax: 512 * 1024,
-  /** Appends that wait for the disk: beyond it the log says so instead of growing. */
+  /** Appends queued for the disk. Further appends are rejected, so that the queue cannot exhaust memory. */
   appendsWaitingMax: 65_536,
-  /** Bytes of a message besides the commit: subject and fence. */
+  /** Space reserved in a JetStream message for the subject and the fencing header. */
   jetStreamHeaderBytes: 1_024,
 
-  // ---- actors
-  /** Commands that wait for one actor: beyond it the answer is OVERLOADED, since waiting longer than a time-out helps nobody. */
+  // ---- Actors
+  /** Commands in an actor's mailbox. Further commands fail with OVERLOADED, because they would time out anyway. */
   mailboxSizeMax: 256,
-  /** Commands that an actor remembers whatever their age. */
+  /** Recent command ids that an actor always remembers for idempotency, whatever their age. */
   rememberedCommandsMin: 256,
-  /** How long an actor remembers a command at the least: a client may retry after a night without network. */
+  /** How long an actor remembers a command id. A client may retry after a night offline. */
   rememberedCommandsMs: 24 * 3_600_000,
-  /** Commands that an actor remembers at the most, 16 MB and an index: eleven a second for a whole day, which no person does. */
+  /** Maximum command ids that an actor remembers. They take 16 MB plus an index, and cover eleven commands per second for a whole day. */
   rememberedCommandsMax: 1_000_000,
-  /** Commands that wait or run on one node: bounds the memory of all mailboxes together. */
+  /** Queued and running commands per node. This bounds the total memory of the mailboxes. */
   commandsPerNodeMax: 65_536,
-  /** Actors in memory: about 2 KB each at rest. */
+  /** Actors in memory per node. An idle actor takes about 2 KB. */
   activeActorsMax: 50_000,
 
-  // ---- cluster
-  /** Silence after which a node is held dead: three heartbeats may be lost, and a dead node is still replaced within two seconds. */
+  // ---- Cluster and commands
+  /**
+   * Time without a heartbeat after which a node is considered dead. This tolerates three lost heartbeats, and still allows failover within
+   * two seconds.
+   */
   memberSilentMs: 1_500,
-  /** Nodes of one cluster: with more, some would have no shard. */
+  /** Nodes per cluster. Additional nodes would get no shard. */
   membersMax: 256,
-
-  // ---- transport and commands
-  /** How long a command may take, with all its retries: many clients give up after ten seconds, and shall hear before that what is known. */
+  /** Timeout for a command, including retries. Many clients give up after ten seconds, and should get a response before then. */
   commandDeadlineMs: 9_000,
-  /** Commands of one user in one message: an import sends many at once, which share its cost and one sync; they fit into a mailbox. */
+  /** Commands for one user in one batch. An import's batches share one message and one disk sync, and must fit in a mailbox. */
   commandsTogetherMax: 64,
 
-  // ---- projections
-
-  /** Connections of one process to PostgreSQL, unless `--database-connections` says otherwise, and the fewest that may be set: a replay needs four beside those of requests. */
+  // ---- PostgreSQL
+  /** Default number of PostgreSQL connections per process. `--database-connections` changes it. */
   databaseConnections: 16,
+  /** Minimum value of `--database-connections`. A replay needs four connections in addition to those for requests. */
   databaseConnectionsMin: 10,
 
-  // ---- gateway
-  /** Entries of a page, and how many when the client does not say. */
+  // ---- API requests
+  /** Maximum page size. */
   pageSizeMax: 100,
+  /** Default page size. */
   pageSizeDefault: 20,
   /** How long a query with `atLeast` waits for the read models. */
   caughtUpTimeoutMs: 5_000,
-  /** Depth of a GraphQL document: `homeTimeline { edges { node { author { posts { edges { node { text` fits. */
+  /** Depth of a GraphQL document. This allows a connection nested in another connection. */
   queryDepthMax: 12,
-  /** Fields times the size of the pages they stand in; a connection counts as many fields, since each page of it is a statement to the database. */
+  /** Complexity of a GraphQL operation. Each field is multiplied by the sizes of the pages that contain it. */
   queryComplexityMax: 20_000,
+  /** Complexity charged for a connection. Each page needs a database query. */
   connectionComplexity: 50,
-  /** A look at the whole schema, 50 KB as tools ask for it: some of them fit into a request, not thirty. */
+  /** Complexity charged for a full introspection. The response is large, so only a few fit in one request. */
   introspectionComplexity: 5_000,
-  /** Fields of a document that get another name: they multiply what one document asks for. */
+  /** Aliases in a GraphQL document. Aliases multiply the work that a document causes. */
   queryAliasesMax: 30,
-  /** Tokens of a document: six times those of a full introspection. Validation compares the fields of a selection in pairs, so that its time grows with the square. */
+  /**
+   * Tokens in a GraphQL document. This is six times an introspection query. Validation compares fields in pairs, so it takes quadratic
+   * time.
+   */
   queryTokensMax: 1_000,
-  /** What the comparison of fields in pairs may cost. GraphQL itself sets it: the same field fits into an object 700 times. */
+  /** Cost of the pairwise field comparisons during validation. This allows the same field about 700 times in one selection. */
   queryComparisonMax: 500_000,
-  /** Bytes of a document. */
+  /** Size of a GraphQL document. */
   queryBytesMax: 32 * 1024,
-  /** Bytes of an HTTP body, and of a WebSocket message: a post of 500 graphemes and a large document fit. */
+  /** Size of an HTTP request body or a WebSocket message. This fits the longest post together with a large document. */
   bodyBytesMax: 128 * 1024,
-  /** Values in a form, in a JSON body for the Mastodon API, or in the variables of a GraphQL operation. Each takes time to parse; the largest filter has about 1,600. */
+  /**
+   * Values in a form, in a JSON body for the Mastodon API, or in the variables of a GraphQL operation. Each takes time to parse; the
+   * largest filter has about 1,600.
+   */
   requestFieldsMax: 2_500,
-  /** Fields of one input object in those variables, including nested objects: more than any input type has. */
+  /** Fields in one GraphQL input object, including nested objects. No input type has this many. */
   inputObjectFieldsMax: 100,
-  /** Operations of one batched request. */
+  /** Operations in a batched request. */
   batchSizeMax: 10,
-  /** How long requests that run may take to finish when the gateway closes. */
+
+  // ---- HTTP connections
+  /** How long a stopping gateway waits for requests in flight. */
   drainMs: 10_000,
-  /** How long a request may wait for an overloaded gateway to begin with it. Many clients have given up by then, and the others learn when to come back. */
+  /**
+   * How long a request can be queued at an overloaded gateway. It is then rejected with a time to retry, because many clients will have
+   * given up.
+   */
   requestWaitMs: 1_000,
-  /** Connections of one node, WebSockets among them: beyond it new ones are closed at once, before they cost more memory. */
+  /** Connections per node, including WebSockets. Further connections are closed immediately, before they use more memory. */
   connectionsMax: 30_000,
-  /** How long an HTTP client may take to send the headers of a request, and all of it, and how long a keep-alive connection may rest. */
+  /** Timeout for receiving the headers of a request. */
   headersTimeoutMs: 10_000,
+  /** Timeout for receiving a whole request. */
   requestTimeoutMs: 30_000,
+  /** Idle timeout of a keep-alive connection. `--keep-alive` changes it. */
   keepAliveTimeoutMs: 72_000,
-  /** How long nothing may move on an HTTP connection: whoever does not read an answer would keep it in memory for ever. Longer than a request should ever take. */
+  /**
+   * Inactivity timeout of an HTTP connection. Without it, an unread response would stay in memory forever. No request should take this
+   * long.
+   */
   connectionSilentMs: 120_000,
-  /** How long a session lasts. */
+
+  // ---- Authentication and apps
+  /** Lifetime of a session. */
   sessionMs: 30 * 24 * 3_600_000,
-  /** Passwords hashed at the same time by one gateway (each takes 19 MiB and a core), and how many may wait for that. */
+  /** Concurrent password hashes per gateway. Each takes 19 MiB and one core. */
   passwordHashesConcurrent: 2,
+  /** Queued password hashes per gateway. */
   passwordHashesWaitingMax: 128,
-  /** How long after a log-in or another proof a session may change the ways in, or delete the account. */
+  /** Time after a login or reauthentication in which a session can change login methods or delete the account. */
   proofMs: 10 * 60_000,
-  /** Passkeys of one account. */
+  /** Passkeys per account. */
   passkeysMax: 20,
-  /** How long a link that logs another device in is good. */
+  /** Lifetime of a login link for another device. */
   logInLinkMs: 5 * 60_000,
-  /** How long a log-in by passkey or provider may take. */
+  /** Time to complete a login with a passkey or the identity provider. */
   challengeMs: 15 * 60_000,
-  /** Unfinished logins from one IP address, counted separately for passkeys and the provider. Each view of the login page is one. */
+  /**
+   * Unfinished logins per IP address. Passkeys and the identity provider are counted separately. Each view of the login page starts one.
+   */
   challengesPerAddressMax: 2_000,
-  /** Logins that one anonymous operation can begin: one per method, so that aliases cannot use up the limit of a shared IP address. */
+  /**
+   * Logins that one anonymous GraphQL operation can start. This allows one per method, so that aliases cannot use up the limit of a shared
+   * IP address.
+   */
   challengesPerOperationMax: 2,
-  /** Unused login links, app authorization codes and other challenges that a signed-in user can have. */
+  /** Unused login links, OAuth authorization codes and other challenges per user. */
   challengesPerUserMax: 200,
-  /** How recently the identity provider must have authenticated a user who reauthenticates through it (`max_age`). */
+  /** Maximum age of the login at the identity provider when a user reauthenticates through it (`max_age`). */
   providerAuthenticationAgeMs: 5 * 60_000,
-  /** How long an app has to fetch its token, once it is allowed. */
+  /** Lifetime of an OAuth authorization code. */
   appCodeMs: 10 * 60_000,
-  /** Apps, and tokens without a user, that one address may make within the window of log-ins. */
+  /** App registrations and app-only tokens per IP address per rate limit window. */
   appsPerAddressMax: 100,
-  /** An app that no user has authorized, or a token without a user, is idle after this time. So many of each are kept anyway, because clients cache them. */
+  /** Time after which an app that no user has authorized, or an app-only token, counts as idle. */
   appIdleMs: 7 * 24 * 3_600_000,
+  /** Idle apps, and idle app-only tokens, that are retained. Clients cache them, so only the oldest are deleted. */
   idleAppsMax: 1_000,
-  /** Characters of an app's name, and of all its addresses. */
+  /** Characters in an app's name. */
   appNameLengthMax: 60,
+  /** Characters in all of an app's URLs. */
   appAddressesLengthMax: 2_000,
-  /** A window of time, and failed log-ins in it from one address at one handle, at one handle, and from one address: it takes many to lock somebody out. */
+
+  // ---- Abuse prevention and registration
+  /** Length of the rate limit window for logins, sign-ups, app registrations and reports. */
   logInWindowMs: 15 * 60_000,
+  /** Failed logins to one account from one IP address per window. */
   logInAttemptsPerHandleMax: 10,
+  /** Failed logins to one account from all IP addresses per window. This is higher, so that it takes many addresses to lock a user out. */
   logInAttemptsPerHandleAnywhereMax: 100,
+  /** Failed logins from one IP address per window. */
   logInAttemptsPerAddressMax: 100,
-  /** Reports of one user within the same window: who finds a dozen accounts that spam can say so, and nobody buries the operators. */
+  /** Reports per user per window. A user can report a dozen spam accounts, but cannot flood the moderators. */
   reportsPerUserMax: 30,
-  /** The newest commits that the first start reads to tell whether the data predates rate limits. Reading a whole large log would delay the start. */
+  /**
+   * Recent commits that the first start reads to detect data from before rate limits existed. Reading a whole large log would delay the
+   * start.
+   */
   upgradeScanCommits: 20_000,
-  /** Accounts opened from one address within the same window: a school behind one address fits, a flood does not. */
+  /** Sign-ups per IP address per window. This allows for a school behind one address. */
   registrationsPerAddressMax: 1_000,
-  /** Accounts that one invitation opens, and days that it lasts: a link that leaks does bounded harm. */
+  /** Uses per invitation. This bounds the harm of a leaked link. */
   invitationUsesMax: 2_000,
+  /** Days that an invitation can be valid. */
   invitationDaysMax: 365,
-  /** Pending applications from one IP address: two school classes fit, and larger groups can use an invitation. */
+  /** Pending applications per IP address. Two school classes fit, and larger groups can use an invitation. */
   applicationsPerAddressMax: 60,
-  /** How long an application holds its handle, and how long its refusal is remembered. */
+  /** How long a pending application reserves its handle. */
   applicationMs: 7 * 24 * 3_600_000,
+  /** How long a rejected application is remembered. */
   refusalMs: 90 * 24 * 3_600_000,
-  /** Characters of the site's name, of its short texts and of its page on privacy, and its rules: all fit one request. */
+
+  // ---- Site information and exports
+  /** Characters in the site's name. */
   siteNameLengthMax: 60,
+  /** Characters in a short site text, such as a rule, or in an applicant's reason for joining. */
   siteTextLengthMax: 500,
+  /** Characters in the privacy policy. All site texts must fit in one request. */
   sitePrivacyLengthMax: 20_000,
+  /** Site rules. */
   siteRulesMax: 30,
-  /** Exports that one node sends at the same time, each to another user. */
+  /** Concurrent data exports per node. Each user can run one at a time. */
   exportsAtOnceMax: 32,
-  /** Entries that a resuming subscription may have missed: beyond it, CURSOR_TOO_OLD. */
+
+  // ---- Subscriptions and WebSockets
+  /** Missed entries that a resumed subscription can catch up on. With more, it fails with CURSOR_TOO_OLD. */
   resumeEntriesMax: 1_000,
-  /** Bytes that may wait for one WebSocket before its client is too slow. */
+  /** Unsent data per WebSocket. With more, the client counts as too slow. */
   subscriberBufferBytesMax: 1024 * 1024,
-  /** Entries that may wait for a subscriber that does not read, and for one whose fields are being read: beyond them it is too slow. */
+  /** Queued entries per subscription while the client is not reading. With more, it fails with CONSUMER_TOO_SLOW. */
   subscriberBufferEntriesMax: 1_000,
+  /** Queued entries per subscription while the server resolves their fields. With more, it fails with CONSUMER_TOO_SLOW. */
   subscriberExecutionsWaitingMax: 10_000,
-  /** Window of the live throughput. */
+  /** Shortest interval of the `throughput` subscription. */
   throughputEveryMsMin: 100,
+  /** Longest interval of the `throughput` subscription. */
   throughputEveryMsMax: 60_000,
-  /** Subscriptions of one WebSocket, and connections of one node. */
+  /** Subscriptions per WebSocket. */
   subscriptionsPerSocketMax: 50,
+  /** WebSockets per node. */
   socketsMax: 20_000,
-  /** GraphQL WebSockets of one user on one node: a load test with one token fits, but one user cannot take all connections. */
+  /** GraphQL WebSockets per user per node. A load test with one token fits, but one user cannot take all connections. */
   socketsPerUserMax: 5_000,
-  /** Streaming connections of one user's Mastodon apps on one node, for WebSockets and for server-sent events each. An app opens at most one per column. */
+  /**
+   * Mastodon streaming connections per user per node. WebSockets and server-sent events are counted separately. An app opens at most one
+   * per column.
+   */
   appStreamsPerUserMax: 100,
-  /** Fragments of one message of a WebSocket, and pieces in which one of them comes: each takes some 250 bytes until the message is whole, however short it is. */
+  /**
+   * Fragments per WebSocket message, and network chunks per fragment. Each takes about 250 bytes until the message is complete, however
+   * short it is.
+   */
   messagePartsMax: 1_024,
-  /** Bytes of a message that subscribes: it stays in memory for as long as the subscription, and fifty of them for each WebSocket. */
+  /** Size of a subscribe message. It stays in memory for the lifetime of the subscription. */
   subscribeBytesMax: 16 * 1024,
-  /** Tokens of a document that subscribes, which stays in memory in the form that is executed: some 260 bytes for each of them. */
+  /** Tokens in a subscription document. The parsed document stays in memory, at about 260 bytes per token. */
   subscribeTokensMax: 250,
-  /** A WebSocket that has not introduced itself, or does not answer a ping, within this time is closed. */
+  /** Time for a new WebSocket to send `connection_init`. */
   connectionInitMs: 5_000,
+  /** Time for a WebSocket to respond to a ping. */
   socketPingMs: 15_000,
 
-  // ---- external systems
-  /** How long a dependency's failure counts as a problem unless it recurs: longer than the pauses between attempts to send mail. */
+  // ---- External services
+  /** How long a dependency's last failure counts as a problem. This is longer than the backoff for email. */
   dependencyProblemMs: 15 * 60_000,
-  /** How long it then remains a warning, so that an operator who looks once a day sees it. */
+  /** How long a dependency's last failure remains a warning. An operator who checks once a day will see it. */
   dependencyWarningMs: 24 * 3_600_000,
-  /** Failures that `status` lists, and characters of each reason: users choose their push services, which can send any text. */
+  /** Dependency failures that `status` lists. Users choose their push services, so there can be many. */
   dependencyFailuresShownMax: 20,
+  /** Characters shown of the reason for a failure. A push service can return any text. */
   dependencyReasonLengthMax: 400,
-  /** The pause after a failed delivery. It doubles with each failure, up to a maximum that is short for mail because users wait for links. */
+  /** Initial backoff after a failed delivery. It doubles with each failure. */
   deliveryBackoffMsMin: 1_000,
+  /** Maximum backoff for email. It is short because users wait for their links. */
   mailBackoffMsMax: 5 * 60_000,
+  /** Maximum backoff for Web Push. */
   pushBackoffMsMax: 3_600_000,
-  /** The longest `Retry-After` that is respected, so that one wrong header cannot disable a destination permanently. */
+  /** Longest `Retry-After` that is respected. One wrong header must not disable a destination permanently. */
   deliveryRetryAfterMsMax: 24 * 3_600_000,
-  /** How long a destination's failures are remembered after the latest one: some users are rarely notified. */
+  /** How long a destination's failures are remembered after the latest one. Some users are rarely notified. */
   deliveryFailuresKeptMs: 30 * 24 * 3_600_000,
-  /** Users for whom a push service must fail, with no success in between, before it raises an alert: single devices fail all the time. */
+  /** Users for whom a push service must fail, with no success in between, before an alert is raised. Single devices fail all the time. */
   pushOutageUsersMin: 3,
-  /** Consecutive failures after which a rejected push subscription is deleted. During an outage of its service, it is kept for a week. */
+  /** Consecutive rejections after which a Web Push subscription is deleted. */
   pushFailuresMax: 5,
+  /** How long a failing Web Push subscription is retained during an outage of its service. */
   pushFailingMsMax: 7 * 24 * 3_600_000,
 
-  // ---- the process
-  /** Commits that a read model may be behind while the node is still ready: a moment at full load. */
+  // ---- Readiness
+  /** Commits that a read model can lag behind before the node is no longer ready. At full load, this is only a moment. */
   readyLagCommitsMax: 5_000,
-  /** How long a read model that lacks events may stand still while the node is still ready: in that time the node that fills it is started again. */
+  /** How long a lagging read model can stall before the node is no longer ready. This leaves time to restart the projection node. */
   readyStillMs: 30_000,
 
-  // ---- command line
-  /** Commands of an import on their way at once: its default, and the most that help; an actor holds `mailboxSizeMax`. */
+  // ---- Command line
+  /** Default number of concurrent commands in an import. */
   importInFlightDefault: 64,
+  /** Maximum number of concurrent commands in an import. More would not be faster. */
   importInFlightMax: 1_024,
-  /** Users and posts of one import: what the memory of one process holds, and a Map of JavaScript, which ends at 16 million; more goes in several files. */
+  /** Users per import. They must fit in one process's memory. Split a larger import into several files. */
   importUsersMax: 5_000_000,
+  /** Posts per import. A JavaScript Map holds at most 16 million entries. */
   importPostsMax: 10_000_000,
-  /** Posts of a file that has the newest first: they are held in memory, to be read from the end. */
+  /** Posts in a file that is sorted newest first. They are held in memory to reverse the order. */
   importNewestFirstMax: 1_000_000,
-  /** Bytes of a line of an import file: beyond it the file is not what it should be. */
+  /** Size of a line in an import file. A longer line indicates the wrong format. */
   importLineBytesMax: 1024 * 1024,
-  /** Bytes of one post or person in a JSON file: beyond it the file is no list of them, and would fill the memory. */
+  /** Size of one post or user in a JSON file. A larger record indicates the wrong format, and could exhaust memory. */
   importRecordBytesMax: 4 * 1024 * 1024,
-  /** Bytes of an imported ZIP, packed or unpacked. Videos make archives large, and are never read. */
+  /** Size of an imported ZIP, compressed or uncompressed. Videos make archives large, but are never read. */
   importZipBytesMax: 64 * 1024 ** 3,
-  /** Files in an imported ZIP, and the bytes of their names and metadata: this list is kept in memory. */
+  /** Files in an imported ZIP. The file list is held in memory. */
   importZipFilesMax: 250_000,
+  /** Size of the file names and metadata in an imported ZIP. */
   importZipDirectoryBytesMax: 64 * 1024 * 1024,
-  /** How many times a ZIP, or a file in it, may expand. ZIP bombs reach 1,000. */
+  /** Compression ratio of a ZIP or of a file in it. ZIP bombs reach 1,000. */
   importZipRatioMax: 200,
-  /** Unpacked bytes up to which any ratio is harmless. */
+  /** Uncompressed size up to which any compression ratio is accepted. */
   importZipRatioFromBytes: 16 * 1024 * 1024,
-  /** Estimated bytes of memory for the posts and messages of the archives in one import, which have to be sorted. */
+  /** Estimated memory for sorting the posts and messages of the archives in one import. */
   importArchiveMemoryBytesMax: 1024 ** 3,
-  /** The share of the JavaScript heap that they may take, if that is less: the node needs the rest for serving. */
+  /** Fraction of the JavaScript heap for sorting archives. The node needs the rest to serve requests. */
   importArchiveHeapShareMax: 0.25,
-  /** Users whose home timelines `verify` compares by default, and the entries of each. Some users have tens of thousands. */
+  /** Users whose home timelines `verify` checks by default. */
   verifyUsersDefault: 500,
+  /** Entries that `verify` checks per home timeline. Some users have tens of thousands. */
   verifyEntriesPerUserMax: 1_000,
-  /** Records in one file of pushes, which `verify` holds in memory. */
+  /** Records in a `verify --pushes` file. They are held in memory. */
   verifyRecordsMax: 5_000_000,
-  /** How long a node may take to stop before it is forced to. */
+  /** Timeout for a graceful shutdown. */
   stopTimeoutMs: 20_000,
-  /** Nodes of each kind in `starling cluster`: one machine has no more cores. */
+  /** Nodes per role in `starling cluster`. One machine does not have the cores for more. */
   clusterNodesMax: 16,
 } as const;

@@ -45,7 +45,7 @@ test('below a path of a proxy, an operator sees nodes by name, shards in their c
   await page.open(`${proxy.url}/machine-room`);
   await eventually(async () => (await shown()).includes('Only operators see this'), 'strangers are told who may see it', 20_000);
 
-  expect(starling.output()).toContain('nobody has that handle: npx starling user create chief');
+  expect(starling.output()).toContain('has no account yet. Create it with: npx starling user create chief');
   const data = join(directory.path, 'data');
   expect(await runScripted(['user', 'create', 'chief', '--data', data], 'correct horse\n')).toMatchObject({ exitCode: 0 });
   const login = 'mutation { login(input: { handle: "chief", password: "correct horse" }) { token } }';

@@ -26,7 +26,7 @@ async function startCluster(directory: string) {
     }
   });
   await eventually(() => output().includes('Ctrl-C stops it.'), 'the cluster is ready', 60_000);
-  expect(output()).toContain('not used here, since a cluster brings its own servers: STARLING_LOG, NATS_URL');
+  expect(output()).toContain('ignoring settings that "starling cluster" does not use: STARLING_LOG, NATS_URL');
   const pids = pidsOf();
   expect(Object.keys(pids).toSorted()).toEqual(['actors-1', 'gateway-1', 'nats-1', 'nats-2', 'nats-3', 'postgresql', 'projections-1']);
   return { child, output, ended, pids };
@@ -46,11 +46,11 @@ test(
     const first = await startCluster(directory);
     process.kill(first.pids['actors-1']!, 'SIGSTOP');
     first.child.kill('SIGINT');
-    await eventually(() => first.output().includes('The cluster stops'), 'it stops');
+    await eventually(() => first.output().includes('The cluster is stopping'), 'it stops');
     await eventually(
       () => {
         first.child.kill('SIGINT');
-        return first.output().includes('stopped by force');
+        return first.output().includes('forced to stop');
       },
       'it is told again',
       10_000,
@@ -88,5 +88,5 @@ test('one NATS server is enough for a cluster, and stays alone; its gateways sha
 
   const three = await runStarling(['cluster', '--data', directory, '--nats-servers', '3', ...small]);
   expect(three.exitCode).toBe(2);
-  expect(three.output).toContain(`--nats-servers: the log in ${directory} is on 1, and stays there`);
+  expect(three.output).toContain(`--nats-servers: the cluster in ${directory} was created with 1, which cannot be changed`);
 });

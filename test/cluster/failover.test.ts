@@ -242,7 +242,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
         cluster.signal(leader, 'SIGSTOP');
         try {
           const status = async () => (await runStarling(['status'], { env: cluster.env })).output;
-          const named = new RegExp(`2 of 3 copies answer[\\s\\S]*everything works, but\\n.*start or restart ${leader}`);
+          const named = new RegExp(`2 of 3 replicas reachable[\\s\\S]*working, with warnings\\n.*start or restart ${leader}`);
           await eventually(async () => named.test(await status()), 'status names the server', 60_000, 500);
         } finally {
           cluster.signal(leader, 'SIGCONT');

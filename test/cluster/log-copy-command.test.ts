@@ -59,7 +59,7 @@ test('a copy that was killed is refused by a node, goes on, is complete and equa
   expect(copied).toBeLessThan(commits);
   expect(await copy()).toMatchObject({
     exitCode: 0,
-    output: expect.stringContaining(`Complete: all ${commits.toLocaleString('en-US')} commits are there`),
+    output: expect.stringContaining(`Nothing to copy: TO already has all ${commits.toLocaleString('en-US')} commits`),
   });
 
   const node = await startStarling({ dataDirectory: to });
@@ -82,7 +82,7 @@ test('a copy that was killed is refused by a node, goes on, is complete and equa
   expect(await copy()).toMatchObject({ exitCode: 1, output: expect.stringContaining('is in use by another process') });
   expect(await copy('--verify-only')).toMatchObject({
     exitCode: 0,
-    output: expect.stringMatching(/all are equal[\s\S]*TO has 1 commits more/),
+    output: expect.stringMatching(/all are equal[\s\S]*TO has 1 more commits/),
   });
   expect((await readWholeLog(to)).id).toBe((await readWholeLog(from)).id);
 });
@@ -98,13 +98,13 @@ test('a copy of what is lost, or onto something else, says so', async () => {
   await writer.post(1, 1);
   expect(await runStarling(['log', 'copy', from, to, '--verify-only'])).toMatchObject({
     exitCode: 1,
-    output: expect.stringMatching(/0 DIFFER, 1 are missing in TO. The first: commit 2 \(user-[-0-9a-f]+, version 1\): missing in TO/),
+    output: expect.stringMatching(/0 DIFFER, 1 are missing in TO. First mismatch: commit 2 \(user-[-0-9a-f]+, version 1\): missing in TO/),
   });
   await log.close();
   await directory.release();
   for (const [args, message] of [
     [['copy', from, from], 'FROM and TO are the same log'],
-    [['move', from, to], 'a log can be copied'],
+    [['move', from, to], 'unknown command "log move"'],
     [['copy', `kafka:${from}`, to], '"kafka:" is no event log'],
     [['copy', from], 'TO is missing'],
   ] as const)

@@ -15,21 +15,21 @@ const database = { DATABASE_URL: 'postgresql:///x?host=/nowhere' };
 
 // A node that started anyway would be a system of its own, which nobody finds.
 test.each([
-  ['gateway', {}, 'a node with gateway alone needs NATS_URL, over which it finds the others'],
-  ['actors,projections', nats, 'needs an event log that others reach: --log jetstream, or eventstoredb'],
-  ['gateway', { ...nats, STARLING_LOG: 'jetstream' }, 'needs DATABASE_URL, the PostgreSQL that all share'],
-  ['actors,cook', {}, '--roles: "cook" is not a role: gateway, actors, projections are, with commas between'],
-  ['actors', { STARLING_LOG: 'jetstream' }, 'STARLING_LOG: jetstream needs NATS_URL, the address of its servers'],
+  ['gateway', {}, 'a node that runs only gateway needs NATS_URL to reach the other nodes'],
+  ['actors,projections', nats, 'needs a shared event log: use --log jetstream or --log eventstoredb'],
+  ['gateway', { ...nats, STARLING_LOG: 'jetstream' }, "needs DATABASE_URL, the cluster's shared PostgreSQL database"],
+  ['actors,cook', {}, '--roles: "cook" is not a role: use one of gateway, actors, projections, or several separated by commas'],
+  ['actors', { STARLING_LOG: 'jetstream' }, 'STARLING_LOG: jetstream requires NATS_URL to be set'],
   [
     'actors',
     { ...nats, ...database, STARLING_LOG: 'kafka' },
-    'STARLING_LOG: "kafka" is not an event log: lmdb, jetstream, eventstoredb are',
+    'STARLING_LOG: "kafka" is not an event log engine: use one of lmdb, jetstream, eventstoredb',
   ],
-  ['actors', { ...nats, STARLING_LOG: 'eventstoredb' }, 'STARLING_LOG: eventstoredb needs EVENTSTOREDB_URL'],
+  ['actors', { ...nats, STARLING_LOG: 'eventstoredb' }, 'STARLING_LOG: eventstoredb requires EVENTSTOREDB_URL'],
   [
     'actors',
     { ...nats, STARLING_LOG: 'jetstream', STARLING_LOG_REPLICAS: '2' },
-    'STARLING_LOG_REPLICAS: "2" is not a number of copies: 1, 3 or 5 are',
+    'STARLING_LOG_REPLICAS: "2" is not a valid number of replicas: use 1, 3 or 5',
   ],
 ])('half a system that could not find the rest is refused: %s', async (roles, env, message) => {
   const { exitCode, output } = await runStarling(['start', '--roles', roles, '--data', await tempDir('roles')], { env });
@@ -39,7 +39,7 @@ test.each([
 
 test('an actor node needs nothing but NATS, and says what is wrong with it', async () => {
   const none = await runStarling(['actors']);
-  expect(none).toMatchObject({ exitCode: 2, output: expect.stringContaining('NATS_URL: is needed: the address of the NATS servers') });
+  expect(none).toMatchObject({ exitCode: 2, output: expect.stringContaining('NATS_URL: this setting is required') });
   const gone = await runStarling(['actors'], { env: nats });
   expect(gone).toMatchObject({ exitCode: 1, output: expect.stringContaining('127.0.0.1:4') });
 });
@@ -61,7 +61,7 @@ test('status looks at the cluster that NATS_URL names, unless a data directory i
   const data = join(await tempDir('roles'), 'none');
   expect(await runStarling(['status', '--data', data], { env: nats })).toMatchObject({
     exitCode: 1,
-    output: expect.stringContaining(`no Starling runs on ${data}`),
+    output: expect.stringContaining(`Starling is not running on ${data}`),
   });
   const server = await startNatsServer({ jetStream: true });
   onTestFinished(() => server.remove());
@@ -77,7 +77,7 @@ test('status looks at the cluster that NATS_URL names, unless a data directory i
   });
   await log.close();
   const { exitCode, output } = await runStarling(['status'], { env: { NATS_URL: server.url } });
-  expect(output).toMatch(/0 commits[\s\S]*0 of 256 are served[\s\S]*no node is heard[\s\S]*DATABASE_URL does not say[\s\S]*NOT WELL/);
+  expect(output).toMatch(/0 commits[\s\S]*0 of 256 are served[\s\S]*No nodes found[\s\S]*Set DATABASE_URL[\s\S]*NOT WELL/);
   expect(exitCode).toBe(1);
 
   const postgres = await startTestPostgres();
@@ -85,6 +85,6 @@ test('status looks at the cluster that NATS_URL names, unless a data directory i
   const { target } = await postgres.createDatabase();
   const url = `postgresql:///${target.database}?user=${target.user}&host=${encodeURIComponent(target.host)}`;
   const untouched = await runStarling(['status'], { env: { NATS_URL: server.url, DATABASE_URL: url } });
-  expect(untouched.output).toMatch(/network +up to date, 0 events\/s, applied by nobody[\s\S]*NOT WELL/);
+  expect(untouched.output).toMatch(/network +up to date, 0 events\/s, not running on any node[\s\S]*NOT WELL/);
   expect(untouched.exitCode).toBe(1);
 });

@@ -31,17 +31,17 @@ describe('the command line', () => {
     [['--version'], 0, /^starling \d+\.\d+\.\d+( \([0-9a-f]{7,}\))?\n$/],
     [['--help'], 0, /Usage: starling COMMAND/],
     [[], 2, /Usage: starling COMMAND/],
-    [['strat'], 2, /there is no command "strat"; did you mean start\?\nSee: starling --help/],
-    [['--port', '1'], 2, /the command comes first, then --port: starling start --port/],
+    [['strat'], 2, /unknown command "strat"; did you mean start\?\nSee: starling --help/],
+    [['--port', '1'], 2, /put the command before --port, as in: starling start --port/],
     [['start', '--prt', '1'], 2, /unknown option --prt; did you mean --port\?\nSee: starling start --help/],
     [['start', '--port', 'x'], 2, /--port: "x" is not a port/],
-    [['replay', 'netwrok'], 2, /there is no projection "netwrok"; did you mean network\?/],
-    [['replay', '--rollback', '--force'], 2, /do not go together/],
-    [['import'], 2, /--follows FILE is needed/],
-    [['import', '--follows', 'x', '--password', 'short'], 2, /--password: 8 to 256 characters are wanted/],
+    [['replay', 'netwrok'], 2, /unknown projection "netwrok" \(available: .+\); did you mean network\?/],
+    [['replay', '--rollback', '--force'], 2, /cannot be used together/],
+    [['import'], 2, /nothing to import: pass --follows FILE/],
+    [['import', '--follows', 'x', '--password', 'short'], 2, /--password: expected 8 to 256 characters/],
     [['import', '--follows', 'x', '--in-flight', '0'], 2, /--in-flight: "0" is not a whole number from 1 to 1024/],
     [['backup'], 2, /FILE is missing/],
-    [['status', '--data', '/nowhere/at/all'], 1, /no Starling runs on \/nowhere\/at\/all/],
+    [['status', '--data', '/nowhere/at/all'], 1, /Starling is not running on \/nowhere\/at\/all/],
     [['start', '--data', '/dev/null/x'], 1, /cannot be used: it is not a directory/],
     [['start', '--data', '/proc/x'], 1, /cannot be used: it cannot be created at that path/],
   ])('answers %j with %i', async (args, exitCode, output) => {
@@ -51,7 +51,7 @@ describe('the command line', () => {
   test('warns of a variable that is no setting, and goes on', async () => {
     const answered = await runStarling(['status', '--data', '/nowhere'], { env: { STARLING_DATABASE_URL: 'postgresql:///x' } });
     expect(answered.output).toMatch(
-      /STARLING_DATABASE_URL is no setting, and is ignored: did you mean DATABASE_URL\?[\s\S]*no Starling runs/,
+      /ignoring unknown setting STARLING_DATABASE_URL; did you mean DATABASE_URL\?[\s\S]*Starling is not running/,
     );
   });
 

@@ -13,12 +13,12 @@ test('pictures are imported without a node and with one, and a report tells of t
   const table = join(folder, 'posts.csv');
   await writeFile(join(folder, 'a.jpg'), sample('location.jpg'));
   await writeFile(table, 'author,text,pictures\nada,,a.jpg\n');
-  expect(await starling('import', '--posts', table)).toContain('Stored 1 picture.');
+  expect(await starling('import', '--posts', table)).toContain('Stored 1 image.');
 
   const node = await startStarling({ dataDirectory });
   onTestFinished(() => node.kill().then(() => endOrphans(dataDirectory)));
   await writeFile(table, 'bob,,a.jpg\n', { flag: 'a' });
-  expect(await starling('import', '--posts', table)).toContain('Stored 1 picture.');
+  expect(await starling('import', '--posts', table)).toContain('Stored 1 image.');
 
   const { token } = await register(node.url, 'cleo');
   const { edges } = (await gql(node.url, '{ publicTimeline { edges { node { id media { id url } } } } }')).publicTimeline;
@@ -29,6 +29,6 @@ test('pictures are imported without a node and with one, and a report tells of t
   }
   await starling('post', 'delete', edges[1].node.id);
   const listed = (await starling('report', 'list')).replaceAll(/\s+/g, ' ');
-  expect(listed).toContain(`text (none) has 1 picture /media/${edges[0].node.media[0].id}/original`);
-  expect(listed).toContain('text (deleted) had 1 picture');
+  expect(listed).toContain(`text (none) has 1 image /media/${edges[0].node.media[0].id}/original`);
+  expect(listed).toContain('text (deleted) had 1 image');
 });

@@ -34,7 +34,7 @@ test('an operator closes and opens registration, and lifts the locks on log-ins'
     gqlAnswer(url, 'mutation ($input: LoginInput!) { login(input: $input) { token } }', { input: { handle: 'alma', password } });
   for (let time = 0; time < limits.logInAttemptsPerHandleMax; time++) await logIn('wrong horse');
   expect((await logIn('correct horse')).errors).toMatchObject([{ extensions: { code: 'RATE_LIMITED' } }]);
-  expect(await told('unlock')).toEqual({ exitCode: 0, output: 'Whoever was locked out can log in again.\n' });
+  expect(await told('unlock')).toEqual({ exitCode: 0, output: 'Cleared all login lockouts.\n' });
   expect(await told('unlock')).toEqual({ exitCode: 0, output: 'Nobody was locked out.\n' });
   expect((await logIn('correct horse')).data).toMatchObject({ login: { token: expect.stringMatching(/^st_/) } });
 });

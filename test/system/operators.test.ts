@@ -52,7 +52,7 @@ test('operators see reports and users and give passwords, while Starling runs an
   const posting = 'mutation { createPost(input: { text: "hello" }) { post { id } } }';
   const { id } = (await gql(running.url, posting, {}, token)).createPost.post;
   await gql(running.url, reporting, { input: { postId: id, reason: 'my mistake' } }, token);
-  expect(await told(`post delete ${id}`)).toMatchObject({ exitCode: 0, results: 'The post of ada is deleted.\n' });
+  expect(await told(`post delete ${id}`)).toMatchObject({ exitCode: 0, results: 'Deleted the post by ada.\n' });
   expect((await told('report list')).results).toContain('text     (deleted) hello\n');
   expect(await told('user suspend iris')).toMatchObject({ exitCode: 0, results: 'iris is suspended.\n' });
   expect(await told('user suspend iris')).toMatchObject({ exitCode: 1, results: '', messages: expect.stringContaining('already') });
@@ -64,7 +64,7 @@ test('operators see reports and users and give passwords, while Starling runs an
   );
   const { password } = await json('user password bert --generate');
   expect(await json(`report close ${ofAda[0].id}`)).toEqual({ id: ofAda[0].id, changed: true });
-  expect(await told(`report close ${ofAda[0].id}`)).toMatchObject({ exitCode: 0, results: 'The report was closed before.\n' });
+  expect(await told(`report close ${ofAda[0].id}`)).toMatchObject({ exitCode: 0, results: 'The report was already closed.\n' });
 
   expect(await told('user restore iris')).toMatchObject({ exitCode: 0 });
   expect(await told('user delete ada')).toMatchObject({ exitCode: 0, results: 'ada is deleted.\n' });

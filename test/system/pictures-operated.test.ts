@@ -46,8 +46,8 @@ test.for(['files', 'S3'])('backup, restore, verify and status know pictures in %
   await gql(node.url, `mutation { updateProfile(input: { avatar: "${face.id}" }) { position } }`, {}, token);
   const { post } = await postPictures(node.url, token, [{ id: posted.id }]);
   const { bytes } = await download(posted.url);
-  expect(await first.run(0, 'status')).toMatch(/pictures +3 with 1 MB, in /);
-  expect(await first.run(0, 'backup', file)).toContain('3 pictures');
+  expect(await first.run(0, 'status')).toMatch(/images +3 \(1 MB\), in /);
+  expect(await first.run(0, 'backup', file)).toContain('3 images');
   await node.stop();
   // Who forgets to name the bucket gets no backup that looks good.
   if (s3) expect(await systemAt(first.data).run(1, 'backup', `${file}.2`)).toContain('name it with STARLING_MEDIA');
@@ -58,7 +58,7 @@ test.for(['files', 'S3'])('backup, restore, verify and status know pictures in %
     expect(await systemAt(second.data, (await s3.createBucket()).replace('starling:', 'nobody:')).run(1, 'restore', file)).toContain(
       'restore again',
     );
-  expect(await second.run(0, 'restore', file)).toContain('Restored 3 pictures');
+  expect(await second.run(0, 'restore', file)).toContain('Restored 3 images');
   // Quicker than a new PostgreSQL.
   await rename(join(await freshData('second'), 'postgres'), join(second.data, 'postgres'));
   const { url } = await second.start();
@@ -81,12 +81,12 @@ test.for(['files', 'S3'])('backup, restore, verify and status know pictures in %
     mediaDamaged: [`${posted.id}.original of post ${post.id}: another SHA-256`],
     mediaUnknown: ['stray.small'],
   });
-  expect(await second.run(0, 'backup', file, '--force')).toContain('The store lacks 1 picture');
+  expect(await second.run(0, 'backup', file, '--force')).toContain('The media store is missing 1 image');
 
   await (s3 ? s3.kill() : rename(join(second.data, 'media'), join(folder, 'unmounted')));
   expect(await second.run(1, 'status')).toContain('the store of pictures is away');
   expect(await second.run(1, 'backup', file, '--force')).toContain('--without-media');
-  expect(await second.run(0, 'backup', file, '--force', '--without-media')).not.toMatch(/\d pictures/);
+  expect(await second.run(0, 'backup', file, '--force', '--without-media')).not.toMatch(/\d images/);
 });
 
 /** Changes one file of the backup, with the tar of the system. */

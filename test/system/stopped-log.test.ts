@@ -26,7 +26,7 @@ test.skipIf(!canTrace())(
     // The connection may break before the answer comes.
     await gqlAnswer(node.url, query, {}, token).catch(() => undefined);
     expect(await node.ended).toBe(1);
-    expect(node.output()).toContain('starling: the event log cannot go on: the log was stopped');
+    expect(node.output()).toContain('starling: the event log has failed: the log was stopped');
 
     const next = await startStarling({ dataDirectory });
     onTestFinished(async () => void (await next.stop()));

@@ -47,11 +47,11 @@ describe('parseArguments', () => {
   });
 
   it.each([
-    ['STARLING_DATABASE_URL', ': did you mean DATABASE_URL?'],
-    ['STARLING_TRUSTPROXY', ': did you mean STARLING_TRUST_PROXY?'],
+    ['STARLING_DATABASE_URL', '; did you mean DATABASE_URL?'],
+    ['STARLING_TRUSTPROXY', '; did you mean STARLING_TRUST_PROXY?'],
     ['STARLING_COLOUR', ''],
   ])('names the setting that %s may mean', (name, near) => {
-    expect(unknownVariableText(name)).toBe(`${name} is no setting, and is ignored${near}`);
+    expect(unknownVariableText(name)).toBe(`ignoring unknown setting ${name}${near}`);
   });
 
   it('asks for nothing else where help is wanted', () => {

@@ -104,23 +104,23 @@ describe('readConfig', () => {
   });
 
   it.each([
-    [{ origins: 'app.example.org' }, {}, '--origins: "app.example.org" is not the origin of a web page: https://app.example.org is'],
-    [{}, { STARLING_PUBLIC_URL: 'example.org' }, 'STARLING_PUBLIC_URL: "example.org" is not the address of a web site'],
-    [{ stopDelay: '5s' }, {}, '--stop-delay: "5s" is not a time: whole seconds from 0 to 3600 are'],
+    [{ origins: 'app.example.org' }, {}, '--origins: "app.example.org" is not a valid origin: use a URL without a path'],
+    [{}, { STARLING_PUBLIC_URL: 'example.org' }, 'STARLING_PUBLIC_URL: "example.org" is not a valid site URL'],
+    [{ stopDelay: '5s' }, {}, '--stop-delay: "5s" is not a number of seconds from 0 to 3600'],
     [{ trustProxy: 'true' }, {}, '--trust-proxy: "true" is neither an IP address nor a network such as 10.0.0.0/8'],
     [{}, { STARLING_TRUST_PROXY: '127.0.0.1,' }, 'STARLING_TRUST_PROXY: "" is neither an IP address nor a network'],
-    [{ databaseConnections: '9' }, {}, '--database-connections: "9" is not a number of connections: whole numbers from 10 on are'],
-    [{}, { DATABASE_URL: 'postgres://me:secret@h/x?sslmode=on' }, 'DATABASE_URL: sslmode "on" is not known: disable, allow'],
-    [{ port: 'http' }, {}, '--port: "http" is not a port: a whole number from 0 (any free one) to 65535 is'],
+    [{ databaseConnections: '9' }, {}, '--database-connections: "9" is not a valid number of connections: use 10 or more'],
+    [{}, { DATABASE_URL: 'postgres://me:secret@h/x?sslmode=on' }, 'DATABASE_URL: unknown sslmode "on": use one of disable, allow'],
+    [{ port: 'http' }, {}, '--port: "http" is not a port: use a number from 1 to 65535, or 0 for any free port'],
     [{ port: '65536' }, {}, '--port: "65536" is not a port'],
     [{}, { STARLING_PORT: '-1' }, 'STARLING_PORT: "-1" is not a port'],
-    [{ host: 'http://x/' }, {}, '--host: "http://x/" is not an address to listen on'],
+    [{ host: 'http://x/' }, {}, '--host: "http://x/" is not a host name or an IP address'],
     [{ logLevel: 'loud' }, {}, '--log-level: "loud" is not a level: debug, info, warn, error, silent are'],
-    [{ data: '' }, {}, '--data: a path is wanted'],
-    [{ label: 'a\nb' }, {}, '--label: 1 to 100 printable characters are wanted'],
-    [{ space: 'a.b' }, {}, '--space: "a.b" is no name of a space'],
-    [{}, { DATABASE_URL: 'mysql://root:secret@h/x' }, 'DATABASE_URL: not the address of a PostgreSQL'],
-    [{}, { NATS_URL: 'nats://a,http://u:secret@h' }, 'NATS_URL: not the address of a NATS server'],
+    [{ data: '' }, {}, '--data: expected a path'],
+    [{ label: 'a\nb' }, {}, '--label: expected 1 to 100 printable characters'],
+    [{ space: 'a.b' }, {}, '--space: "a.b" is not a valid space name'],
+    [{}, { DATABASE_URL: 'mysql://root:secret@h/x' }, 'DATABASE_URL: expected a PostgreSQL URL'],
+    [{}, { NATS_URL: 'nats://a,http://u:secret@h' }, 'NATS_URL: expected comma-separated NATS URLs'],
   ])('refuses %j %j by name and never repeats a password', (flags, environment, message) => {
     const read = () => readConfig(flags, environment, false);
     expect(read).toThrow(ConfigError);

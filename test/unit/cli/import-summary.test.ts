@@ -9,7 +9,7 @@ test('the summary says what existed before, and names examples without control c
   expect([...summaryLines({ ...counts, leftOut: sumByReason(items), examples: examplesByReason(items) }, {})].slice(1)).toEqual([
     '1 user already had an account.',
     '2 of the follows, posts and reactions had been imported before.',
-    'Left out: videos (4).',
+    'Skipped: videos (4).',
     '  a [2J',
     '  b',
     '  c',

@@ -22,7 +22,9 @@ describe('an origin', () => {
   test.each(['app.example.org', 'https://app.example.org/page', 'https://*.example.org', 'https://me:secret@example.org', '', 'https://'])(
     'is refused when it is none: "%s"',
     (text) => {
-      expect(() => parseOrigin(text)).toThrow('is not the origin of a web page: https://app.example.org is, without a path, or * for all');
+      expect(() => parseOrigin(text)).toThrow(
+        'is not a valid origin: use a URL without a path, such as https://app.example.org, or * for any origin',
+      );
     },
   );
 });
@@ -31,7 +33,7 @@ test('the public address may have a path, and nothing else', () => {
   expect(parsePublicUrl('https://Example.org/')).toBe('https://example.org');
   expect(parsePublicUrl('https://example.org/starling/')).toBe('https://example.org/starling');
   for (const text of ['example.org', 'ftp://example.org', 'https://example.org/?a', 'https://me:x@example.org'])
-    expect(() => parsePublicUrl(text)).toThrow('is not the address of a web site');
+    expect(() => parsePublicUrl(text)).toThrow('is not a valid site URL');
 });
 
 describe('a WebSocket may be opened', () => {

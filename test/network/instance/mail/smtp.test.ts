@@ -91,7 +91,7 @@ test.each([
   ['smtp://u:hush/hush@mail.example', '%2F'],
   ['smtp://u:hush%@mail.example', '%25'],
   ['smtp://u:hush@mail.example', 'from='],
-  ['smtp://mail.example?hush', 'knows only'],
+  ['smtp://mail.example?hush', 'the only supported query parameters'],
   [`smtp://mail.example?from=${address}&timeout=hush`, 'seconds'],
 ])('%s is refused with the cure, and is not repeated', (text, cure) => {
   expect(() => serverOf(text)).toThrow(new RegExp(`^STARLING_MAIL: (?!.*hush).*${cure}`));

@@ -52,7 +52,7 @@ test('sources are named by the operator, with the type that follows from the add
     { name: 'toot', type: 'MASTODON_STREAMING', addresses: ['https://token@m.example'] },
     { name: 'log', type: 'NDJSON_FILE', addresses: ['/var/log/x.ndjson'] },
   ]);
-  expect(() => parseExternalSources('wss://a.example')).toThrow('not NAME=ADDRESS');
+  expect(() => parseExternalSources('wss://a.example')).toThrow('must have the form NAME=ADDRESS');
 });
 
 test('the HTML of Mastodon becomes text, and nothing else', () => {
