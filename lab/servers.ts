@@ -2,7 +2,7 @@ import { appendFile, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findNatsServer } from '../src/operations/cluster/nats-server-binary.ts';
-import { vanishingPeers } from '../src/operations/cluster/nats-servers.ts';
+import { failureDetectionConfig } from '../src/operations/cluster/nats-servers.ts';
 import { findPostgresBinaries } from '../src/projections/postgres/embedded/binaries.ts';
 import { initialiseCluster } from '../src/projections/postgres/embedded/data-files.ts';
 import type { LabProcess } from './lab-process.ts';
@@ -115,7 +115,10 @@ async function startNats(network: LabNetwork, hosts: readonly LabHost[], folder:
     await mkdir(store, { recursive: true });
     const cluster = hosts.length === 1 ? '' : `cluster { name: lab, listen: "${ip}:${route}", routes: [${routes}] }\n`;
     const jetstream = `jetstream { store_dir: ${JSON.stringify(store)}, max_file_store: 4GB, sync_interval: always }`;
-    await writeFile(`${store}.conf`, `server_name: ${host.name}\nlisten: "${ip}:${port}"\n${vanishingPeers}${jetstream}\n${cluster}`);
+    await writeFile(
+      `${store}.conf`,
+      `server_name: ${host.name}\nlisten: "${ip}:${port}"\n${failureDetectionConfig}${jetstream}\n${cluster}`,
+    );
     const server = network.start(host, host.name, [found.path, '-c', `${store}.conf`]);
     servers.set(host.name, server);
     await server.says(/Server is ready/, startMs);

@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import type { CommandClient } from '../../src/actors/command-client.ts';
 import type { Wanted } from '../../src/actors/command-attempt.ts';
 import type { Answer } from '../../src/actors/messages.ts';
-import { syncAlong } from '../../src/operations/backup/share-disk.ts';
+import { syncWhileWriting } from '../../src/operations/backup/share-disk.ts';
 import { createAbsent } from '../../src/operations/import/sending/absent.ts';
 import { gentleAheadMax, gentleUsersMax, throttledCommands } from '../../src/operations/import/sending/throttled-commands.ts';
 import { runPhase } from '../../src/operations/import/sending/run-phase.ts';
@@ -157,7 +157,7 @@ it('lets an import send few commands of one user together from when people come'
 it('syncs a backup while it grows, and fails if one of those syncs did', async () => {
   const clock = createManualClock();
   const sync = vi.fn<() => Promise<void>>(async () => undefined);
-  const written = syncAlong(clock.sleep(1_000), sync, clock).catch(String);
+  const written = syncWhileWriting(clock.sleep(1_000), sync, clock).catch(String);
   await clock.advance(500);
   expect(sync.mock.calls.length).toBeGreaterThan(5);
   sync.mockRejectedValueOnce(new Error('EIO'));

@@ -70,7 +70,7 @@ export async function run(given: Arguments, { terminal, clock, interrupts }: Com
     const directory = await openDataDirectory(config.dataDirectory);
     stack.push('data directory', () => directory.release());
     const started = await openStartedProcesses(directory.inside('processes'), clock);
-    for (const name of await started.endOrphans()) terminal.print(`stopped ${name}, which was left over from an earlier run`);
+    for (const name of await started.killOrphans()) terminal.print(`stopped${name}, which was left over from an earlier run`);
     const natsPorts = natsPort === 0 ? await freePorts(nats.count) : Array.from({ length: nats.count }, (_, index) => natsPort + index);
     await assertFree(natsPorts, 'choose other ports with --nats-port');
     await assertFree([config.port], 'choose another port with --port', config.host);

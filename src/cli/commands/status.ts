@@ -51,7 +51,7 @@ async function show(given: Arguments, context: CommandContext, onNodes: (nodes: 
     report = (await requestJob(await controlSocketOf(config.dataDirectory), request, {
       signal: interrupts.signal,
       report: () => undefined,
-      silentMs: statusTimeoutMs,
+      idleTimeoutMs: statusTimeoutMs,
     })) as StatusReport;
   } catch (error) {
     if (!(error instanceof NotRunning)) throw error;

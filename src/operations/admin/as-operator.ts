@@ -43,17 +43,18 @@ async function send(node: Node, userId: UserId, command: Command, context: JobCo
     case 'rejected':
       return { accepted: false, rejection: answer.rejection, commandId };
     case 'overloaded':
-      throw new JobFailed('OVERLOADED', 'too much is waiting for this account, and nothing was changed: try again');
+      throw new JobFailed('OVERLOADED', 'too many commands are queued for this account, so nothing was changed: try again');
     case 'unavailable':
-      throw new JobFailed('UNAVAILABLE', unavailable[answer.reason]);
+      throw new JobFailed('UNAVAILABLE', unavailableMessages[answer.reason]);
     case 'unknown':
-      throw new JobFailed('TIMEOUT', 'no answer came in time, so it may be done or not: run the command again, which does no harm');
+      throw new JobFailed('TIMEOUT', 'the command timed out and may or may not have been applied: it is safe to run it again');
   }
 }
 
-const unavailable = {
-  'log-unavailable': 'the event log takes no events, and nothing was changed: is its disk full, or are most of its servers away?',
-  stopping: 'the node that serves this user is stopping, and nothing was changed: try again',
-  'deadline-passed': 'no actor node took the command in time, and nothing was changed: does "starling status" show one?',
-  'upgrade-in-progress': 'a node of the cluster has an older version, which cannot read this: upgrade all nodes first',
+const unavailableMessages = {
+  'log-unavailable':
+    'the event log is unavailable, so nothing was changed: check that its disk has free space and that a majority of its servers are running',
+  stopping: 'the node that serves this user is stopping, so nothing was changed: try again',
+  'deadline-passed': 'no actor node accepted the command in time, so nothing was changed: check that "starling status" lists an actor node',
+  'upgrade-in-progress': 'a node in the cluster runs an older version that does not support this change: upgrade all nodes first',
 } as const;

@@ -19,10 +19,10 @@ export const exportJob = job(
     const ports = { database, logId: node.log.id, about: createAbout(node), features, store, publicUrl };
     const archive = await exportAccount(ports, userIdOf(handle, node.log.namespace));
     if (archive === undefined)
-      throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}": "starling user list" shows who is there`);
+      throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}": run "starling user list" to see all users`);
     const opened = await open(file, 'wx', 0o600).catch((cause: NodeJS.ErrnoException) => {
-      const why = cause.code === 'EEXIST' ? 'exists already' : `cannot be written by Starling (${cause.code})`;
-      throw new JobFailed('EXPORT_FILE', `${file} ${why}: name another file`, { cause });
+      const reason = cause.code === 'EEXIST' ? 'already exists' : `cannot be written by Starling (${cause.code})`;
+      throw new JobFailed('EXPORT_FILE', `${file} ${reason}: choose another file`, { cause });
     });
     try {
       await pipeline(archive.open(), opened.createWriteStream(), { signal: context.signal });

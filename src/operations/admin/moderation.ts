@@ -6,33 +6,33 @@ import { asOperator, jobFailureOf } from './as-operator.ts';
 import { aNumber, aSwitch, aText, job, optional } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 
-/** Reports that one call shows. */
+/** Default page size. */
 export const countDefault = 20;
 export const countMax = 10_000;
 
 const filter = { onlyOpen: aSwitch, after: optional(aText), count: aNumber(countDefault, 1, countMax) };
-export const listReportsJob = job('list-reports', filter, async (node, { onlyOpen, after: typed, count }, context) => {
+export const listReportsJob = job('list-reports', filter, async (node, { onlyOpen, after: rawId, count }, context) => {
   const caller = asOperator(node, context);
-  const after = typed === undefined ? null : (await reportOf(caller, typed)).id;
+  const after = rawId === undefined ? null : (await requireReport(caller, rawId)).id;
   return listReports(caller, { onlyOpen, after, count });
 });
 
-export const closeReportJob = job('close-report', { id: aText }, async (node, { id: typed }, context) => {
+export const closeReportJob = job('close-report', { id: aText }, async (node, { id: rawId }, context) => {
   const caller = asOperator(node, context);
-  const report = await reportOf(caller, typed);
+  const report = await requireReport(caller, rawId);
   const result = await closeReport(caller, report);
   if (!result.ok) throw jobFailureOf(result);
   return { id: report.id, changed: result.changed };
 });
 
-async function reportOf(caller: CommandLine, typed: string): Promise<ReportRow> {
-  const report = await getReport(caller, typed.trim().toLowerCase());
+async function requireReport(caller: CommandLine, rawId: string): Promise<ReportRow> {
+  const report = await getReport(caller, rawId.trim().toLowerCase());
   if (report !== undefined) return report;
-  throw new JobFailed('REPORT_NOT_FOUND', `there is no report ${JSON.stringify(typed)}: "starling report list" shows their ids`);
+  throw new JobFailed('REPORT_NOT_FOUND', `there is no report ${JSON.stringify(rawId)}: "starling report list" shows their ids`);
 }
 
 export const deletePostJob = job('delete-post', { id: aText }, async (node, { id }, context) => {
   const result = await deleteAnyPost(asOperator(node, context), id.trim().toLowerCase());
   if (result.ok) return { id: result.postId, author: result.author };
-  throw jobFailureOf(result, { 'post-not-found': `there is no post ${JSON.stringify(id)}: is it deleted already?` });
+  throw jobFailureOf(result, { 'post-not-found': `there is no post ${JSON.stringify(id)}: it may already have been deleted` });
 });

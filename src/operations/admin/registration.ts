@@ -23,10 +23,10 @@ export const createInvitationJob = job(
   },
   async (node, { uses, days, note = '', publicUrl = node.publicUrl ?? node.url }, context) => {
     if (publicUrl === undefined)
-      throw new JobFailed('URL_UNKNOWN', 'no gateway runs here: say with --public-url where people reach the site');
+      throw new JobFailed('URL_UNKNOWN', 'this node has no gateway, so the URL of the site is unknown: pass it with --public-url');
     const caller = asOperator(node, context);
-    const made = await invite(caller, { uses, days, note: onOneLine(note) });
-    return { code: made.code, url: linkOf(made, publicUrl), isClosed: (await getRegistrationMode(caller)) === 'CLOSED' };
+    const invitation = await invite(caller, { uses, days, note: onOneLine(note) });
+    return { code: invitation.code, url: linkOf(invitation, publicUrl), isClosed: (await getRegistrationMode(caller)) === 'CLOSED' };
   },
 );
 
@@ -39,7 +39,7 @@ export const listInvitationsJob = job('list-invitations', {}, async (node, _, co
 
 export const endInvitationJob = job('end-invitation', { code: aText }, async (node, { code }, context) => {
   if (await revokeInvitation(asOperator(node, context), code)) return {};
-  throw new JobFailed('INVITATION_NOT_FOUND', 'there is no such invitation: "starling invitation list" shows them');
+  throw new JobFailed('INVITATION_NOT_FOUND', 'there is no such invitation: run "starling invitation list" to see the open invitations');
 });
 
 export const registrationJob = job(

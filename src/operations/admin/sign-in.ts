@@ -9,14 +9,14 @@ export const linkJob = job(
   { handle: aHandle, publicUrl: optional(aText) },
   async (node, { handle, publicUrl = node.publicUrl ?? node.url }, context) => {
     if (publicUrl === undefined)
-      throw new JobFailed('URL_UNKNOWN', 'no gateway runs here: say with --public-url where people reach the site');
+      throw new JobFailed('URL_UNKNOWN', 'this node has no gateway, so the URL of the site is unknown: pass it with --public-url');
     const result = await giveResetLink(asOperator(node, context), { handle, publicUrl });
     if (result.ok) return { handle, id: result.userId, url: result.url, expiresAt: new Date(result.expiresAt).toISOString() };
     if (result.error.code === 'user-not-found' || result.error.code === 'account-deleted')
-      throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}": "starling user list" shows who is there`);
+      throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}": run "starling user list" to see all users`);
     throw jobFailureOf(result, { 'account-suspended': `${handle} is suspended: run "starling user restore ${handle}" first` });
   },
 );
 
-/** `anybody`: false where certainly nobody was locked out. */
+/** In the result, `anybody` is false only if it is certain that no user was locked out. */
 export const unlockJob = job('unlock', {}, async (node, _, context) => ({ anybody: await unlockLogins(asOperator(node, context)) }));

@@ -18,7 +18,7 @@ import { JobFailed } from '../jobs/job-failed.ts';
 import type { JobName } from '../control/protocol.ts';
 import { hint } from '../../text/spelling-hint.ts';
 
-/** Users that one call shows. */
+/** Default page size. */
 export const countDefault = 100;
 export const countMax = 10_000;
 
@@ -40,18 +40,18 @@ export const passwordJob = job(
     changeAccount(asOperator(node, context), handle, (caller) => setAccountPassword(caller, { handle, password, revokeOtherMethods })),
 );
 
-export const exemptJob = job('exempt-user', { handle: aHandle, remove: aSwitch }, async (node, wanted, context) => {
-  const user = await changeAccount(asOperator(node, context), wanted.handle, (caller, handle) =>
-    setRateLimitExemption(caller, handle, !wanted.remove),
+export const exemptJob = job('exempt-user', { handle: aHandle, remove: aSwitch }, async (node, input, context) => {
+  const user = await changeAccount(asOperator(node, context), input.handle, (caller, handle) =>
+    setRateLimitExemption(caller, handle, !input.remove),
   );
-  return { ...user, exempt: !wanted.remove };
+  return { ...user, exempt: !input.remove };
 });
 
-export const suspendJob = changeJob('suspend-user', suspendAccount, 'is suspended already');
+export const suspendJob = changeJob('suspend-user', suspendAccount, 'is already suspended');
 
 export const restoreJob = changeJob('restore-user', restoreAccount, 'is not suspended');
 
-export const deleteUserJob = changeJob('delete-user', deleteAnyAccount, 'is deleted already');
+export const deleteUserJob = changeJob('delete-user', deleteAnyAccount, 'is already deleted');
 
 type AccountUseCase = (caller: CommandLine, handle: Handle) => Promise<AccountResult>;
 
@@ -71,7 +71,7 @@ async function changeAccount(caller: CommandLine, handle: Handle, useCase: Accou
 
 async function missingAccount(caller: CommandLine, handle: Handle): Promise<JobFailed> {
   const explanation = await explainMissingAccount(caller, handle);
-  if (explanation === 'deleted') return new JobFailed('USER_DELETED', `the account of ${handle} is deleted, for good`);
+  if (explanation === 'deleted') return new JobFailed('USER_DELETED', `the account ${handle} has been permanently deleted`);
   return new JobFailed('USER_NOT_FOUND', `there is no user "${handle}"${hint(handle, explanation)}`);
 }
 

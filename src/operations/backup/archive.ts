@@ -9,23 +9,22 @@ import { JobFailed } from '../jobs/job-failed.ts';
 import { damaged, manifestName } from './manifest.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
 
-/** Bytes of one read. */
 const maxReadSize = 1024 * 1024;
 const blockBytes = 512;
 
-/** A file of an archive. */
+/** A file in an archive. */
 export interface Entry {
   readonly name: string;
   readonly bytes: number;
   readonly content: Iterable<Buffer> | AsyncIterable<Buffer>;
 }
 
-interface Packing {
+interface PackOptions {
   readonly signal: AbortSignal;
   readonly pauseIfDue?: PauseIfDue;
 }
 
-/** The beginning of an archive, or with `isAll` the whole. */
+/** The first files of an archive. `isAll` means that no more follow, so the end-of-archive marker is written. */
 export interface Files {
   readonly folder: string;
   readonly names: readonly string[];
@@ -33,24 +32,24 @@ export interface Files {
 }
 
 /**
- * Packs the files, and then `more`, into a `.tar.gz` that only its owner can read. It appears complete and synced, or not at all.
- * `packApart`: does `packFiles` elsewhere. @throws {JobFailed} when `target` exists and may not be replaced.
+ * Packs the files, followed by `more`, into a `.tar.gz` that only its owner can read. The archive is synced and then created atomically.
+ * `packInBackground` runs `packFiles` in another process. @throws {JobFailed} if `target` exists and `replace` is false.
  */
 export async function pack(
   folder: string,
   names: readonly string[],
   target: string,
-  options: Packing & {
+  options: PackOptions & {
     replace: boolean;
     more?: AsyncIterable<Entry> | undefined;
-    packApart?: ((files: Files) => Promise<void>) | undefined;
+    packInBackground?: ((files: Files) => Promise<void>) | undefined;
   },
 ): Promise<void> {
-  const { more, packApart = (files) => packFiles(files, options) } = options;
+  const { more, packInBackground = (files) => packFiles(files, options) } = options;
   const draft = draftOf(folder);
   try {
-    await packApart({ folder, names, isAll: more === undefined });
-    // A second member of the gzip file (RFC 1952, 2.2), which is only stored: pictures are compressed already.
+    await packInBackground({ folder, names, isAll: more === undefined });
+    // Images are already compressed, so they go into a second, uncompressed gzip member (RFC 1952, section 2.2).
     if (more) await writeMember(tarOf(folder, more, true), draft, { flags: 'a', level: constants.Z_NO_COMPRESSION }, options);
     await syncPath(draft);
     if (options.replace) await rename(draft, target);
@@ -61,27 +60,29 @@ export async function pack(
   }
 }
 
-export async function packFiles({ folder, names, isAll }: Files, packing: Packing): Promise<void> {
+export async function packFiles({ folder, names, isAll }: Files, options: PackOptions): Promise<void> {
   const entries = await Promise.all(names.map((name) => entryOf(folder, name)));
-  await writeMember(tarOf(folder, entries, isAll), draftOf(folder), { flags: 'wx', level: constants.Z_DEFAULT_COMPRESSION }, packing);
+  await writeMember(tarOf(folder, entries, isAll), draftOf(folder), { flags: 'wx', level: constants.Z_DEFAULT_COMPRESSION }, options);
 }
 
 function writeMember(
   blocks: AsyncIterable<Buffer>,
   file: string,
   { flags, level }: { readonly flags: string; readonly level: number },
-  { signal, pauseIfDue }: Packing,
+  { signal, pauseIfDue }: PackOptions,
 ): Promise<void> {
-  async function* givingWay() {
+  async function* throttledBlocks() {
     for await (const block of blocks) {
       yield block;
       await pauseIfDue?.();
     }
   }
-  return pipeline(givingWay, createGzip({ chunkSize: maxReadSize, level }), createWriteStream(file, { mode: 0o600, flags }), { signal });
+  return pipeline(throttledBlocks, createGzip({ chunkSize: maxReadSize, level }), createWriteStream(file, { mode: 0o600, flags }), {
+    signal,
+  });
 }
 
-/** Where the archive grows. */
+/** The temporary path of the archive while it is being written. */
 export const draftOf = (folder: string) => `${folder}.tar.gz`;
 
 export async function entryOf(folder: string, name: string): Promise<Entry> {
@@ -90,7 +91,7 @@ export async function entryOf(folder: string, name: string): Promise<Entry> {
   return { name, bytes: (await stat(path)).size, content: { [Symbol.asyncIterator]: read } };
 }
 
-/** The library packs what is on a disk, and pictures may be in S3. */
+/** Writes tar blocks directly, because the `tar` package only packs files on disk, and images may be in S3. */
 async function* tarOf(folder: string, entries: Iterable<Entry> | AsyncIterable<Entry>, isEnd: boolean): AsyncIterable<Buffer> {
   const { mtime } = await stat(folder);
   for await (const { name, bytes, content } of entries) {
@@ -103,7 +104,7 @@ async function* tarOf(folder: string, entries: Iterable<Entry> | AsyncIterable<E
   if (isEnd) yield Buffer.alloc(2 * blockBytes);
 }
 
-/** Unpacks into an empty folder. The archive must have only plain files with known names. @throws {JobFailed} */
+/** Unpacks into an empty folder. The archive may contain only regular files with known names. @throws {JobFailed} */
 export async function unpack(file: string, folder: string, isKnown: (name: string) => boolean): Promise<void> {
   let unknown: string | undefined;
   try {
@@ -122,32 +123,35 @@ export async function unpack(file: string, folder: string, isKnown: (name: strin
   } catch (cause) {
     const { code, message } = cause as NodeJS.ErrnoException;
     if (code === 'ENOENT') throw new JobFailed('NO_SUCH_FILE', `${file}: no such file`, { cause });
-    if (code === 'EACCES') throw new JobFailed('NO_PERMISSION', `${file}: this user may not read it`, { cause });
-    if (code === 'ENOSPC') throw new JobFailed('DISK_FULL', `the disk is full at ${folder}: make room there and restore again`, { cause });
+    if (code === 'EACCES') throw new JobFailed('NO_PERMISSION', `${file}: permission denied`, { cause });
+    if (code === 'ENOSPC') throw new JobFailed('DISK_FULL', `the disk is full at ${folder}: free some space and restore again`, { cause });
     throw damaged(`it cannot be unpacked (${message})`, cause);
   }
-  if (unknown !== undefined) throw damaged(`it holds ${JSON.stringify(unknown)}, which no backup does`);
+  if (unknown !== undefined) throw damaged(`it contains an unexpected entry, ${JSON.stringify(unknown)}`);
 }
 
 export function refuseToReplace(target: string): (cause: unknown) => never {
   return (cause) => {
     if ((cause as NodeJS.ErrnoException).code !== 'EEXIST') throw cause;
-    throw new JobFailed('FILE_EXISTS', `${target} exists already: choose another name, or replace it with --force`, { cause });
+    throw new JobFailed('FILE_EXISTS', `${target} already exists: choose another name, or replace it with --force`, { cause });
   };
 }
 
-/** `--force` replaces an old backup. It protects other files that are named by mistake, such as a log or a device. @throws {JobFailed} */
+/** `--force` only replaces backups. This protects a log, a device or another file that was named by mistake. @throws {JobFailed} */
 export async function assertReplaceable(target: string): Promise<void> {
   const found = await stat(target).catch((cause: NodeJS.ErrnoException) => {
     if (cause.code === 'ENOENT') return undefined;
     throw cause;
   });
-  if (found === undefined || (found.isFile() && (found.size === 0 || (await beginsAsBackup(target))))) return;
-  throw new JobFailed('NOT_A_BACKUP', `${target} is there and is no backup, so that it is not replaced: choose another name, or remove it`);
+  if (found === undefined || (found.isFile() && (found.size === 0 || (await looksLikeBackup(target))))) return;
+  throw new JobFailed(
+    'NOT_A_BACKUP',
+    `${target} exists and is not a backup, so it will not be replaced: choose another name, or remove the file`,
+  );
 }
 
-/** In our backups the manifest comes first. */
-async function beginsAsBackup(file: string): Promise<boolean> {
+/** The first entry of a backup is its manifest. */
+async function looksLikeBackup(file: string): Promise<boolean> {
   const handle = await open(file, 'r');
   try {
     const { buffer, bytesRead } = await handle.read(Buffer.alloc(4096), 0, 4096, 0);

@@ -5,7 +5,7 @@ import { eventTypes } from '../../network/events.ts';
 import { systemRandom as random } from '../../platform/random.ts';
 import type { Manifest } from './manifest.ts';
 
-/** Opens the copy as a log, to make sure that it can be restored. That reads the ends of all streams in one go. */
+/** Opens the copy as a log to check that it can be restored. Opening reads the heads of all streams without yielding. */
 export async function describeCopy(folder: string): Promise<Pick<Manifest, 'logId' | 'commits' | 'position'>> {
   const copy = await openLmdbLog({ eventTypes, directory: folder, readOnly: true, random, logger });
   try {

@@ -12,11 +12,11 @@ import type { Node } from '../../node/node.ts';
 import { applyRetention } from '../../network/retention.ts';
 import { forgetDeletedOwners } from '../../network/reporting/trackers/deleted-owners.ts';
 import { createPauser } from '../../platform/throttle.ts';
-import { emptyInSteps, syncAlong } from './share-disk.ts';
+import { truncateGradually, syncWhileWriting } from './share-disk.ts';
 import { assertReplaceable, draftOf, pack, refuseToReplace } from './archive.ts';
 import { describeCopy } from './describe-copy.ts';
 import { createManifest, formatFor, manifestName } from './manifest.ts';
-import { gatherBeside } from './partial.ts';
+import { withStagingFolder } from './partial.ts';
 import { requireSpace } from './require-space.ts';
 import { copiedTablesName } from '../log-copy/copied-tables.ts';
 import { readPictureStatus } from '../../network/reporting/dashboard/picture-status.ts';
@@ -27,13 +27,15 @@ import { JobFailed } from '../jobs/job-failed.ts';
 import { listImageIds, storeAt } from '../../media/storage.ts';
 import { nameOfStore } from '../../config/addresses/media-store.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
-import { pictureEntries, saveUploads } from './saved-pictures.ts';
+import { imageEntries, saveUploads } from './saved-images.ts';
 import type { JobContext } from '../jobs/context.ts';
 
-const takes = { file: aPath, force: aSwitch, withoutMedia: aSwitch };
+const parameters = { file: aPath, force: aSwitch, withoutMedia: aSwitch };
 
-/** Copies sessions, log and pictures into one file while the node works. Sessions first, so that the log has the users of all of them. */
-export const backupJob = job('backup', takes, async (node, { file, force: replace, withoutMedia }, context) => {
+/**
+ * Backs up the sessions, the log and the images of a running node. Sessions are saved first, so that the log contains the user of each one.
+ */
+export const backupJob = job('backup', parameters, async (node, { file, force: replace, withoutMedia }, context) => {
   const log = embeddedLogOf(node);
   if (replace) await assertReplaceable(file);
   else if (await exists(file)) refuseToReplace(file)({ code: 'EEXIST' });
@@ -44,13 +46,13 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
   };
   const pauseIfDue = createPauser(node.throttle, node.clock);
   const write = (path: string, writing: Promise<void>) =>
-    node.throttle.isThrottling() ? syncAlong(writing, () => syncPath(path), node.clock) : writing;
-  return gatherBeside(file, async (folder) => {
+    node.throttle.isThrottling() ? syncWhileWriting(writing, () => syncPath(path), node.clock) : writing;
+  return withStagingFolder(file, async (folder) => {
     step('saving sessions');
     const { database } = readSideOf(node);
     await requireSpace(file, node.directory.path, {
       logBytes: (await stat(join(node.directory.inside(logFolder), logFileName))).size,
-      pictureBytes: withoutMedia ? 0 : ((await readPictureStatus(database, undefined, node.clock)).stored?.bytes ?? 0),
+      imageBytes: withoutMedia ? 0 : ((await readPictureStatus(database, undefined, node.clock)).stored?.bytes ?? 0),
     });
     await forgetDeletedOwners(database);
     await applyRetention({ ...node, database });
@@ -59,18 +61,18 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
     step('copying the log');
     const background = await backUpInBackground(node, context.signal);
     await write(join(folder, logFileName), log.backup(join(folder, logFileName), background?.copy));
-    step('listing pictures');
-    const { rows, pictures, lacking, more } = await gatherPictures(node, withoutMedia ? undefined : node.media, folder, context);
+    step('listing images');
+    const { rows, pictures, lacking, more } = await collectImages(node, withoutMedia ? undefined : node.media, folder, context);
     const siteKey = await readSiteKey(node.siteKeySource);
     if (siteKey !== undefined) await writeSiteKey(folder, siteKey);
     const saved = [logFileName, savedSessionsName, ...(siteKey === undefined ? [] : [siteKeyFile])];
     step('checking the copy');
-    const about = await (background?.describeCopy ?? describeCopy)(folder);
+    const logInfo = await (background?.describeCopy ?? describeCopy)(folder);
     const manifest = await (background?.createManifest ?? createManifest)(
       {
         format: formatFor(others, rows + pictures, siteKey !== undefined),
         createdAt: new Date(node.clock.now()).toISOString(),
-        ...about,
+        ...logInfo,
         sessions,
         ...(pictures > 0 && { pictures }),
       },
@@ -82,51 +84,51 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
     const names = [manifestName, ...saved];
     await write(
       draftOf(folder),
-      pack(folder, names, file, { replace, signal: context.signal, more, pauseIfDue, packApart: background?.packFiles }),
+      pack(folder, names, file, { replace, signal: context.signal, more, pauseIfDue, packInBackground: background?.packFiles }),
     );
-    // The backup is complete. If this fails, the copy is removed at once with its folder.
-    if (node.throttle.isThrottling()) await emptyInSteps(join(folder, logFileName), node.clock, context.signal).catch(() => undefined);
+    // The backup is already complete, so errors are ignored: the copy is then removed with its folder.
+    if (node.throttle.isThrottling()) await truncateGradually(join(folder, logFileName), node.clock, context.signal).catch(() => undefined);
     return { ...manifest, lacking };
   }).catch((cause: unknown) => {
     if (!(cause instanceof MediaStoreUnavailable)) throw cause;
-    const cure = 'bring their store back, name it with STARLING_MEDIA, or leave them out with --without-media';
-    throw new JobFailed(cause.code, `the pictures cannot be saved (${cause.message}): ${cure}`, { cause });
+    const advice = 'make the media store available, set its location with STARLING_MEDIA, or skip images with --without-media';
+    throw new JobFailed(cause.code, `cannot back up the images (${cause.message}): ${advice}`, { cause });
   });
 });
 
 /** Saves the rows of uploads. The files are read later, while they are packed. @throws {MediaStoreUnavailable} */
-async function gatherPictures(node: Node, media: Node['media'], folder: string, context: JobContext) {
+async function collectImages(node: Node, media: Node['media'], folder: string, context: JobContext) {
   const listed = media && (await listImageIds(media, node.clock, context.signal));
   const { rows, unlisted } = await saveUploads(readSideOf(node).database, join(folder, savedSessionsName), listed);
   if (!media || !listed) return { rows, pictures: 0, lacking: 0, more: undefined };
   const store = storeAt(media, node.clock, context);
   let lacking = 0;
-  // Those that are there now were posted after the log was copied.
+  // An unlisted image that exists now was posted after the log was copied, so it is not missing.
   for (const id of unlisted) {
     context.signal.throwIfAborted();
     if ((await store.get(`${id}.original`)) === undefined) lacking += 1;
   }
-  // A backup of the wrong place would look like a good one.
-  if (lacking > 0 && listed.size === 0) throw new MediaStoreUnavailable(`${nameOfStore(media)} has none of them`);
-  return { rows, pictures: listed.size, lacking, more: listed.size > 0 ? pictureEntries(store, listed, folder, context) : undefined };
+  // Fail here, because a backup of the wrong store would otherwise look successful.
+  if (lacking > 0 && listed.size === 0) throw new MediaStoreUnavailable(`${nameOfStore(media)} contains none of them`);
+  return { rows, pictures: listed.size, lacking, more: listed.size > 0 ? imageEntries(store, listed, folder, context) : undefined };
 }
 
 function embeddedLogOf(node: Node): LmdbEventLog {
   if (node.embeddedLog) return node.embeddedLog;
   throw new JobFailed(
     'NO_EMBEDDED_LOG',
-    'a backup is of an embedded log, and this system keeps its log on servers: copy it into a data directory with "starling log copy"',
+    'only an embedded log can be backed up, and this system uses JetStream: copy the log into a data directory with "starling log copy"',
   );
 }
 
-/** Without this check our node would start an empty PostgreSQL: the backup would have no sessions, and look like a good one. */
+/** Without this check, the node would start an empty PostgreSQL, and the backup would succeed without any sessions. */
 export async function requireSessions({ databaseUrl, logEngine, dataDirectory }: Config): Promise<void> {
   if (databaseUrl !== undefined || logEngine !== 'lmdb') return;
   // After a restore or a copy the sessions are in a file, until the first start.
   const places = [postgresFolder, savedSessionsName, copiedTablesName].map((name) => access(join(dataDirectory, name)));
   await Promise.any(places).catch((cause: unknown) => {
     throw new DataDirectoryError(
-      `there is no PostgreSQL in ${dataDirectory}, which would have the sessions: say where it is with DATABASE_URL, or, if it is lost, start Starling once`,
+      `there is no PostgreSQL database in ${dataDirectory}, so the sessions cannot be backed up: set DATABASE_URL or, if the database was lost, start Starling once`,
       { cause },
     );
   });

@@ -8,39 +8,43 @@ import { JobFailed } from '../jobs/job-failed.ts';
 
 export const manifestName = 'manifest.json';
 
-/** 2: the file of the sessions has rows of other tables too. 3: pictures. 4: the site key. */
+/** Format 2 added other tables to the sessions file, format 3 added images, and format 4 added the site key. */
 const backupFormat = 4;
 
-/** Backups without these can be restored by older versions. */
-export function formatFor(rowsOfOtherTables: number, pictures: number, hasSiteKey: boolean): number {
+/** Returns the oldest format that can hold the contents, so that older versions can restore the backup if possible. */
+export function formatFor(rowsOfOtherTables: number, images: number, hasSiteKey: boolean): number {
   if (hasSiteKey) return 4;
-  if (pictures > 0) return 3;
+  if (images > 0) return 3;
   return rowsOfOtherTables > 0 ? 2 : 1;
 }
 
-/** What a backup has, with digests that show damage. */
+/** The contents of a backup, with checksums to detect corruption. */
 export interface Manifest {
   readonly format: number;
   /** RFC 3339. */
   readonly createdAt: string;
   readonly logId: string;
   readonly commits: number;
-  /** Of the last event, in the form that clients see. Null in an empty log. */
+  /** The position of the last event, formatted as in the API. Null if the log is empty. */
   readonly position: string | null;
   readonly sessions: number;
-  /** Absent where it has none. Their digests come last, in a file of their own. */
+  /** The number of images, omitted if zero. Their checksums are in a separate file at the end of the archive. */
   readonly pictures?: number;
   readonly files: readonly { readonly name: string; readonly bytes: number; readonly sha256: string }[];
 }
 
-export async function createManifest(about: Omit<Manifest, 'files'>, files: readonly string[], pauseIfDue?: PauseIfDue): Promise<Manifest> {
+export async function createManifest(
+  metadata: Omit<Manifest, 'files'>,
+  files: readonly string[],
+  pauseIfDue?: PauseIfDue,
+): Promise<Manifest> {
   return {
-    ...about,
+    ...metadata,
     files: await Promise.all(files.map(async (file) => ({ name: basename(file), ...(await digest(file, pauseIfDue)) }))),
   };
 }
 
-/** Reads the manifest of an unpacked backup and checks every file against it. @throws {JobFailed} which names the damage. */
+/** Reads the manifest of an unpacked backup and checks every file against it. @throws {JobFailed} */
 export async function verifyManifest(folder: string, expected: readonly string[]): Promise<Manifest> {
   const text = await readFile(join(folder, manifestName), 'utf8').catch(() => undefined);
   if (text === undefined) throw damaged('it has no manifest');
@@ -54,22 +58,22 @@ export async function verifyManifest(folder: string, expected: readonly string[]
   if (manifest.format > backupFormat)
     throw new JobFailed(
       'BACKUP_NEWER',
-      `the backup has format ${manifest.format}, and this Starling reads up to ${backupFormat}: restore it with the newer Starling`,
+      `the backup has format ${manifest.format}, but this version supports formats up to ${backupFormat}: restore it with a newer version of Starling`,
     );
   const { createdAt, logId, commits, sessions, files } = manifest;
-  const isWhole = [createdAt, logId].every((value) => typeof value === 'string') && [commits, sessions].every(Number.isSafeInteger);
-  if (!isWhole || !Array.isArray(files)) throw damaged('its manifest cannot be read');
+  const isComplete = [createdAt, logId].every((value) => typeof value === 'string') && [commits, sessions].every(Number.isSafeInteger);
+  if (!isComplete || !Array.isArray(files)) throw damaged('its manifest cannot be read');
   for (const name of manifest.format >= 4 ? [...expected, siteKeyFile] : expected) {
-    const wanted = files.find((file) => file?.name === name);
-    if (wanted === undefined) throw damaged(`${name} is missing`);
+    const listed = files.find((file) => file?.name === name);
+    if (listed === undefined) throw damaged(`${name} is missing`);
     const found = await digest(join(folder, name)).catch(() => undefined);
-    if (found?.sha256 !== wanted.sha256) throw damaged(`${name} is not what was saved`);
+    if (found?.sha256 !== listed.sha256) throw damaged(`${name} does not match its checksum`);
   }
   return manifest;
 }
 
-export function damaged(what: string, cause?: unknown): JobFailed {
-  return new JobFailed('BACKUP_DAMAGED', `the backup is damaged or no backup of Starling: ${what}`, { cause });
+export function damaged(reason: string, cause?: unknown): JobFailed {
+  return new JobFailed('BACKUP_DAMAGED', `the file is damaged or is not a Starling backup: ${reason}`, { cause });
 }
 
 export async function digest(file: string, pauseIfDue?: PauseIfDue): Promise<{ bytes: number; sha256: string }> {

@@ -3,31 +3,31 @@ import { basename, dirname, join } from 'node:path';
 import { identityOf } from '../../platform/disk/process-identity.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 
-// A backup collects its files in `FILE.partial-PID`, packs them into `FILE.partial-PID.tar.gz`, and renames that to FILE.
-// A backup that is killed leaves them. The next backup to the same file removes those whose process has ended.
+// A backup collects its files in `FILE.partial-PID`, packs them into `FILE.partial-PID.tar.gz`, and renames that to FILE. A killed backup
+// leaves both behind. The next backup to the same file removes them if their process has exited.
 
-/** Folders that this process uses now. The pid does not tell: in a container each start has the same one. */
-const gathering = new Set<string>();
+/** Folders in use by this process. The pid is not enough to identify them, because a container gets the same pid at every start. */
+const activeFolders = new Set<string>();
 
-/** Gives `gather` a private folder beside FILE, and removes it afterwards. @throws {JobFailed} when FILE cannot be written, or is being written. */
-export async function gatherBeside<T>(file: string, gather: (folder: string) => Promise<T>): Promise<T> {
+/** Runs `work` with a private temporary folder next to FILE. @throws {JobFailed} if FILE is not writable or is already being written. */
+export async function withStagingFolder<T>(file: string, work: (folder: string) => Promise<T>): Promise<T> {
   const folder = `${file}.partial-${process.pid}`;
-  if (gathering.has(folder)) throw cannotBeWritten(file, 'another backup is writing it');
-  gathering.add(folder);
+  if (activeFolders.has(folder)) throw cannotBeWritten(file, 'another backup is writing it');
+  activeFolders.add(folder);
   try {
-    // Where the folder cannot be listed, the next step fails too and says why.
+    // If the folder cannot be listed, the next step also fails and reports the cause.
     await removeLeftovers(file).catch(() => undefined);
-    await mkdir(folder, { mode: 0o700 }).catch((cause: unknown) => refuse(file, cause));
+    await mkdir(folder, { mode: 0o700 }).catch((cause: unknown) => throwWriteError(file, cause));
     try {
-      return await gather(folder);
+      return await work(folder);
     } catch (cause) {
-      if (isDiskFull(cause)) throw cannotBeWritten(file, 'its disk is full: make room there, or choose another place', cause);
+      if (isDiskFull(cause)) throw cannotBeWritten(file, 'its disk is full: free some space or choose another disk', cause);
       throw cause;
     } finally {
       await rm(folder, { recursive: true, force: true });
     }
   } finally {
-    gathering.delete(folder);
+    activeFolders.delete(folder);
   }
 }
 
@@ -40,18 +40,18 @@ async function removeLeftovers(file: string): Promise<void> {
   }
 }
 
-function refuse(file: string, cause: unknown): never {
+function throwWriteError(file: string, cause: unknown): never {
   const reason = {
     ENOENT: 'its folder does not exist',
     ENOTDIR: 'its folder does not exist',
-    EACCES: 'the user that Starling runs as may not write there',
-    EROFS: 'Starling can only read there, as a service does outside its own folders',
-    EEXIST: `remove ${file}.partial-${process.pid} first, which an earlier backup has left`,
+    EACCES: 'the user that Starling runs as has no write permission there',
+    EROFS: 'the location is read-only for Starling (a service can only write to its own folders)',
+    EEXIST: `an earlier backup left ${file}.partial-${process.pid} behind: remove it first`,
   }[(cause as NodeJS.ErrnoException).code ?? ''];
   throw reason === undefined ? cause : cannotBeWritten(file, reason, cause);
 }
 
-/** By its message: LMDB gives no code when it cannot write a copy. */
+/** Matches the message, because LMDB sets no error code when a copy fails. */
 function isDiskFull(cause: unknown): boolean {
   return cause instanceof Error && /^(ENOSPC: )?no space left on device/i.test(cause.message);
 }

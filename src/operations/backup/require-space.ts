@@ -4,19 +4,19 @@ import { freeBytes } from '../../platform/disk/disk-space.ts';
 import { limits } from '../../config/limits.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 
-/** The log is copied beside the backup, and then compressed into it. This assumes that it shrinks to half. Pictures do not shrink. */
+/** The log is copied next to the backup and then compressed into it. This assumes that it compresses to half its size. */
 const logFactor = 1.5;
 
 /** Refuses a backup that would not fit, or that would leave the running system without space. @throws {JobFailed} with the sizes. */
 export async function requireSpace(
   file: string,
   dataDirectory: string,
-  { logBytes, pictureBytes }: { readonly logBytes: number; readonly pictureBytes: number },
+  { logBytes, imageBytes }: { readonly logBytes: number; readonly imageBytes: number },
 ): Promise<void> {
   const [free, target, data] = await Promise.all([freeBytes(dirname(file)), stat(dirname(file)), stat(dataDirectory)]);
   const reserve = target.dev === data.dev ? limits.backupFreeBytesMin : 0;
-  if (logFactor * logBytes + pictureBytes + reserve <= free) return;
-  const needs = `about ${megabytes(logFactor * logBytes)} for the log and ${megabytes(pictureBytes)} for pictures`;
+  if (logFactor * logBytes + imageBytes + reserve <= free) return;
+  const needs = `about ${megabytes(logFactor * logBytes)} for the log and ${megabytes(imageBytes)} for images`;
   const leaves = reserve > 0 ? `, and must leave ${megabytes(reserve)} for the data directory on the same disk` : '';
   throw new JobFailed(
     'BACKUP_FILE',

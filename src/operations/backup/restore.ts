@@ -13,7 +13,7 @@ import { savedSessionsName } from './saved-sessions.ts';
 import { eventTypes } from '../../network/events.ts';
 import { openStorage } from '../../media/storage.ts';
 import { nameOfStore } from '../../config/addresses/media-store.ts';
-import { isOfPictures, restorePictures, verifyPictures } from './saved-pictures.ts';
+import { isImageEntry, restoreImages, verifyImages } from './saved-images.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import type { StoreAddress } from '../../config/addresses/media-store.ts';
 import type { Config } from '../../config/config.ts';
@@ -46,26 +46,26 @@ export async function restoreBackup(file: string, config: Config, clock: Clock):
       await unpack(
         file,
         folder,
-        (name) => [manifestName, logFileName, savedSessionsName, siteKeyFile].includes(name) || isOfPictures(name),
+        (name) => [manifestName, logFileName, savedSessionsName, siteKeyFile].includes(name) || isImageEntry(name),
       );
       manifest = await verifyManifest(folder, [logFileName, savedSessionsName]);
-      if (manifest.pictures) await verifyPictures(folder);
+      if (manifest.pictures) await verifyImages(folder);
       const logger = createLogger(config.logLevel);
       await verifyLog(folder, manifest, logger);
       await renewLogId({ eventTypes, directory: folder, random: systemRandom, logger });
     } catch (error) {
-      // Files that were being unpacked may still appear, so the folder may not be empty at the first try.
+      // Extraction may still be creating files, so the first attempt can find the folder not empty.
       await rm(folder, { recursive: true, force: true, maxRetries: 5 });
       throw error;
     }
     await Promise.all([logFileName, savedSessionsName].map((name) => syncPath(join(folder, name))));
     isUnpacked = true;
     try {
-      if (manifest.pictures) await restorePictures(folder, await openStorage(media, clock, {}));
+      if (manifest.pictures) await restoreImages(folder, await openStorage(media, clock, {}));
     } catch (cause) {
       throw new JobFailed(
         'MEDIA_STORE_UNAVAILABLE',
-        `${nameOfStore(media)} does not take the pictures (${(cause as Error).message}): mend that, and restore again`,
+        `cannot write the images to ${nameOfStore(media)} (${(cause as Error).message}): fix the problem and restore again`,
         { cause },
       );
     }
@@ -86,7 +86,7 @@ export async function restoreBackup(file: string, config: Config, clock: Clock):
 async function verifyLog(folder: string, manifest: Manifest, logger: Logger): Promise<void> {
   const log = await openLmdbLog({ eventTypes, directory: folder, readOnly: true, random: systemRandom, logger });
   try {
-    if (log.id !== manifest.logId || log.commitCount !== manifest.commits) throw damaged('the log is not the one of the manifest');
+    if (log.id !== manifest.logId || log.commitCount !== manifest.commits) throw damaged('the log does not match the manifest');
   } finally {
     await log.close();
   }

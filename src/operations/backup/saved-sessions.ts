@@ -5,15 +5,14 @@ import type { Logger } from '../../platform/logger.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import { loadRows, readRows, saveTables } from './saved-tables.ts';
 
-// Users would miss their sessions, and these are not in the log. So a backup has them in a file, with a JSON object on each line.
-// A restore leaves that file in the data directory, and the next start puts the sessions into the database.
+// Sessions are not in the event log, so a backup stores them in an NDJSON file. A restore leaves that file in the data directory, and the
+// next start loads it into the database.
 
-/** Sessions that a backup reads with one statement. */
 const sessionsPerStatementMax = 5_000;
 
 export const savedSessionsName = 'sessions.ndjson';
 
-/** Writes all sessions of one moment, and what else users have beside the log; returns how many of each. */
+/** Writes a consistent snapshot of the sessions and the other state tables. Returns the row counts. */
 export async function saveSessions(database: Database, file: FileHandle): Promise<{ sessions: number; others: number }> {
   return database.transaction({ isolation: 'repeatable read', readOnly: true, unlimited: true }, async (session) => {
     let count = 0;
@@ -24,7 +23,7 @@ export async function saveSessions(database: Database, file: FileHandle): Promis
         values: [after, sessionsPerStatementMax],
       });
       if (rows.length === 0) return { sessions: count, others: await saveTables(session, file) };
-      // Not `write`: on a disk that is nearly full it writes a part and reports no error.
+      // `write` would do a partial write without an error when the disk is nearly full.
       await file.appendFile(`${rows.map((row) => row.line).join('\n')}\n`);
       count += rows.length;
       after = rows.at(-1)!.key;
@@ -32,11 +31,11 @@ export async function saveSessions(database: Database, file: FileHandle): Promis
   });
 }
 
-/** Loads the sessions that a restore left, and removes the file when all are in the database. */
+/** Loads the sessions file left by a restore, and then removes it. */
 export async function loadSavedSessions(directory: DataDirectory, database: Database, logger: Logger): Promise<void> {
   const path = directory.inside(savedSessionsName);
   if (!(await exists(path))) return;
   await loadRows(database, readRows(path));
   await rm(path);
-  logger.info({}, 'sessions of the backup are back');
+  logger.info({}, 'sessions restored from the backup');
 }

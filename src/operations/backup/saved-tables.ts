@@ -6,7 +6,8 @@ import { sessionsState, stateTables } from '../../network/state-tables.ts';
 import { uploadsState } from '../../network/instance/media/feature.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 
-// Backups and copies keep the rows of the state tables in a file, one on each line with the name of its table. A line without a name is a session.
+// Backups and log copies store the state tables in a file, with one row and its table name per line. A line without a table name is a
+// session.
 
 export interface SavedRow {
   readonly table: string;
@@ -25,7 +26,7 @@ export async function saveTables(session: Session, file: FileHandle): Promise<nu
   return count;
 }
 
-/** Needs a transaction. Returns the number of rows: 0 if the database is of a version that lacks the table. */
+/** Must run in a transaction. Returns the row count, which is 0 if this version of the database lacks the table. */
 export async function saveTable(session: Session, file: FileHandle, name: string, where = 'true'): Promise<number> {
   const [found] = await session.query<{ exists: boolean }>({ text: 'select to_regclass($1) is not null as exists', values: [name] });
   if (!found?.exists) return 0;
@@ -41,7 +42,7 @@ export async function saveTable(session: Session, file: FileHandle, name: string
   return count;
 }
 
-/** `row`: as JSON. */
+/** `row` is JSON text. */
 export function lineOf(table: string, row: string): string {
   return `{"table": "${table}", "row": ${row}}\n`;
 }

@@ -1,7 +1,7 @@
 import { connect, createServer } from 'node:net';
 import type { Socket } from 'node:net';
 
-/** How long a client may take nothing of the last bytes from a gateway before its connection is closed. */
+/** Idle timeout for a client that still has data to read after the gateway closed the connection. */
 const lingerMs = 10_000;
 
 /** How long a gateway may take to accept a connection, before the next one is tried. */
@@ -13,9 +13,8 @@ export interface Balancer {
 }
 
 /**
- * Gives each new connection to the next target in turn, and skips those that do not listen. It passes on bytes and does not know HTTP.
- * This is enough for a cluster on one machine. Several machines need a real load balancer.
- * `port` 0: any free port. @throws when the port is taken.
+ * Starts a round-robin TCP load balancer that skips unreachable targets. It is meant for a cluster on one machine: use a real load balancer
+ * for several machines. Port 0 selects a free port. @throws if the port is in use.
  */
 export async function startBalancer(at: { host: string; port: number }, targets: readonly number[]): Promise<Balancer> {
   const open = new Set<Socket>();
@@ -25,7 +24,7 @@ export async function startBalancer(at: { host: string; port: number }, targets:
     open.add(client);
     client.setNoDelay(true);
     client.on('close', () => open.delete(client));
-    // Without a listener, an error of a client that has gone would end the process.
+    // Without a listener, an error on a disconnected client would crash the process.
     client.on('error', () => client.destroy());
     const first = turn++;
     forward(
@@ -53,13 +52,13 @@ function forward(client: Socket, [port, ...others]: readonly number[]): void {
   if (port === undefined) return void client.destroy();
   const target = connect({ port, host: '127.0.0.1', timeout: connectTimeoutMs });
   let connected = false;
-  const giveUp = (): void => {
+  const onFailure = (): void => {
     target.destroy();
     if (connected) client.destroy();
     else forward(client, others);
   };
-  target.once('error', giveUp);
-  target.once('timeout', giveUp);
+  target.once('error', onFailure);
+  target.once('timeout', onFailure);
   client.once('close', () => target.destroy());
   target.once('connect', () => {
     connected = true;
@@ -70,9 +69,9 @@ function forward(client: Socket, [port, ...others]: readonly number[]): void {
   });
 }
 
-/** The gateway has closed. A slow client still gets the last bytes, such as the reason why a WebSocket is closed. */
-function finish(client: Socket, whole: boolean): void {
-  if (!whole) return void client.destroy();
+/** After the gateway has closed, lets a slow client read the remaining bytes, such as a WebSocket close reason. */
+function finish(client: Socket, endedCleanly: boolean): void {
+  if (!endedCleanly) return void client.destroy();
   client.setTimeout(lingerMs, () => client.destroy());
   client.destroySoon();
 }

@@ -1,18 +1,20 @@
 import { createServer } from 'node:net';
 import type { Server } from 'node:net';
 
-/** Systems take the ports of outgoing connections from 32,768 upwards (Linux), or from later. Such a connection could take our port before we use it. */
-const [lowest, beyond] = [16_384, 32_768];
+/**
+ * This range is below the ephemeral ports (32,768 and up on Linux, higher elsewhere), so an outgoing connection cannot take a chosen port.
+ */
+const [rangeStart, rangeEnd] = [16_384, 32_768];
 
-/** Each process searches from another port upwards. Otherwise two of them would find the same port free, while nobody listens on it yet. */
-let next = (process.pid * 997) % (beyond - lowest);
+/** Each process starts at a different offset, so that two processes do not choose the same port before either listens on it. */
+let next = (process.pid * 997) % (rangeEnd - rangeStart);
 
-/** Ports that are free on the loopback now. No port is returned twice. Another process may still take one before it is used. */
+/** Returns distinct loopback ports that are currently free. Another process may still take one before it is used. */
 export async function freePorts(count: number): Promise<number[]> {
   const ports: number[] = [];
   while (ports.length < count) {
-    const port = lowest + next;
-    next = (next + 1) % (beyond - lowest);
+    const port = rangeStart + next;
+    next = (next + 1) % (rangeEnd - rangeStart);
     if (await isFree(port)) ports.push(port);
   }
   return ports;
@@ -28,12 +30,12 @@ async function isFree(port: number): Promise<boolean> {
   }
 }
 
-/** Checked before anything starts: the nodes of a cluster would talk to the NATS server of another one on that port. @throws {PortTaken} */
-export async function assertFree(ports: readonly number[], cure: string, host = '127.0.0.1'): Promise<void> {
+/** Run this before starting a cluster, or its nodes could connect to another cluster's NATS server. @throws {PortTaken} */
+export async function assertFree(ports: readonly number[], advice: string, host = '127.0.0.1'): Promise<void> {
   for (const port of ports) {
     const server = await open(port, host).catch((cause: NodeJS.ErrnoException) => {
       if (cause.code !== 'EADDRINUSE') throw cause;
-      throw new PortTaken(`port ${port} is taken by another program: stop it, or ${cure}`, { cause });
+      throw new PortTaken(`port ${port} is in use by another program: stop that program, or ${advice}`, { cause });
     });
     await new Promise((resolve) => server.close(resolve));
   }

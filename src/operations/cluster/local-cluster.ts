@@ -13,7 +13,7 @@ const fileName = 'cluster.json';
 const nodeFolder = new RegExp(`^(?:${roles.join('|')})-\\d+$`);
 
 export interface LocalCluster {
-  /** Of the balancer. */
+  /** The URL of the load balancer. */
   readonly url: string;
   readonly natsUrl: string;
   readonly databaseUrl: string;
@@ -25,14 +25,14 @@ export async function writeLocalCluster(directory: string, cluster: LocalCluster
   await rename(`${path}.new`, path);
 }
 
-/** `dataDirectory`: that of the cluster, or of one of its nodes. Returns undefined for any other directory. */
+/** Accepts the data directory of a cluster or of one of its nodes. Returns undefined for any other directory. */
 export async function findLocalCluster(dataDirectory: string): Promise<(LocalCluster & { readonly directory: string }) | undefined> {
   const directory = nodeFolder.test(basename(dataDirectory)) ? dirname(dataDirectory) : dataDirectory;
   const path = join(directory, fileName);
   return (await exists(path)) ? { ...(JSON.parse(await readFile(path, 'utf8')) as LocalCluster), directory } : undefined;
 }
 
-/** The settings with which a command reaches the servers of such a cluster. @throws {DataDirectoryError} if it is stopped. */
+/** Returns the settings that connect a command to a local cluster's servers. @throws {DataDirectoryError} if the cluster is stopped. */
 export async function localClusterSettings(dataDirectory: string): Promise<Partial<Record<SettingName, string>> | undefined> {
   const cluster = await findLocalCluster(dataDirectory);
   if (cluster === undefined) return undefined;

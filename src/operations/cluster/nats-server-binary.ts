@@ -7,7 +7,7 @@ import { isOlder, versionMinReplicated } from '../../events/jetstream/server-ver
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..', '..');
 export const natsServerCache = join(root, 'node_modules', '.cache', 'starling', 'nats-server');
 
-/** The path of a nats-server that is new enough, or why there is none. STARLING_NATS_SERVER wins, then PATH, then the one that the tests fetched. */
+/** Finds a recent enough nats-server. Tries STARLING_NATS_SERVER, then PATH, then the copy that the tests downloaded. */
 export function findNatsServer(environment: NodeJS.ProcessEnv, needed = versionMinReplicated): { path: string } | { problem: string } {
   const chosen = environment['STARLING_NATS_SERVER'];
   if (chosen) return check(chosen, `STARLING_NATS_SERVER=${chosen}`, needed);
@@ -24,7 +24,7 @@ export function findNatsServer(environment: NodeJS.ProcessEnv, needed = versionM
 
 function check(path: string, name: string, needed: string): { path: string } | { problem: string } {
   const version = versionOf(path);
-  if (version === undefined) return { problem: `${name} does not run as a nats-server` };
+  if (version === undefined) return { problem: `${name} is not a working nats-server` };
   if (isOlder(version, needed)) return { problem: `${name} is version ${version}, but ${needed} or later is needed` };
   return { path };
 }

@@ -8,17 +8,16 @@ import { natsHealthOf } from './nats-health.ts';
 import type { MetaCluster, NatsServerState, SupervisedServers } from './nats-health.ts';
 import type { Program } from './processes.ts';
 
-/** How long a server may take to say how it is. */
 const monitorTimeoutMs = 2_000;
 
 /**
- * Lines of a configuration: a server whose machine vanishes without a word is given up after some 5 s. With the defaults the others send it messages for up to
- * a minute and a half, and are slower to take it back.
+ * NATS settings that detect an unreachable server in about 5 s. With the defaults, its peers keep sending to it for up to 90 s and take
+ * longer to readmit it.
  */
-export const vanishingPeers = 'ping_interval: "2s"\nping_max: 2\nwrite_deadline: "2s"\n';
+export const failureDetectionConfig = 'ping_interval: "2s"\nping_max: 2\nwrite_deadline: "2s"\n';
 
-/** Free bytes from which on a server that has run out of space is worth a restart. */
-const roomBytesMin = 100 * 1024 * 1024;
+/** A server that ran out of disk space is restarted only when this much is free again. */
+const freeBytesMin = 100 * 1024 * 1024;
 
 export interface NatsServers extends SupervisedServers {
   readonly urls: readonly string[];
@@ -26,15 +25,15 @@ export interface NatsServers extends SupervisedServers {
 }
 
 /**
- * How many servers have a log in this directory. A server that was alone and then joins a cluster deletes its log, and one of three cannot go on alone:
- * so a directory keeps its number. Undefined where there is none yet.
+ * Returns the number of servers with a log in this directory, or undefined if there are none. The number must never change: a standalone
+ * server deletes its log when it joins a cluster, and one server of three cannot run alone.
  */
 export function countNatsServers(directory: string): 1 | 3 | undefined {
   if (existsSync(join(directory, 'nats-2'))) return 3;
   return existsSync(join(directory, 'nats-1')) ? 1 : undefined;
 }
 
-/** Configures one NATS server or more that form a JetStream cluster, on the loopback, each with its store below `directory`. `ports`: of the clients. */
+/** Configures a JetStream server or cluster on loopback, with its storage under `directory`. `ports` are the client ports. */
 export async function configureNatsServers(
   binary: string,
   { directory, ports, env }: { directory: string; ports: readonly number[]; env: NodeJS.ProcessEnv },
@@ -51,8 +50,9 @@ export async function configureNatsServers(
       const folder = join(directory, server.name);
       await mkdir(folder, { recursive: true, mode: 0o700 });
       const file = join(folder, 'nats.conf');
-      // What the log has already, and a quarter of what is free: three servers and PostgreSQL share the disk. Without a limit,
-      // a server takes three quarters of what is free at its start, its own log included: a large log could not grow after a restart.
+      // Allow the log's current size plus a quarter of the free space, because three servers and PostgreSQL share the disk. The default
+      // limit is three quarters of the space that is free at startup, and the existing log counts against it, so a large log could not grow
+      // after a restart.
       const storeBytesMax = (await folderBytes(folder)) + Math.floor((await freeBytes(folder)) / 4);
       await writeFile(file, configurationOf(server, folder, storeBytesMax, routes), { mode: 0o600 });
       return { name: server.name, command: binary, args: ['-c', file], env, shows: isWorthShowing };
@@ -63,7 +63,7 @@ export async function configureNatsServers(
     names: servers.map(({ name }) => name),
     programs,
     health: async () => natsHealthOf(await Promise.all(servers.map(readState))),
-    hasRoom: async () => (await freeBytes(directory)) >= roomBytesMin,
+    hasFreeSpace: async () => (await freeBytes(directory)) >= freeBytesMin,
   };
 }
 
@@ -78,7 +78,7 @@ function configurationOf(
   return `server_name: ${server.name}
 listen: "127.0.0.1:${server.port}"
 http: "127.0.0.1:${server.monitor}"
-${vanishingPeers}# Synced before it is acknowledged. With a pause, a server that lost its last messages in a power cut can form a majority without them.
+${failureDetectionConfig}# Sync before acknowledging. Otherwise a server that lost messages in a power failure can form a majority without them.
 jetstream { store_dir: ${JSON.stringify(folder)}, max_file_store: ${storeBytesMax}, sync_interval: always }
 ${routes.length > 1 ? cluster : ''}`;
 }
@@ -89,17 +89,17 @@ function isWorthShowing(line: string): boolean {
 }
 
 async function readState({ name, monitor }: { readonly name: string; readonly monitor: number }): Promise<NatsServerState> {
-  const [jetStream, health] = await Promise.all([ask(monitor, 'jsz'), ask(monitor, 'healthz')]);
+  const [jetStream, health] = await Promise.all([fetchMonitorPage(monitor, 'jsz'), fetchMonitorPage(monitor, 'healthz')]);
   // "JetStream not enabled" (2.10), "stream write error: expected sequence does not match store" (2.15).
   const isStuck = typeof health?.['error'] === 'string' && /not enabled|write error/.test(health['error']);
   return { name, isStuck, meta: jetStream?.['meta_cluster'] as MetaCluster | undefined };
 }
 
-/** Undefined while the server does not answer. */
-async function ask(monitor: number, page: string): Promise<Readonly<Record<string, unknown>> | undefined> {
+/** Returns undefined if the server does not respond. */
+async function fetchMonitorPage(monitor: number, page: string): Promise<Readonly<Record<string, unknown>> | undefined> {
   try {
-    const answer = await fetch(`http://127.0.0.1:${monitor}/${page}`, { signal: AbortSignal.timeout(monitorTimeoutMs) });
-    return parseRecord(await answer.text());
+    const response = await fetch(`http://127.0.0.1:${monitor}/${page}`, { signal: AbortSignal.timeout(monitorTimeoutMs) });
+    return parseRecord(await response.text());
   } catch {
     return undefined;
   }

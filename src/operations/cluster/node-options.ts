@@ -1,8 +1,13 @@
 /**
- * For nodes with projections: a young generation of 64 MB instead of 16. What a replay makes is then garbage before it has been copied twice.
- * It grows only under load. Nodes with only actors make little garbage, and would lose the cache of the processor to each other.
- * And threads of V8 by the number of cores: on two, the usual four would compete with the thread that serves.
- * And no memory reducer: meant for idle programs, it also compacts the heap of a busy one every 100 s. `NODE_OPTIONS` cannot carry this one.
- * `npm start` in `package.json` has the same options. The containers of the compose file are too small for the first.
+ * V8 options for nodes that run projections. `npm start` in `package.json` uses the same options.
+ *
+ * A 64 MB young generation (instead of 16 MB) lets the short-lived objects of a replay die before they are promoted. It grows only under
+ * load. Actor-only nodes do not use it: they allocate little and would evict each other from the CPU cache. The containers in the Compose
+ * file are too small for it.
+ *
+ * The V8 thread pool is sized by the number of cores. On two cores, the default four threads would compete with the main thread.
+ *
+ * The memory reducer is off. It is meant for idle programs, but also compacts a busy heap every 100 s. `NODE_OPTIONS` does not accept this
+ * flag.
  */
 export const nodeOptions: readonly string[] = ['--max-semi-space-size=64', '--v8-pool-size=0', '--no-memory-reducer'];

@@ -6,7 +6,7 @@ import type { StartedProcesses } from './orphans.ts';
 import { showLines } from './readable-log.ts';
 import type { ClusterOutput } from './output.ts';
 
-/** Pause before a process that ended is started again. Its shards move in less than 3 s, which people shall see. */
+/** Delay before an exited process is restarted. It is long enough to watch the failover of its shards, which takes under 3 s. */
 const restartPauseMs = 6_000;
 
 /** How long a process may take to stop before it is killed. */
@@ -17,16 +17,15 @@ export interface Program {
   readonly command: string;
   readonly args: readonly string[];
   readonly env: NodeJS.ProcessEnv;
-  /** Which of its lines are shown: all by default. */
+  /** Filters the program's output. By default, every line is shown. */
   readonly shows?: (line: string) => boolean;
 }
 
-/** Keeps programs running: one that ends is started again after a pause. */
+/** Supervises programs, and restarts any that exit. */
 export interface Processes {
   start(program: Program): void;
-  /** Ends a program, which is then started again. */
   restart(name: string): void;
-  /** Stops one after the other, the last started first. One that takes too long is killed. */
+  /** Stops the programs in reverse start order, killing any that exceed the timeout. */
   stop(): Promise<void>;
 }
 
@@ -46,33 +45,36 @@ export function superviseProcesses(ports: {
   const spawnProcess = ports.spawn ?? spawn;
   const stopping = new AbortController();
   const running: Slot[] = [];
-  // With a second Ctrl-C this process exits at once, and must leave none of them.
-  const endAll = (): void => {
+  // A second Ctrl-C exits this process immediately, which must not leave any children running.
+  const killAll = (): void => {
     for (const { child } of running) child?.kill('SIGKILL');
   };
-  process.once('exit', endAll);
+  process.once('exit', killAll);
 
-  async function keep(program: Program, slot: Slot): Promise<void> {
+  async function supervise(program: Program, slot: Slot): Promise<void> {
     const { name, command, args, env } = program;
     while (!stopping.signal.aborted) {
       // `detached`: Ctrl-C reaches only this process, which then stops the others in order.
       const child = spawnProcess(command, args, { env, stdio: ['ignore', 'pipe', 'pipe'], detached: true });
       slot.child = child;
-      // Without streams, the program could not be started, and the error comes a moment later.
+      // The streams are missing if the spawn failed. The error event follows shortly.
       for (const stream of [child.stdout, child.stderr] as (Readable | undefined)[]) if (stream) showLines(stream, program, output);
       const ended = new Promise<string>((resolve) => {
         child.once('error', (error) => resolve(`cannot be run: ${error.message}`));
-        child.once('close', (code, signal) => resolve(signal === null ? `ended with exit code ${code}` : `was ended by ${signal}`));
+        child.once('close', (code, signal) => resolve(signal === null ? `exited with code ${code}` : `was killed by ${signal}`));
       });
       if (child.pid !== undefined) {
-        // An error here, as on a full disk, must not end the cluster. It only matters when we are killed: the next start does not find this process.
-        await started.note(name, child.pid).catch((error: Error) => output.print(`${output.bold(name)} is not noted: ${error.message}`));
+        // An error here, such as a full disk, must not stop the cluster. The pid file is only needed to find orphans after the supervisor
+        // is killed.
+        await started
+          .record(name, child.pid)
+          .catch((error: Error) => output.print(`${output.bold(name)} has no pid file: ${error.message}`));
         output.print(`${output.bold(name)} runs with pid ${child.pid}`);
       }
-      const how = await ended;
+      const exitReason = await ended;
       slot.child = undefined;
       if (stopping.signal.aborted) return;
-      output.print(`${output.bold(name)} ${how}; it is started again in ${restartPauseMs / 1000} s`);
+      output.print(`${output.bold(name)} ${exitReason}; restarting in ${restartPauseMs / 1000} s`);
       await clock.sleep(restartPauseMs, stopping.signal);
     }
   }
@@ -80,7 +82,7 @@ export function superviseProcesses(ports: {
   return {
     start(program) {
       const slot: Slot = { name: program.name, child: undefined, ended: Promise.resolve() };
-      slot.ended = keep(program, slot);
+      slot.ended = supervise(program, slot);
       running.push(slot);
     },
     restart: (name) => void running.find((slot) => slot.name === name)?.child?.kill('SIGTERM'),
@@ -94,7 +96,7 @@ export function superviseProcesses(ports: {
         slot.child?.kill('SIGKILL');
         await slot.ended;
       }
-      process.off('exit', endAll);
+      process.off('exit', killAll);
     },
   };
 }

@@ -3,17 +3,17 @@ import type { Readable } from 'node:stream';
 import { isRecord, parseRecord } from '../../platform/json.ts';
 import type { ClusterOutput } from './output.ts';
 
-/** A line for people: our JSON becomes time, level (of warnings and errors) and message. Other lines stay as they are. */
+/** Formats a JSON log record as its time, level (for warnings and errors) and message. Other lines are returned unchanged. */
 export function readableLine(line: string): string {
   const entry = parse(line);
   if (entry === undefined) return line;
   const { level, time, msg, ...fields } = entry;
-  const more = Object.entries(fields).map(([name, value]) => `${name}=${brief(value)}`);
-  const word = level >= 50 ? 'ERROR ' : level >= 40 ? 'WARN ' : '';
-  return [`${time.slice(11, 23)} ${word}${msg}`, ...more].join(' ');
+  const more = Object.entries(fields).map(([name, value]) => `${name}=${formatValue(value)}`);
+  const levelLabel = level >= 50 ? 'ERROR ' : level >= 40 ? 'WARN ' : '';
+  return [`${time.slice(11, 23)} ${levelLabel}${msg}`, ...more].join(' ');
 }
 
-/** Shows the lines of a process, each after its name. */
+/** Prints the output of a process, prefixed with its name. */
 export function showLines(
   stream: Readable,
   from: { readonly name: string; readonly shows?: (line: string) => boolean },
@@ -38,8 +38,8 @@ function parse(line: string): Entry | undefined {
   return isEntry ? (value as unknown as Entry) : undefined;
 }
 
-/** Of an error only the message. The JSON has its stack. */
-function brief(value: unknown): string {
+/** Errors are reduced to their message, without the stack. */
+function formatValue(value: unknown): string {
   if (isRecord(value) && 'message' in value) return JSON.stringify(value['message']);
   return typeof value === 'string' && /^[\w./:@-]+$/.test(value) ? value : JSON.stringify(value);
 }

@@ -1,9 +1,8 @@
 import type { Clock } from '../../platform/clock.ts';
 
-/** Pause between two questions whether a gateway is ready. */
 const readyPollMs = 100;
 
-/** Waits until every gateway is ready. False when the signal aborted before. */
+/** Waits until every gateway is ready. Returns false if the signal aborts first. */
 export async function waitUntilReady(ports: readonly number[], clock: Clock, signal: AbortSignal): Promise<boolean> {
   for (const port of ports) {
     while (!(await isReady(port, signal))) {
@@ -16,7 +15,7 @@ export async function waitUntilReady(ports: readonly number[], clock: Clock, sig
 
 async function isReady(port: number, signal: AbortSignal): Promise<boolean> {
   try {
-    // The signal also ends the wait for a gateway that accepts the connection and never answers.
+    // The signal also cancels the request if a gateway accepts the connection but never responds.
     return (await fetch(`http://127.0.0.1:${port}/readyz`, { signal })).ok;
   } catch {
     return false;

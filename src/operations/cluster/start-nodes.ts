@@ -12,18 +12,17 @@ interface NodesOptions {
   readonly directory: DataDirectory;
   readonly processes: Processes;
   readonly env: NodeJS.ProcessEnv;
-  /** Who may see the machine room. */
   readonly operators: Config['operators'];
-  /** People live in the cluster: the first gateway lets them act. */
+  /** Runs the demo's simulated users on the first gateway. */
   readonly demo: boolean;
 }
 
-/** Starts so many nodes of each role, each as a process of its own. Returns the ports of the gateways. */
+/** Starts the given number of nodes per role, each in its own process. Returns the ports of the gateways. */
 export async function startNodes(
   counts: Readonly<Record<Role, number>>,
   { directory, processes, env, operators, demo }: NodesOptions,
 ): Promise<number[]> {
-  const shown = operators.length === 0 ? [] : ['--operators', operators === 'everybody' ? '*' : operators.join()];
+  const operatorArgs = operators.length === 0 ? [] : ['--operators', operators === 'everybody' ? '*' : operators.join()];
   function start(role: Role, number: number, port?: number): void {
     const name = `${role}-${number}`;
     const args = [
@@ -35,7 +34,7 @@ export async function startNodes(
       directory.inside(name),
       '--name',
       name,
-      ...(port === undefined ? [] : ['--port', String(port), ...shown]),
+      ...(port === undefined ? [] : ['--port', String(port), ...operatorArgs]),
       ...(demo && name === 'gateway-1' ? ['--demo'] : []),
     ];
     processes.start({
@@ -53,7 +52,7 @@ export async function startNodes(
   return gatewayPorts;
 }
 
-/** What a node tells a person who starts it alone, the cluster tells for all of them. */
+/** Hides each node's startup banner, because the cluster prints its own. */
 function isWorthShowing(line: string): boolean {
   return !/^ |^A first query|^Ctrl-C|^Starting Starling/.test(line);
 }

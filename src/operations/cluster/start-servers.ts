@@ -20,11 +20,11 @@ export interface SharedServers {
   readonly processes: Processes;
   readonly natsUrl: string;
   readonly databaseUrl: string;
-  /** The environment of a node that uses them. */
+  /** Environment variables that connect a node to these servers. */
   readonly env: NodeJS.ProcessEnv;
 }
 
-/** Starts what all nodes of a cluster share: PostgreSQL and the NATS servers, each with a copy of the log. */
+/** Starts the servers that all nodes share: PostgreSQL, and the NATS servers that replicate the log. */
 export async function startSharedServers(
   config: Config,
   natsServer: { readonly path: string; readonly ports: readonly number[] },
@@ -32,7 +32,7 @@ export async function startSharedServers(
   stack: ShutdownStack,
 ): Promise<SharedServers> {
   const { directory, output, clock } = ports;
-  output.print('PostgreSQL starts …');
+  output.print('Starting PostgreSQL …');
   const postgres = await startEmbeddedPostgres({ ...ports, directory: directory.inside(postgresFolder), environment: readProgramSearch() });
   stack.push('PostgreSQL', () => postgres.stop());
   const { host, user, database } = postgres.connection;

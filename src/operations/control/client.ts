@@ -3,7 +3,7 @@ import { type ControlRequest, parseReply } from './protocol.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { type Progress } from '../jobs/context.ts';
 
-/** Nobody listens on the control socket, so no Starling runs on that data directory. */
+/** Nothing is listening on the control socket, so Starling is not running on that data directory. */
 export class NotRunning extends Error {
   readonly code = 'NOT_RUNNING';
   override readonly name = 'NotRunning';
@@ -13,8 +13,8 @@ export interface RequestOptions {
   /** Aborting cancels the job. */
   readonly signal: AbortSignal;
   readonly report: (progress: Progress) => void;
-  /** How long the node may say nothing. Without it, there is no limit. */
-  readonly silentMs?: number;
+  /** Idle timeout. By default there is none. */
+  readonly idleTimeoutMs?: number;
 }
 
 /** Runs a job in the node that listens on the socket. @throws {NotRunning} @throws {JobFailed} */
@@ -22,10 +22,10 @@ export async function requestJob(path: string, request: ControlRequest, options:
   const socket = await connect(path);
   const cancel = (): void => void socket.destroy();
   options.signal.addEventListener('abort', cancel, { once: true });
-  // The system accepts connections for a process that stands still, and that process answers none.
-  let silent = false;
-  socket.setTimeout(options.silentMs ?? 0, () => {
-    silent = true;
+  // The kernel accepts connections even for a frozen process, which then never replies.
+  let timedOut = false;
+  socket.setTimeout(options.idleTimeoutMs ?? 0, () => {
+    timedOut = true;
     socket.destroy();
   });
   // An error also ends the connection, which is handled below.
@@ -36,7 +36,7 @@ export async function requestJob(path: string, request: ControlRequest, options:
     for await (const line of linesOf(socket)) {
       const reply = parseReply(line);
       if (reply === undefined)
-        throw new JobFailed('BAD_REPLY', 'the running Starling answered in a way that this one does not know: are both of one version?');
+        throw new JobFailed('BAD_REPLY', 'the running node sent an unrecognized reply: check that it has the same version as this command');
       if ('progress' in reply) options.report(reply.progress);
       else if ('result' in reply) return reply.result;
       else throw new JobFailed(reply.error.code, reply.error.message);
@@ -46,12 +46,12 @@ export async function requestJob(path: string, request: ControlRequest, options:
     socket.destroy();
   }
   if (options.signal.aborted) throw new JobFailed('CANCELLED', 'cancelled');
-  if (silent)
+  if (timedOut)
     throw new JobFailed(
       'NO_ANSWER',
-      `the running Starling said nothing for ${options.silentMs! / 1_000} s: does it stand still, or its log or database?`,
+      `the running node did not respond for ${options.idleTimeoutMs! / 1_000} s: check whether the process, its event log or its database is stuck`,
     );
-  throw new JobFailed('CONNECTION_LOST', 'the running Starling went away before the job ended');
+  throw new JobFailed('CONNECTION_LOST', 'the connection to the running node was lost before the job finished');
 }
 
 /** @throws {NotRunning} @throws {JobFailed} when the socket belongs to another user. */
@@ -60,16 +60,15 @@ async function connect(path: string): Promise<Socket> {
   await new Promise<void>((resolve, reject) => {
     socket.once('connect', resolve);
     socket.once('error', (cause: NodeJS.ErrnoException) => {
-      const nobody = cause.code === 'ENOENT' || cause.code === 'ECONNREFUSED' || cause.code === 'ENOTSOCK';
-      if (nobody) return reject(new NotRunning('no Starling runs on this data directory', { cause }));
-      const forbidden = `${path} is not for this user: run the command as the user that runs Starling there`;
+      const hasNoListener = cause.code === 'ENOENT' || cause.code === 'ECONNREFUSED' || cause.code === 'ENOTSOCK';
+      if (hasNoListener) return reject(new NotRunning('Starling is not running on this data directory', { cause }));
+      const forbidden = `permission denied for ${path}: run the command as the user that runs Starling`;
       reject(cause.code === 'EACCES' || cause.code === 'EPERM' ? new JobFailed('FORBIDDEN', forbidden, { cause }) : cause);
     });
   });
   return socket;
 }
 
-/** The lines that come until the connection ends. */
 async function* linesOf(socket: Socket): AsyncGenerator<string> {
   let rest = '';
   try {
@@ -79,6 +78,6 @@ async function* linesOf(socket: Socket): AsyncGenerator<string> {
       yield* lines;
     }
   } catch {
-    // Reset by the node, or destroyed by us: for the reader both are the end.
+    // A reset by the node and a local destroy both count as the end of the input.
   }
 }

@@ -29,7 +29,7 @@ const jobs: Readonly<Record<JobName, () => Promise<Job<unknown>>>> = {
   'close-report': async () => (await import('../admin/moderation.ts')).closeReportJob,
 };
 
-/** The jobs that a running node does for the command line. Each is loaded at its first use. */
+/** Creates the handler for jobs requested by the command line. Each job's module is loaded on first use. */
 export function createJobs(node: Node): RunJob {
   return async (request, context) => {
     // In `starling cluster`, links lead to the balancer: the ports of the gateways change with each start.

@@ -2,8 +2,8 @@ import { isRecord, parseRecord } from '../../platform/json.ts';
 import type { Progress } from '../jobs/context.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 
-// The protocol of the control socket. A connection has one request, as a line of JSON. Lines of progress follow, then one line with the result.
-// Closing the connection cancels the job.
+// The control socket protocol. The client sends one request as a line of JSON. The node replies with progress lines and then one result
+// line. Closing the connection cancels the job.
 
 export const jobNames = [
   'status',
@@ -41,15 +41,18 @@ export type ControlReply =
   | { readonly result: unknown }
   | { readonly error: { readonly code: string; readonly message: string } };
 
-/** @throws {JobFailed} which says what is wrong with the line. */
+/** @throws {JobFailed} if the line is not a valid request. */
 export function parseRequest(line: string): ControlRequest {
   const value = parseRecord(line);
-  if (value === undefined) throw new JobFailed('BAD_REQUEST', 'a request is one line with a JSON object');
+  if (value === undefined) throw new JobFailed('BAD_REQUEST', 'a request must be a JSON object on one line');
   const job = jobNames.find((name) => name === value['job']);
   if (job === undefined)
-    throw new JobFailed('UNKNOWN_JOB', `there is no job ${JSON.stringify(value['job'] ?? null)}: ${jobNames.join(', ')} are`);
+    throw new JobFailed(
+      'UNKNOWN_JOB',
+      `there is no job ${JSON.stringify(value['job'] ?? null)}: the available jobs are ${jobNames.join(', ')}`,
+    );
   const given = value['arguments'] ?? {};
-  if (!isRecord(given)) throw new JobFailed('BAD_REQUEST', '"arguments" is a JSON object');
+  if (!isRecord(given)) throw new JobFailed('BAD_REQUEST', '"arguments" must be a JSON object');
   return { job, arguments: given };
 }
 

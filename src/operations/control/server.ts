@@ -6,24 +6,22 @@ import { type ControlReply, type ControlRequest, parseRequest } from './protocol
 import { JobFailed } from '../jobs/job-failed.ts';
 import type { JobContext } from '../jobs/context.ts';
 
-/** Longest request in bytes, and how long it may take to come. */
 export const controlRequestBytesMax = 64 * 1024;
 const controlRequestTimeoutMs = 10_000;
 
-/** Connections at the same time: an operator runs a few commands, not more. */
+/** An operator only runs a few commands concurrently. */
 export const controlConnectionsMax = 16;
 
-/** Its result must be JSON. */
+/** The result must be serializable as JSON. */
 export type RunJob = (request: ControlRequest, context: JobContext) => Promise<unknown>;
 
 export interface ControlServer {
-  /** Cancels the jobs that run, waits for their end, and removes the socket. */
+  /** Cancels running jobs, waits for them to finish, and removes the socket. */
   close(): Promise<void>;
 }
 
 /**
- * Listens on a Unix socket that only its owner can open. The caller has the lock of the data directory,
- * so a socket that exists already was left by a process that was killed.
+ * Listens on a Unix socket that only its owner can open. The caller holds the data directory's lock, so any existing socket file is stale.
  */
 export async function serveControl(path: string, runJob: RunJob, options: { logger: Logger }): Promise<ControlServer> {
   const stopping = new AbortController();
@@ -33,13 +31,13 @@ export async function serveControl(path: string, runJob: RunJob, options: { logg
     if (sockets.size >= controlConnectionsMax) return void socket.destroy();
     sockets.add(socket);
     socket.once('close', () => sockets.delete(socket));
-    const served = serveOne(socket, runJob, stopping.signal, options.logger).finally(() => running.delete(served));
+    const served = handleConnection(socket, runJob, stopping.signal, options.logger).finally(() => running.delete(served));
     running.add(served);
   });
   await rm(path, { force: true });
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject);
-    // `listen` makes the file before it returns. With `chmod` afterwards, others could open it for a moment.
+    // `listen` creates the file synchronously. Using `chmod` afterwards would briefly let other users connect.
     const umask = process.umask(0o177);
     try {
       server.listen(path, resolve);
@@ -47,7 +45,7 @@ export async function serveControl(path: string, runJob: RunJob, options: { logg
       process.umask(umask);
     }
   });
-  server.on('error', (error) => options.logger.error({ error: error.message }, 'control socket'));
+  server.on('error', (error) => options.logger.error({ error: error.message }, 'control socket error'));
   return {
     async close() {
       stopping.abort();
@@ -59,25 +57,25 @@ export async function serveControl(path: string, runJob: RunJob, options: { logg
   };
 }
 
-async function serveOne(socket: Socket, runJob: RunJob, stopping: AbortSignal, logger: Logger): Promise<void> {
-  const gone = new AbortController();
-  const signal = AbortSignal.any([gone.signal, stopping]);
-  // An import listens to it once for each command in flight.
+async function handleConnection(socket: Socket, runJob: RunJob, stopping: AbortSignal, logger: Logger): Promise<void> {
+  const disconnected = new AbortController();
+  const signal = AbortSignal.any([disconnected.signal, stopping]);
+  // An import adds one abort listener for each command in flight.
   setMaxListeners(0, signal);
-  socket.on('error', () => gone.abort());
-  socket.once('close', () => gone.abort());
-  let behind = false;
-  socket.on('drain', () => (behind = false));
+  socket.on('error', () => disconnected.abort());
+  socket.once('close', () => disconnected.abort());
+  let needsDrain = false;
+  socket.on('drain', () => (needsDrain = false));
   const send = (reply: ControlReply): void => {
-    if (!socket.destroyed) behind = !socket.write(`${JSON.stringify(reply)}\n`);
+    if (!socket.destroyed) needsDrain = !socket.write(`${JSON.stringify(reply)}\n`);
   };
   try {
     const request = parseRequest(await firstLine(socket, signal));
-    logger.info({ job: request.job }, 'job begins');
-    // A slow reader misses some progress: old news is not worth keeping.
-    const result = await runJob(request, { signal, report: (progress) => void (behind || send({ progress })) });
+    logger.info({ job: request.job }, 'job started');
+    // Progress updates are dropped under backpressure, because the next one supersedes them.
+    const result = await runJob(request, { signal, report: (progress) => void (needsDrain || send({ progress })) });
     send({ result: result ?? null });
-    logger.info({ job: request.job }, 'job ended');
+    logger.info({ job: request.job }, 'job finished');
   } catch (error) {
     if (signal.aborted && !stopping.aborted) logger.info({}, 'job cancelled');
     else if (!(error instanceof JobFailed)) logger.error({ error: (error as Error).stack }, 'job failed');
@@ -87,22 +85,22 @@ async function serveOne(socket: Socket, runJob: RunJob, stopping: AbortSignal, l
   }
 }
 
-/** @throws {JobFailed} when the line is too long or does not come. */
+/** @throws {JobFailed} if the line is too long or does not arrive in time. */
 function firstLine(socket: Socket, signal: AbortSignal): Promise<string> {
   return new Promise((resolve, reject) => {
     const parts: Buffer[] = [];
     let bytes = 0;
-    socket.setTimeout(controlRequestTimeoutMs, () => reject(new JobFailed('BAD_REQUEST', 'no request came')));
+    socket.setTimeout(controlRequestTimeoutMs, () => reject(new JobFailed('BAD_REQUEST', 'timed out waiting for a request')));
     signal.addEventListener('abort', () => reject(new JobFailed('CANCELLED', 'the connection was closed')), { once: true });
     socket.on('data', (part: Buffer) => {
       bytes += part.length;
       if (bytes > controlRequestBytesMax)
-        return reject(new JobFailed('BAD_REQUEST', `a request has at most ${controlRequestBytesMax} bytes`));
+        return reject(new JobFailed('BAD_REQUEST', `a request can be at most ${controlRequestBytesMax} bytes`));
       parts.push(part);
       if (!part.includes(10)) return;
       socket.setTimeout(0);
       socket.removeAllListeners('data');
-      // Without reading on, the end of the connection would not be noticed.
+      // Keep reading, or a disconnect would go unnoticed.
       socket.resume();
       resolve(Buffer.concat(parts).toString('utf8').split('\n', 1)[0]!);
     });
@@ -110,7 +108,7 @@ function firstLine(socket: Socket, signal: AbortSignal): Promise<string> {
 }
 
 function describeFailure(error: unknown, stopping: AbortSignal): { code: string; message: string } {
-  if (stopping.aborted) return { code: 'STOPPING', message: 'the running Starling stops; run the command again' };
+  if (stopping.aborted) return { code: 'STOPPING', message: 'the node is shutting down: run the command again' };
   const { code, message } = error as { code?: unknown; message?: unknown };
   return { code: typeof code === 'string' ? code : 'INTERNAL', message: typeof message === 'string' ? message : String(error) };
 }

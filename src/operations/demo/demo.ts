@@ -5,7 +5,7 @@ import { createPasswords, hashPassword } from '../../gateway/sessions/passwords.
 import type { Logger } from '../../platform/logger.ts';
 import { seededRandom } from '../../platform/random.ts';
 import { readExamples } from './examples.ts';
-import { forEach, liveOn, moveIn } from './life.ts';
+import { forEach, simulateActivity, seedTown } from './simulation.ts';
 import { formerHandles, handles, people } from './people.ts';
 import { createTown } from './town.ts';
 import type { DemoNode } from './town.ts';
@@ -13,58 +13,59 @@ import type { DemoNode } from './town.ts';
 const password = 'murmuration';
 
 export interface Demo {
-  /** Lines for the person who started it. */
+  /** Lines to print at startup. */
   readonly welcome: readonly string[];
   stop(): Promise<void>;
 }
 
 /**
- * Fills an empty system with the people of a harbour town, and keeps them talking. In a system that an earlier demo has filled they go on.
- * A system of other people is left as it is.
+ * Seeds an empty system with the users of a fictional harbor town and simulates their activity. Resumes the simulation if an earlier demo
+ * seeded the system. A system with real users is left unchanged.
  */
 export async function startDemo(node: DemoNode, options: { signal: AbortSignal; logger: Logger }): Promise<Demo> {
   const stopping = new AbortController();
   const signal = AbortSignal.any([options.signal, stopping.signal]);
-  const first = await firstUser(node.log);
-  // The first start always gives the same network, so that the docs can describe it.
+  const first = await findFirstRegistration(node.log);
+  // A fixed seed makes the first start reproducible, so that the manual can describe it.
   const town = createTown(node, first === undefined ? seededRandom(1) : node.random, signal);
-  const pasts = first === undefined ? [] : await Promise.all(handles.map((handle) => beginningOf(node.log, town.idOf(handle))));
-  const beganWith = (some: readonly string[]) => some.some((handle) => first?.stream === userStreamOf(town.idOf(handle)));
-  const registrations = pasts.flatMap(([commit]) => commit ?? []);
-  if (first !== undefined && !(beganWith([...handles, ...formerHandles]) && (await haveThePassword([first, ...registrations])))) {
-    return { welcome: ['Other people live in this system: --demo leaves it as it is.'], stop: async () => undefined };
+  const histories = first === undefined ? [] : await Promise.all(handles.map((handle) => readFirstCommits(node.log, town.idOf(handle))));
+  const firstUserIsOneOf = (candidates: readonly string[]) =>
+    candidates.some((handle) => first?.stream === userStreamOf(town.idOf(handle)));
+  const registrations = histories.flatMap(([commit]) => commit ?? []);
+  if (first !== undefined && !(firstUserIsOneOf([...handles, ...formerHandles]) && (await useDemoPassword([first, ...registrations])))) {
+    return { welcome: ['This system already has real users, so --demo has no effect.'], stop: async () => undefined };
   }
-  const isNew = pasts.every((commits) => commits.length <= 1);
+  const isNew = histories.every((commits) => commits.length <= 1);
   const [examples, passwordHash] = await Promise.all([readExamples(), hashPassword(password)]);
   try {
-    // Also in a system that has people already: an earlier start may have ended before all were registered.
+    // This also runs on later starts, because an earlier one may have stopped before all users were registered.
     await forEach(handles, (handle) =>
       town.send(handle, { type: 'RegisterUser', handle: parseHandle(handle)!, name: people[handle][0], passwordHash }),
     );
-    if (isNew && beganWith(formerHandles))
+    if (isNew && firstUserIsOneOf(formerHandles))
       for (const followee of ['june_moves', 'ferryline', 'mabel_1948', 'yuki_noodles'] as const)
         await forEach(formerHandles, (handle) => town.follow(handle, followee));
-    if (isNew) await moveIn(town, examples);
+    if (isNew) await seedTown(town, examples);
   } catch (error) {
     if (signal.aborted) throw error;
-    return { welcome: [`The people of the demo could not move in: ${String(error)}.`], stop: async () => undefined };
+    return { welcome: [`Could not create the demo data: ${String(error)}.`], stop: async () => undefined };
   }
-  const living = liveOn(town, examples, node.random, signal, options.logger);
-  const who = `${handles.length} people live here${isNew ? ' now' : ', and go on'}.`;
+  const simulation = simulateActivity(town, examples, node.random, signal, options.logger);
+  const summary = `${isNew ? 'Created' : 'Resumed'} the demo with ${handles.length} users.`;
   return {
     welcome: [
-      `${who} Log in as any of them, such as "${handles[0]}", with the password "${password}".`,
-      'Their town is made up. A language model wrote its texts.',
+      `${summary} Log in as any of them, such as "${handles[0]}", with the password "${password}".`,
+      'Their town is fictional, and a language model wrote their posts.',
     ],
     async stop() {
       stopping.abort();
-      await living;
+      await simulation;
     },
   };
 }
 
 /** The commit in which the first user registered. */
-async function firstUser(log: EventLog): Promise<RecordedCommit | undefined> {
+async function findFirstRegistration(log: EventLog): Promise<RecordedCommit | undefined> {
   const tail = await log.tail();
   if (tail === undefined) return undefined;
   for await (const batch of log.subscribe('start', new AbortController().signal)) {
@@ -74,15 +75,15 @@ async function firstUser(log: EventLog): Promise<RecordedCommit | undefined> {
   return undefined;
 }
 
-/** The first commits of a user: at least two, if there are as many. */
-async function beginningOf(log: EventLog, user: UserId): Promise<RecordedCommit[]> {
+/** Reads at least the first two commits of a user, if they exist. */
+async function readFirstCommits(log: EventLog, user: UserId): Promise<RecordedCommit[]> {
   const commits: RecordedCommit[] = [];
   for await (const batch of log.read(userStreamOf(user))) if (commits.push(...batch) > 1) break;
   return commits;
 }
 
-/** A handle of the demo is not enough: real people may have it. */
-async function haveThePassword(registrations: readonly RecordedCommit[]): Promise<boolean> {
+/** Matching handles do not prove that this is a demo, because real users may have the same ones. */
+async function useDemoPassword(registrations: readonly RecordedCommit[]): Promise<boolean> {
   const passwords = createPasswords();
   const hashes = new Set(registrations.map(({ events: [event] }) => (event.type === 'UserRegistered' ? event.passwordHash : undefined)));
   for (const hash of hashes) if (!hash || !(await passwords.verify(password, hash))) return false;

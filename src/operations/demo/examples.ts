@@ -2,21 +2,21 @@ import { fileURLToPath } from 'node:url';
 import { isBlank, readCells } from '../import/text/rows.ts';
 import type { Row } from '../import/text/rows.ts';
 import type { Person } from './people.ts';
-import type { Talk } from './talks.ts';
+import type { Thread } from './threads.ts';
 
 export interface Examples {
   readonly follows: readonly (readonly [follower: Person, followee: Person])[];
-  readonly talks: readonly Talk[];
+  readonly threads: readonly Thread[];
 }
 
-/** The town's past. In its file an answer stands right below what it answers. */
+/** Reads the demo's seed data. In `posts.csv`, each reply directly follows its parent. */
 export async function readExamples(): Promise<Examples> {
-  const talks: [Person, string][][] = [];
+  const threads: [Person, string][][] = [];
   for (const [, inReplyTo, author, text] of await rowsOf('posts.csv')) {
-    if (inReplyTo === '') talks.push([]);
-    talks.at(-1)!.push([author as Person, text!]);
+    if (inReplyTo === '') threads.push([]);
+    threads.at(-1)!.push([author as Person, text!]);
   }
-  return { follows: (await rowsOf('follows.csv')) as [Person, Person][], talks: talks.map((lines) => ({ language: 'en', lines })) };
+  return { follows: (await rowsOf('follows.csv')) as [Person, Person][], threads: threads.map((lines) => ({ language: 'en', lines })) };
 }
 
 async function rowsOf(name: string): Promise<Row[]> {

@@ -1,4 +1,4 @@
-// The harbour town of `examples/` is made up. A language model wrote its names and all its texts.
+// The harbor town in `examples/` is fictional. A language model wrote its names and all its texts.
 
 /** Names and bios, by handle. `ada` is left free for the first steps in the README. */
 export const people = {
@@ -43,7 +43,7 @@ export type Person = keyof typeof people;
 
 export const handles = Object.keys(people) as Person[];
 
-/** Who lived in the demo of earlier versions. Their data directories go on, and the town moves in with them. */
+/** The demo users of earlier versions. Their data directories still count as demos, and the town is added to them. */
 export const formerHandles = [
   ...'ama bruno chiara dmitri elif farid grace hiro ines jonas kavya leo mei nils olga'.split(' '),
   ...'pedro quinn rosa sven tala uma viktor wren xavi yara zoe amir bea cleo dan'.split(' '),

@@ -4,9 +4,9 @@ import { handles } from './people.ts';
 import type { Person } from './people.ts';
 import type { Town } from './town.ts';
 
-// Each scene shows something that the network can do, and June sees them all. Written by a language model.
+// Each scene demonstrates one feature, and all are visible to `june_moves`. The texts were written by a language model.
 
-export const scenes = [listsAndTags, messages, mutedWord, privateAccount, whoMayAnswer, hiddenAnswer, editAndQuote, poll];
+export const scenes = [listsAndTags, messages, mutedWord, privateAccount, replyControls, hiddenReply, editAndQuote, poll];
 
 async function listsAndTags({ send, say, follow, idOf, newId }: Town): Promise<void> {
   const lists: Record<string, Person[]> = {
@@ -54,15 +54,15 @@ async function privateAccount({ send, say, follow }: Town): Promise<void> {
     language: 'ar',
     visibility: 'followers',
   });
-  for (const asker of ['ferryline', 'petes_chess']) await follow(asker, 'noor_writes');
+  for (const requester of ['ferryline', 'petes_chess']) await follow(requester, 'noor_writes');
   await say('marlow_bakery', 'Between us: there is a second tray of cinnamon rolls. Back door, knock twice.', { visibility: 'followers' });
 }
 
-async function whoMayAnswer({ say }: Town): Promise<void> {
+async function replyControls({ say }: Town): Promise<void> {
   await say('ferryline', 'The seal has not been promoted to captain. We are taking no questions.', { answers: 'nobody' });
 }
 
-async function hiddenAnswer({ send, say }: Town): Promise<void> {
+async function hiddenReply({ send, say }: Town): Promise<void> {
   const parent = await say('june_moves', 'Where does one get a bookshelf in this town?');
   const { post } = await say('petes_chess', 'You do not need a shelf. You need CHESS. Park, five o’clock.', { parent });
   await send('june_moves', { type: 'HideAnswer', postId: post.postId });

@@ -9,50 +9,50 @@ import type { Random } from '../../platform/random.ts';
 import { entitiesOf } from '../../text/entities.ts';
 import { handles } from './people.ts';
 import type { Person } from './people.ts';
-import type { Talk } from './talks.ts';
+import type { Thread } from './threads.ts';
 
-/** Posts that the people react to: the newest ones. */
+/** Demo users react only to this many of the newest posts. */
 const recentPostsMax = 150;
 
 /** The parts of a node that the demo needs. */
 export type DemoNode = Pick<Node, 'log' | 'commands' | 'clock' | 'random'>;
 
-export interface Said {
+export interface PublishedPost {
   readonly post: { readonly postId: PostId; readonly authorId: UserId };
-  /** Who is told of its answers. */
-  readonly inTalk: readonly UserId[];
+  /** The users who are notified about replies to this post. */
+  readonly participants: readonly UserId[];
 }
 
 export type Town = ReturnType<typeof createTown>;
 
-/** What the people of the demo can do. They act through commands, like everybody else. `random` decides who does what. */
+/** The actions of demo users, sent as ordinary commands. `random` chooses who does what. */
 export function createTown(node: DemoNode, random: Random, signal: AbortSignal) {
-  const recent: Said['post'][] = [];
+  const recent: PublishedPost['post'][] = [];
   const idOf = (handle: string) => userIdOf(parseHandle(handle)!, node.log.namespace);
   const newId = () => newTimedId(node.clock, node.random);
   const anybody = () => handles[Math.floor(random.float() * handles.length)]!;
 
-  /** False if it is rejected: a visitor may have done anything with the account. */
+  /** Returns false if the command is rejected, which is expected because visitors can change demo accounts. */
   async function send(handle: string, command: Command): Promise<boolean> {
     signal.throwIfAborted();
     const { outcome } = (await node.commands.send(idOf(handle), command)).answer;
-    if (outcome !== 'accepted' && outcome !== 'rejected') throw new Error(`a command was answered "${outcome}"`);
+    if (outcome !== 'accepted' && outcome !== 'rejected') throw new Error(`a command failed with the outcome "${outcome}"`);
     return outcome === 'accepted';
   }
 
   async function say(
     by: Person,
     text: string,
-    { parent, ...given }: PostDetails & { readonly parent?: Said | undefined } = {},
-  ): Promise<Said> {
+    { parent, ...given }: PostDetails & { readonly parent?: PublishedPost | undefined } = {},
+  ): Promise<PublishedPost> {
     const post = { postId: newId() as PostId, authorId: idOf(by) };
     const named = [post.authorId, ...(parent ? [parent.post.authorId] : []), ...entitiesOf(text).handles.map(idOf)];
-    const to = parent?.inTalk.filter((id) => !named.includes(id)) ?? [];
+    const to = parent?.participants.filter((id) => !named.includes(id)) ?? [];
     const details = { language: 'en', ...given, ...(to.length > 0 && { to }) };
     const content = { text, details, closed: !isPublicOrUnlisted(details), ...(parent && { inReplyTo: parent.post }) };
     if (!(await send(by, { type: 'CreatePost', postId: post.postId, ...content }))) throw new Error(`${by} could not post`);
     if (isPublicOrUnlisted(details) && recent.unshift(post) > recentPostsMax) recent.pop();
-    return { post, inTalk: [...new Set([...named, ...to])] };
+    return { post, participants: [...new Set([...named, ...to])] };
   }
 
   return {
@@ -64,15 +64,15 @@ export function createTown(node: DemoNode, random: Random, signal: AbortSignal) 
     say,
     follow: (follower: string, followee: Person) => send(follower, { type: 'FollowUser', followeeId: idOf(followee) }),
 
-    async talk({ language, lines }: Talk, beforeLine?: () => Promise<void>): Promise<void> {
-      let parent: Said | undefined;
+    async postThread({ language, lines }: Thread, beforeLine?: () => Promise<void>): Promise<void> {
+      let parent: PublishedPost | undefined;
       for (const [by, text] of lines) {
         await beforeLine?.();
         parent = await say(by, text, { language, parent });
       }
     },
 
-    /** Somebody does it with a post, most likely a new one. */
+    /** Makes a random user like or repost a post, favoring newer posts. */
     async react(type: 'LikePost' | 'Repost'): Promise<void> {
       const [by, post] = [anybody(), recent[Math.floor(random.float() ** 2 * recent.length)]];
       if (post !== undefined && post.authorId !== idOf(by)) await send(by, { type, ...post });

@@ -7,45 +7,45 @@ import type { Population } from './population.ts';
 import type { Post } from './posts-file.ts';
 import { type FileUser, handleOf } from './users.ts';
 
-// Everything about an imported post derives from its text and from how often this text stood in the file before. So the other lines may
-// change or move, and importing the file again still finds every post.
+// The id of an imported post, and its author if that is random, derive from its text and the number of earlier occurrences of that text. A
+// repeated import therefore recognizes every post, even if other lines have changed or moved.
 
 export interface AuthoredPost extends Omit<Post, 'key'> {
   readonly author: FileUser;
   readonly fingerprint: Buffer;
 }
 
-/** In the order of the file, since the fingerprint of a text counts how often it stood there before. */
+/** Assigns authors and fingerprints. The batches must be in file order, because a fingerprint counts earlier occurrences of its text. */
 export async function* withAuthors(
   batches: AsyncIterable<readonly Post[]>,
   { users, followers }: Population,
   seed: number,
 ): AsyncGenerator<readonly AuthoredPost[]> {
   const fingerprintOf = createFingerprints();
-  const placeOf = createAuthors(followers, seed);
+  const pickAuthor = createAuthors(followers, seed);
   for await (const posts of batches) {
     yield posts.map(({ author, key, ...post }) => {
       const content = key ?? post.text;
-      // Two authors may write the same: then the order of their posts must not matter.
+      // Include the author, so that the order of identical posts by different authors does not matter.
       if (author !== undefined) return { ...post, author, fingerprint: fingerprintOf(`${handleOf(author)}\n${content}`) };
       const fingerprint = fingerprintOf(content);
-      return { ...post, author: users[placeOf(fingerprint)]!, fingerprint };
+      return { ...post, author: users[pickAuthor(fingerprint)]!, fingerprint };
     });
   }
 }
 
-/** Draws the author of a text: who has more followers writes more. Users without followers write nothing, unless nobody has any. */
+/** Picks a random author for a text, weighted by follower count. If no user has followers, the choice is uniform. */
 export function createAuthors(followers: Uint32Array, seed: number): (fingerprint: Buffer) => number {
-  const upTo = new Float64Array(followers.length);
+  const cumulative = new Float64Array(followers.length);
   let sum = 0;
-  for (const [place, count] of followers.entries()) upTo[place] = sum += count;
+  for (const [index, count] of followers.entries()) cumulative[index] = sum += count;
   return (fingerprint) => {
     const drawn = seededRandom((seed ^ fingerprint.readUInt32LE(0)) >>> 0).float();
-    return sum === 0 ? Math.floor(drawn * followers.length) : firstAbove(upTo, drawn * sum);
+    return sum === 0 ? Math.floor(drawn * followers.length) : firstAbove(cumulative, drawn * sum);
   };
 }
 
-/** Tells lines with the same text apart by counting them. */
+/** Distinguishes identical texts by their occurrence number. */
 export function createFingerprints(): (text: string) => Buffer {
   const seen = new Map<string, number>();
   return (text) => {
@@ -57,7 +57,7 @@ export function createFingerprints(): (text: string) => Buffer {
   };
 }
 
-/** A UUIDv7 whose random bits are a hash. `time`: when it was written, if the file knows it, in milliseconds since the epoch. */
+/** Returns a UUIDv7 whose random bits are a hash. `time` is the post's original timestamp in milliseconds, if the file has one. */
 export function importedPostId(author: string, fingerprint: Buffer, time: number = timeOfUndatedPosts): PostId {
   const bytes = Buffer.alloc(16);
   bytes.writeUIntBE(time, 0, 6);
@@ -69,28 +69,28 @@ export function importedPostId(author: string, fingerprint: Buffer, time: number
 }
 
 /**
- * Makes ids of commands from handles and ids, which hold no colon. A hash of the log's random name space is part of them: so no user
- * who knows the files can use up these ids before the import does.
+ * Builds command ids from handles and ids, which contain no colon. Each includes a hash of the log's random namespace, so a user who knows
+ * the files cannot use these ids before the import does.
  */
 export function createCommandIds(namespace: string): (...content: string[]) => CommandId {
-  const mark = hash('import', namespace).toString('base64url', 0, 12);
-  return (...content) => `import:${mark}:${content.join(':')}` as CommandId;
+  const salt = hash('import', namespace).toString('base64url', 0, 12);
+  return (...content) => `import:${salt}:${content.join(':')}` as CommandId;
 }
 
 function hash(...parts: string[]): Buffer {
   let content = '';
-  // The length before each part: no two lists of parts make the same bytes.
+  // Length prefixes make the encoding unambiguous.
   for (const part of parts) content += `${Buffer.byteLength(part)}:${part}`;
   return hashOf('sha256', content, 'buffer');
 }
 
-/** The first place whose value is above `wanted`. The values must be in ascending order. */
-function firstAbove(values: Float64Array, wanted: number): number {
+/** Binary search for the first index whose value exceeds `target`. */
+function firstAbove(values: Float64Array, target: number): number {
   let low = 0;
   let high = values.length - 1;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (values[middle]! > wanted) high = middle;
+    if (values[middle]! > target) high = middle;
     else low = middle + 1;
   }
   return low;

@@ -20,9 +20,9 @@ export interface ImportFiles {
   readonly follows?: string | undefined;
   readonly posts?: string | undefined;
   readonly postsFormat?: PostsFormat | undefined;
-  /** Who wrote the posts, where the file does not say it, or has the name of another network. */
+  /** The author of the posts, if the file names none or uses a handle from another network. */
   readonly author?: FileUser | undefined;
-  /** Who likes and reposts what. */
+  /** A table of likes and reposts. */
   readonly reactions?: string | undefined;
   /** The server that personal files come from, if they do not name it. */
   readonly server?: string | undefined;
@@ -32,7 +32,7 @@ export interface ImportFiles {
   readonly messages?: string | undefined;
 }
 
-/** All files, read to the end and found to be in order. */
+/** The input files, after each has been read completely and validated. */
 export interface CheckedFiles {
   readonly follows: FollowsFile | undefined;
   /** Instead of `follows`, if that file lists the accounts that one person follows. */
@@ -42,12 +42,12 @@ export interface CheckedFiles {
   readonly postCount: number;
   readonly hasPictures: boolean;
   readonly reactions: ReactionsFile | undefined;
-  /** To posts that the file has. */
+  /** Counts only reactions to posts in the posts file. */
   readonly reactionCount: number;
-  /** Authors, and others, whom the follows file does not name. */
+  /** Authors and other users who are not in the follows file. */
   readonly newcomers: readonly FileUser[];
   readonly messages: readonly ArchivedMessage[];
-  /** Authors of posts for followers, and owners of private accounts. */
+  /** Authors of followers-only posts, and owners of private accounts. */
   readonly closedAuthors: ReadonlySet<FileUser>;
   readonly leftOut: readonly LeftOut[];
 }
@@ -62,48 +62,48 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
   const options = { format: files.postsFormat, writer: files.author, server: files.server, followersOnly: files.followersOnly };
   const posts = files.posts === undefined ? undefined : await openPosts(files.posts, options, known, reading);
   if (files.reactions !== undefined && (posts === undefined || !hasIds(posts)))
-    throw new ImportFileError(files.reactions, undefined, 'names posts by their ids: a posts file with a column "id" is needed beside it');
+    throw new ImportFileError(files.reactions, undefined, 'refers to posts by id, so it requires a posts file with an "id" column');
   const naming = follows?.naming ?? (posts?.format === 'table' ? posts.naming : 'handles');
   const reactions = files.reactions === undefined ? undefined : await openReactions(files.reactions, naming);
   const media = { pictures: 0, others: 0 };
-  const checking: Checking = { ...context, population, newcomers: new Set(), closedAuthors: new Set(), ids: new Set(), media };
-  const postCount = posts === undefined ? 0 : await checkPosts(posts, checking);
+  const state: CheckState = { ...context, population, newcomers: new Set(), closedAuthors: new Set(), ids: new Set(), media };
+  const postCount = posts === undefined ? 0 : await checkPosts(posts, state);
   if (postCount > 0 && !hasAuthors(posts!) && population.users.length === 0)
     throw follows === undefined
       ? new ImportFileError(
           posts!.path,
           undefined,
-          'does not say who wrote the posts: say it with --author HANDLE, or name a network with --follows',
+          'does not identify the authors of the posts: pass --author HANDLE, or pass --follows to choose authors from a follow graph',
         )
       : new ImportFileError(follows.path, undefined, 'has no users who could be authors of the posts');
-  const { count: reactionCount, unknown } = reactions === undefined ? { count: 0, unknown: 0 } : await checkReactions(reactions, checking);
+  const { count: reactionCount, unknown } = reactions === undefined ? { count: 0, unknown: 0 } : await checkReactions(reactions, state);
   const archive = posts?.format === 'archive' ? posts : undefined;
-  const notTaken: LeftOut[] = [];
+  const unsupported: LeftOut[] = [];
   for (const { owner, locked, network, folder } of archive?.accounts ?? []) {
-    if (!population.has(owner)) checking.newcomers.add(owner);
-    // Anybody could follow an open account on its old server too, so its followers-only posts reach no wider audience here.
-    if (locked === false) checking.closedAuthors.delete(owner);
-    if (locked) checking.closedAuthors.add(owner);
+    if (!population.has(owner)) state.newcomers.add(owner);
+    // A public account could be followed by anyone on its old server too, so its followers-only posts reach no wider audience here.
+    if (locked === false) state.closedAuthors.delete(owner);
+    if (locked) state.closedAuthors.add(owner);
     if (network === 'activitypub' || network === 'starling')
-      notTaken.push(...(await countNotTaken(folder, files.messages !== undefined, context)));
+      unsupported.push(...(await countNotTaken(folder, files.messages !== undefined, context)));
   }
   const only = archive?.accounts.length === 1 ? archive.accounts[0] : undefined;
   const origin = { owner: files.author ?? only?.owner, server: files.server ?? only?.server };
   const following = followingFile && (await readFollowing(followingFile, origin, reading));
-  if (following) checking.newcomers.add(following.owner);
+  if (following) state.newcomers.add(following.owner);
   const messages = files.messages === undefined ? undefined : await readMessages(files.messages, files, reading);
   // The archive may contain the same file.
   const listed = new Set(following && archive?.leftOut.map(({ what, item }) => `${what} ${item}`));
   const otherMedia = 'videos, remote media and other attachments that cannot be imported';
   const leftOut = [
     ...(archive?.leftOut ?? []),
-    ...notTaken,
+    ...unsupported,
     ...(following?.leftOut.filter(({ what, item }) => !listed.has(`${what} ${item}`)) ?? []),
     ...(messages?.leftOut ?? []),
     ...(archive?.posts.map(({ otherMedia: count = 0, url, id }) => ({ what: otherMedia, count, item: url ?? id })) ?? [
       { what: otherMedia, count: media.others },
     ]),
-    ...(unknown > 0 ? [{ what: 'likes and reposts of posts that the posts file does not have', count: unknown }] : []),
+    ...(unknown > 0 ? [{ what: 'likes and reposts of posts that are not in the posts file', count: unknown }] : []),
   ];
   return {
     follows,
@@ -115,33 +115,33 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     reactions,
     reactionCount,
     messages: messages?.sent ?? [],
-    newcomers: [...checking.newcomers],
-    closedAuthors: checking.closedAuthors,
+    newcomers: [...state.newcomers],
+    closedAuthors: state.closedAuthors,
     leftOut: leftOut.filter(({ count }) => count > 0),
   };
 }
 
-interface Checking extends CheckContext {
+interface CheckState extends CheckContext {
   readonly population: Population;
   readonly newcomers: Set<FileUser>;
   readonly closedAuthors: Set<FileUser>;
-  /** Of posts. */
+  /** Post ids. */
   readonly ids: Set<string>;
   readonly media: { pictures: number; others: number };
 }
 
 async function checkPosts(
   posts: PostsFile,
-  { population, newcomers, closedAuthors, ids, media, signal, count: tell }: Checking,
+  { population, newcomers, closedAuthors, ids, media, signal, count: reportRows }: CheckState,
 ): Promise<number> {
   const areAuthored = hasAuthors(posts);
   const checkOrder = posts.format === 'archive' ? () => undefined : createOrderCheck(posts.path);
   let count = 0;
-  let isSomeoneKnown = false;
+  let hasKnownAuthor = false;
   for await (const batch of readPosts(posts)) {
     signal.throwIfAborted();
     // The records of an archive were counted when it was opened.
-    if (posts.format !== 'archive') tell(batch.length);
+    if (posts.format !== 'archive') reportRows(batch.length);
     count += batch.length;
     if (count > limits.importPostsMax)
       throw new ImportFileError(posts.path, undefined, `more than ${limits.importPostsMax} posts: import it in several parts`);
@@ -152,22 +152,26 @@ async function checkPosts(
       media.others += post.otherMedia ?? 0;
       if (!areAuthored) continue;
       if (!isPublicOrUnlisted(post.details)) closedAuthors.add(post.author!);
-      if (population.has(post.author!)) isSomeoneKnown = true;
+      if (population.has(post.author!)) hasKnownAuthor = true;
       else newcomers.add(post.author!);
     }
   }
-  // Names of many people. One person need not be in the network.
-  if (count > 0 && posts.format === 'table' && posts.author !== undefined && population.users.length > 0 && !isSomeoneKnown)
-    throw new ImportFileError(posts.path, undefined, 'none of the authors is in the follows file: both must name people in the same way');
+  // This applies only to an author column. A single --author does not have to be in the follows file.
+  if (count > 0 && posts.format === 'table' && posts.author !== undefined && population.users.length > 0 && !hasKnownAuthor)
+    throw new ImportFileError(
+      posts.path,
+      undefined,
+      'none of the authors is in the follows file: both files must identify users in the same way',
+    );
   return count;
 }
 
-async function checkReactions(reactions: ReactionsFile, { population, newcomers, ids, signal, count: tell }: Checking) {
+async function checkReactions(reactions: ReactionsFile, { population, newcomers, ids, signal, count: reportRows }: CheckState) {
   let count = 0;
   let unknown = 0;
   for await (const batch of readReactions(reactions)) {
     signal.throwIfAborted();
-    tell(batch.length);
+    reportRows(batch.length);
     for (const { user, post } of batch) {
       if (!ids.has(post)) unknown += 1;
       else {
@@ -177,6 +181,6 @@ async function checkReactions(reactions: ReactionsFile, { population, newcomers,
     }
   }
   if (count === 0 && unknown > 0)
-    throw new ImportFileError(reactions.path, undefined, 'names no post of the posts file: both must have the same ids');
+    throw new ImportFileError(reactions.path, undefined, 'does not match any post in the posts file: both files must use the same ids');
   return { count, unknown };
 }

@@ -8,9 +8,9 @@ import type { Sender } from './sending/send-commands.ts';
 export interface ImportContext extends Sender {
   readonly namespace: string;
   readonly throttle?: Throttle;
-  /** Waits until they have all that was sent. Absent on a node without a database. */
+  /** Waits until the read models have caught up with all sent commands. Undefined on a node without a database. */
   readonly readModels?: (() => Promise<Session>) | undefined;
-  /** Called if posts or messages name pictures. */
+  /** Called if posts or messages have images. */
   readonly openIntake?: () => Promise<Intake | undefined>;
   /** Receives every item that was left out or needs attention. The summary has only counts and examples. */
   readonly writeReport?: ((items: readonly LeftOut[]) => Promise<void>) | undefined;

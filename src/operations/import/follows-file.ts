@@ -9,7 +9,7 @@ export interface Follow {
   readonly followee: FileUser;
 }
 
-/** Who follows whom: a table, with or without a header. */
+/** A table of follows, with or without a header. */
 export interface FollowsFile {
   readonly path: string;
   readonly layout: Layout;
@@ -17,51 +17,52 @@ export interface FollowsFile {
   readonly naming: Naming;
 }
 
-/** Places of the two sides of a follow in a row. */
+/** Column indexes. */
 export interface FollowColumns {
   readonly follower: number;
   readonly followee: number;
 }
 
-/** In batches, in the order of the file. @throws {ImportFileError} at the first row that is not a follow */
+/** Yields batches in file order. @throws {ImportFileError} at the first invalid row. */
 export async function* readFollows(file: FollowsFile): AsyncGenerator<readonly Follow[]> {
-  let above = file.layout.rowsAbove;
+  let rowsToSkip = file.layout.rowsAbove;
   for await (const { rows, lineOf } of readRows(file.path, file.layout)) {
     const follows: Follow[] = [];
-    for (let at = above; at < rows.length; at++) {
+    for (let at = rowsToSkip; at < rows.length; at++) {
       const found = parseRow(rows[at]!, file);
       if (typeof found === 'string') throw new ImportFileError(file.path, lineOf(at), found);
       if (found !== undefined) follows.push(found);
     }
-    above = Math.max(0, above - rows.length);
+    rowsToSkip = Math.max(0, rowsToSkip - rows.length);
     yield follows;
   }
 }
 
-/** Of a file that was put behind another. Without the space it may be an error of a spreadsheet, such as #REF!. */
-const note = /^[#%](?:\s|$)/;
+/** Concatenated files can have comments in the middle. The space distinguishes them from spreadsheet errors such as #REF!. */
+const commentPattern = /^[#%](?:\s|$)/;
 
-/** The follow in a row, what is wrong with it, or undefined where the row has none. */
+/** Returns the follow, an error message, or undefined for a row to skip. */
 function parseRow(row: Row, { layout: { header }, columns, naming }: FollowsFile): Follow | string | undefined {
   const follower = parseUser(row[columns.follower], naming);
   const followee = parseUser(row[columns.followee], naming);
   const isPair = follower !== undefined && followee !== undefined;
-  if (!isPair && (isBlank(row) || note.test(row[0]!))) return undefined;
-  // The words of a header are handles, too.
+  if (!isPair && (isBlank(row) || commentPattern.test(row[0]!))) return undefined;
+  // Column names are also valid handles.
   if ((!isPair || naming === 'handles') && isHeaderAgain(row, header)) return whyOtherHeader(row, header!);
   if (!isPair) return whyNoUser(row[follower === undefined ? columns.follower : columns.followee], naming);
   const width = header?.length ?? 2;
   const isWider = row.length > width && !isBlank(row.slice(width));
-  if (isWider && (header !== undefined || !isAboutFollow(row.slice(width), naming)))
-    return `${width} cells are wanted in a row, not ${row.length}`;
+  if (isWider && (header !== undefined || !isEdgeAttributes(row.slice(width), naming)))
+    return `expected ${width} cells in this row, but found ${row.length}`;
   if (follower === followee) return `${row[columns.follower]!.trim()} cannot follow themselves`;
   return { follower, followee };
 }
 
 /**
- * What libraries for graphs write behind the two ends of an edge: `{'weight': 3}`, or numbers. Behind numbers of people those may be people as well.
+ * Recognizes the edge attributes that graph libraries write after the two nodes: `{'weight': 3}`, or numbers. If users are numbered,
+ * further numbers are not accepted, because they could be users too.
  */
-export function isAboutFollow(rest: Row, naming: Naming): boolean {
+export function isEdgeAttributes(rest: Row, naming: Naming): boolean {
   return isBlank(rest) || /^\s*\{/.test(rest[0]!) || (naming === 'handles' && rest.every(isNumberOrNone));
 }
 

@@ -1,4 +1,4 @@
-import { type FollowColumns, type FollowsFile, isAboutFollow } from './follows-file.ts';
+import { type FollowColumns, type FollowsFile, isEdgeAttributes } from './follows-file.ts';
 import { ImportFileError } from './text/import-file-error.ts';
 import { columnName, findFirstRow, findHeader, findRecords, isNote, type Layout, withSpaces } from './text/layout.ts';
 import { readText } from './text/lines.ts';
@@ -6,52 +6,52 @@ import { firstRows, type Row } from './text/rows.ts';
 import { type Naming, namingOf, parseUser, quote } from './users.ts';
 
 const followeeNames = ['followee', 'followed', 'follows', 'following'];
-/** A column of such a name is the other side of a follow. */
+/** A column with one of these names is the counterpart of a "follower" or "followee" column. */
 const userNames = ['user', 'username', 'account', 'handle', 'screen', 'person'];
-/** They stand in headers that do not say who follows whom, and are nobody's handle. */
+/** These words mark a row as a header, even if it does not give the direction of the follows. */
 const headerWords = new Set([
   ...followeeNames,
   ...userNames,
   ...'follower followers friend from to source target src dst id name'.split(' '),
 ]);
 
-/** The order of a table without a header. */
+/** The column order of a table without a header. */
 const firstFollowsSecond: FollowColumns = { follower: 0, followee: 1 };
 
-/** Learns the form of the file from its beginning. @throws {ImportFileError} */
+/** Detects the format from the start of the file. @throws {ImportFileError} */
 export async function openFollows(path: string): Promise<FollowsFile> {
   const records = await findRecords(path);
   if (records !== undefined) return tableOf(path, records);
   for await (const { text } of readText(path)) {
     const layout = findHeader(text, (names) => columnsOf(names) !== undefined, withSpaces) ?? findFirstRow(text, isFollow);
-    if (layout === undefined) throw noTable(path, text);
+    if (layout === undefined) throw unrecognizedFormatError(path, text);
     const { header, separator, rowsAbove } = layout;
     if (header === undefined) return { path, layout, columns: firstFollowsSecond, naming: namingIn(layout.first, firstFollowsSecond) };
     const above = firstRows(text, separator).slice(0, rowsAbove - 1);
     const follow = above.findIndex((row) => isFollow(row));
-    if (follow >= 0) throw new ImportFileError(path, follow + 1, 'a follow stands above the header: move it below');
+    if (follow >= 0) throw new ImportFileError(path, follow + 1, 'a follow appears above the header: move it below');
     return tableOf(path, layout);
   }
-  throw new ImportFileError(path, undefined, 'is empty: rows of follower and followee are wanted');
+  throw new ImportFileError(path, undefined, 'is empty: expected rows with a follower and a followee');
 }
 
 function tableOf(path: string, layout: Layout): FollowsFile {
   const columns = columnsOf(layout.header!.map(columnName));
   if (columns !== undefined) return { path, layout, columns, naming: namingIn(layout.first, columns) };
-  throw new ImportFileError(path, undefined, 'this JSON does not say who follows whom: a list of {"follower": …, "followee": …} is wanted');
+  throw new ImportFileError(path, undefined, 'this JSON does not say who follows whom: expected a list of {"follower": …, "followee": …}');
 }
 
-/** By the first row of data. */
+/** Detects from the first data row whether users are numbers or handles. */
 function namingIn(row: Row = [], { follower, followee }: FollowColumns): Naming {
   return namingOf(row[follower]) === 'numbers' ? 'numbers' : namingOf(row[followee]);
 }
 
-/** Is it a row of a table without a header? Names above numbers are a header that says nothing. */
+/** Returns whether this is a data row of a headerless table. A row of names followed by a row of numbers is an unrecognized header. */
 function isFollow(row: Row, next?: Row): boolean {
   const naming = namingIn(row, firstFollowsSecond);
-  const isPair = [row[0], row[1]].every((cell) => parseUser(cell, naming) !== undefined) && isAboutFollow(row.slice(2), naming);
+  const isPair = [row[0], row[1]].every((cell) => parseUser(cell, naming) !== undefined) && isEdgeAttributes(row.slice(2), naming);
   if (!isPair || row.some((cell) => headerWords.has(columnName(cell)))) return false;
-  // Columns that a program has numbered, such as R's V1 and V2, unless the people below are named so too.
+  // Generated column names, such as R's V1 and V2, are a header unless the users in the next row have such names too.
   const stem = /^(v|x|node|col|column)_?[01],\1_?[12]$/i.exec(`${row[0]},${row[1]}`)?.[1];
   if (stem !== undefined && next !== undefined && !new RegExp(String.raw`^${stem}_?\d`).test(next[0]!)) return false;
   return next === undefined || (next.length > 1 && namingIn(next, firstFollowsSecond) === naming);
@@ -63,11 +63,11 @@ function columnsOf(names: readonly string[]): FollowColumns | undefined {
   const user = names.findIndex((name) => userNames.includes(name));
   if (follower >= 0 && followee >= 0) return { follower, followee };
   if (follower >= 0 && user >= 0) return { follower, followee: user };
-  // Not "following" and the like: beside a user they may be numbers of people.
+  // Next to a user column, "following" and similar columns may hold counts, so only "followee" is accepted.
   return user >= 0 && names[followee] === 'followee' ? { follower: user, followee } : undefined;
 }
 
-function noTable(path: string, text: string): ImportFileError {
+function unrecognizedFormatError(path: string, text: string): ImportFileError {
   const lines = text.split('\n');
   const line = Math.max(
     0,
@@ -78,20 +78,20 @@ function noTable(path: string, text: string): ImportFileError {
     return new ImportFileError(
       path,
       line + 1,
-      'a file of a graph program: save its edges as a table (CSV) with the columns "follower" and "followee"',
+      'this graph format is not supported: save its edges as CSV with the columns "follower" and "followee"',
     );
-  const what = `${quote(first)} is neither two users nor a header that says who follows whom: ${cureFor(first)}`;
-  return new ImportFileError(path, line + 1, what);
+  const message = `${quote(first)} is neither two users nor a header that says who follows whom: ${adviceFor(first)}`;
+  return new ImportFileError(path, line + 1, message);
 }
 
-function cureFor(line: string): string {
+function adviceFor(line: string): string {
   const separator = withSpaces.find((each) => line.trim().includes(each)) ?? ',';
   const cells = line.trim().split(separator);
-  // An edge from "source" to "target" may mean either: that the one follows the other, or that posts go that way.
+  // "source" and "target" are ambiguous: an edge may point to the followee, or in the direction that posts travel.
   const isHeader = cells.some(
     (cell) => headerWords.has(columnName(cell.replaceAll('"', ''))) || parseUser(cell, namingOf(cell)) === undefined,
   );
   if (isHeader || cells.length < 3) return 'name its columns "follower" and "followee"';
   const example = ['follower', 'followee', ...cells.slice(2).map((_, at) => `column${at + 3}`)].join(', ');
-  return `write a line above it with a name for each column, separated in the same way, such as ${example} if the first follows the second`;
+  return `add a header line with the same separator, such as ${example} if the first user follows the second`;
 }

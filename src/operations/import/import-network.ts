@@ -1,4 +1,4 @@
-import { withWholeThreads } from './archive/threads.ts';
+import { repairThreads } from './archive/threads.ts';
 import { createCommandIds, withAuthors } from './authors.ts';
 import { checkFiles, type ImportFiles } from './check-files.ts';
 import type { ImportContext } from './context.ts';
@@ -22,7 +22,7 @@ import { wanted } from './sending/send-commands.ts';
 import { createUserIds, handleOf } from './users.ts';
 
 export interface ImportRequest extends ImportFiles {
-  /** Of the one password that all of them get, or one that no password fits. */
+  /** The hash of the password that all imported users get, or a value that matches no password. */
   readonly passwordHash: string;
   readonly seed: number;
   readonly inFlight: number;
@@ -32,20 +32,20 @@ export interface ImportSummary {
   readonly users: number;
   readonly follows: number;
   readonly posts: number;
-  /** That were stored this time; absent where the posts name none. */
+  /** Images stored by this run. Omitted if the posts have none. */
   readonly pictures?: number;
-  /** Accounts that are private, since they were so or have posts for followers. */
+  /** Accounts made private, because they were private before or have followers-only posts. */
   readonly locked?: number;
-  /** Lists, messages and the like that are new this time. */
+  /** Lists, messages and other items added by this run. */
   readonly added?: Tally['added'];
-  /** Likes and reposts of a file of their own. */
+  /** Likes and reposts from the reactions file. */
   readonly reactions: number;
-  /** Of all those commands, how many had been carried out before. */
+  /** Users who already existed. `repeated` counts the follows, posts and reactions that already existed. */
   readonly knownUsers: number;
   readonly repeated: number;
-  /** Whom the files name, and who was left out with all that concerns them. */
+  /** Suspended or deleted users. Everything that involves them was skipped. */
   readonly absent: readonly AbsentUser[];
-  /** What the files have besides, and was not imported. */
+  /** Other content that was not imported. */
   readonly leftOut: readonly LeftOut[];
   /** Posts that the operator should review. */
   readonly warnings?: readonly LeftOut[];
@@ -57,29 +57,29 @@ export interface ImportSummary {
 }
 
 /**
- * Registers everybody in the files, lets them follow, then post, then like and repost, through the same commands as everybody.
- * All files are checked to the end before the first command is sent. @throws {ImportFileError} @throws {JobFailed}
+ * Imports users, follows, posts and reactions, in that order, using ordinary commands. All files are fully validated before the first
+ * command is sent. @throws {ImportFileError} @throws {JobFailed}
  */
 export async function importNetwork(request: ImportRequest, context: ImportContext): Promise<ImportSummary> {
   const { clock, signal, namespace } = context;
-  const begun = clock.monotonicMs();
+  const startedAt = clock.monotonicMs();
   let checked = 0;
-  const tellChecked = () => context.report({ phase: 'checking the files', done: checked, total: 0, unit: 'rows' });
-  tellChecked();
+  const reportChecked = () => context.report({ phase: 'checking the files', done: checked, total: 0, unit: 'rows' });
+  reportChecked();
   const files = await checkFiles(request, {
     signal,
     count(rows) {
       checked += rows;
-      tellChecked();
+      reportChecked();
     },
   });
   const { follows, population, postCount, reactions, reactionCount, newcomers, closedAuthors, leftOut } = files;
   const readLinked = (file: PostsFile, ids: ImportedPosts) => withLinks(withAuthors(readPosts(file), population, request.seed), ids);
   const earlier = files.posts?.format === 'archive' ? await findEarlierImports(files.posts, context) : undefined;
   let posts = earlier?.archive ?? files.posts;
-  const pictures = files.hasPictures ? new PictureImport(posts!, { ...context, intake: await context.openIntake?.() }) : undefined;
-  if (pictures) posts = await pictures.check(readLinked(posts!, new Map()));
-  if (posts?.format === 'archive') posts = withWholeThreads(posts);
+  const images = files.hasPictures ? new PictureImport(posts!, { ...context, intake: await context.openIntake?.() }) : undefined;
+  if (images) posts = await images.check(readLinked(posts!, new Map()));
+  if (posts?.format === 'archive') posts = repairThreads(posts);
   const users = newcomers.length === 0 ? population.users : [...population.users, ...newcomers];
 
   const idOf = createUserIds(namespace);
@@ -97,11 +97,11 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
       const { passwordHash } = request;
       return wanted(commandIdOf('register', handle), { type: 'RegisterUser', handle, name: handle, passwordHash });
     },
-    // It changes nothing, and is refused if the user has left since.
+    // This no-op command is rejected if the user has since been suspended or deleted.
     thenAsk: (user) => wanted(commandIdOf('ask', handleOf(user)), { type: 'UpdateProfile' }),
   });
-  const away = absent.list().length;
-  let followed = nothing;
+  const inactiveCount = absent.list().length;
+  let followed = emptyResult;
   if (follows !== undefined)
     followed = await send({
       name: 'follows',
@@ -118,7 +118,7 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
   if (files.following) await importFollowing(files.following, tally, context);
   // Blocks come before the posts that they protect.
   for (const account of accounts) await importBlocksAndMutes(account, tally, context);
-  // Otherwise anybody could follow them, and read what was written for others.
+  // Otherwise anyone could follow these users and read their followers-only posts.
   if (closedAuthors.size > 0)
     await send({
       name: 'private accounts',
@@ -128,20 +128,20 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
       wantedOf: (user) => wanted(commandIdOf('lock', handleOf(user), String(clock.now())), { type: 'ChangeLock', locked: true }),
     });
   const imported: ImportedPosts = new Map();
-  let posted = nothing;
+  let posted = emptyResult;
   if (posts !== undefined) {
     const read = readLinked(posts, imported);
-    const linked = pictures?.store(read, (author) => (absent.has(author) ? undefined : idOf(author))) ?? read;
+    const linked = images?.store(read, (author) => (absent.has(author) ? undefined : idOf(author))) ?? read;
     posted = await send(
-      postsPhase(posts, linked, { total: postCount, idOf, commandIdOf, absent, closedAuthors, written: pictures?.written }),
+      postsPhase(posts, linked, { total: postCount, idOf, commandIdOf, absent, closedAuthors, written: images?.written }),
     );
   }
-  let reacted = nothing;
+  let reacted = emptyResult;
   if (reactions !== undefined)
     reacted = await send({
       name: 'likes and reposts',
       total: reactionCount,
-      items: ofKnownPosts(readReactions(reactions), imported),
+      items: reactionsToKnownPosts(readReactions(reactions), imported),
       userOf: ({ user }) => user,
       otherOf: ({ about }) => about.author,
       wantedOf({ kind, about: { postId, author } }) {
@@ -155,35 +155,35 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
     await importProfile(account, tally, context);
   }
   if (files.messages.length > 0) await importMessages(files.messages, tally, context);
-  const allLeftOut = [...leftOut, ...(pictures?.leftOut ?? []), ...tally.leftOut];
+  const allLeftOut = [...leftOut, ...(images?.leftOut ?? []), ...tally.leftOut];
   const warnings = earlier?.warnings ?? [];
   await context.writeReport?.([...warnings, ...allLeftOut]);
   const { follow: personalFollows = 0, ...added } = tally.added;
   return {
-    users: users.length - away,
+    users: users.length - inactiveCount,
     follows: followed.done + personalFollows,
     posts: posted.done,
-    ...(pictures && { pictures: pictures.stored }),
+    ...(images && { pictures: images.stored }),
     ...(closedAuthors.size > 0 && { locked: closedAuthors.size }),
     ...(Object.keys(added).length > 0 && { added }),
     reactions: reacted.done,
-    knownUsers: registered.known - away,
+    knownUsers: registered.known - inactiveCount,
     repeated: followed.known + posted.known + reacted.known,
     absent: absent.list(),
     leftOut: sumByReason(allLeftOut),
     ...(warnings.length > 0 && { warnings: sumByReason(warnings) }),
     ...(warnings.length + allLeftOut.length > 0 && { examples: examplesByReason([...warnings, ...allLeftOut]) }),
     ...(accounts.some(({ network, locked }) => network === 'twitter' && !locked) && { hasPublicTweets: true }),
-    elapsedMs: clock.monotonicMs() - begun,
+    elapsedMs: clock.monotonicMs() - startedAt,
   };
 }
 
-/** Users that are read ahead at once: millions would hold up everybody. */
+/** Users are queued in batches, because queuing millions at once would block the event loop. */
 const batchMax = 4_096;
 
-const nothing: PhaseResult = { done: 0, known: 0 };
+const emptyResult: PhaseResult = { done: 0, known: 0 };
 
-async function* ofKnownPosts(batches: AsyncIterable<readonly Reaction[]>, imported: ImportedPosts) {
+async function* reactionsToKnownPosts(batches: AsyncIterable<readonly Reaction[]>, imported: ImportedPosts) {
   for await (const batch of batches)
     yield batch.flatMap((reaction) => {
       const about = imported.get(reaction.post);

@@ -16,13 +16,13 @@ interface PostsContext {
   readonly absent: Absent;
   /** The import makes these accounts private, which must not change the visibility that the file gives their posts. */
   readonly closedAuthors: ReadonlySet<FileUser>;
-  /** Posts with pictures that an earlier import has written. */
+  /** Posts with images that an earlier import already created. */
   readonly written: ReadonlySet<PostId> | undefined;
 }
 
-/** Half of what NATS carries in one message. */
+/** Half of the maximum NATS message size. */
 const messageBytesMax = 512 * 1024;
-/** In JSON, at worst. */
+/** The worst case in JSON. */
 const bytesPerCharacter = 6;
 
 /** The phase of an import that sends the posts. */
@@ -41,7 +41,7 @@ export function postsPhase(file: PostsFile, posts: AsyncIterable<readonly Linked
     wantedOf: (post) => postCommand(post, archive?.isHistory ?? false, context),
     isDone: ({ postId, exists }) => exists || context.written?.has(postId) === true,
     isSlow: ({ details }) => details?.media !== undefined,
-    ...(hasIds(file) && { inTurn: createTurns() }),
+    ...(hasIds(file) && { inTurn: createDependencyOrder() }),
   };
 }
 
@@ -56,7 +56,7 @@ function postCommand(post: LinkedPost, isHistory: boolean, { idOf, commandIdOf, 
   const { postId, text, reposted, editedAt } = post;
   if (reposted !== undefined)
     return wanted(commandIdOf('repost', reposted.postId), { type: 'Repost', postId: reposted.postId, authorId: idOf(reposted.author) });
-  const [inReplyTo, quote] = [post.answered, post.quoted].map((other) =>
+  const [inReplyTo, quote] = [post.parent, post.quoted].map((other) =>
     other && !absent.has(other.author) ? { postId: other.postId, authorId: idOf(other.author) } : undefined,
   );
   const details = quote ? { ...post.details, quote } : post.details;
@@ -77,12 +77,12 @@ function postCommand(post: LinkedPost, isHistory: boolean, { idOf, commandIdOf, 
 }
 
 /** A post waits until the posts that it refers to are in the log, because other actors write them. */
-function createTurns(): NonNullable<Phase<LinkedPost>['inTurn']> {
+function createDependencyOrder(): NonNullable<Phase<LinkedPost>['inTurn']> {
   const inFlight = new Map<PostId, Promise<void>>();
   return async (posts, send) => {
     const own = new Set(posts.map(({ postId }) => postId));
-    const before = posts.flatMap(({ answered, reposted, quoted }) => [answered, reposted, quoted].flatMap((post) => post?.postId ?? []));
-    const sending = Promise.all(before.flatMap((id) => (own.has(id) ? [] : (inFlight.get(id) ?? [])))).then(send);
+    const dependencies = posts.flatMap(({ parent, reposted, quoted }) => [parent, reposted, quoted].flatMap((post) => post?.postId ?? []));
+    const sending = Promise.all(dependencies.flatMap((id) => (own.has(id) ? [] : (inFlight.get(id) ?? [])))).then(send);
     for (const id of own) inFlight.set(id, sending);
     await sending.finally(() => own.forEach((id) => inFlight.delete(id)));
   };

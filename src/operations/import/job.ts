@@ -12,7 +12,7 @@ import { throttledCommands } from './sending/throttled-commands.ts';
 import { withReport } from './report-file.ts';
 import { parseUrl } from '../../text/parse-url.ts';
 
-/** Nodes that run an import. A second one would only fill the mailboxes. */
+/** Nodes that are running an import. A concurrent import would only fill the mailboxes. */
 const importing = new WeakSet<Node>();
 
 function aHost(value: unknown, name: string): string {
@@ -21,7 +21,7 @@ function aHost(value: unknown, name: string): string {
   return host;
 }
 
-const takes = {
+const parameters = {
   follows: optional(aPath),
   posts: optional(aPath),
   postsFormat: optional(oneOf(postsFormats)),
@@ -36,14 +36,14 @@ const takes = {
   inFlight: aNumber(limits.importInFlightDefault, 1, limits.importInFlightMax),
 };
 
-export const importJob = job('import', takes, async (node, { password, report, ...args }, context) => {
-  if ((args.follows ?? args.posts ?? args.messages) === undefined) throw wrong('follows', 'is needed, or "posts"');
-  if (importing.has(node)) throw new JobFailed('BUSY', 'another import is running: wait for its end');
+export const importJob = job('import', parameters, async (node, { password, report, ...args }, context) => {
+  if ((args.follows ?? args.posts ?? args.messages) === undefined) throw wrong('follows', 'or "posts" is required');
+  if (importing.has(node)) throw new JobFailed('BUSY', 'another import is running: wait for it to finish');
   importing.add(node);
   let intake: Intake | undefined;
   async function open() {
     intake ??= await openIntake(node);
-    // The read model says which posts an earlier import has written.
+    // The read model must be current, because it shows which posts an earlier import created.
     if (intake) await waitUntilReadable(node, context);
     return intake;
   }

@@ -1,6 +1,6 @@
 /** Something in the files that was not imported. */
 export interface LeftOut {
-  /** In the plural, such as "posts that are only a picture". */
+  /** A plural description, such as "posts that are too long". */
   readonly what: string;
   readonly count: number;
   /** The URL, id or name of a single item. */
@@ -21,7 +21,7 @@ export function sumByReason(leftOut: readonly LeftOut[]): LeftOut[] {
 const examplesMax = 3;
 const exampleLengthMax = 200;
 
-/** The first items of each reason. They come from a stranger's file, so control characters are removed. */
+/** Returns the first items for each reason. They are untrusted input, so control characters are removed. */
 export function examplesByReason(leftOut: readonly LeftOut[]): Record<string, string[]> {
   const examples: Record<string, string[]> = {};
   for (const { what, item } of leftOut)

@@ -18,28 +18,28 @@ export interface LinkedPost extends ImportedPost {
   readonly pictures: readonly NamedPicture[] | undefined;
   readonly line: number | undefined;
   readonly editedAt: number | undefined;
-  /** An earlier import is known to have written it. */
+  /** An earlier import is known to have created this post. */
   readonly exists: boolean;
   readonly isReply: boolean;
-  /** Undefined where the file does not have that post. */
-  readonly answered: ImportedPost | undefined;
+  /** Each of these is undefined if the referenced post is not in the file. */
+  readonly parent: ImportedPost | undefined;
   readonly quoted: ImportedPost | undefined;
   readonly reposted: ImportedPost | undefined;
 }
 
-/** Finds what each post answers or repeats. Adds the posts to `imported`. */
+/** Resolves the post that each post replies to, quotes or reposts. Adds the posts to `imported`. */
 export async function* withLinks(
   batches: AsyncIterable<readonly AuthoredPost[]>,
   imported: ImportedPosts,
 ): AsyncGenerator<readonly LinkedPost[]> {
   for await (const batch of batches) {
     yield batch.map((post) => {
-      const { id, answers, reposts, author, fingerprint, text, time, details, pictures, line, editedAt, existingId } = post;
+      const { id, answers: replyTo, reposts, author, fingerprint, text, time, details, pictures, line, editedAt, existingId } = post;
       const postId = existingId ?? importedPostId(handleOf(author), fingerprint, time);
-      const [answered, reposted, quoted] = [answers, reposts, post.quotes].map((other) =>
+      const [parent, reposted, quoted] = [replyTo, reposts, post.quotes].map((other) =>
         other === undefined ? undefined : imported.get(other),
       );
-      // Who likes a repost likes the post.
+      // A reference to a repost resolves to the original post.
       if (id !== undefined) imported.set(id, reposted ?? { postId, author });
       return {
         author,
@@ -49,9 +49,9 @@ export async function* withLinks(
         line,
         editedAt,
         exists: existingId !== undefined,
-        isReply: answers !== undefined,
+        isReply: replyTo !== undefined,
         postId,
-        answered,
+        answered: parent,
         reposted,
         quoted,
       };

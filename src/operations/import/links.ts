@@ -3,9 +3,9 @@ import { isMissing } from './text/missing.ts';
 import type { Row } from './text/rows.ts';
 import { isRounded, plainNumber, roundedNumber } from './users.ts';
 
-// Exports and research data give each post an id, and say by it what an answer answers and what a repost repeats.
+// Exports and research data sets give each post an id, which replies, reposts and quotes refer to.
 
-/** Columns of a table of posts, where it has them. */
+/** Column indexes, or -1 for a missing column. */
 export interface LinkColumns {
   readonly id: number;
   readonly answers: number;
@@ -13,7 +13,7 @@ export interface LinkColumns {
   readonly quotes?: number;
 }
 
-/** What a row says: ids as the file has them. */
+/** The ids in a row, as they appear in the file. */
 export interface Links {
   readonly id?: string;
   readonly answers?: string;
@@ -21,11 +21,11 @@ export interface Links {
   readonly quotes?: string;
 }
 
-const ofPost = '(?: ?(?:status|tweet|post|message|toot))?';
+const postSuffix = '(?: ?(?:status|tweet|post|message|toot))?';
 const idName = /^(?:(?:post|tweet|status|message|toot) )?id(?: str)?$/;
-const answersName = new RegExp(`^(?:in reply to|reply to|replied to|reply(?= id)|parent)${ofPost}(?: id)?(?: str)?$`);
-const repostsName = new RegExp(`^(?:retweeted|retweet of|reposted|repost of|reblog of|reblogged)${ofPost}(?: id)?(?: str)?$`);
-const quotesName = new RegExp(`^(?:quoted|quote of)${ofPost}(?: id)?(?: str)?$`);
+const replyToName = new RegExp(`^(?:in reply to|reply to|replied to|reply(?= id)|parent)${postSuffix}(?: id)?(?: str)?$`);
+const repostsName = new RegExp(`^(?:retweeted|retweet of|reposted|repost of|reblog of|reblogged)${postSuffix}(?: id)?(?: str)?$`);
+const quotesName = new RegExp(`^(?:quoted|quote of)${postSuffix}(?: id)?(?: str)?$`);
 
 /** Undefined unless the posts have ids. */
 export function linkColumns(header: Row): LinkColumns | undefined {
@@ -36,12 +36,12 @@ export function linkColumns(header: Row): LinkColumns | undefined {
       .toLowerCase()
       .replace(/[\s_.-]+/g, ' '),
   );
-  const [id, answers, reposts] = [idName, answersName, repostsName].map((name) => names.findIndex((each) => name.test(each)));
+  const [id, answers, reposts] = [idName, replyToName, repostsName].map((name) => names.findIndex((each) => name.test(each)));
   const quotes = names.findIndex((each) => quotesName.test(each));
   return id === undefined || id < 0 ? undefined : { id, answers: answers!, reposts: reposts!, ...(quotes >= 0 && { quotes }) };
 }
 
-/** The links in a row, or what is wrong with them. */
+/** Returns the links in a row, or an error message. */
 export function parseLinks(row: Row, columns: LinkColumns): Links | string {
   const links: { -readonly [Name in keyof Links]: string } = {};
   for (const name of ['id', 'answers', 'reposts'] as const) {
@@ -49,18 +49,18 @@ export function parseLinks(row: Row, columns: LinkColumns): Links | string {
     if (id !== undefined && isRounded(id)) return roundedNumber(id);
     if (id !== undefined) links[name] = id;
   }
-  // A quote of what does not stand above it is a post like any other.
+  // A quote of a post that does not appear earlier in the file is imported as an ordinary post.
   const quotes = parseFileId(row[columns.quotes ?? -1]);
   return quotes === undefined ? links : { ...links, quotes };
 }
 
-/** Of a post. Some programs have a word for none. */
+/** Parses a post id. Placeholders such as "null" and "NA" yield undefined. */
 export function parseFileId(cell: string | undefined): string | undefined {
   const id = plainNumber(cell?.trim() ?? '');
   return /^(?:|0|-1|null|none|nan|na)$/i.test(id) || isMissing(id) ? undefined : id;
 }
 
-/** Refuses a file in which a post stands below its answer: it was to be imported first. */
+/** Rejects a file in which a post comes after a reply to it or a repost of it, because posts are imported in file order. */
 export function createOrderCheck(path: string): (links: Links) => void {
   const awaited = new Set<string>();
   const seen = new Set<string>();
@@ -69,7 +69,7 @@ export function createOrderCheck(path: string): (links: Links) => void {
       throw new ImportFileError(
         path,
         undefined,
-        `the post ${id} stands below what answers or repeats it: sort the file by time, the oldest first`,
+        `post ${id} appears after a reply to it or a repost of it: sort the file by time, oldest first`,
       );
     for (const other of [answers, reposts]) if (other !== undefined && !seen.has(other)) awaited.add(other);
     if (id !== undefined) seen.add(id);

@@ -12,7 +12,7 @@ import { saveSessions } from '../../../src/operations/backup/saved-sessions.ts';
 import { isSameLog } from '../../../src/operations/log-copy/log-address.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { tempDir } from '../../support/temp-dir.ts';
-import { pictureEntries } from '../../../src/operations/backup/saved-pictures.ts';
+import { imageEntries } from '../../../src/operations/backup/saved-images.ts';
 import { openFileStore } from '../../../src/media/store/file-store.ts';
 
 const about = { format: 1, createdAt: '2026-01-01T00:00:00.000Z', logId: 'id', commits: 3, position: null, sessions: 1 };
@@ -61,11 +61,11 @@ it('pictures are read as they are packed: one that is swept meanwhile is left ou
   for (const id of ids) await writeFile(join(folder, 'files', 'id', `${id}.small`), id);
   const { signal } = new AbortController();
   const names: string[] = [];
-  for await (const { name } of pictureEntries(store, ids, folder, { signal, report: () => undefined }))
+  for await (const { name } of imageEntries(store, ids, folder, { signal, report: () => undefined }))
     if (names.push(name) === 1) await store.delete('id19.small');
   expect(names.slice(18)).toEqual(['media/id/id18.small', 'media.sha256']);
 
-  const more = pictureEntries(store, ids, folder, {
+  const more = imageEntries(store, ids, folder, {
     signal,
     report: () => rmSync(join(folder, 'files'), { recursive: true, force: true }),
   });

@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { mkdir, readdir, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { gatherBeside } from '../../../src/operations/backup/partial.ts';
-import { emptyInSteps } from '../../../src/operations/backup/share-disk.ts';
+import { withStagingFolder } from '../../../src/operations/backup/partial.ts';
+import { truncateGradually } from '../../../src/operations/backup/share-disk.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
 test('a backup removes what killed ones have left beside its file, and nothing else', async () => {
@@ -28,22 +28,22 @@ test('a backup removes what killed ones have left beside its file, and nothing e
     await writeFile(join(folder, `${name}.tar.gz`), 'part');
   }
   for (const name of kept.slice(1)) await writeFile(join(folder, name), 'mine');
-  const during = await gatherBeside(file, async (own) => {
+  const during = await withStagingFolder(file, async (own) => {
     await writeFile(join(own, 'log.mdb'), 'whole');
-    await expect(gatherBeside(file, async () => undefined)).rejects.toThrow('another backup is writing it');
+    await expect(withStagingFolder(file, async () => undefined)).rejects.toThrow('another backup is writing it');
     return readdir(own);
   });
   expect(during).toEqual(['log.mdb']);
   expect((await readdir(folder)).toSorted()).toEqual([...kept, `${kept[0]}.tar.gz`].toSorted());
-  await expect(gatherBeside(join(folder, 'none', 'backup'), async () => undefined)).rejects.toThrow('its folder does not exist');
+  await expect(withStagingFolder(join(folder, 'none', 'backup'), async () => undefined)).rejects.toThrow('its folder does not exist');
 });
 
 test('a backup to a full disk says which one', async () => {
   const file = join(await tempDir('backup'), 'backup.tar.gz');
   const full = `${file} cannot be written: its disk is full: make room there, or choose another place`;
-  await expect(gatherBeside(file, () => writeFile('/dev/full', 'part'))).rejects.toThrow(full);
+  await expect(withStagingFolder(file, () => writeFile('/dev/full', 'part'))).rejects.toThrow(full);
   // As LMDB says it.
-  await expect(gatherBeside(file, () => Promise.reject(new Error('No space left on device')))).rejects.toThrow(full);
+  await expect(withStagingFolder(file, () => Promise.reject(new Error('No space left on device')))).rejects.toThrow(full);
 });
 
 test('the copy of a log is given back to the disk in small parts, with a rest after each, unless the job is cancelled', async () => {
@@ -52,8 +52,8 @@ test('the copy of a log is given back to the disk in small parts, with a rest af
   await writeFile(file, Buffer.alloc(20 * mebibyte));
   const left: number[] = [];
   const clock = { sleep: async () => void left.push((await stat(file)).size / mebibyte) };
-  await emptyInSteps(file, clock, AbortSignal.abort());
+  await truncateGradually(file, clock, AbortSignal.abort());
   expect(left).toEqual([]);
-  await emptyInSteps(file, clock, new AbortController().signal);
+  await truncateGradually(file, clock, new AbortController().signal);
   expect(left).toEqual([12, 4, 0]);
 });

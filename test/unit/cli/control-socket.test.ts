@@ -73,7 +73,7 @@ describe('the control socket', () => {
     const server = createServer((socket) => void socket.resume());
     await new Promise<void>((resolve) => void server.listen(path, resolve));
     onTestFinished(() => void server.close());
-    await expect(requestJob(path, status, { ...quiet, silentMs: 50 })).rejects.toMatchObject({
+    await expect(requestJob(path, status, { ...quiet, idleTimeoutMs: 50 })).rejects.toMatchObject({
       code: 'NO_ANSWER',
       message: 'the running Starling said nothing for 0.05 s: does it stand still, or its log or database?',
     });

@@ -19,8 +19,8 @@ test('the summary says what existed before, and names examples without control c
 
 test('archives that exceed the memory limit together are refused', () => {
   const reading = startReading({ signal: new AbortController().signal, count: () => undefined }, 2 ** 20);
-  reading.keep('ada.zip', 'x'.repeat(300_000));
-  expect(() => reading.keep('ben.zip', 'x'.repeat(300_000))).toThrow('ben.zip: the import would need more than 1 MiB');
+  reading.retain('ada.zip', 'x'.repeat(300_000));
+  expect(() => reading.retain('ben.zip', 'x'.repeat(300_000))).toThrow('ben.zip: the import would need more than 1 MiB');
 });
 
 test('the memory limit shrinks with the heap', () => {

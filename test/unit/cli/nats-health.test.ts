@@ -15,7 +15,7 @@ const leads = (b: number, c: number) => ({ leader: 'a', replicas: [replica('b', 
 const three = (...metas: readonly (MetaCluster | undefined)[]) =>
   metas.map((meta, index) => ({ name: ['a', 'b', 'c'][index]!, meta, isStuck: false }));
 
-const well: NatsHealth = { isLeaderless: false, leftOut: undefined, stuck: [] };
+const well: NatsHealth = { isLeaderless: false, excluded: undefined, stuck: [] };
 
 test('servers that the leader hears are one cluster, also while one of them is away', () => {
   expect(natsHealthOf(three(leads(second, second), follows, follows))).toEqual(well);
@@ -68,12 +68,12 @@ test('where all are there and nobody leads for long, all are started again', asy
 test('who is left out twice in a row is started again, whenever that comes', async () => {
   const { clock, ending, restarted, find } = supervised();
   await clock.advance(100 * natsHealthPollMs);
-  find({ leftOut: 'c' });
+  find({ excluded: 'c' });
   await clock.advance(natsHealthPollMs);
   find({});
   await clock.advance(natsHealthPollMs);
   expect(restarted).toEqual([]);
-  find({ leftOut: 'c' });
+  find({ excluded: 'c' });
   await clock.advance(2 * natsHealthPollMs);
   expect(restarted).toEqual(['c']);
   find({});
@@ -84,11 +84,11 @@ test('who is left out twice in a row is started again, whenever that comes', asy
 
 test('servers that a full disk has stopped are started again, but not before there is room', async () => {
   const { clock, ending, restarted, find, disk } = supervised();
-  disk.hasRoom = false;
+  disk.hasFreeSpace = false;
   find({ stuck: ['a', 'c'] });
   await clock.advance(10 * natsHealthPollMs);
   expect(restarted).toEqual([]);
-  disk.hasRoom = true;
+  disk.hasFreeSpace = true;
   await clock.advance(2 * natsHealthPollMs);
   expect(restarted).toEqual(['a', 'c']);
   ending.abort();
@@ -125,10 +125,10 @@ test('one server is no cluster, and a directory keeps its number of servers', as
 function supervised() {
   const clock = createSimulatedClock();
   const ending = new AbortController();
-  const disk = { hasRoom: true };
+  const disk = { hasFreeSpace: true };
   let found = well;
   const restarted: string[] = [];
-  const servers = { names: ['a', 'b', 'c'], health: async () => found, hasRoom: async () => disk.hasRoom };
+  const servers = { names: ['a', 'b', 'c'], health: async () => found, hasFreeSpace: async () => disk.hasFreeSpace };
   void superviseNatsHealth(servers, { restart: (name) => void restarted.push(name) }, clock, ending.signal);
   const find = (health: Partial<NatsHealth>): void => void (found = { ...well, ...health });
   return { clock, ending, restarted, find, disk };

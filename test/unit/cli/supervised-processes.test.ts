@@ -19,7 +19,7 @@ const clock = { ...systemClock, sleep: (_ms: number, signal?: AbortSignal) => sy
 test('a process whose start cannot be written down runs all the same, and is started again when it ends', async () => {
   const { terminal, lines } = listen();
   const note = () => Promise.reject(new Error('ENOSPC: no space left on device'));
-  const processes = superviseProcesses({ output: terminal, clock, started: { note, endOrphans: async () => [] } });
+  const processes = superviseProcesses({ output: terminal, clock, started: { record: note, killOrphans: async () => [] } });
   onTestFinished(() => processes.stop());
   processes.start({ name: 'brief', command: process.execPath, args: ['-e', ''], env: {} });
   await eventually(() => lines.filter((line) => /brief runs with pid \d+/.test(line)).length >= 2, 'it was started again');
@@ -37,7 +37,7 @@ test('a process that cannot be started, since too many files are open, is starte
     process.nextTick(() => child.emit('error', new Error('spawn EMFILE')));
     return child;
   }) as typeof spawn;
-  const started = { note: async () => {}, endOrphans: async () => [] };
+  const started = { record: async () => {}, killOrphans: async () => [] };
   const processes = superviseProcesses({ output: terminal, clock, started, spawn: spawnLater });
   onTestFinished(() => processes.stop());
   processes.start({ name: 'brief', command: process.execPath, args: ['-e', ''], env: {} });

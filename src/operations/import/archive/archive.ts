@@ -15,7 +15,7 @@ import { isStatusOrNote, readStatuses, usernameIn } from './statuses.ts';
 import { hasTweets, readTwitterArchive } from './twitter.ts';
 
 export interface ArchiveOptions {
-  /** The local user who gets the posts, whatever the archive says. */
+  /** The local user to import the posts for. Overrides the archive's owner. */
   readonly writer?: FileUser | undefined;
   /** The server that the files come from. */
   readonly server?: string | undefined;
@@ -42,7 +42,7 @@ async function readFolder(root: Folder, options: ArchiveOptions, reading: Readin
   const found = await findArchives(root, reading.signal);
   if (found.length === 0) throw new ImportFileError(root.path, undefined, `${noPosts}. To import a table, name the unpacked file itself`);
   if (found.length > 1 && options.writer !== undefined)
-    throw new ImportFileError(root.path, undefined, 'contains several archives, which name their owners: leave out --author');
+    throw new ImportFileError(root.path, undefined, 'contains several archives, each with its own owner: omit --author');
   const archives: OwnedArchive[] = [];
   for (const each of found) {
     const { folder } = each;
@@ -67,7 +67,7 @@ async function readFile(path: string, options: ArchiveOptions, reading: Reading)
     const archive = isTwitter
       ? await readTwitterArchive(folder, reading, path)
       : await readOutboxArchive(folder, path, reading, options.server);
-    // Someone who never posted may still have lists.
+    // A user who never posted may still have lists.
     const mayBeEmpty = basename(path) === 'outbox.json' && folder.names.includes('actor.json');
     if (archive.posts.length === 0 && !mayBeEmpty) throw new ImportFileError(path, undefined, noPosts);
     return [withOwner(archive, path, options)];
@@ -78,7 +78,7 @@ async function readFile(path: string, options: ArchiveOptions, reading: Reading)
     if (!hasOwner || !isStatusOrNote(records[0]!)) return undefined;
     const archives = await readStatuses(folder, path, recordPath, reading, options.server);
     if (archives.length > 1 && options.writer !== undefined)
-      throw new ImportFileError(path, undefined, 'contains posts of several authors: leave out --author');
+      throw new ImportFileError(path, undefined, 'contains posts by several authors: omit --author');
     return archives.map((archive) => withOwner(archive, path, options));
   }
   return undefined;
@@ -88,7 +88,7 @@ function withOwner(archive: Archive, path: string, { writer }: ArchiveOptions): 
   const { username, network } = archive;
   const owner = writer ?? parseUser(username && `@${username}`, 'handles');
   if (owner !== undefined) return { ...archive, owner };
-  const advice = network === 'api' ? '' : `leave ${network === 'twitter' ? 'account.js' : 'actor.json'} beside it, or `;
-  const why = username ? `${quote(username)} is not a valid handle here: ` : `does not say whose posts these are: ${advice}`;
-  throw new ImportFileError(path, undefined, `${why}say --author HANDLE`);
+  const advice = network === 'api' ? '' : `put ${network === 'twitter' ? 'account.js' : 'actor.json'} next to it, or `;
+  const why = username ? `${quote(username)} is not a valid handle here: ` : `does not identify the author of its posts: ${advice}`;
+  throw new ImportFileError(path, undefined, `${why}pass --author HANDLE`);
 }

@@ -9,7 +9,7 @@ import type { PicturesOfPost } from '../pictures/columns.ts';
 import type { ArchivePost } from '../posts-file.ts';
 import type { JsonRecord } from '../text/records.ts';
 
-/** A post as an archive has it. The ids are those of the network that it comes from. */
+/** A post read from an archive. Its ids are those of the source network. */
 export interface ArchivedPost extends Omit<ArchivePost, 'author' | 'key'> {
   /** Added to the text if the quoted post is not imported. Null if it is unknown. */
   readonly quoteUrl?: string | null;
@@ -17,7 +17,7 @@ export interface ArchivedPost extends Omit<ArchivePost, 'author' | 'key'> {
   readonly lost?: readonly string[];
 }
 
-/** What the reader of a format returns for one person. */
+/** The parsed archive of one user. */
 export interface Archive extends Origin {
   readonly username: string | undefined;
   /** Includes the posts that are left out, because threads pass through them. */
@@ -26,18 +26,18 @@ export interface Archive extends Origin {
   readonly leftOut: readonly LeftOut[];
 }
 
-/** Why a post is left out. Nobody can correct what another network exported, so none of these stops the import. */
+/** Reasons for skipping a post. Operators cannot correct another network's export, so none of these stops the import. */
 export const reasons = {
   repost: 'reposts',
-  direct: 'direct posts and posts for an audience that Starling does not have',
+  direct: 'direct posts and posts with an unsupported audience',
   circle: 'Twitter Circle tweets and replies to them',
   outdated: 'earlier versions of edited tweets',
-  mediaOnly: 'posts that are only a picture or video that could not be imported',
+  mediaOnly: 'posts that contain only an image or video that could not be imported',
   tooLong: 'posts that are too long',
   unreadable: 'posts with a damaged id, date or text',
 } as const;
 
-export function forFollowers(post: ArchivedPost): ArchivedPost {
+export function asFollowersOnly(post: ArchivedPost): ArchivedPost {
   return { ...post, details: { ...post.details, visibility: 'followers' } };
 }
 
@@ -54,18 +54,18 @@ export function withPoll(post: ArchivedPost, poll: Poll | undefined): ArchivedPo
   return {
     ...post,
     text: `${post.text}\n\n${options.join('\n')}`.trim(),
-    lost: ['polls that do not fit here, whose options were kept as text'],
+    lost: ['unsupported polls, whose options were kept as text'],
   };
 }
 
 interface Attachment {
-  /** Of its file; undefined for all but pictures. */
+  /** The file name. Undefined unless the attachment is an image. */
   readonly name: string | undefined;
   readonly description: unknown;
   readonly focus?: unknown;
 }
 
-export function picturesOf(attachments: readonly Attachment[]): PicturesOfPost {
+export function imagesOf(attachments: readonly Attachment[]): PicturesOfPost {
   const pictures = attachments
     .flatMap((each) => (each.name ? { name: each.name, ...captionOf(each) } : []))
     .slice(0, limits.mediaPerPostMax);
@@ -73,15 +73,15 @@ export function picturesOf(attachments: readonly Attachment[]): PicturesOfPost {
   return { ...(pictures.length > 0 && { pictures }), ...(otherMedia > 0 && { otherMedia }) };
 }
 
-/** Other networks allow longer descriptions: those are cut. */
+/** Truncates the alt text, because other networks allow longer ones. */
 function captionOf({ description, focus }: Attachment): Caption {
-  const cut = Array.from(stringOf(description) ?? '')
+  const truncated = Array.from(stringOf(description) ?? '')
     .slice(0, limits.mediaDescriptionGraphemesMax)
     .join('');
   try {
-    return parseCaption({ description: cut, focus: isFocus(focus) ? (focus as Caption['focus']) : undefined });
+    return parseCaption({ description: truncated, focus: isFocus(focus) ? (focus as Caption['focus']) : undefined });
   } catch {
-    // A damaged description does not cost the picture.
+    // Import the image even if its alt text is invalid.
     return {};
   }
 }
@@ -107,7 +107,7 @@ export function listIn(value: unknown, name: string): readonly JsonRecord[] {
   return Array.isArray(list) ? list.filter(isRecord) : [];
 }
 
-/** Later posts have greater ids, as numbers. */
+/** Compares ids numerically. Later posts have greater ids. */
 export function compareIds(one: string, other: string): number {
   return one.length - other.length || (one < other ? -1 : 1);
 }

@@ -3,8 +3,8 @@ import { unescaped } from '../text/markup.ts';
 import type { JsonRecord } from '../text/records.ts';
 import { listIn, recordIn, stringOf, timeOf } from './archived-post.ts';
 
-// `tweets.js` has only the first 280 characters of a long tweet. The whole text is a "note" in `note-tweet.js`. Their ids differ, so they are
-// matched by time and beginning.
+// `tweets.js` has only the first 280 characters of a long tweet. The full text is a "note" in `note-tweet.js`. Their ids differ, so they
+// are matched by timestamp and text prefix.
 
 export interface Note {
   readonly id: string;
@@ -15,10 +15,10 @@ export interface Note {
 
 /** A note and its tweet are not always stored in the same second. The nearest comes first. */
 const secondOffsets = [0, -1, 1, -2, 2, -3, 3];
-/** A tweet of this length may have been cut even without an ellipsis. */
+/** A tweet of this length may be truncated even without an ellipsis. */
 const cutLengthMin = 100;
 const comparedLengthMax = 4_000;
-/** The cut may damage the last characters. */
+/** Truncation may corrupt the last characters. */
 const cutMargin = 5;
 const leadingMentions = /^(?:@\w+\s+)*/;
 
@@ -47,15 +47,15 @@ export class LongTweets {
     const near = secondOffsets.flatMap((offset) => this.#bySecond.get(Math.floor(time / 1000) + offset) ?? []);
     if (near.length === 0) return undefined;
     const shown = comparable(tweet);
-    const beginning = shown.length >= cutLengthMin ? shown.slice(0, -cutMargin) : shown.replace(/…$/, '');
-    const fitting = near.filter(({ text }) => (beginning === shown ? comparable(text) === shown : comparable(text).startsWith(beginning)));
-    const note = fitting.find((each) => !this.#matched.has(each)) ?? fitting[0];
-    if (note === undefined || beginning === '') return undefined;
+    const prefix = shown.length >= cutLengthMin ? shown.slice(0, -cutMargin) : shown.replace(/…$/, '');
+    const matching = near.filter(({ text }) => (prefix === shown ? comparable(text) === shown : comparable(text).startsWith(prefix)));
+    const note = matching.find((each) => !this.#matched.has(each)) ?? matching[0];
+    if (note === undefined || prefix === '') return undefined;
     this.#matched.add(note);
     return { ...note, text: leadingMentions.exec(tweet)![0] + note.text.replace(leadingMentions, '') };
   }
 
-  /** These may belong to deleted tweets, so they are never imported by themselves. */
+  /** Unmatched notes may belong to deleted tweets, so they are never imported. */
   unmatched(): LeftOut[] {
     return [...this.#bySecond.values()]
       .flat()

@@ -9,25 +9,25 @@ import { hasValidWarning } from '../post-details.ts';
 import type { ArchivePost, PostsArchive } from '../posts-file.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import { type FileUser, handleOf, quote } from '../users.ts';
-import { type Archive, type ArchivedPost, compareIds, forFollowers, reasons } from './archived-post.ts';
+import { type Archive, type ArchivedPost, compareIds, asFollowersOnly, reasons } from './archived-post.ts';
 
 export interface OwnedArchive extends Archive {
-  /** The local user who gets it. */
+  /** The local user that the archive is imported for. */
   readonly owner: FileUser;
 }
 
-/** The local handles of the people whose archives are imported together, by their former `name@server`. */
+/** Maps the former `name@server` of each archive's owner to their local handle. */
 type Owners = ReadonlyMap<string, Handle>;
 type Sources = ReadonlyMap<string, { readonly post: ArchivedPost; readonly archive: OwnedArchive }>;
 
 /** RFC 2606 reserves `.invalid`, so this never names a real person. */
 const unknownServer = 'unknown.invalid';
-/** The import may run in a node that is serving requests. */
+/** Yield to the event loop regularly, because the node may be serving requests. */
 const postsPerTurn = 512;
 
 /** Combines archives into one list of valid posts, oldest first. @throws {ImportFileError} */
 export async function mergeArchives(path: string, archives: readonly OwnedArchive[], followersOnly: boolean): Promise<PostsArchive> {
-  // Statuses of many authors seed a network, as a table does.
+  // Statuses by many authors are treated as seed data, like a table, and not as personal history.
   const isHistory = archives.length === 1 || archives.every(({ network }) => network !== 'api');
   const owners = new Map(
     archives.map(({ username = '', server = unknownServer, owner }) => [`${username.toLowerCase()}@${server}`, handleOf(owner)]),
@@ -41,7 +41,7 @@ export async function mergeArchives(path: string, archives: readonly OwnedArchiv
       if (at % postsPerTurn === 0) await nextTurn();
       // Pages that were saved from an API may overlap.
       if (original.id !== '' && sources.get(original.id)!.post !== original) continue;
-      const { lost = [], ...linked } = withCheckedLinks(followersOnly ? forFollowers(original) : original, archive, sources);
+      const { lost = [], ...linked } = withCheckedLinks(followersOnly ? asFollowersOnly(original) : original, archive, sources);
       const { details, pictures, ...rest } = linked;
       // A community that moves between Starling servers keeps its handles. But a mention also grants access to a followers-only post.
       const keepsMentions = archive.network === 'starling' && isPublicOrUnlisted(details);

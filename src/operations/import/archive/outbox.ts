@@ -9,10 +9,11 @@ import type { PicturesOfPost } from '../pictures/columns.ts';
 import { type Audience, detailsOf } from '../post-details.ts';
 import type { InputFile } from '../text/input-file.ts';
 import type { JsonRecord } from '../text/records.ts';
-import { type Archive, type ArchivedPost, picturesOf, reasons, recordIn, stringOf, timeOf, withPoll } from './archived-post.ts';
+import { type Archive, type ArchivedPost, imagesOf, reasons, recordIn, stringOf, timeOf, withPoll } from './archived-post.ts';
 import { type Reading, readObject, recordsOf } from './reading.ts';
 
-// `outbox.json` of Mastodon, Starling and others is an OrderedCollection of ActivityPub, with a `Create` for each post and an `Announce` for each repost.
+// The `outbox.json` of Mastodon, Starling and others is an ActivityPub OrderedCollection, with a `Create` for each post and an `Announce`
+// for each repost.
 
 const publicAddresses = new Set<unknown>(['https://www.w3.org/ns/activitystreams#Public', 'as:Public', 'Public']);
 
@@ -24,7 +25,7 @@ export async function readOutboxArchive(folder: Folder, file: InputFile, reading
   for await (const activity of recordsOf([file], '$.orderedItems.*', reading)) {
     actorId ??= stringOf(activity['actor']);
     const post = parseActivity(activity, folder, stringOf(actor['followers']));
-    if (post !== undefined) posts.push(reading.keep(file, post));
+    if (post !== undefined) posts.push(reading.retain(file, post));
   }
   const server = givenServer ?? parseUrl(actorId ?? '')?.host;
   const username = stringOf(actor['preferredUsername']) ?? /\/(?:users\/|@)(\w+)$/.exec(actorId ?? '')?.[1];
@@ -40,16 +41,16 @@ function parseActivity(activity: JsonRecord, folder: Folder, followersUrl: strin
   const [id, time] = [idOf(object), timeOf(note['published'] ?? published)];
   if (id === undefined || time === undefined || !isRecord(object)) return { id: id ?? '', text: '', leftOut: reasons.unreadable };
   const parent = idOf(note['inReplyTo']) ?? (note['isReply'] === true ? `${id}#unavailable-parent` : undefined);
-  const placed = { id, time, ...(parent && { answers: parent }) };
+  const base = { id, time, ...(parent && { answers: parent }) };
   const audience = audienceOf(note, [followersUrl, `${idOf(actor)}/followers`]);
-  if (audience === undefined) return { ...placed, text: '', leftOut: reasons.direct };
+  if (audience === undefined) return { ...base, text: '', leftOut: reasons.direct };
 
   const translations = Object.entries(recordIn(note, 'contentMap'));
   const language = translations.length === 1 ? translations[0]![0] : undefined;
   const quotes = idOf(note['quote'] ?? note['quoteUrl'] ?? note['quoteUri']);
   const editedAt = timeOf(note['updated']) ?? 0;
   const post: ArchivedPost = {
-    ...placed,
+    ...base,
     text: textOfHtml(stringOf(note['content'] ?? translations[0]?.[1]) ?? '', { qualifyMentions: true }),
     details: { ...detailsOf(audience, note['summary'], note['sensitive'], language), ...replyRuleOf(note) },
     ...mediaOf(note, folder.names),
@@ -59,10 +60,10 @@ function parseActivity(activity: JsonRecord, folder: Folder, followersUrl: strin
   return withPoll(post, pollOfQuestion(note, time));
 }
 
-export function mediaOf({ attachment }: JsonRecord, beside: readonly string[]): PicturesOfPost {
-  // Some servers write their bucket or their own folders before the path that the file has in the archive.
-  const prefix = beside.includes('media_attachments') ? /^.*\/(?=media_attachments\/)|^\// : /^\//;
-  return picturesOf(
+export function mediaOf({ attachment }: JsonRecord, siblingNames: readonly string[]): PicturesOfPost {
+  // Some servers prefix the path inside the archive with their bucket or folder names.
+  const prefix = siblingNames.includes('media_attachments') ? /^.*\/(?=media_attachments\/)|^\// : /^\//;
+  return imagesOf(
     [attachment]
       .flat()
       .filter(isRecord)
@@ -83,7 +84,7 @@ function audienceOf({ to, cc }: JsonRecord, followersUrls: readonly unknown[]): 
   return [to, cc].flat().some((each) => each !== undefined && followersUrls.includes(each)) ? 'followers' : undefined;
 }
 
-/** Starling exports this field. An unknown rule means the narrowest. */
+/** Starling exports this field. An unknown rule is treated as the most restrictive one. */
 function replyRuleOf({ whoMayReply: rule }: JsonRecord): PostDetails {
   if (typeof rule !== 'string' || rule === 'everybody') return {};
   return { answers: rule === 'followed' || rule === 'mentioned' ? rule : 'nobody' };

@@ -7,8 +7,8 @@ import { type JsonRecord, type RecordPath, readRecords } from '../text/records.t
 
 /** Files are streamed, but their posts are kept in memory to be sorted and linked. This limits how much one import keeps. */
 export interface Reading extends CheckContext {
-  /** Accounts for a value that stays in memory, and returns it. @throws {ImportFileError} */
-  keep<Value extends object | string>(file: InputFile, value: Value): Value;
+  /** Charges a value to the memory budget, and returns a copy of it. @throws {ImportFileError} */
+  retain<Value extends object | string>(file: InputFile, value: Value): Value;
 }
 
 /** An estimate for the objects and map entries around a value. */
@@ -23,7 +23,7 @@ export function startReading(context: CheckContext, bytesMax: number = memoryBud
   let bytes = 0;
   return {
     ...context,
-    keep(file, value) {
+    retain(file, value) {
       const json = JSON.stringify(value);
       bytes += overheadBytes + 2 * json.length;
       if (bytes > bytesMax)
@@ -32,7 +32,7 @@ export function startReading(context: CheckContext, bytesMax: number = memoryBud
           undefined,
           `the import would need more than ${Math.floor(bytesMax / 2 ** 20)} MiB of memory: import fewer posts at once${bytesMax < limits.importArchiveMemoryBytesMax ? ", or raise the node's --max-old-space-size" : ''}`,
         );
-      // The parser builds strings from pieces, which a copy releases.
+      // The parser builds strings by concatenation. Copying flattens them and frees the pieces.
       return JSON.parse(json) as typeof value;
     },
   };
@@ -53,7 +53,7 @@ export async function* recordsOf(files: readonly InputFile[], path: RecordPath, 
 export async function readObject(file: InputFile | undefined): Promise<JsonRecord> {
   if (file === undefined) return {};
   let first: JsonRecord | undefined;
-  // The checksum of a packed file is verified at its end.
+  // Read to the end, where the checksum of a compressed file is verified.
   for await (const { records } of readRecords(file, '$')) first ??= records[0];
   if (first === undefined) throw new ImportFileError(file, undefined, 'contains no JSON object: download the archive again');
   return first;

@@ -35,7 +35,7 @@ export async function readStatuses(folder: Folder, file: string, path: RecordPat
       const account = { ...emptyAccount, ...(typeof locked === 'boolean' && { locked }) };
       archives.set(username, { folder, network: 'api', server: host, username, posts: [], account, leftOut: [] });
     }
-    archives.get(username)!.posts.push(reading.keep(file, parseStatus(status)));
+    archives.get(username)!.posts.push(reading.retain(file, parseStatus(status)));
   }
   return [...archives.values()];
 }
@@ -47,15 +47,15 @@ function parseStatus(status: JsonRecord): ArchivedPost {
   const [time, editedAt] = [timeOf(status['created_at']), timeOf(status['edited_at'])];
   const [html, plain] = [stringOf(status['content']), stringOf(status['text'])];
   const url = stringOf(status['url']);
-  const placed = { id, text: '', tableKey: (plain ?? html ?? '').trim(), ...(url && { url }), ...(answers && { answers }) };
-  if (id === '' || time === undefined) return { ...placed, leftOut: reasons.unreadable };
-  if (isRecord(status['reblog'])) return { ...placed, leftOut: reasons.repost };
+  const base = { id, text: '', tableKey: (plain ?? html ?? '').trim(), ...(url && { url }), ...(answers && { answers }) };
+  if (id === '' || time === undefined) return { ...base, leftOut: reasons.unreadable };
+  if (isRecord(status['reblog'])) return { ...base, leftOut: reasons.repost };
   const audience = parseAudience(stringOf(status['visibility'])?.trim() ?? '');
-  if (audience === undefined) return { ...placed, time, leftOut: reasons.direct };
+  if (audience === undefined) return { ...base, time, leftOut: reasons.direct };
   const quoted = recordIn(status, 'quote', 'quoted_status');
   const [quotes, quoteUrl] = [stringOf(quoted['id']), stringOf(quoted['url'])];
   const post: ArchivedPost = {
-    ...placed,
+    ...base,
     time,
     text: html === undefined ? (plain ?? '').trim() : textOfHtml(html, { qualifyMentions: true }),
     details: detailsOf(audience, status['spoiler_text'], status['sensitive'], status['language']),
@@ -66,14 +66,14 @@ function parseStatus(status: JsonRecord): ArchivedPost {
   return withPoll(post, pollOf(recordIn(status, 'poll'), time));
 }
 
-function pollOf(poll: JsonRecord, written: number): Poll | undefined {
+function pollOf(poll: JsonRecord, createdAt: number): Poll | undefined {
   const options = listIn(poll, 'options');
   if (options.length === 0) return undefined;
   const votes = options.map(({ votes_count: count }) => Number(count ?? 0));
   const voters = Number(poll['voters_count'] ?? votes.reduce((sum, count) => sum + count, 0));
   return {
     options: options.map(({ title }) => stringOf(title)?.trim() ?? ''),
-    endsAt: timeOf(poll['expires_at']) ?? written,
+    endsAt: timeOf(poll['expires_at']) ?? createdAt,
     ...(poll['multiple'] === true && { multiple: true }),
     ...(options.some(({ votes_count: count }) => count === null) ? { hidesTotals: true } : { imported: { votes, voters } }),
   };

@@ -4,8 +4,8 @@ import type { ArchivePost, PostsArchive } from '../posts-file.ts';
 /** Also ends the search in a damaged archive whose replies form a cycle. */
 const gapLengthMax = 1_000;
 
-/** Attaches replies across posts that are left out, and orders the posts so that each follows its parent and the post it quotes. */
-export function withWholeThreads(archive: PostsArchive): PostsArchive {
+/** Reattaches replies whose parent is skipped, and sorts the posts so that each follows its parent and the post it quotes. */
+export function repairThreads(archive: PostsArchive): PostsArchive {
   const kept = new Map(archive.posts.map((post) => [post.id, post]));
   const omitted = new Map(archive.omitted.map((post) => [post.id, post]));
   for (const post of archive.posts) {

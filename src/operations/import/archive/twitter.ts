@@ -5,12 +5,12 @@ import { emptyAccount, type Profile } from '../personal/archived-account.ts';
 import { type InputFile, pathOf } from '../text/input-file.ts';
 import { unescaped } from '../text/markup.ts';
 import type { JsonRecord } from '../text/records.ts';
-import { type Archive, type ArchivedPost, compareIds, forFollowers, listIn, reasons, recordIn, stringOf } from './archived-post.ts';
+import { type Archive, type ArchivedPost, compareIds, asFollowersOnly, listIn, reasons, recordIn, stringOf } from './archived-post.ts';
 import { LongTweets, parseNote } from './long-tweets.ts';
 import { countRecords, type Reading, readObject, recordsOf } from './reading.ts';
 import { parseTweet, tweetUrl, versionsOf } from './tweet.ts';
 
-// Each file of an archive of Twitter/X is a script: `window.YTD.tweets.part0 = [ { "tweet": { … } }, … ]`. A large one continues in
+// Each file in a Twitter/X archive is a script: `window.YTD.tweets.part0 = [ { "tweet": { … } }, … ]`. Large files continue in
 // `tweets-part1.js` and so on.
 
 const tweetsFile = 'tweets?';
@@ -25,21 +25,21 @@ const notImported = {
 export async function readTwitterArchive(folder: Folder, reading: Reading, named?: string): Promise<Archive> {
   const read = (stem: string) => recordsOf(partsOf(folder, stem), '$.*', reading);
   const longTweets = new LongTweets();
-  for await (const record of read('note-tweet')) longTweets.add(reading.keep(folder.path, parseNote(record)));
+  for await (const record of read('note-tweet')) longTweets.add(reading.retain(folder.path, parseNote(record)));
 
   const posts = new Map<string, ArchivedPost>();
   const lastVersions = new Map<string, string>();
   async function addTweets(records: AsyncIterable<JsonRecord>, leftOut?: string): Promise<void> {
     for await (const record of records) {
-      // Archives of 2019 have no wrapper.
+      // Archives from 2019 have no wrapper object.
       const tweet = 'tweet' in record ? recordIn(record, 'tweet') : record;
       const post = parseTweet(tweet, folder, longTweets);
       if (post === undefined) continue;
-      posts.set(post.id, reading.keep(folder.path, leftOut ? { ...post, leftOut } : post));
+      posts.set(post.id, reading.retain(folder.path, leftOut ? { ...post, leftOut } : post));
       const versions = versionsOf(tweet);
       // Only a version that the archive contains can replace the earlier ones.
       for (const id of versions.slice(0, Math.max(0, versions.indexOf(post.id))))
-        if (compareIds(lastVersions.get(id) ?? id, post.id) < 0) lastVersions.set(reading.keep(folder.path, id), post.id);
+        if (compareIds(lastVersions.get(id) ?? id, post.id) < 0) lastVersions.set(reading.retain(folder.path, id), post.id);
     }
   }
   const isWhole = named === undefined || /^tweets?\.js$/.test(basename(named));
@@ -59,7 +59,7 @@ export async function readTwitterArchive(folder: Folder, reading: Reading, named
     network: 'twitter',
     server: 'twitter.com',
     username: stringOf(account['username']),
-    posts: [...posts.values()].map((post) => withLastVersions(locked ? forFollowers(post) : post, lastVersions)),
+    posts: [...posts.values()].map((post) => withLastVersions(locked ? asFollowersOnly(post) : post, lastVersions)),
     account: { ...emptyAccount, profile, ...(locked && { locked }) },
     leftOut,
   };
@@ -82,7 +82,7 @@ async function missingParts(folder: Folder): Promise<LeftOut[]> {
     .flatMap((type) => listIn(recordIn(manifest, 'dataTypes', type), 'files'))
     .map(({ fileName }) => basename(stringOf(fileName) ?? ''))
     .filter((name) => !present.has(name))
-    .map((name) => leftOutItem('files of tweets that the archive lists but lacks: unpack all its ZIP files into one folder', name));
+    .map((name) => leftOutItem('tweet files that are missing from the archive: unpack all its ZIP files into one folder', name));
 }
 
 async function isProtected(history: AsyncIterable<JsonRecord>): Promise<boolean> {
@@ -116,15 +116,15 @@ function withLastVersions(post: ArchivedPost, lastVersions: ReadonlyMap<string, 
 }
 
 function profileOf({ accountId, accountDisplayName }: JsonRecord, profile: JsonRecord): Profile {
-  function picture(url: unknown): string | undefined {
+  function imagePath(url: unknown): string | undefined {
     const file = stringOf(url)?.split('/').at(-1);
     return file && `profile_media/${stringOf(accountId)}-${file}${file.includes('.') ? '' : '.jpg'}`;
   }
   return {
     name: stringOf(accountDisplayName) ?? '',
     bio: unescaped(stringOf(recordIn(profile, 'description')['bio']) ?? ''),
-    avatar: picture(profile['avatarMediaUrl']),
-    header: picture(profile['headerMediaUrl']),
+    avatar: imagePath(profile['avatarMediaUrl']),
+    header: imagePath(profile['headerMediaUrl']),
   };
 }
 

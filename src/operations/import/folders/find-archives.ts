@@ -31,11 +31,13 @@ export async function findArchives(root: Folder, signal: AbortSignal): Promise<F
   return wrapped ? [{ folder: wrapped }] : found;
 }
 
-/** An archive can claim to be anybody's. The operator knows who handed it in, and confirms that by its name. @throws {ImportFileError} */
+/**
+ * An archive can claim any owner. The operator knows who submitted it, and confirms that through its file name. @throws {ImportFileError}
+ */
 export function checkOwner({ entry }: FoundArchive, owner: string): void {
   if (entry === undefined || [owner, `${owner}.zip`].includes(basename(entry).toLowerCase())) return;
   const advice = `if that is true, name the folder "${owner}" or the ZIP file "${owner}.zip"`;
-  throw new ImportFileError(entry, undefined, `says that it is the export of ${owner}: ${advice}`);
+  throw new ImportFileError(entry, undefined, `claims to be the export of ${owner}: ${advice}`);
 }
 
 async function unwrap(folder: Folder | undefined, depth = 0): Promise<Folder | undefined> {

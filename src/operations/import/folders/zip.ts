@@ -26,35 +26,35 @@ export async function openZip(path: string, signal: AbortSignal): Promise<Folder
   try {
     return zipFolder(path, '', await readDirectory(path, signal));
   } catch (cause) {
-    throw asDamage(path, cause);
+    throw toDamagedError(path, cause);
   }
 }
 
 async function readDirectory(path: string, signal: AbortSignal): Promise<Entries> {
-  const refusal = (why: string) => new ImportFileError(path, undefined, why);
+  const fileError = (reason: string) => new ImportFileError(path, undefined, reason);
   const tooLarge = `the archive is larger than the limit of ${limits.importZipBytesMax / gibibyte} GiB: unpack it and import the folder`;
   const tooManyFiles = `the archive lists too many files (the limit is ${limits.importZipFilesMax}): unpack it and import the folder`;
   const { size } = await stat(path);
-  if (size > limits.importZipBytesMax) throw refusal(tooLarge);
+  if (size > limits.importZipBytesMax) throw fileError(tooLarge);
   const zip = await openPromise(path, options);
   try {
-    if (zip.entryCount > limits.importZipFilesMax) throw refusal(tooManyFiles);
+    if (zip.entryCount > limits.importZipFilesMax) throw fileError(tooManyFiles);
     const entries = new Map<string, Entry>();
     let [unpackedBytes, directoryBytes] = [0, 0];
     for await (const entry of zip.eachEntry()) {
       signal.throwIfAborted();
       directoryBytes += entry.fileNameLength + entry.extraFieldLength + entry.fileCommentLength;
-      if (directoryBytes > limits.importZipDirectoryBytesMax) throw refusal(tooManyFiles);
+      if (directoryBytes > limits.importZipDirectoryBytesMax) throw fileError(tooManyFiles);
       const name = getFileNameLowLevel(entry.generalPurposeBitFlag, entry.fileNameRaw, entry.extraFields, false);
       if (name !== '/' && validateFileName(name) !== null)
-        throw refusal(`the path ${quote(name)} leads outside the archive, so this is not a genuine export`);
+        throw fileError(`the path ${quote(name)} leads outside the archive, so this is not a genuine export`);
       if (name.endsWith('/') || name.split('/').some(isSystemFile)) continue;
       if (!entry.canDecodeFileData())
-        throw refusal('the archive is encrypted or uses an unsupported compression method: unpack it and import the folder');
+        throw fileError('the archive is encrypted or uses an unsupported compression method: unpack it and import the folder');
       unpackedBytes += entry.uncompressedSize;
-      if (overexpands(entry.uncompressedSize, entry.compressedSize) || overexpands(unpackedBytes, size))
-        throw refusal(`${quote(name)} expands to more than ${limits.importZipRatioMax} times its size, which looks like a ZIP bomb`);
-      if (unpackedBytes > limits.importZipBytesMax) throw refusal(tooLarge);
+      if (exceedsRatio(entry.uncompressedSize, entry.compressedSize) || exceedsRatio(unpackedBytes, size))
+        throw fileError(`${quote(name)} expands to more than ${limits.importZipRatioMax} times its size, which looks like a ZIP bomb`);
+      if (unpackedBytes > limits.importZipBytesMax) throw fileError(tooLarge);
       entries.set(posix.normalize(name), entry);
     }
     return entries;
@@ -63,7 +63,7 @@ async function readDirectory(path: string, signal: AbortSignal): Promise<Entries
   }
 }
 
-function overexpands(unpackedBytes: number, packedBytes: number): boolean {
+function exceedsRatio(unpackedBytes: number, packedBytes: number): boolean {
   return unpackedBytes > Math.max(limits.importZipRatioFromBytes, packedBytes * limits.importZipRatioMax);
 }
 
@@ -94,7 +94,7 @@ async function* readEntry(zipPath: string, entry: Entry, path: string): AsyncGen
   const zip = await openPromise(zipPath, options);
   try {
     const packed = await zip.openReadStreamPromise(entry, { decodeFileData: false });
-    // The pipeline hands every error to the reader of the last stream.
+    // `pipeline` propagates every error to the consumer of the last stream.
     const chunks: AsyncIterable<Buffer> =
       entry.compressionMethod === uncompressed ? packed : pipeline(packed, createInflateRaw({ chunkSize: chunkBytes }), () => undefined);
     let [size, checksum] = [0, 0];
@@ -107,13 +107,13 @@ async function* readEntry(zipPath: string, entry: Entry, path: string): AsyncGen
     }
     if (size !== entry.uncompressedSize || checksum !== entry.crc32) throw new Error('checksum mismatch');
   } catch (cause) {
-    throw asDamage(path, cause);
+    throw toDamagedError(path, cause);
   } finally {
     zip.close();
   }
 }
 
-function asDamage(path: string, cause: unknown): unknown {
+function toDamagedError(path: string, cause: unknown): unknown {
   if (cause instanceof ImportFileError || (cause as NodeJS.ErrnoException).syscall !== undefined) return cause;
   return new ImportFileError(path, undefined, 'the ZIP file is truncated or damaged: download it again', { cause });
 }

@@ -22,21 +22,22 @@ export async function readAccount(
   server: string | undefined,
   reading: Reading,
 ): Promise<{ account: AccountData; leftOut: LeftOut[] }> {
-  const ownFile = folder.file('private.json');
-  const own = await readObject(ownFile);
-  function texts(name: string): string[] {
-    const list = own[name] ?? [];
+  const privateFile = folder.file('private.json');
+  const privateData = await readObject(privateFile);
+  function stringList(name: string): string[] {
+    const list = privateData[name] ?? [];
     if (Array.isArray(list) && list.every((each) => typeof each === 'string')) return list;
-    throw new ImportFileError(ownFile!, undefined, `"${name}" is no list of texts, such as ["birds"]`);
+    throw new ImportFileError(privateFile!, undefined, `"${name}" must be a list of strings, such as ["birds"]`);
   }
-  const tags = texts('followedTags').map((text) => {
+  const tags = stringList('followedTags').map((text) => {
     const tag = parseHashtag(text.trim());
-    if (tag === undefined) throw new ImportFileError(ownFile!, undefined, `${quote(text)} is no hashtag: take it out of "followedTags"`);
+    if (tag === undefined)
+      throw new ImportFileError(privateFile!, undefined, `${quote(text)} is not a valid hashtag: remove it from "followedTags"`);
     return tag.name;
   });
 
   // Only private.json has the empty lists, and the titles as they were before formulas were escaped.
-  const lists = new Map(texts('lists').map((title) => [titleIn(ownFile!, undefined, title), new Set<Handle>()]));
+  const lists = new Map(stringList('lists').map((title) => [titleIn(privateFile!, undefined, title), new Set<Handle>()]));
   const originalTitles = new Map([...lists.keys()].map((title) => [escapeFormulas(title), title]));
   const listsFile = folder.file('lists.csv');
   const leftOut: LeftOut[] = [];
@@ -59,21 +60,23 @@ export async function readAccount(
     ...(folder.names.includes('followers.csv') && { followers: new Set(followers.handles) }),
     profile: profileOf(actor),
     lists,
-    listReplyPolicies: new Map([...lists.keys()].map((title) => [title, parseReplyPolicy(recordIn(own, 'listReplyPolicies')[title])])),
-    filters: listIn(own, 'filters').flatMap((filter) => parseFilter(filter) ?? []),
+    listReplyPolicies: new Map(
+      [...lists.keys()].map((title) => [title, parseReplyPolicy(recordIn(privateData, 'listReplyPolicies')[title])]),
+    ),
+    filters: listIn(privateData, 'filters').flatMap((filter) => parseFilter(filter) ?? []),
     tags,
     following: following.handles,
     blocked: blocked.handles,
-    muted: muted.handles.map((handle) => ({ handle, until: timeOf(recordIn(own, 'mutedAccountsUntil')[handle]) })),
-    mutedWords: texts('mutedWords').map((word) => ({ word, until: timeOf(recordIn(own, 'mutedWordsUntil')[word]) })),
+    muted: muted.handles.map((handle) => ({ handle, until: timeOf(recordIn(privateData, 'mutedAccountsUntil')[handle]) })),
+    mutedWords: stringList('mutedWords').map((word) => ({ word, until: timeOf(recordIn(privateData, 'mutedWordsUntil')[word]) })),
     // An export has the newest pin first.
     pins: [pins]
       .flat()
       .flatMap((pin) => stringOf(pin) ?? stringOf(recordIn(pin)['id']) ?? [])
       .toReversed(),
-    hiddenReplies: texts('hiddenReplies'),
+    hiddenReplies: stringList('hiddenReplies'),
   };
-  leftOut.push({ what: 'filters that are not valid here', count: listIn(own, 'filters').length - account.filters.length });
+  leftOut.push({ what: 'filters that are not valid here', count: listIn(privateData, 'filters').length - account.filters.length });
   return { account, leftOut: [leftOut, following.leftOut, blocked.leftOut, muted.leftOut].flat() };
 }
 

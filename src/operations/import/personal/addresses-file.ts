@@ -14,10 +14,10 @@ import { quote } from '../users.ts';
 export const addressPattern = /^@?([^\s@,;"]+)@([^\s@,;"]+)$/;
 const addressColumn = 'account address';
 
-/** Undefined for somebody on another server, whose handle may belong to somebody else here. */
+/** Returns undefined for an account on another server, because its handle may belong to someone else here. */
 export function handleAt(server: string | undefined, address: string): Handle | undefined {
   const [, name = '', host = ''] = addressPattern.exec(address) ?? [];
-  // A Mastodon at social.example.org may have addresses at example.org.
+  // A Mastodon server at social.example.org may use addresses at example.org.
   return server !== undefined && `.${server}`.endsWith(`.${host.toLowerCase()}`) ? parseHandleInput(name) : undefined;
 }
 
@@ -42,18 +42,18 @@ export async function readAddresses(
   if (file === undefined) return { handles: [], leftOut: [] };
   const layout = await findAddressHeader(file);
   let column = layout?.header?.map(columnName).indexOf(addressColumn) ?? 0;
-  let above = layout?.rowsAbove ?? 0;
+  let rowsToSkip = layout?.rowsAbove ?? 0;
   const [handles, leftOut]: [Set<Handle>, LeftOut[]] = [new Set(), []];
   for await (const { rows, lineOf } of readCells(file, layout?.separator ?? ',')) {
     reading.signal.throwIfAborted();
     for (const [at, row] of rows.entries()) {
-      if (above-- > 0 || isNote(row)) continue;
-      const address = reading.keep(file, row[column]?.trim() ?? '');
+      if (rowsToSkip-- > 0 || isNote(row)) continue;
+      const address = reading.retain(file, row[column]?.trim() ?? '');
       const handle = handleAt(server, address);
       if (handle !== undefined) handles.add(handle);
       else if (addressPattern.test(address)) leftOut.push(leftOutAddress(kind, server, address));
       else {
-        // Files that were joined repeat their header.
+        // Concatenated files repeat their header.
         column = row.map(columnName).indexOf(addressColumn);
         if (column < 0) throw new ImportFileError(file, lineOf(at), `${quote(address)} is not an account address such as ada@example.org`);
       }

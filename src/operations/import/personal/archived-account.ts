@@ -23,13 +23,13 @@ export interface AccountData {
   readonly filters: readonly Filter[];
   readonly tags: readonly string[];
   readonly following: readonly Handle[];
-  /** Only newer exports of Starling list them. */
+  /** Only newer Starling exports list followers. */
   readonly followers?: ReadonlySet<Handle>;
   readonly blocked: readonly Handle[];
   /** `until` is in milliseconds since the epoch. */
   readonly muted: readonly { readonly handle: Handle; readonly until: number | undefined }[];
   readonly mutedWords: readonly { readonly word: string; readonly until: number | undefined }[];
-  /** Post ids of the original server. */
+  /** Post ids on the original server. */
   readonly pins: readonly string[];
   readonly hiddenReplies: readonly string[];
 }

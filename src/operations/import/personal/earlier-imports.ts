@@ -11,7 +11,7 @@ import { ImportFileError } from '../text/import-file-error.ts';
 import { handleOf } from '../users.ts';
 
 export interface EarlierImports {
-  /** Its posts that were imported before have their `existingId`, even if they were deleted since. */
+  /** Previously imported posts have an `existingId`, even if they have since been deleted. */
   readonly archive: PostsArchive;
   /** Posts that an earlier import published and this one would not. An import never deletes, so the operator has to decide. */
   readonly warnings: readonly LeftOut[];
@@ -32,7 +32,7 @@ const batchSize = 1_000;
 export async function findEarlierImports(archive: PostsArchive, context: ImportContext): Promise<EarlierImports> {
   const database = await context.readModels?.();
   if (database === undefined) {
-    // Actors recognize a repeated id by themselves, but not the id that a post got as a table row.
+    // Actors detect a repeated post id, but a post that was imported from a table had a different id.
     if (archive.posts.every(({ tableKey }) => tableKey === undefined)) return { archive, warnings: [] };
     throw new ImportFileError(archive.path, undefined, 'cannot be checked for duplicates on a node without a database: set DATABASE_URL');
   }

@@ -24,13 +24,13 @@ export async function importAccount(
 ): Promise<void> {
   const owner = handleOf(account.owner);
   const ownerId = userIdOf(owner, context.namespace);
-  // Ids of commands stay in the log for ever, so they hold no text.
+  // Command ids stay in the log forever, so they must not contain user text.
   const idOf = (kind: string, name: string) => importedPostId(`${kind} of ${ownerId}`, createFingerprints()(name)) as string;
   for (const tag of account.tags) await tally.send('followed hashtag', ownerId, idOf('tag', tag), { type: 'FollowTag', tag }, tag);
-  for (const { word: typed, until } of account.mutedWords) {
-    const [parsed, timed] = [parseMutedWord(typed), remainingTerm(until, context)];
-    if (typeof parsed === 'string' || !isStorable(typed)) tally.leaveOutItem('muted words that are not valid here', typed);
-    else if (timed) await tally.send('muted word', ownerId, idOf('word', typed), { type: 'MuteWord', ...parsed, ...timed }, typed);
+  for (const { word: rawWord, until } of account.mutedWords) {
+    const [parsed, timed] = [parseMutedWord(rawWord), remainingTerm(until, context)];
+    if (typeof parsed === 'string' || !isStorable(rawWord)) tally.leaveOutItem('muted words that are not valid here', rawWord);
+    else if (timed) await tally.send('muted word', ownerId, idOf('word', rawWord), { type: 'MuteWord', ...parsed, ...timed }, rawWord);
   }
   for (const filter of account.filters)
     await tally.send('filter', ownerId, filter.id, { type: 'CreateFilter', filter, replacedWords: [], inputHash: filter.id }, filter.title);
@@ -47,9 +47,9 @@ export async function importAccount(
   );
   if (account.lists.size === 0) return;
   const database = await context.readModels?.();
-  const here = database ? await findLists(database, ownerId) : [];
+  const existingLists = database ? await findLists(database, ownerId) : [];
   for (const [at, [title, members]] of [...account.lists].entries()) {
-    const known = here.find((list) => list.title === title);
+    const known = existingLists.find((list) => list.title === title);
     const listId = known?.id ?? (idOf('list', title) as ListId);
     const replyPolicy = account.listReplyPolicies.get(title);
     if (!known)
@@ -62,7 +62,9 @@ export async function importAccount(
   }
 }
 
-/** The usual permission applies, because an export can name any post. A decision that the owner has made here stays. */
+/**
+ * The usual permission check applies, because an export can name any post. Replies that the owner already hid or unhid here are skipped.
+ */
 async function hideReplies(ownerId: UserId, replies: readonly PostId[], tally: Tally, context: ImportContext): Promise<void> {
   if (replies.length === 0) return;
   const database = await context.readModels?.();

@@ -6,7 +6,7 @@ import type { ImportContext } from '../context.ts';
 import type { PostsArchive } from '../posts-file.ts';
 import type { Tally } from './tally.ts';
 
-interface PostHere {
+interface StoredPost {
   readonly author: UserId;
   readonly text: string;
   readonly warning: string | null;
@@ -22,7 +22,7 @@ const select = `select author_id as author, text, content_warning as warning, se
     coalesce(edit_count, 0)::int as edits, coalesce(edited_at, case when history then 0 else created_at end)::float8 as "changedAt"
   from ${live}.posts where id = $1`;
 
-/** Updates posts of an earlier import that were edited later in the archive than here, and completes long tweets that were cut. */
+/** Updates previously imported posts whose archived version is newer, and completes long tweets that were truncated. */
 export async function importEdits({ posts }: PostsArchive, tally: Tally, context: ImportContext): Promise<void> {
   for (const { id, url, time, editedAt = 0 } of posts)
     if (editedAt > time!) tally.leaveOutItem('histories of edited posts, since the archive has only the last version', url ?? id);
@@ -41,24 +41,24 @@ export async function importEdits({ posts }: PostsArchive, tally: Tally, context
     details: { contentWarning, language, sensitive } = {},
   } of edited) {
     const postId = existingId!;
-    const [here] = await database.query<PostHere>({ text: select, values: [postId] });
-    if (here === undefined || (here.text === text && here.warning === (contentWarning ?? null))) continue;
-    if (editedAt <= here.changedAt && !(isLongTweet && here.edits === 0)) {
+    const [stored] = await database.query<StoredPost>({ text: select, values: [postId] });
+    if (stored === undefined || (stored.text === text && stored.warning === (contentWarning ?? null))) continue;
+    if (editedAt <= stored.changedAt && !(isLongTweet && stored.edits === 0)) {
       tally.leaveOutItem('edits from before the post was imported or last edited here', url ?? id);
       continue;
     }
     const details = {
       ...(contentWarning && { contentWarning }),
-      ...((sensitive || here.sensitive) && { sensitive: true as const }),
+      ...((sensitive || stored.sensitive) && { sensitive: true as const }),
       ...(language && { language }),
-      ...(here.visibility && { visibility: here.visibility }),
-      ...(here.media && { media: here.media }),
+      ...(stored.visibility && { visibility: stored.visibility }),
+      ...(stored.media && { media: stored.media }),
     };
     const asked = String(editedAt);
-    const edit = { postId, number: here.edits + 1, text, details, formerHandles: entitiesOf(here.text).handles };
+    const edit = { postId, number: stored.edits + 1, text, details, formerHandles: entitiesOf(stored.text).handles };
     await tally.send(
       'edit',
-      here.author,
+      stored.author,
       `${postId}:${asked}`,
       { type: 'EditPost', ...edit, asked, changesNothing: false, history: { editedAt } },
       url ?? id,

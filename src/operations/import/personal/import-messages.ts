@@ -14,51 +14,51 @@ import type { Tally } from './tally.ts';
 
 const messagesPerReport = 64;
 
-/** One after the other, so that an answer stands behind its question. Nobody is registered for a message. */
+/** Imports direct messages sequentially to preserve their order. It never registers a missing participant. */
 export async function importMessages(messages: readonly ArchivedMessage[], tally: Tally, context: ImportContext): Promise<void> {
   const database = await context.readModels?.();
   if (database === undefined) return tally.leaveOut('messages, since this node has no database', messages.length);
   const intake = messages.some(({ pictures }) => pictures.length > 0) ? await context.openIntake?.() : undefined;
-  const tell = (done: number) => context.report({ phase: 'messages', done, total: messages.length, unit: 'commands' });
+  const reportProgress = (done: number) => context.report({ phase: 'messages', done, total: messages.length, unit: 'commands' });
   for (const [at, message] of messages.entries()) {
     context.signal.throwIfAborted();
-    if (at % messagesPerReport === 0) tell(at);
+    if (at % messagesPerReport === 0) reportProgress(at);
     const { id: messageId, text } = message;
-    const before = await database.query({ text: `select from ${live}.sent_messages where id = $1`, values: [messageId] });
-    if (before.length > 0) continue;
+    const existing = await database.query({ text: `select from ${live}.sent_messages where id = $1`, values: [messageId] });
+    if (existing.length > 0) continue;
     const from = userIdOf(message.from, context.namespace);
     const to = message.to.map((handle) => userIdOf(handle, context.namespace));
-    const hindrance = await whyNotSent(database, from, to);
-    if (hindrance !== undefined) {
-      tally.leaveOut(hindrance);
+    const skipReason = await findSkipReason(database, from, to);
+    if (skipReason !== undefined) {
+      tally.leaveOut(skipReason);
       continue;
     }
-    const media = await takePictures(message, from, intake, tally);
+    const media = await storeImages(message, from, intake, tally);
     const content = { messageId, to, text, ...message.details, ...(media.length > 0 && { media }) };
     await tally.send('message', from, messageId, { type: 'SendMessage', ...content, standing: 'answered' });
   }
-  tell(messages.length);
+  reportProgress(messages.length);
 }
 
-/** Without one of its people, a message would stand in another conversation. */
-async function whyNotSent(database: Session, from: UserId, to: readonly UserId[]): Promise<string | undefined> {
+/** All participants must be active, because the message would otherwise end up in a different conversation. */
+async function findSkipReason(database: Session, from: UserId, to: readonly UserId[]): Promise<string | undefined> {
   const present = await database.query({
     text: `select from ${live}.users where id = any($1::uuid[]) and not ${isInactive('users.id')}`,
     values: [plainArray([from, ...to])],
   });
-  if (to.length === 0 || present.length <= to.length) return 'messages from or to somebody who has no account here, or is suspended';
-  return mayWrite(await conversationWith(database, from, to)) ? undefined : 'messages that a block stands against';
+  if (to.length === 0 || present.length <= to.length) return 'messages from or to a user who has no account here or is suspended';
+  return mayWrite(await conversationWith(database, from, to)) ? undefined : 'messages prevented by a block';
 }
 
-async function takePictures({ folder, pictures }: ArchivedMessage, owner: UserId, intake: Intake | undefined, tally: Tally) {
+async function storeImages({ folder, pictures }: ArchivedMessage, owner: UserId, intake: Intake | undefined, tally: Tally) {
   const media: Image[] = [];
   for (const { name, ...caption } of pictures) {
     try {
       if (intake) media.push(await intake.take(owner, await folder.findPicture(name), caption));
-      else tally.leaveOut('pictures of messages, since this node has no STARLING_MEDIA');
+      else tally.leaveOut('images in messages, because this node has no STARLING_MEDIA');
     } catch (error) {
       if (!(error instanceof MediaRefused) || error.code === 'media-unavailable') throw error;
-      tally.leaveOut('pictures of messages that the export lacks, or that are damaged or too large');
+      tally.leaveOut('images in messages that are missing, damaged or too large');
     }
   }
   return media;

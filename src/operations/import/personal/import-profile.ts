@@ -9,11 +9,11 @@ import { handleOf } from '../users.ts';
 import type { ArchivedAccount } from './archived-account.ts';
 import type { Tally } from './tally.ts';
 
-type ProfilePictures = Partial<Record<(typeof profileImageKinds)[number], Image>>;
+type ProfileImages = Partial<Record<(typeof profileImageKinds)[number], Image>>;
 
 const selectBlank = `select from ${live}.users where id = $1 and lower(name) = handle and bio = '' and avatar is null and header is null`;
 
-/** Fills in a blank profile. One that its owner has set up here is never overwritten. */
+/** Fills in a blank profile. A profile that its owner has already set up is never overwritten. */
 export async function importProfile(account: ArchivedAccount, tally: Tally, context: ImportContext): Promise<void> {
   const { profile } = account;
   const handle = handleOf(account.owner);
@@ -35,29 +35,29 @@ export async function importProfile(account: ArchivedAccount, tally: Tally, cont
   }
   const [name, bio] = [hasName && valid(parseName, profile.name), valid(parseBio, profile.bio)];
   const texts = { ...(name && { name }), ...(bio && { bio }) };
-  const pictures = await takePictures(account, ownerId, tally, context);
-  if (pictures.avatar ?? pictures.header) await tally.send('profile', ownerId, handle, { type: 'ChangeFaces', ...texts, faces: pictures });
+  const images = await storeImages(account, ownerId, tally, context);
+  if (images.avatar ?? images.header) await tally.send('profile', ownerId, handle, { type: 'ChangeFaces', ...texts, faces: images });
   else if (name || bio) await tally.send('profile', ownerId, handle, { type: 'UpdateProfile', ...texts });
 }
 
-async function takePictures(
+async function storeImages(
   { profile, folder }: ArchivedAccount,
   owner: UserId,
   tally: Tally,
   context: ImportContext,
-): Promise<ProfilePictures> {
-  const pictures: ProfilePictures = {};
+): Promise<ProfileImages> {
+  const images: ProfileImages = {};
   for (const purpose of profileImageKinds) {
     const name = profile[purpose];
     if (!name) continue;
     const intake = await context.openIntake?.();
     try {
-      if (intake) pictures[purpose] = await intake.take(owner, await folder.findPicture(name), {}, purpose);
-      else tally.leaveOutItem('profile pictures, because this node has no STARLING_MEDIA', name);
+      if (intake) images[purpose] = await intake.take(owner, await folder.findPicture(name), {}, purpose);
+      else tally.leaveOutItem('avatars and header images, because this node has no STARLING_MEDIA', name);
     } catch (error) {
       if (!(error instanceof MediaRefused) || error.code === 'media-unavailable') throw error;
-      tally.leaveOutItem('profile pictures that are missing, damaged or too large', name);
+      tally.leaveOutItem('avatars and header images that are missing, damaged or too large', name);
     }
   }
-  return pictures;
+  return images;
 }

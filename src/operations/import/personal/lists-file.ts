@@ -29,7 +29,7 @@ export async function readLists(file: InputFile, originalTitles: ReadonlyMap<str
         if (isBlank(row) || row[0]!.startsWith('sep=') || /^account(?: address)?$/i.test(row[1] ?? '')) continue;
         throw new ImportFileError(file, lineOf(at), 'a title and an address are wanted in each row, such as: Friends,ada@example.org');
       }
-      listed.push(reading.keep(file, { title: originalTitles.get(row[0]!) ?? titleIn(file, lineOf(at), row[0]!), address }));
+      listed.push(reading.retain(file, { title: originalTitles.get(row[0]!) ?? titleIn(file, lineOf(at), row[0]!), address }));
     }
   }
   return listed;

@@ -72,8 +72,8 @@ export async function readMessages(
         // Without `to`, which loses those who leave from one export to the next.
         const fingerprint = fingerprintOf(JSON.stringify([record['conversation'], message.from, message.time, message.text]));
         const id = importedPostId(`message of ${from}`, fingerprint, message.time) as string as MessageId;
-        (message.from === owner ? own : received).add(context.keep(file, fingerprint.toString('base64')));
-        if (message.from === owner) sent.push({ ...context.keep(file, message), id, folder, from });
+        (message.from === owner ? own : received).add(context.retain(file, fingerprint.toString('base64')));
+        if (message.from === owner) sent.push({ ...context.retain(file, message), id, folder, from });
       }
     }
   }

@@ -2,14 +2,14 @@ import type { Person } from './people.ts';
 
 // Written by a language model.
 
-/** Each line answers the one before it. */
-export interface Talk {
+/** Each line is a reply to the previous one. */
+export interface Thread {
   readonly language: string;
   readonly lines: readonly (readonly [by: Person, text: string])[];
 }
 
-/** There from the start. */
-export const firstTalks: readonly Talk[] = [
+/** Posted when the demo is seeded. */
+export const seedThreads: readonly Thread[] = [
   {
     language: 'de',
     lines: [
@@ -50,8 +50,8 @@ export const firstTalks: readonly Talk[] = [
   },
 ];
 
-/** Said while one watches. */
-export const laterTalks: readonly Talk[] = [
+/** Posted while the demo is running. */
+export const liveThreads: readonly Thread[] = [
   {
     language: 'en',
     lines: [

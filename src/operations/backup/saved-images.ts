@@ -15,17 +15,18 @@ import type { Entry } from './archive.ts';
 import { damaged, digest } from './manifest.ts';
 import { lineOf } from './saved-tables.ts';
 
-// A picture gets its row, then its files, then its place in the log. A backup goes the other way: it copies the log, lists the files, and saves the rows.
-// So it has the files of each post and the row of each file, without a lock. The files of a post that is deleted meanwhile stay for a day.
+// An upload writes its row, then its files, then an event. A backup works in reverse: it copies the log, lists the files, and saves the
+// rows. It therefore contains the files of every post and the row of every file, without locking. If a post is deleted during the backup,
+// its files remain for a day.
 
-/** The last file of the archive, as `sha256sum` would write it. */
+/** The last file in the archive, in `sha256sum` format. */
 const digestsName = 'media.sha256';
 const nameOf = (key: MediaKey) => `media/${key.slice(0, 2)}/${key}`;
 
-/** Files that a restore stores at once: each waits for its disk. */
+/** Files are restored concurrently, because each write waits for the disk. */
 const concurrency = 8;
 
-export function isOfPictures(name: string): boolean {
+export function isImageEntry(name: string): boolean {
   return name === digestsName || keyOf(name) !== undefined;
 }
 
@@ -34,12 +35,15 @@ function keyOf(name: string): MediaKey | undefined {
   return isMediaKey(key) && name === nameOf(key) ? key : undefined;
 }
 
-/** Appends the rows to `file`. `listed`: undefined for a backup without files. Returns how many, and those used ones that were not listed. */
+/**
+ * Appends the upload rows to `file`. Returns their count, and the ids of images that are in use but not in `listed`. `listed` is undefined
+ * for a backup without media.
+ */
 export async function saveUploads(database: Database, file: string, listed: ReadonlySet<string> | undefined) {
   let rows = 0;
   const unlisted: string[] = [];
   for await (const page of readUploads(database)) {
-    // An upload that came too late for the list must not be posted after a restore.
+    // Skip uploads that arrived after the listing. Their files are not saved, so they must not be usable after a restore.
     const saved = page.filter(({ id }) => listed?.has(id) ?? true);
     await appendFile(file, saved.map(({ json }) => lineOf(uploadsState.name, json)).join(''));
     rows += saved.length;
@@ -48,8 +52,8 @@ export async function saveUploads(database: Database, file: string, listed: Read
   return { rows, unlisted };
 }
 
-/** Straight from the store: only their digests pass through `folder`. @throws {MediaStoreUnavailable} */
-export async function* pictureEntries(
+/** Streams images directly from the store. Only their checksums are written to `folder`. @throws {MediaStoreUnavailable} */
+export async function* imageEntries(
   store: MediaStore,
   ids: ReadonlySet<string>,
   folder: string,
@@ -59,7 +63,7 @@ export async function* pictureEntries(
   await writeFile(digests, '');
   let done = 0;
   for await (const { key, found } of readFiles(store, ids, signal)) {
-    report({ phase: 'packing pictures', done: ++done, total: 2 * ids.size, unit: 'files' });
+    report({ phase: 'packing images', done: ++done, total: 2 * ids.size, unit: 'files' });
     if (found === undefined) continue;
     await appendFile(digests, `${found.sha256}  ${nameOf(key)}\n`);
     yield { name: nameOf(key), ...found };
@@ -67,22 +71,22 @@ export async function* pictureEntries(
   yield await entryOf(folder, digestsName);
 }
 
-/** Of an unpacked backup. @throws {JobFailed} which names the damage. */
-export async function verifyPictures(folder: string): Promise<void> {
+/** Checks the images of an unpacked backup against their checksums. @throws {JobFailed} */
+export async function verifyImages(folder: string): Promise<void> {
   if (!(await exists(join(folder, digestsName)))) throw damaged(`${digestsName} is missing`);
   for await (const { key, path, sha256 } of savedFiles(folder))
-    if ((await digest(path).catch(() => undefined))?.sha256 !== sha256) throw damaged(`${nameOf(key)} is not what was saved`);
+    if ((await digest(path).catch(() => undefined))?.sha256 !== sha256) throw damaged(`${nameOf(key)} does not match its checksum`);
 }
 
-/** Moves the files of an unpacked backup into the store. Those that it has already stay as they are. @throws {MediaStoreUnavailable} */
-export async function restorePictures(folder: string, storage: Storage): Promise<void> {
+/** Moves the images of an unpacked backup into the store, skipping any that already exist. @throws {MediaStoreUnavailable} */
+export async function restoreImages(folder: string, storage: Storage): Promise<void> {
   async function restore({ key, path }: SavedFile): Promise<void> {
     if (await storage.store.get(key)) return;
     await storage.withFolder(async (incoming) => {
-      const near = join(incoming, key);
+      const staged = join(incoming, key);
       // The store may be on another disk.
-      await rename(path, near).catch(() => copyFile(path, near).then(() => rm(path)));
-      await storage.store.put(key, near);
+      await rename(path, staged).catch(() => copyFile(path, staged).then(() => rm(path)));
+      await storage.store.put(key, staged);
     });
   }
   await Readable.from(savedFiles(folder)).forEach(restore, { concurrency });

@@ -1,0 +1,75 @@
+import type { Logger } from '../../platform/logger.ts';
+import type { Random } from '../../platform/random.ts';
+import type { Examples } from './examples.ts';
+import { handles, people } from './people.ts';
+import { scenes } from './scenes.ts';
+import { seedThreads, liveThreads } from './threads.ts';
+import type { Town } from './town.ts';
+
+const firstLikes = 200;
+const firstReposts = 20;
+
+const commandsInFlight = 40;
+
+/** Mean interval between actions. Every third action is a post. */
+const actionEveryMs = 2_000;
+
+/** The simulation stops after about half a day, so that a forgotten demo cannot fill the disk. */
+const threadsMax = 3_500;
+
+/** Creates the profiles, follows and posts at the first start. */
+export async function seedTown(town: Town, { follows, threads }: Examples): Promise<void> {
+  await forEach(handles, (handle) => town.send(handle, { type: 'UpdateProfile', bio: people[handle][1] }));
+  // The author of a thread and the users who reply to it follow each other.
+  const friends = [...seedThreads, ...liveThreads].flatMap(({ lines: [first, ...replies] }) =>
+    replies.flatMap(([other]) =>
+      other === first![0]
+        ? []
+        : ([
+            [first![0], other],
+            [other, first![0]],
+          ] as const),
+    ),
+  );
+  await forEach([...follows, ...friends], ([follower, followee]) => town.follow(follower, followee));
+  await forEach(threads, (thread) => town.postThread(thread));
+  await forEach(Array.from({ length: firstReposts }), () => town.react('Repost'));
+  // Alternate threads and scenes, so that the first page shows both.
+  for (const [at, scene] of scenes.entries()) {
+    const thread = seedThreads.at(at - scenes.length);
+    if (thread) await town.postThread(thread);
+    await scene(town);
+  }
+  await forEach(Array.from({ length: firstLikes }), () => town.react('LikePost'));
+}
+
+/** Simulates ongoing activity. No thread is repeated until all have been posted. */
+export async function simulateActivity(
+  town: Town,
+  { threads }: Examples,
+  random: Random,
+  signal: AbortSignal,
+  logger: Logger,
+): Promise<void> {
+  const all = [...liveThreads, ...threads, ...seedThreads];
+  const pause = () => town.clock.sleep(actionEveryMs * (0.5 + random.float()), signal);
+  async function actBetweenPosts(): Promise<void> {
+    await pause();
+    await town.react('LikePost');
+    await pause();
+    const roll = random.float();
+    await (roll < 0.05 ? town.follow(town.anybody(), town.anybody()) : town.react(roll < 0.2 ? 'Repost' : 'LikePost'));
+    await pause();
+  }
+  for (let count = 0; count < threadsMax && !signal.aborted; count += 1)
+    await town
+      .postThread(all[count % all.length]!, actBetweenPosts)
+      .catch((error: unknown) => logger.debug({ error: String(error) }, 'demo thread ended early'));
+}
+
+/** Runs `work` in concurrent batches, in order. After a failure, it waits for the current batch to settle and then throws. */
+export async function forEach<Item>(items: readonly Item[], work: (item: Item) => Promise<unknown>): Promise<void> {
+  for (let at = 0; at < items.length; at += commandsInFlight)
+    for (const result of await Promise.allSettled(items.slice(at, at + commandsInFlight).map(work)))
+      if (result.status === 'rejected') throw result.reason;
+}
