@@ -3,8 +3,8 @@ import type { CommandClient } from '../../src/actors/command-client.ts';
 import type { Wanted } from '../../src/actors/command-attempt.ts';
 import type { Answer } from '../../src/actors/messages.ts';
 import { syncWhileWriting } from '../../src/operations/backup/share-disk.ts';
-import { createAbsent } from '../../src/operations/import/sending/absent.ts';
-import { gentleAheadMax, gentleUsersMax, throttledCommands } from '../../src/operations/import/sending/throttled-commands.ts';
+import { createInactiveUsers } from '../../src/operations/import/sending/inactive-users.ts';
+import { throttledLagMax, throttledUsersMax, throttledCommands } from '../../src/operations/import/sending/throttled-commands.ts';
 import { runPhase } from '../../src/operations/import/sending/run-phase.ts';
 import type { LogId, UserId } from '../../src/events/ids.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
@@ -104,9 +104,9 @@ it('keeps an import in step with the read model while people are served, and onl
   sent = 0;
   throttle.served(1);
   const sending = send();
-  expect(sent).toBe(gentleUsersMax);
+  expect(sent).toBe(throttledUsersMax);
   await clock.advance(500);
-  expect(sent).toBe(gentleAheadMax + gentleUsersMax);
+  expect(sent).toBe(throttledLagMax + throttledUsersMax);
   caughtUp.advanced('network', at(500));
   await clock.advance(500);
   expect(await sending).toHaveLength(500);
@@ -146,7 +146,7 @@ it('lets an import send few commands of one user together from when people come'
       throttle,
       signal: new AbortController().signal,
       idOf: () => 'user' as UserId,
-      absent: createAbsent(),
+      absent: createInactiveUsers(),
       inFlightMax: 100,
       report: () => undefined,
     },

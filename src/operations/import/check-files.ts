@@ -7,8 +7,8 @@ import type { LeftOut } from './left-out.ts';
 import { createOrderCheck } from './links.ts';
 import { findFollowingFile, type Following, readFollowing } from './personal/following-file.ts';
 import { type ArchivedMessage, readMessages } from './personal/messages-file.ts';
-import { countNotTaken } from './personal/not-taken.ts';
-import { type CheckContext, nobody, type Population, readPopulation } from './population.ts';
+import { countUnimported } from './personal/unimported.ts';
+import { type CheckContext, emptyPopulation, type Population, readPopulation } from './population.ts';
 import { hasAuthors, hasIds, type PostsFile, readPosts } from './posts-file.ts';
 import { openPosts, type PostsFormat } from './posts-format.ts';
 import { openReactions, type ReactionsFile, readReactions } from './reactions-file.ts';
@@ -48,7 +48,7 @@ export interface CheckedFiles {
   readonly newcomers: readonly FileUser[];
   readonly messages: readonly ArchivedMessage[];
   /** Authors of followers-only posts, and owners of private accounts. */
-  readonly closedAuthors: ReadonlySet<FileUser>;
+  readonly privateAuthors: ReadonlySet<FileUser>;
   readonly leftOut: readonly LeftOut[];
 }
 
@@ -57,7 +57,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
   const reading = startReading(context);
   const followingFile = files.follows === undefined ? undefined : await findFollowingFile(files.follows, context.signal);
   const follows = files.follows === undefined || followingFile ? undefined : await openFollows(files.follows);
-  const population = follows === undefined ? nobody : await readPopulation(follows, context);
+  const population = follows === undefined ? emptyPopulation : await readPopulation(follows, context);
   const known = { naming: follows?.naming, users: population.users };
   const options = { format: files.postsFormat, writer: files.author, server: files.server, followersOnly: files.followersOnly };
   const posts = files.posts === undefined ? undefined : await openPosts(files.posts, options, known, reading);
@@ -66,7 +66,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
   const naming = follows?.naming ?? (posts?.format === 'table' ? posts.naming : 'handles');
   const reactions = files.reactions === undefined ? undefined : await openReactions(files.reactions, naming);
   const media = { pictures: 0, others: 0 };
-  const state: CheckState = { ...context, population, newcomers: new Set(), closedAuthors: new Set(), ids: new Set(), media };
+  const state: CheckState = { ...context, population, newcomers: new Set(), privateAuthors: new Set(), ids: new Set(), media };
   const postCount = posts === undefined ? 0 : await checkPosts(posts, state);
   if (postCount > 0 && !hasAuthors(posts!) && population.users.length === 0)
     throw follows === undefined
@@ -82,10 +82,10 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
   for (const { owner, locked, network, folder } of archive?.accounts ?? []) {
     if (!population.has(owner)) state.newcomers.add(owner);
     // A public account could be followed by anyone on its old server too, so its followers-only posts reach no wider audience here.
-    if (locked === false) state.closedAuthors.delete(owner);
-    if (locked) state.closedAuthors.add(owner);
+    if (locked === false) state.privateAuthors.delete(owner);
+    if (locked) state.privateAuthors.add(owner);
     if (network === 'activitypub' || network === 'starling')
-      unsupported.push(...(await countNotTaken(folder, files.messages !== undefined, context)));
+      unsupported.push(...(await countUnimported(folder, files.messages !== undefined, context)));
   }
   const only = archive?.accounts.length === 1 ? archive.accounts[0] : undefined;
   const origin = { owner: files.author ?? only?.owner, server: files.server ?? only?.server };
@@ -116,7 +116,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     reactionCount,
     messages: messages?.sent ?? [],
     newcomers: [...state.newcomers],
-    closedAuthors: state.closedAuthors,
+    privateAuthors: state.privateAuthors,
     leftOut: leftOut.filter(({ count }) => count > 0),
   };
 }
@@ -124,7 +124,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
 interface CheckState extends CheckContext {
   readonly population: Population;
   readonly newcomers: Set<FileUser>;
-  readonly closedAuthors: Set<FileUser>;
+  readonly privateAuthors: Set<FileUser>;
   /** Post ids. */
   readonly ids: Set<string>;
   readonly media: { pictures: number; others: number };
@@ -132,7 +132,7 @@ interface CheckState extends CheckContext {
 
 async function checkPosts(
   posts: PostsFile,
-  { population, newcomers, closedAuthors, ids, media, signal, count: reportRows }: CheckState,
+  { population, newcomers, privateAuthors, ids, media, signal, count: reportRows }: CheckState,
 ): Promise<number> {
   const areAuthored = hasAuthors(posts);
   const checkOrder = posts.format === 'archive' ? () => undefined : createOrderCheck(posts.path);
@@ -151,7 +151,7 @@ async function checkPosts(
       media.pictures += post.pictures?.length ?? 0;
       media.others += post.otherMedia ?? 0;
       if (!areAuthored) continue;
-      if (!isPublicOrUnlisted(post.details)) closedAuthors.add(post.author!);
+      if (!isPublicOrUnlisted(post.details)) privateAuthors.add(post.author!);
       if (population.has(post.author!)) hasKnownAuthor = true;
       else newcomers.add(post.author!);
     }

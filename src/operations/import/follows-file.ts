@@ -1,8 +1,8 @@
 import { ImportFileError } from './text/import-file-error.ts';
-import { isHeaderAgain, type Layout, readRows, whyOtherHeader } from './text/layout.ts';
+import { isRepeatedHeader, type Layout, readRows, checkRepeatedHeader } from './text/layout.ts';
 import { isMissing } from './text/missing.ts';
 import { isBlank, type Row } from './text/rows.ts';
-import { type FileUser, type Naming, parseUser, whyNoUser } from './users.ts';
+import { type FileUser, type Naming, parseUser, invalidUserMessage } from './users.ts';
 
 export interface Follow {
   readonly follower: FileUser;
@@ -48,8 +48,8 @@ function parseRow(row: Row, { layout: { header }, columns, naming }: FollowsFile
   const isPair = follower !== undefined && followee !== undefined;
   if (!isPair && (isBlank(row) || commentPattern.test(row[0]!))) return undefined;
   // Column names are also valid handles.
-  if ((!isPair || naming === 'handles') && isHeaderAgain(row, header)) return whyOtherHeader(row, header!);
-  if (!isPair) return whyNoUser(row[follower === undefined ? columns.follower : columns.followee], naming);
+  if ((!isPair || naming === 'handles') && isRepeatedHeader(row, header)) return checkRepeatedHeader(row, header!);
+  if (!isPair) return invalidUserMessage(row[follower === undefined ? columns.follower : columns.followee], naming);
   const width = header?.length ?? 2;
   const isWider = row.length > width && !isBlank(row.slice(width));
   if (isWider && (header !== undefined || !isEdgeAttributes(row.slice(width), naming)))

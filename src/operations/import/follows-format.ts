@@ -1,6 +1,6 @@
 import { type FollowColumns, type FollowsFile, isEdgeAttributes } from './follows-file.ts';
 import { ImportFileError } from './text/import-file-error.ts';
-import { columnName, findFirstRow, findHeader, findRecords, isNote, type Layout, withSpaces } from './text/layout.ts';
+import { columnName, findFirstRow, findHeader, findRecords, isCommentOrBlank, type Layout, withSpaces } from './text/layout.ts';
 import { readText } from './text/lines.ts';
 import { firstRows, type Row } from './text/rows.ts';
 import { type Naming, namingOf, parseUser, quote } from './users.ts';
@@ -71,7 +71,7 @@ function unrecognizedFormatError(path: string, text: string): ImportFileError {
   const lines = text.split('\n');
   const line = Math.max(
     0,
-    lines.findIndex((candidate) => !isNote([candidate])),
+    lines.findIndex((candidate) => !isCommentOrBlank([candidate])),
   );
   const first = lines[line]!;
   if (/^\s*(?:graph\s*\[|(?:strict )?(?:di)?graph\b.*\{|creator\b|\*vertices)/i.test(first) || text.startsWith('%%MatrixMarket'))

@@ -13,12 +13,12 @@ import { importMessages } from './personal/import-messages.ts';
 import { importProfile } from './personal/import-profile.ts';
 import { importBlocksAndMutes, importFollowing, importMutualFollows } from './personal/import-relations.ts';
 import { Tally } from './personal/tally.ts';
-import { PictureImport } from './pictures/import-pictures.ts';
+import { ImageImport } from './pictures/import-images.ts';
 import { type PostsFile, readPosts } from './posts-file.ts';
 import { type Reaction, readReactions } from './reactions-file.ts';
-import { type AbsentUser, createAbsent } from './sending/absent.ts';
+import { type InactiveUser, createInactiveUsers } from './sending/inactive-users.ts';
 import { type Phase, type PhaseResult, runPhase } from './sending/run-phase.ts';
-import { wanted } from './sending/send-commands.ts';
+import { commandRequest } from './sending/send-commands.ts';
 import { createUserIds, handleOf } from './users.ts';
 
 export interface ImportRequest extends ImportFiles {
@@ -44,7 +44,7 @@ export interface ImportSummary {
   readonly knownUsers: number;
   readonly repeated: number;
   /** Suspended or deleted users. Everything that involves them was skipped. */
-  readonly absent: readonly AbsentUser[];
+  readonly absent: readonly InactiveUser[];
   /** Other content that was not imported. */
   readonly leftOut: readonly LeftOut[];
   /** Posts that the operator should review. */
@@ -73,18 +73,18 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
       reportChecked();
     },
   });
-  const { follows, population, postCount, reactions, reactionCount, newcomers, closedAuthors, leftOut } = files;
+  const { follows, population, postCount, reactions, reactionCount, newcomers, privateAuthors, leftOut } = files;
   const readLinked = (file: PostsFile, ids: ImportedPosts) => withLinks(withAuthors(readPosts(file), population, request.seed), ids);
   const earlier = files.posts?.format === 'archive' ? await findEarlierImports(files.posts, context) : undefined;
   let posts = earlier?.archive ?? files.posts;
-  const images = files.hasPictures ? new PictureImport(posts!, { ...context, intake: await context.openIntake?.() }) : undefined;
+  const images = files.hasPictures ? new ImageImport(posts!, { ...context, intake: await context.openIntake?.() }) : undefined;
   if (images) posts = await images.check(readLinked(posts!, new Map()));
   if (posts?.format === 'archive') posts = repairThreads(posts);
   const users = newcomers.length === 0 ? population.users : [...population.users, ...newcomers];
 
   const idOf = createUserIds(namespace);
   const commandIdOf = createCommandIds(namespace);
-  const absent = createAbsent();
+  const absent = createInactiveUsers();
   const send = <T>(phase: Phase<T>) => runPhase(phase, { ...context, idOf, absent, inFlightMax: request.inFlight });
 
   const registered = await send({
@@ -92,13 +92,13 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
     total: users.length,
     items: inBatches(users),
     userOf: (user) => user,
-    wantedOf(user) {
+    commandOf(user) {
       const handle = handleOf(user);
       const { passwordHash } = request;
-      return wanted(commandIdOf('register', handle), { type: 'RegisterUser', handle, name: handle, passwordHash });
+      return commandRequest(commandIdOf('register', handle), { type: 'RegisterUser', handle, name: handle, passwordHash });
     },
     // This no-op command is rejected if the user has since been suspended or deleted.
-    thenAsk: (user) => wanted(commandIdOf('ask', handleOf(user)), { type: 'UpdateProfile' }),
+    statusProbe: (user) => commandRequest(commandIdOf('ask', handleOf(user)), { type: 'UpdateProfile' }),
   });
   const inactiveCount = absent.list().length;
   let followed = emptyResult;
@@ -109,8 +109,8 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
       items: readFollows(follows),
       userOf: ({ follower }) => follower,
       otherOf: ({ followee }) => followee,
-      wantedOf: ({ follower, followee }) =>
-        wanted(commandIdOf('follow', handleOf(follower), handleOf(followee)), { type: 'FollowUser', followeeId: idOf(followee) }),
+      commandOf: ({ follower, followee }) =>
+        commandRequest(commandIdOf('follow', handleOf(follower), handleOf(followee)), { type: 'FollowUser', followeeId: idOf(followee) }),
     });
   const tally = new Tally(context);
   const accounts = earlier?.archive.accounts.filter(({ owner }) => !absent.has(owner)) ?? [];
@@ -119,13 +119,13 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
   // Blocks come before the posts that they protect.
   for (const account of accounts) await importBlocksAndMutes(account, tally, context);
   // Otherwise anyone could follow these users and read their followers-only posts.
-  if (closedAuthors.size > 0)
+  if (privateAuthors.size > 0)
     await send({
       name: 'private accounts',
-      total: closedAuthors.size,
-      items: inBatches([...closedAuthors]),
+      total: privateAuthors.size,
+      items: inBatches([...privateAuthors]),
       userOf: (user) => user,
-      wantedOf: (user) => wanted(commandIdOf('lock', handleOf(user), String(clock.now())), { type: 'ChangeLock', locked: true }),
+      commandOf: (user) => commandRequest(commandIdOf('lock', handleOf(user), String(clock.now())), { type: 'ChangeLock', locked: true }),
     });
   const imported: ImportedPosts = new Map();
   let posted = emptyResult;
@@ -133,7 +133,7 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
     const read = readLinked(posts, imported);
     const linked = images?.store(read, (author) => (absent.has(author) ? undefined : idOf(author))) ?? read;
     posted = await send(
-      postsPhase(posts, linked, { total: postCount, idOf, commandIdOf, absent, closedAuthors, written: images?.written }),
+      postsPhase(posts, linked, { total: postCount, idOf, commandIdOf, absent, privateAuthors, written: images?.written }),
     );
   }
   let reacted = emptyResult;
@@ -144,9 +144,9 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
       items: reactionsToKnownPosts(readReactions(reactions), imported),
       userOf: ({ user }) => user,
       otherOf: ({ about }) => about.author,
-      wantedOf({ kind, about: { postId, author } }) {
+      commandOf({ kind, about: { postId, author } }) {
         const type = kind === 'like' ? 'LikePost' : 'Repost';
-        return wanted(commandIdOf(kind, postId), { type, postId, authorId: idOf(author) });
+        return commandRequest(commandIdOf(kind, postId), { type, postId, authorId: idOf(author) });
       },
     });
   if (posts?.format === 'archive') await importEdits(posts, tally, context);
@@ -164,7 +164,7 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
     follows: followed.done + personalFollows,
     posts: posted.done,
     ...(images && { pictures: images.stored }),
-    ...(closedAuthors.size > 0 && { locked: closedAuthors.size }),
+    ...(privateAuthors.size > 0 && { locked: privateAuthors.size }),
     ...(Object.keys(added).length > 0 && { added }),
     reactions: reacted.done,
     knownUsers: registered.known - inactiveCount,

@@ -4,18 +4,18 @@ import type { PostId } from '../../network/model/post-id.ts';
 import type { createCommandIds } from './authors.ts';
 import type { LinkedPost } from './linked-posts.ts';
 import { hasAuthors, hasIds, type PostsFile } from './posts-file.ts';
-import type { Absent } from './sending/absent.ts';
+import type { InactiveUsers } from './sending/inactive-users.ts';
 import type { Phase } from './sending/run-phase.ts';
-import { wanted } from './sending/send-commands.ts';
+import { commandRequest } from './sending/send-commands.ts';
 import type { FileUser } from './users.ts';
 
 interface PostsContext {
   readonly total: number;
   readonly idOf: (user: FileUser) => UserId;
   readonly commandIdOf: ReturnType<typeof createCommandIds>;
-  readonly absent: Absent;
+  readonly absent: InactiveUsers;
   /** The import makes these accounts private, which must not change the visibility that the file gives their posts. */
-  readonly closedAuthors: ReadonlySet<FileUser>;
+  readonly privateAuthors: ReadonlySet<FileUser>;
   /** Posts with images that an earlier import already created. */
   readonly written: ReadonlySet<PostId> | undefined;
 }
@@ -38,10 +38,10 @@ export function postsPhase(file: PostsFile, posts: AsyncIterable<readonly Linked
     togetherMax: Math.max(1, Math.floor(messageBytesMax / (longest * bytesPerCharacter))),
     userOf: ({ author }) => author,
     otherOf: ({ reposted }) => reposted?.author,
-    wantedOf: (post) => postCommand(post, archive?.isHistory ?? false, context),
+    commandOf: (post) => postCommand(post, archive?.isHistory ?? false, context),
     isDone: ({ postId, exists }) => exists || context.written?.has(postId) === true,
     isSlow: ({ details }) => details?.media !== undefined,
-    ...(hasIds(file) && { inTurn: createDependencyOrder() }),
+    ...(hasIds(file) && { afterDependencies: createDependencyOrder() }),
   };
 }
 
@@ -52,10 +52,14 @@ function lengthOf({ text, details, pictures = [] }: Partial<Pick<LinkedPost, 'te
   );
 }
 
-function postCommand(post: LinkedPost, isHistory: boolean, { idOf, commandIdOf, absent, closedAuthors }: PostsContext): Wanted {
+function postCommand(post: LinkedPost, isHistory: boolean, { idOf, commandIdOf, absent, privateAuthors }: PostsContext): Wanted {
   const { postId, text, reposted, editedAt } = post;
   if (reposted !== undefined)
-    return wanted(commandIdOf('repost', reposted.postId), { type: 'Repost', postId: reposted.postId, authorId: idOf(reposted.author) });
+    return commandRequest(commandIdOf('repost', reposted.postId), {
+      type: 'Repost',
+      postId: reposted.postId,
+      authorId: idOf(reposted.author),
+    });
   const [inReplyTo, quote] = [post.parent, post.quoted].map((other) =>
     other && !absent.has(other.author) ? { postId: other.postId, authorId: idOf(other.author) } : undefined,
   );
@@ -64,16 +68,16 @@ function postCommand(post: LinkedPost, isHistory: boolean, { idOf, commandIdOf, 
     postId,
     text,
     ...(details && { details }),
-    ...(closedAuthors.has(post.author) && { closed: false }),
+    ...(privateAuthors.has(post.author) && { closed: false }),
     ...(inReplyTo && { inReplyTo }),
   };
   if (isHistory) {
     const history = { ...(editedAt && { editedAt }), ...(post.isReply && !inReplyTo && { parentUnavailable: true as const }) };
-    return wanted(commandIdOf('history', postId), { type: 'ImportPost', ...content, history });
+    return commandRequest(commandIdOf('history', postId), { type: 'ImportPost', ...content, history });
   }
   // An older release imported the same post without its quote or poll, and a command id cannot be reused with other content.
   const key = (quote ?? details?.poll) ? `${postId} whole` : postId;
-  return wanted(commandIdOf(inReplyTo ? 'answer' : 'post', key), { type: 'CreatePost', ...content });
+  return commandRequest(commandIdOf(inReplyTo ? 'answer' : 'post', key), { type: 'CreatePost', ...content });
 }
 
 /** A post waits until the posts that it refers to are in the log, because other actors write them. */

@@ -1,7 +1,7 @@
 import type { PostDetails } from '../../network/content/posts/details.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import { type AuthoredPost, importedPostId } from './authors.ts';
-import type { NamedPicture } from './pictures/files.ts';
+import type { ImageReference } from './pictures/files.ts';
 import { type FileUser, handleOf } from './users.ts';
 
 export interface ImportedPost {
@@ -15,7 +15,7 @@ export type ImportedPosts = Map<string, ImportedPost>;
 export interface LinkedPost extends ImportedPost {
   readonly text: string;
   readonly details: PostDetails | undefined;
-  readonly pictures: readonly NamedPicture[] | undefined;
+  readonly pictures: readonly ImageReference[] | undefined;
   readonly line: number | undefined;
   readonly editedAt: number | undefined;
   /** An earlier import is known to have created this post. */
@@ -51,7 +51,7 @@ export async function* withLinks(
         exists: existingId !== undefined,
         isReply: replyTo !== undefined,
         postId,
-        answered: parent,
+        parent,
         reposted,
         quoted,
       };

@@ -1,7 +1,7 @@
 import { ImportFileError } from './text/import-file-error.ts';
 import { isMissing } from './text/missing.ts';
 import type { Row } from './text/rows.ts';
-import { isRounded, plainNumber, roundedNumber } from './users.ts';
+import { isRounded, plainNumber, roundedNumberMessage } from './users.ts';
 
 // Exports and research data sets give each post an id, which replies, reposts and quotes refer to.
 
@@ -46,7 +46,7 @@ export function parseLinks(row: Row, columns: LinkColumns): Links | string {
   const links: { -readonly [Name in keyof Links]: string } = {};
   for (const name of ['id', 'answers', 'reposts'] as const) {
     const id = parseFileId(row[columns[name]]);
-    if (id !== undefined && isRounded(id)) return roundedNumber(id);
+    if (id !== undefined && isRounded(id)) return roundedNumberMessage(id);
     if (id !== undefined) links[name] = id;
   }
   // A quote of a post that does not appear earlier in the file is imported as an ordinary post.

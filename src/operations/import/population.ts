@@ -5,35 +5,34 @@ import type { FileUser } from './users.ts';
 
 export interface CheckContext {
   readonly signal: AbortSignal;
-  /** Called for each batch with its rows. */
+  /** Called with the number of rows in each batch. */
   count(rows: number): void;
 }
 
-/** What the follows file says about the users, gathered in one pass that also checks every row of it. */
+/** The users in the follows file, collected in one pass that also validates every row. */
 export interface Population {
-  /** In the order in which the file names them first. */
+  /** In order of first appearance. */
   readonly users: readonly FileUser[];
   readonly follows: number;
-  /** How many follow the user, by the user's place in `users`; a follow that comes twice counts once more. */
+  /** Follower counts, indexed like `users`. A duplicate follow is counted twice. */
   readonly followers: Uint32Array;
   has(user: FileUser): boolean;
 }
 
-/** Without a follows file. */
-export const nobody: Population = { users: [], follows: 0, followers: new Uint32Array(), has: () => false };
+export const emptyPopulation: Population = { users: [], follows: 0, followers: new Uint32Array(), has: () => false };
 
 /** @throws {ImportFileError} */
 export async function readPopulation(file: FollowsFile, { signal, count }: CheckContext): Promise<Population> {
-  const places = new Map<FileUser, number>();
+  const indexes = new Map<FileUser, number>();
   const users: FileUser[] = [];
   const followers: number[] = [];
   let follows = 0;
-  const placeOf = (user: FileUser): number => {
-    const known = places.get(user);
+  const indexOf = (user: FileUser): number => {
+    const known = indexes.get(user);
     if (known !== undefined) return known;
-    if (places.size >= limits.importUsersMax)
+    if (indexes.size >= limits.importUsersMax)
       throw new ImportFileError(file.path, undefined, `more than ${limits.importUsersMax} users: import it in several parts`);
-    places.set(user, places.size);
+    indexes.set(user, indexes.size);
     users.push(user);
     return followers.push(0) - 1;
   };
@@ -41,9 +40,9 @@ export async function readPopulation(file: FollowsFile, { signal, count }: Check
     signal.throwIfAborted();
     count(batch.length);
     for (const { follower, followee } of batch) {
-      placeOf(follower);
-      const place = placeOf(followee);
-      followers[place] = followers[place]! + 1;
+      indexOf(follower);
+      const index = indexOf(followee);
+      followers[index] = followers[index]! + 1;
     }
     follows += batch.length;
   }
@@ -52,18 +51,18 @@ export async function readPopulation(file: FollowsFile, { signal, count }: Check
     throw new ImportFileError(
       file.path,
       undefined,
-      `a spreadsheet has rounded the long numbers, such as ${example}: all end in zeros, and neighbours are one now. Load the source there again with these columns as text`,
+      `a spreadsheet has rounded the long ids, such as ${example}: they all end in zeros, so different users may have been merged. Open the original data again with these columns formatted as text`,
     );
   }
-  return { users, follows, followers: Uint32Array.from(followers), has: (user) => places.has(user) };
+  return { users, follows, followers: Uint32Array.from(followers), has: (user) => indexes.has(user) };
 }
 
-/** Digits that a spreadsheet keeps of a number. */
+/** The precision of numbers in a spreadsheet. */
 const digitsKept = 15;
-/** So many zeros in the places of lost digits are no chance: one in a million. */
+/** The chance of this many zeros by coincidence is one in a million. */
 const zerosMin = 6;
 
-/** Do all numbers with more digits than a spreadsheet keeps end in zeros there? */
+/** Returns whether all digits beyond a spreadsheet's precision are zeros. */
 function areRounded(users: readonly FileUser[]): boolean {
   let zeros = 0;
   for (const user of users) {

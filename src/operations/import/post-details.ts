@@ -8,14 +8,14 @@ import { quote } from './users.ts';
 
 export type Audience = 'public' | 'unlisted' | 'followers';
 
-/** Reads the words of Mastodon, GoToSocial, Pleroma and Misskey. Undefined for any narrower or unknown audience. */
+/** Parses the visibility values of Mastodon, GoToSocial, Pleroma and Misskey. Returns undefined for a narrower or unknown audience. */
 export function parseAudience(word: string): Audience | undefined {
   if (/^(?:public|everyone|everybody)$/i.test(word)) return 'public';
   if (/^(?:unlisted|unlocked|home)$/i.test(word)) return 'unlisted';
   return /^(?:private|followers(?:[ _-]only)?)$/i.test(word) ? 'followers' : undefined;
 }
 
-/** Keeps only the values that say something. */
+/** Omits empty and default values. */
 export function detailsOf(audience: Audience, warning: unknown, sensitive: unknown, language?: unknown): PostDetails {
   return {
     ...(typeof warning === 'string' && warning.trim() !== '' && { contentWarning: warning.trim() }),

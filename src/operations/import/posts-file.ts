@@ -6,71 +6,71 @@ import type { PostId } from '../../network/model/post-id.ts';
 import type { LeftOut } from './left-out.ts';
 import { type LinkColumns, type Links, parseLinks } from './links.ts';
 import type { ArchivedAccount } from './personal/archived-account.ts';
-import { parsePictures, type PictureColumns, type PicturesOfPost } from './pictures/columns.ts';
+import { parseImages, type ImageColumns, type PostImages } from './pictures/columns.ts';
 import { type DetailColumns, parseDetailCells } from './post-details.ts';
 import { ImportFileError } from './text/import-file-error.ts';
-import { isHeaderAgain, type Layout, readRows, whyOtherHeader } from './text/layout.ts';
+import { isRepeatedHeader, type Layout, readRows, checkRepeatedHeader } from './text/layout.ts';
 import { readLines } from './text/lines.ts';
 import { unescaped, withoutParagraphs } from './text/markup.ts';
 import { isMissingText } from './text/missing.ts';
 import { isBlank, oneColumn, type Row } from './text/rows.ts';
-import { type FileUser, type Naming, parseUser, whyNoUser } from './users.ts';
+import { type FileUser, type Naming, parseUser, invalidUserMessage } from './users.ts';
 
-export interface Post extends Links, PicturesOfPost {
+export interface Post extends Links, PostImages {
   readonly text: string;
-  /** Undefined where the file does not say who wrote it. */
+  /** Undefined if the file names no author. */
   readonly author: FileUser | undefined;
-  /** What the id of the post derives from, where that is not the text: the same file gives the same posts, however its texts are read. */
+  /** The value that the post id derives from, if it differs from the text. This keeps ids stable when text parsing changes. */
   readonly key?: string;
-  /** When it was written, in milliseconds since the epoch. */
+  /** The original creation time, in milliseconds since the epoch. */
   readonly time?: number;
   readonly editedAt?: number;
   readonly details?: PostDetails;
-  /** Of a row with pictures. */
+  /** Set only for rows with images. */
   readonly line?: number;
-  /** The id that an earlier import gave it. */
+  /** The id assigned by an earlier import. */
   readonly existingId?: PostId;
 }
 
 export interface ArchivePost extends Post {
   readonly id: string;
   readonly author: FileUser;
-  /** Names it in the list of what is left out, if its id is not a URL. */
+  /** Identifies the post in the report, if its id is not a URL. */
   readonly url?: string;
-  /** Why it is not imported. */
+  /** The reason why the post is not imported. */
   readonly leftOut?: string;
   /** Earlier releases read this format as a table, and derived the post's id from this text. */
   readonly tableKey?: string;
-  /** Earlier releases imported only its beginning. */
+  /** Earlier releases imported only the truncated text. */
   readonly isLongTweet?: true;
 }
 
 /** A text file with one post per line, a table, or personal archives. */
 export type PostsFile = PostLines | PostsTable | PostsArchive;
 
-interface Texts {
+interface TextFile {
   readonly path: string;
-  /** Who wrote them all, if the operator says so. */
+  /** The author of all posts, from --author. */
   readonly writer: FileUser | undefined;
 }
 
-export interface PostLines extends Texts {
+export interface PostLines extends TextFile {
   readonly format: 'lines';
 }
 
-export interface PostsTable extends Texts {
+export interface PostsTable extends TextFile {
   readonly format: 'table';
   readonly layout: Layout;
-  /** Columns. */
+  /** `text` and `author` are column indexes. */
   readonly text: number;
   readonly details?: DetailColumns | undefined;
   readonly author: number | undefined;
   readonly naming: Naming;
   readonly links?: LinkColumns | undefined;
-  readonly pictures?: PictureColumns | undefined;
-  /** Does the file have "&amp;" for "&"? */
+  readonly pictures?: ImageColumns | undefined;
+  /** The texts are HTML-escaped, with "&amp;" for "&". */
   readonly areEscaped: boolean;
-  /** As networks give them out. They are read from the end. */
+  /** Networks usually export in this order. Such a file is imported in reverse. */
   readonly areNewestFirst: boolean;
 }
 
@@ -79,7 +79,7 @@ export interface PostsArchive {
   readonly format: 'archive';
   /** See `PostHistory`. */
   readonly isHistory: boolean;
-  /** The oldest first. */
+  /** Oldest first. */
   readonly posts: readonly ArchivePost[];
   /** The posts that are not imported. */
   readonly omitted: readonly ArchivePost[];
@@ -87,7 +87,7 @@ export interface PostsArchive {
   readonly leftOut: readonly LeftOut[];
 }
 
-/** Do the posts have ids, by which answers, reposts and likes name them? */
+/** Returns whether the posts have ids that replies, reposts and likes can refer to. */
 export function hasIds(file: PostsFile): boolean {
   return file.format === 'archive' || (file.format === 'table' && file.links !== undefined);
 }
@@ -96,14 +96,14 @@ export function hasAuthors(file: PostsFile): boolean {
   return file.format === 'archive' || file.writer !== undefined || (file.format === 'table' && file.author !== undefined);
 }
 
-/** In batches, in the order of the file. @throws {ImportFileError} at the first line that cannot be a post */
+/** Yields batches in file order, or reversed for a newest-first table. @throws {ImportFileError} at the first invalid post. */
 export function readPosts(file: PostsFile): AsyncGenerator<readonly Post[]> {
   if (file.format === 'archive') return inBatches(file.posts);
   if (file.format === 'lines') return readPostLines(file);
-  return file.areNewestFirst ? fromTheEnd(file) : readPostRows(file);
+  return file.areNewestFirst ? readReversed(file) : readPostRows(file);
 }
 
-async function* fromTheEnd(file: PostsTable): AsyncGenerator<readonly Post[]> {
+async function* readReversed(file: PostsTable): AsyncGenerator<readonly Post[]> {
   const batches: (readonly Post[])[] = [];
   let count = 0;
   for await (const batch of readPostRows(file)) {
@@ -113,84 +113,84 @@ async function* fromTheEnd(file: PostsTable): AsyncGenerator<readonly Post[]> {
       throw new ImportFileError(
         file.path,
         undefined,
-        `has the newest posts first, and more than ${limits.importNewestFirstMax}: sort it by time, the oldest first`,
+        `is sorted newest first, which is supported for at most ${limits.importNewestFirstMax} posts: sort it by time, oldest first`,
       );
   }
   for (const batch of batches.toReversed()) yield batch.toReversed();
 }
 
-/** Posts of an archive that are worked on at once. */
-const archiveBatch = 1_024;
+const archiveBatchSize = 1_024;
 
 async function* inBatches(posts: readonly Post[]): AsyncGenerator<readonly Post[]> {
-  for (let from = 0; from < posts.length; from += archiveBatch) yield posts.slice(from, from + archiveBatch);
+  for (let from = 0; from < posts.length; from += archiveBatchSize) yield posts.slice(from, from + archiveBatchSize);
 }
 
 async function* readPostLines({ path, writer }: PostLines): AsyncGenerator<readonly Post[]> {
   for await (const { firstLine, lines } of readLines(path)) {
     const posts: Post[] = [];
     for (const [index, text] of lines.entries()) {
-      const wrong = whyNoPost(text);
-      if (wrong === undefined) posts.push({ text, author: writer });
-      else if (text.trim() !== '') throw new ImportFileError(path, firstLine + index, wrong);
+      const error = validatePostText(text);
+      if (error === undefined) posts.push({ text, author: writer });
+      else if (text.trim() !== '') throw new ImportFileError(path, firstLine + index, error);
     }
     yield posts;
   }
 }
 
 async function* readPostRows(file: PostsTable): AsyncGenerator<readonly Post[]> {
-  let above = file.layout.rowsAbove;
+  let rowsToSkip = file.layout.rowsAbove;
   for await (const { rows, lineOf } of readRows(file.path, (file.pictures ?? file).layout)) {
     const posts: Post[] = [];
-    for (let at = above; at < rows.length; at++) {
+    for (let at = rowsToSkip; at < rows.length; at++) {
       const found = parseRow(rows[at]!, file);
       if (typeof found === 'string') throw new ImportFileError(file.path, lineOf(at), found);
       if (found !== undefined) posts.push(found.pictures ? { ...found, line: lineOf(at) } : found);
     }
-    above = Math.max(0, above - rows.length);
+    rowsToSkip = Math.max(0, rowsToSkip - rows.length);
     yield posts;
   }
 }
 
-/** The post in a row, what is wrong with it, or undefined where the row has none. */
+/** Returns the post, an error message, or undefined for a row to skip. */
 function parseRow(row: Row, file: PostsTable): Post | string | undefined {
   const { layout, naming, writer } = file;
   if (isBlank(row)) return undefined;
-  if (isHeaderAgain(row, layout.header)) return whyOtherHeader(row, layout.header!);
-  // One word may well be a post, so it has to be spelled just as the header is.
+  if (isRepeatedHeader(row, layout.header)) return checkRepeatedHeader(row, layout.header!);
+  // A single word can be a real post, so it counts as a repeated header only if it matches exactly.
   if (layout.separator === oneColumn && row[0]!.trim() === layout.header?.[0]!.trim()) return undefined;
   const details = file.details && parseDetailCells(row, file.details);
   if (typeof details === 'string') return details;
   if (details?.visibility === 'followers' && !hasAuthors(file))
-    return 'this post is for followers, and the file does not say whose: name them with --author HANDLE';
+    return 'this is a followers-only post, but the file names no author: pass --author HANDLE';
   const width = (file.pictures ?? file).layout.header?.length ?? 1;
   if (!isBlank(row.slice(width)))
-    return `the row has ${row.length} cells instead of ${width}: a text with a separator in it needs quotation marks around it`;
+    return `the row has ${row.length} cells instead of ${width}: put quotation marks around any text that contains the separator`;
   const cell = row[file.text]?.trim() ?? '';
-  const media = file.pictures && parsePictures(row, file.pictures);
+  const media = file.pictures && parseImages(row, file.pictures);
   if (typeof media === 'string') return media;
-  const alone = cell === '' || isMissingText(cell) ? media?.pictures : undefined;
-  if (!alone && cell === '' && media?.otherMedia) return 'the post has no text, and names no picture whose file is beside the table';
-  if (!alone && isMissingText(cell)) return `"${cell}" stands for a missing text: remove the rows without one`;
-  const text = alone ? '' : withoutParagraphs(file.areEscaped ? unescaped(cell) : cell);
-  const wrong = alone ? undefined : whyNoPost(text);
-  if (wrong !== undefined) return wrong;
+  const imagesOnly = cell === '' || isMissingText(cell) ? media?.pictures : undefined;
+  if (!imagesOnly && cell === '' && media?.otherMedia)
+    return 'the post has no text, and none of its attachments is an image file next to the table';
+  if (!imagesOnly && isMissingText(cell)) return `"${cell}" is a placeholder for a missing text: remove the rows that have no text`;
+  const text = imagesOnly ? '' : withoutParagraphs(file.areEscaped ? unescaped(cell) : cell);
+  const error = imagesOnly ? undefined : validatePostText(text);
+  if (error !== undefined) return error;
   const links = file.links === undefined ? {} : parseLinks(row, file.links);
   if (typeof links === 'string') return links;
-  // A text is the same post with pictures and without. No text holds a NUL.
-  const key = alone?.map(({ name }) => `\0${name}`).join('') ?? cell;
+  // Images affect the id only if the post has no text. The NUL prevents collisions with a text.
+  const key = imagesOnly?.map(({ name }) => `\0${name}`).join('') ?? cell;
   const post = { text, ...(text !== key && { key }), ...links, ...media, ...(details && { details }) };
   if (file.author === undefined) return { ...post, author: writer };
   const author = parseUser(row[file.author], naming);
-  return author === undefined ? whyNoUser(row[file.author], naming) : { ...post, author };
+  return author === undefined ? invalidUserMessage(row[file.author], naming) : { ...post, author };
 }
 
-/** What keeps a text from being a post, or undefined. */
-function whyNoPost(text: string): string | undefined {
-  if (!isStorable(text)) return 'holds a NUL character or half an emoji, which no post can';
+/** Returns an error message if the text is not a valid post. */
+function validatePostText(text: string): string | undefined {
+  if (!isStorable(text)) return 'the post contains a NUL character or an incomplete emoji (an unpaired surrogate)';
   const rejection = rejectionOfPostText(text);
   if (rejection === undefined) return undefined;
   return rejection === 'post-empty'
-    ? 'the post has no character that one can see'
+    ? 'the post has no visible characters'
     : `too long for a post: at most ${limits.postGraphemesMax} characters and ${limits.postBytesMax} bytes`;
 }

@@ -1,19 +1,18 @@
 import { parseFileId } from './links.ts';
 import { ImportFileError } from './text/import-file-error.ts';
-import { columnName, findHeader, findRecords, isHeaderAgain, type Layout, readRows, whyOtherHeader } from './text/layout.ts';
+import { columnName, findHeader, findRecords, isRepeatedHeader, type Layout, readRows, checkRepeatedHeader } from './text/layout.ts';
 import { readText } from './text/lines.ts';
 import { isBlank, type Row } from './text/rows.ts';
-import { type FileUser, isRounded, type Naming, parseUser, quote, roundedNumber, whyNoUser } from './users.ts';
+import { type FileUser, isRounded, type Naming, parseUser, quote, roundedNumberMessage, invalidUserMessage } from './users.ts';
 
-/** Who likes or reposts what. */
 export interface Reaction {
   readonly user: FileUser;
-  /** The id of the post, as the posts file has it. */
+  /** The post's id in the posts file. */
   readonly post: string;
   readonly kind: 'like' | 'repost';
 }
 
-/** A table with a header. Without a column for the kind, all are likes. */
+/** A table with a header. If it has no type column, every row is a like. */
 export interface ReactionsFile {
   readonly path: string;
   readonly layout: Layout;
@@ -39,8 +38,8 @@ export async function openReactions(path: string, naming: Naming): Promise<React
     const columns = { user: findColumn(names, userNames), post: findColumn(names, postNames), kind: findColumn(names, kindNames) };
     return { path, layout, naming, ...columns };
   }
-  const cure = 'write a header with "user", "post" and, for more than likes, "type" above the columns';
-  throw new ImportFileError(path, 1, `this does not say who likes which post: ${cure}`);
+  const advice = 'add a header with the columns "user" and "post", and "type" if the file includes reposts';
+  throw new ImportFileError(path, 1, `cannot find the user and post columns: ${advice}`);
 }
 
 async function findReactions(path: string): Promise<Layout | undefined> {
@@ -51,35 +50,35 @@ async function findReactions(path: string): Promise<Layout | undefined> {
   return undefined;
 }
 
-/** The column with the first of these names that there is. */
+/** Returns the column of the first name that occurs in the header, or -1. */
 function findColumn(header: readonly string[], names: readonly string[]): number {
   return header.indexOf(names.find((name) => header.includes(name)) ?? '\0');
 }
 
-/** In batches, in the order of the file. @throws {ImportFileError} at the first row that is no reaction */
+/** Yields batches in file order. @throws {ImportFileError} at the first invalid row. */
 export async function* readReactions(file: ReactionsFile): AsyncGenerator<readonly Reaction[]> {
-  let above = file.layout.rowsAbove;
+  let rowsToSkip = file.layout.rowsAbove;
   for await (const { rows, lineOf } of readRows(file.path, file.layout)) {
     const reactions: Reaction[] = [];
-    for (let at = above; at < rows.length; at++) {
+    for (let at = rowsToSkip; at < rows.length; at++) {
       const found = parseRow(rows[at]!, file);
       if (typeof found === 'string') throw new ImportFileError(file.path, lineOf(at), found);
       if (found !== undefined) reactions.push(found);
     }
-    above = Math.max(0, above - rows.length);
+    rowsToSkip = Math.max(0, rowsToSkip - rows.length);
     yield reactions;
   }
 }
 
-/** The reaction in a row, what is wrong with it, or undefined where the row has none. */
+/** Returns the reaction, an error message, or undefined for a row to skip. */
 function parseRow(row: Row, file: ReactionsFile): Reaction | string | undefined {
   if (isBlank(row)) return undefined;
-  if (isHeaderAgain(row, file.layout.header)) return whyOtherHeader(row, file.layout.header!);
+  if (isRepeatedHeader(row, file.layout.header)) return checkRepeatedHeader(row, file.layout.header!);
   const user = parseUser(row[file.user], file.naming);
-  if (user === undefined) return whyNoUser(row[file.user], file.naming);
+  if (user === undefined) return invalidUserMessage(row[file.user], file.naming);
   const post = parseFileId(row[file.post]);
-  if (post === undefined) return 'a cell is empty where the id of a post should stand';
-  if (isRounded(post)) return roundedNumber(post);
+  if (post === undefined) return 'expected a post id, but the cell is empty';
+  if (isRounded(post)) return roundedNumberMessage(post);
   const word = file.kind < 0 ? 'like' : (row[file.kind]?.trim() ?? '');
   const kind = (['like', 'repost'] as const).find((each) => kinds[each].test(word));
   return kind === undefined ? `${quote(word)} is neither "like" nor "repost"` : { user, post, kind };

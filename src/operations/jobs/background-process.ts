@@ -25,9 +25,9 @@ import { createManifest } from '../backup/manifest.ts';
 import type { Manifest } from '../backup/manifest.ts';
 import { throttleOfThisMachine, withLowBackends } from '../verify/step-back.ts';
 
-// The program that `background.ts` starts. It does one step of a replay or a backup, and ends when its node lets go of it, or is gone.
+// The child process started by `background.ts`. It runs one step of a replay or backup, and exits when its parent disconnects or dies.
 
-export type Order =
+export type Task =
   | ReplayStep
   | { readonly step: 'copy'; readonly directory: string; readonly to: string }
   | { readonly step: 'describe'; readonly folder: string }
@@ -36,55 +36,55 @@ export type Order =
 
 export interface ReplayStep {
   readonly step: 'load' | 'catch up';
-  /** The data directory, its PostgreSQL, and the files of that. */
+  /** The data directory, the connection to its PostgreSQL, and PostgreSQL's cluster directory. */
   readonly places: { readonly directory: string; readonly target: DatabaseTarget; readonly cluster: string };
   readonly shadows: readonly (Omit<ToLoad, 'projection'> & { readonly name: string })[];
 }
 
-/** Both have an element for each shadow. */
+/** Both arrays have one element per shadow schema. */
 export interface Replayed {
   readonly reached: readonly (string | null)[];
   readonly afterLoad: AfterLoad;
 }
 
-export type News =
+export type ChildMessage =
   | { readonly isReady: true }
   | { readonly counted: readonly [commits: number, events: number] }
   | { readonly done: unknown }
   | { readonly failed: { readonly code: string; readonly message: string } };
 
-// A service manager signals all processes. The node stops us in order.
+// A service manager signals every process. Ignore that, because the parent performs an orderly shutdown.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => undefined);
-const alone = new AbortController();
-process.on('disconnect', () => alone.abort());
-const tell = (news: News) => void process.send!(news, () => undefined);
+const disconnected = new AbortController();
+process.on('disconnect', () => disconnected.abort());
+const sendToParent = (message: ChildMessage) => void process.send!(message, () => undefined);
 
 try {
   await useIdleTime(process.pid);
-  tell({ isReady: true });
-  const [order] = await once(process, 'message', { signal: alone.signal });
-  tell({ done: (await carryOut(order as Order)) ?? null });
+  sendToParent({ isReady: true });
+  const [task] = await once(process, 'message', { signal: disconnected.signal });
+  sendToParent({ done: (await runTask(task as Task)) ?? null });
 } catch (error) {
   const { code, message } = error as Error & { code?: unknown };
-  tell({ failed: { code: typeof code === 'string' ? code : 'INTERNAL', message } });
+  sendToParent({ failed: { code: typeof code === 'string' ? code : 'INTERNAL', message } });
 }
 
-function carryOut(order: Order): Promise<unknown> {
-  const { signal } = alone;
+function runTask(task: Task): Promise<unknown> {
+  const { signal } = disconnected;
   const throttle = throttleOfThisMachine(clock, machinePauseMax.idleClass);
   const pauseIfDue = createPauser(throttle, clock);
-  switch (order.step) {
+  switch (task.step) {
     case 'copy':
-      return withLog(order.directory, (log) => log.backup(order.to));
+      return withLog(task.directory, (log) => log.backup(task.to));
     case 'describe':
-      return describeCopy(order.folder);
+      return describeCopy(task.folder);
     case 'check':
-      return createManifest(order.about, order.files, () => (signal.throwIfAborted(), pauseIfDue()));
+      return createManifest(task.about, task.files, () => (signal.throwIfAborted(), pauseIfDue()));
     case 'pack':
-      return packFiles(order.files, { signal, pauseIfDue });
+      return packFiles(task.files, { signal, pauseIfDue });
     case 'load':
     case 'catch up':
-      return withLog(order.places.directory, (log) => replayFrom(log, throttle, order));
+      return withLog(task.places.directory, (log) => replayFrom(log, throttle, task));
   }
 }
 
@@ -95,10 +95,10 @@ async function withLog<T>(dataDirectory: string, work: (log: LmdbEventLog) => Pr
 
 async function replayFrom(log: EventLog, throttle: Throttle, { step, places, shadows: named }: ReplayStep): Promise<Replayed> {
   const shadows = named.map((shadow) => ({ ...shadow, projection: projections.find(({ name }) => name === shadow.name)! }));
-  const own = await openDatabase(places.target, { logger, applicationName: 'starling background' });
-  const database = withoutTimeLimits(withLowBackends(own, places.cluster));
-  const work = { log, database, clock, throttle, signal: alone.signal };
-  const working = step === 'load' ? load(shadows, { ...work, count: (...counted) => tell({ counted }) }) : catchUp(shadows, work);
-  const afterLoad = (await working.finally(() => own.close())) ?? [];
+  const connection = await openDatabase(places.target, { logger, applicationName: 'starling background' });
+  const database = withoutTimeLimits(withLowBackends(connection, places.cluster));
+  const work = { log, database, clock, throttle, signal: disconnected.signal };
+  const working = step === 'load' ? load(shadows, { ...work, count: (...counted) => sendToParent({ counted }) }) : catchUp(shadows, work);
+  const afterLoad = (await working.finally(() => connection.close())) ?? [];
   return { reached: shadows.map(({ held }) => held.place), afterLoad };
 }

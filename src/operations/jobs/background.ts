@@ -13,22 +13,23 @@ import type { describeCopy } from '../backup/describe-copy.ts';
 import type { Manifest } from '../backup/manifest.ts';
 import { nodeOptions } from '../cluster/node-options.ts';
 import { withLowBackends } from '../verify/step-back.ts';
-import type { News, Order, Replayed, ReplayStep } from './background-process.ts';
+import type { ChildMessage, Task, Replayed, ReplayStep } from './background-process.ts';
 import { readSideOf } from './job.ts';
 import { JobFailed } from './job-failed.ts';
 
-/** Where the build puts `background-process.ts`. */
+/** The bundled `background-process.ts`. */
 const program = new URL('../../../dist/bundle/background.js', import.meta.url);
 
-/** It ends its last transaction, and gives its place among the readers of the log back. */
-const exitMs = 5_000;
+/** Time for the child to finish its last transaction and release its LMDB reader slot. */
+const exitTimeoutMs = 5_000;
 
-/** A job on a shorter log is done in moments. */
+/** A job on a shorter log finishes too quickly to need a child process. */
 const commitsMin = 10_000;
 
-const isWorthIt = async ({ throttle, log }: Node) => throttle.isThrottling() && ((await log.tail())?.position.commit ?? 0) >= commitsMin;
+const shouldRunInBackground = async ({ throttle, log }: Node) =>
+  throttle.isThrottling() && ((await log.tail())?.position.commit ?? 0) >= commitsMin;
 
-/** The steps of a backup that pass over the whole log. */
+/** The steps of a backup that read the whole log. */
 export interface BackupSteps {
   readonly copy: (to: string) => Promise<void>;
   readonly describeCopy: typeof describeCopy;
@@ -37,14 +38,15 @@ export interface BackupSteps {
 }
 
 /**
- * Each gets a process that has the CPU after all others. LMDB cannot rest while it copies or opens a log, and the buffers of the other two would make the node
- * collect its whole heap again and again. Undefined where that is not worth it.
+ * Runs each backup step in an idle-priority process. LMDB cannot be throttled while it copies or opens a log, and the buffers used for
+ * hashing and packing would trigger repeated full garbage collections in the node. Returns undefined if the site is idle or the log is
+ * short.
  */
 export async function backUpInBackground(node: Node, signal: AbortSignal): Promise<BackupSteps | undefined> {
-  if (!(await isWorthIt(node))) return undefined;
+  if (!(await shouldRunInBackground(node))) return undefined;
   const { clock, directory } = node;
   return {
-    // Nothing stops a copy: killed, it would keep its place among the readers, and the log could reuse no page.
+    // A copy is never aborted: a killed process would leak its reader slot, which stops LMDB from reusing pages.
     copy: (to) => runInChild({ step: 'copy', directory: directory.path, to }, { signal: new AbortController().signal, clock }),
     describeCopy: (folder) => runInChild({ step: 'describe', folder }, { signal, clock }),
     createManifest: (about, files) => runInChild({ step: 'check', about, files }, { signal, clock }),
@@ -53,19 +55,20 @@ export async function backUpInBackground(node: Node, signal: AbortSignal): Promi
 }
 
 /**
- * Lets a replay have the CPU after all others. It gets connections to the embedded PostgreSQL that are not the node's, since a priority cannot be raised
- * again. And it reads the embedded log in a process of its own. Undefined where nobody is served, the log is short, or the node uses another server.
+ * Sets up a replay at idle CPU priority. It uses separate connections to the embedded PostgreSQL, because a lowered priority cannot be
+ * raised again, and reads the embedded log in a child process. Returns undefined if the site is idle, the log is short, or PostgreSQL is
+ * external.
  */
 export async function openBackground(node: Node): Promise<ReplayOptions['background']> {
-  if (!(await isWorthIt(node))) return undefined;
+  if (!(await shouldRunInBackground(node))) return undefined;
   const folder = node.directory.inside(postgresFolder);
   const target = await findEmbeddedPostgres(folder);
   if (target === undefined) return undefined;
   const text = `select from pg_settings where name = 'unix_socket_directories' and setting = $1 and current_database() = $2`;
   if ((await readSideOf(node).database.query({ text, values: [target.host, target.database] })).length === 0) return undefined;
-  const own = await openDatabase(target, { logger: node.logger, applicationName: 'starling background' });
+  const connection = await openDatabase(target, { logger: node.logger, applicationName: 'starling background' });
   const places = { directory: node.directory.path, target, cluster: join(folder, 'cluster') };
-  const database = withLowBackends(own, places.cluster);
+  const database = withLowBackends(connection, places.cluster);
   if (node.embeddedLog === undefined) return { database };
   return {
     database,
@@ -74,7 +77,7 @@ export async function openBackground(node: Node): Promise<ReplayOptions['backgro
   };
 }
 
-/** On a thread that is full of requests a step takes many times as long. */
+/** A step would take many times longer on an event loop that is busy with requests. */
 async function replayInChild(
   step: ReplayStep['step'],
   places: ReplayStep['places'],
@@ -87,7 +90,7 @@ async function replayInChild(
   return afterLoad;
 }
 
-const doing: Readonly<Record<Order['step'], readonly [code: string, does: string]>> = {
+const stepFailures: Readonly<Record<Task['step'], readonly [code: string, does: string]>> = {
   load: ['REPLAY_ENDED', 'loads the rows'],
   'catch up': ['REPLAY_ENDED', 'loads the rows'],
   copy: ['BACKUP_ENDED', 'copies the log'],
@@ -96,36 +99,38 @@ const doing: Readonly<Record<Order['step'], readonly [code: string, does: string
   pack: ['BACKUP_ENDED', 'packs the backup'],
 };
 
-async function runInChild<Done>(
-  order: Order,
+async function runInChild<Result>(
+  task: Task,
   { signal, count, clock }: Pick<Work, 'signal' | 'clock'> & Partial<LoadOptions>,
-): Promise<Done> {
+): Promise<Result> {
   signal.throwIfAborted();
-  // A session of its own gives it a share of its own: see `useIdleTime`.
+  // A separate session gets its own scheduler group: see `useIdleTime`.
   const detached = process.platform === 'linux';
-  // It gets none of our settings, which hold passwords.
+  // The environment is empty, because the settings contain passwords.
   const child = fork(program, { execArgv: [...nodeOptions], env: {}, detached, stdio: ['ignore', 'ignore', 'inherit', 'ipc'] });
-  const ended = new Promise<unknown>((resolve) => child.on('exit', (code, killedBy) => resolve(killedBy ?? code)).on('error', resolve));
-  const [code, does] = doing[order.step];
-  const left = new AbortController();
+  const exited = new Promise<unknown>((resolve) => child.on('exit', (code, killedBy) => resolve(killedBy ?? code)).on('error', resolve));
+  const [code, activity] = stepFailures[task.step];
+  const finished = new AbortController();
   try {
-    return await new Promise<Done>((resolve, reject) => {
-      signal.addEventListener('abort', () => reject(signal.reason), { signal: left.signal });
+    return await new Promise<Result>((resolve, reject) => {
+      signal.addEventListener('abort', () => reject(signal.reason), { signal: finished.signal });
       child.on('error', reject).on('disconnect', () => {
-        void ended.then((how) => reject(new JobFailed(code, `the process that ${does} ended (${String(how)}): run it again`)));
+        void exited.then((status) =>
+          reject(new JobFailed(code, `the process that ${activity} exited unexpectedly (${String(status)}): run the command again`)),
+        );
       });
-      child.on('message', (news: News) => {
-        // A write fails only when the process has ended, which is told above.
-        if ('isReady' in news) child.send(order, () => undefined);
-        else if ('counted' in news) count?.(...news.counted);
-        else if ('failed' in news) reject(new JobFailed(news.failed.code, news.failed.message));
-        else resolve(news.done as Done);
+      child.on('message', (message: ChildMessage) => {
+        // Sending fails only if the child has exited, which is handled above.
+        if ('isReady' in message) child.send(task, () => undefined);
+        else if ('counted' in message) count?.(...message.counted);
+        else if ('failed' in message) reject(new JobFailed(message.failed.code, message.failed.message));
+        else resolve(message.done as Result);
       });
     });
   } finally {
-    left.abort();
+    finished.abort();
     if (child.connected) child.disconnect();
-    if (!(await settlesWithin(exitMs, ended, clock))) child.kill('SIGKILL');
-    await ended;
+    if (!(await settlesWithin(exitTimeoutMs, exited, clock))) child.kill('SIGKILL');
+    await exited;
   }
 }

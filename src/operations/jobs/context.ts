@@ -1,15 +1,15 @@
-/** How far a job is. `total`: 0 while it is not known. */
+/** The progress of a job. `total` is 0 while it is unknown. */
 export interface Progress {
-  /** What is being done, in a few words. A new phase gets a new progress bar. */
+  /** A short description of the current work. Each phase gets its own progress bar. */
   readonly phase: string;
   readonly done: number;
   readonly total: number;
-  /** What is counted, in the plural. */
+  /** A plural noun, such as "rows". */
   readonly unit: string;
 }
 
 export interface JobContext {
-  /** Aborts when the command that asked has gone, or the node stops. */
+  /** Aborts when the requesting command disconnects or the node stops. */
   readonly signal: AbortSignal;
   report(progress: Progress): void;
 }

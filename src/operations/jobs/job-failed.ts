@@ -1,4 +1,4 @@
-/** A job cannot go on. The message is for the operator: the command shows it and exits with 1. */
+/** An expected job failure. The command prints the message for the operator and exits with code 1. */
 export class JobFailed extends Error {
   readonly code: string;
   override readonly name = 'JobFailed';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { CommandClient } from '../../../src/actors/command-client.ts';
 import type { Answer } from '../../../src/actors/messages.ts';
 import { importNetwork } from '../../../src/operations/import/import-network.ts';
-import { importTriesMax } from '../../../src/operations/import/sending/send-commands.ts';
+import { importAttemptsMax } from '../../../src/operations/import/sending/send-commands.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import type { LogId } from '../../../src/events/ids.ts';
 import { tempDir } from '../../support/temp-dir.ts';
@@ -33,7 +33,7 @@ async function importWhileAway(answersAway: number) {
 }
 
 test('an import waits for a log that is away, as one is whose leader died', async () => {
-  expect(await importWhileAway(importTriesMax - 1)).toMatchObject({ users: 2, follows: 1 });
+  expect(await importWhileAway(importAttemptsMax - 1)).toMatchObject({ users: 2, follows: 1 });
 });
 
 test('a log that stays away ends it, with the cure', async () => {

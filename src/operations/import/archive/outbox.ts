@@ -5,7 +5,7 @@ import { textOfHtml } from '../../../network/reporting/trackers/sources/html-tex
 import { parseUrl } from '../../../text/parse-url.ts';
 import type { Folder } from '../folders/folder.ts';
 import { readAccount } from '../personal/account-files.ts';
-import type { PicturesOfPost } from '../pictures/columns.ts';
+import type { PostImages } from '../pictures/columns.ts';
 import { type Audience, detailsOf } from '../post-details.ts';
 import type { InputFile } from '../text/input-file.ts';
 import type { JsonRecord } from '../text/records.ts';
@@ -60,7 +60,7 @@ function parseActivity(activity: JsonRecord, folder: Folder, followersUrl: strin
   return withPoll(post, pollOfQuestion(note, time));
 }
 
-export function mediaOf({ attachment }: JsonRecord, siblingNames: readonly string[]): PicturesOfPost {
+export function mediaOf({ attachment }: JsonRecord, siblingNames: readonly string[]): PostImages {
   // Some servers prefix the path inside the archive with their bucket or folder names.
   const prefix = siblingNames.includes('media_attachments') ? /^.*\/(?=media_attachments\/)|^\// : /^\//;
   return imagesOf(

@@ -1,5 +1,5 @@
 import type { Folder } from '../folders/folder.ts';
-import type { PicturesOfPost } from '../pictures/columns.ts';
+import type { PostImages } from '../pictures/columns.ts';
 import { unescaped } from '../text/markup.ts';
 import type { JsonRecord } from '../text/records.ts';
 import { type ArchivedPost, listIn, imagesOf, reasons, recordIn, stringOf, timeOf } from './archived-post.ts';
@@ -54,7 +54,7 @@ export function versionsOf({ edit_info: info }: JsonRecord): string[] {
 }
 
 /** A file is named after its tweet and the end of its URL. For a video, that URL is only a thumbnail. */
-function mediaOf(id: string, entities: unknown, { names }: Folder): PicturesOfPost {
+function mediaOf(id: string, entities: unknown, { names }: Folder): PostImages {
   const folder = names.includes('tweet_media') ? 'tweet_media' : 'tweets_media';
   return imagesOf(
     listIn(entities, 'media').flatMap(({ type, media_url_https: secure, media_url: plain, ext_alt_text: description }) => {

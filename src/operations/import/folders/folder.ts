@@ -10,7 +10,7 @@ export interface Folder {
   /** Undefined if the folder has no such subfolder. */
   subfolder(name: string): Promise<Folder | undefined>;
   /** Resolves a relative path that a post names, never to a file outside the folder. @throws {MediaRefused} */
-  findPicture(name: string): Promise<InputFile>;
+  findImage(name: string): Promise<InputFile>;
 }
 
 /** Recognizes what macOS and Windows add to folders and ZIP files. */

@@ -2,8 +2,8 @@ import { createReadStream } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { findPicture } from '../pictures/files.ts';
-import { explain } from '../text/lines.ts';
+import { findImage } from '../pictures/files.ts';
+import { toImportError } from '../text/lines.ts';
 import { type Folder, isSystemFile } from './folder.ts';
 import { openZip } from './zip.ts';
 
@@ -18,7 +18,7 @@ export async function openFolder(path: string, signal: AbortSignal): Promise<Fol
     return /\.zip$/i.test(path) || ['PK\u0003\u0004', 'PK\u0005\u0006'].includes(signature) ? await openZip(path, signal) : undefined;
   } catch (cause) {
     signal.throwIfAborted();
-    throw explain(path, 1, cause);
+    throw toImportError(path, 1, cause);
   }
 }
 
@@ -36,6 +36,6 @@ function diskFolder(path: string, names: readonly string[]): Folder {
       const inside = await readdir(join(path, name)).catch(() => undefined);
       return inside && diskFolder(join(path, name), inside);
     },
-    findPicture: (name) => findPicture(path, name),
+    findImage: (name) => findImage(path, name),
   };
 }

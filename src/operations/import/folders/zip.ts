@@ -80,7 +80,7 @@ function zipFolder(zipPath: string, prefix: string, entries: Entries): Folder {
     names: [...names].toSorted(),
     file,
     subfolder: async (name) => (names.has(name) && !file(name) ? zipFolder(zipPath, `${prefix}${name}/`, entries) : undefined),
-    async findPicture(named) {
+    async findImage(named) {
       const name = posix.normalize(named);
       const entry = entries.get(prefix + name);
       if (entry === undefined) throw new MediaRefused('media-not-found');

@@ -13,7 +13,7 @@ import type { JsonRecord } from '../text/records.ts';
 import { quote } from '../users.ts';
 import { handleAt, leftOutAddress, readAddresses } from './addresses-file.ts';
 import type { AccountData, Profile } from './archived-account.ts';
-import { readLists, titleIn } from './lists-file.ts';
+import { readLists, requireListTitle } from './lists-file.ts';
 
 /** Reads the files next to an `outbox.json`. @throws {ImportFileError} */
 export async function readAccount(
@@ -37,7 +37,7 @@ export async function readAccount(
   });
 
   // Only private.json has the empty lists, and the titles as they were before formulas were escaped.
-  const lists = new Map(stringList('lists').map((title) => [titleIn(privateFile!, undefined, title), new Set<Handle>()]));
+  const lists = new Map(stringList('lists').map((title) => [requireListTitle(privateFile!, undefined, title), new Set<Handle>()]));
   const originalTitles = new Map([...lists.keys()].map((title) => [escapeFormulas(title), title]));
   const listsFile = folder.file('lists.csv');
   const leftOut: LeftOut[] = [];

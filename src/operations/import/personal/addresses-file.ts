@@ -4,7 +4,7 @@ import type { Reading } from '../archive/reading.ts';
 import { type LeftOut, leftOutItem } from '../left-out.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import type { InputFile } from '../text/input-file.ts';
-import { columnName, findHeader, isNote, type Layout } from '../text/layout.ts';
+import { columnName, findHeader, isCommentOrBlank, type Layout } from '../text/layout.ts';
 import { readBeginning } from '../text/lines.ts';
 import { readCells } from '../text/rows.ts';
 import { quote } from '../users.ts';
@@ -47,7 +47,7 @@ export async function readAddresses(
   for await (const { rows, lineOf } of readCells(file, layout?.separator ?? ',')) {
     reading.signal.throwIfAborted();
     for (const [at, row] of rows.entries()) {
-      if (rowsToSkip-- > 0 || isNote(row)) continue;
+      if (rowsToSkip-- > 0 || isCommentOrBlank(row)) continue;
       const address = reading.retain(file, row[column]?.trim() ?? '');
       const handle = handleAt(server, address);
       if (handle !== undefined) handles.add(handle);

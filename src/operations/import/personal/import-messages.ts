@@ -54,7 +54,7 @@ async function storeImages({ folder, pictures }: ArchivedMessage, owner: UserId,
   const media: Image[] = [];
   for (const { name, ...caption } of pictures) {
     try {
-      if (intake) media.push(await intake.take(owner, await folder.findPicture(name), caption));
+      if (intake) media.push(await intake.take(owner, await folder.findImage(name), caption));
       else tally.leaveOut('images in messages, because this node has no STARLING_MEDIA');
     } catch (error) {
       if (!(error instanceof MediaRefused) || error.code === 'media-unavailable') throw error;

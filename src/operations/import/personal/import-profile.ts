@@ -52,7 +52,7 @@ async function storeImages(
     if (!name) continue;
     const intake = await context.openIntake?.();
     try {
-      if (intake) images[purpose] = await intake.take(owner, await folder.findPicture(name), {}, purpose);
+      if (intake) images[purpose] = await intake.take(owner, await folder.findImage(name), {}, purpose);
       else tally.leaveOutItem('avatars and header images, because this node has no STARLING_MEDIA', name);
     } catch (error) {
       if (!(error instanceof MediaRefused) || error.code === 'media-unavailable') throw error;

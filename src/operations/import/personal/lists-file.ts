@@ -10,36 +10,44 @@ import { firstRows, isBlank, readCells, type Row } from '../text/rows.ts';
 import { quote } from '../users.ts';
 import { addressPattern } from './addresses-file.ts';
 
-// `lists.csv` of Starling and Mastodon has a row for each member, and no header: `Friends,ada@example.org`.
+// Starling's and Mastodon's `lists.csv` has one row per member and no header: `Friends,ada@example.org`.
 
-interface Listed {
+interface ListMember {
   readonly title: string;
   readonly address: string;
 }
 
 /** `originalTitles` maps titles whose formulas were escaped to what their owner wrote. @throws {ImportFileError} */
-export async function readLists(file: InputFile, originalTitles: ReadonlyMap<string, string>, reading: Reading): Promise<Listed[]> {
+export async function readLists(file: InputFile, originalTitles: ReadonlyMap<string, string>, reading: Reading): Promise<ListMember[]> {
   const beginning = (await readBeginning(file)).replaceAll(/\r\n?/g, '\n');
   const separator = separators.find((each) => firstRows(beginning, each).some(addressIn)) ?? ',';
-  const listed: Listed[] = [];
+  const members: ListMember[] = [];
   for await (const { rows, lineOf } of readCells(file, separator)) {
     for (const [at, row] of rows.entries()) {
       const [address] = addressIn(row) ?? [];
       if (address === undefined) {
         if (isBlank(row) || row[0]!.startsWith('sep=') || /^account(?: address)?$/i.test(row[1] ?? '')) continue;
-        throw new ImportFileError(file, lineOf(at), 'a title and an address are wanted in each row, such as: Friends,ada@example.org');
+        throw new ImportFileError(
+          file,
+          lineOf(at),
+          'expected a list title and an account address in each row, such as: Friends,ada@example.org',
+        );
       }
-      listed.push(reading.retain(file, { title: originalTitles.get(row[0]!) ?? titleIn(file, lineOf(at), row[0]!), address }));
+      members.push(reading.retain(file, { title: originalTitles.get(row[0]!) ?? requireListTitle(file, lineOf(at), row[0]!), address }));
     }
   }
-  return listed;
+  return members;
 }
 
 /** @throws {ImportFileError} */
-export function titleIn(file: InputFile, line: number | undefined, text: string): string {
+export function requireListTitle(file: InputFile, line: number | undefined, text: string): string {
   const title = parseListTitle(text);
   if (title !== undefined && isStorable(title)) return title;
-  throw new ImportFileError(file, line, `${quote(text)} is no title of a list: 1 to ${limits.listTitleLengthMax} characters are wanted`);
+  throw new ImportFileError(
+    file,
+    line,
+    `${quote(text)} is not a valid list title: it must have 1 to ${limits.listTitleLengthMax} characters`,
+  );
 }
 
 function addressIn(row: Row): RegExpExecArray | null {

@@ -11,52 +11,55 @@ import { checkOwner, findArchives } from '../folders/find-archives.ts';
 import type { Folder } from '../folders/folder.ts';
 import { openFolder } from '../folders/open-folder.ts';
 import type { LeftOut } from '../left-out.ts';
-import type { NamedPicture } from '../pictures/files.ts';
+import type { ImageReference } from '../pictures/files.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import type { InputFile } from '../text/input-file.ts';
 import { type JsonRecord, readRecords } from '../text/records.ts';
 import { type FileUser, handleOf } from '../users.ts';
 
-// An export has both sides of a conversation, and its owner can change it. So each one speaks for its owner alone. A conversation stands in the order
-// of the log, so the exports of several people are merged by time.
+// An export contains both sides of a conversation, but its owner can edit it, so only the owner's own messages are trusted. Conversations
+// are displayed in log order, so the exports of several users are merged by time.
 
 export interface ArchivedMessage {
   readonly id: MessageId;
-  /** The export that contains its pictures. */
+  /** The export that contains the message's images. */
   readonly folder: Folder;
   readonly time: number;
   readonly from: Handle;
   readonly to: readonly Handle[];
   readonly text: string;
   readonly details: MessageDetails;
-  readonly pictures: readonly NamedPicture[];
+  readonly pictures: readonly ImageReference[];
 }
 
 export interface ArchivedMessages {
-  /** The oldest first. */
+  /** Oldest first. */
   readonly sent: readonly ArchivedMessage[];
   readonly leftOut: readonly LeftOut[];
 }
 
 const fileName = 'messages.ndjson';
 
-/** By how a file begins. */
-export function holdsMessages(beginning: string): boolean {
+/** Detects a direct message export from the start of the file. */
+export function looksLikeMessages(beginning: string): boolean {
   return /^\s*[[{]/.test(beginning) && [/"conversation"\s*:/, /"from"\s*:/, /"to"\s*:\s*\[/].every((field) => field.test(beginning));
 }
 
-/** `named`: an export, packed or unpacked, or a folder of them. `author` is the handle here of the owner of a single one. @throws {ImportFileError} */
+/**
+ * `source` is an export (a ZIP or a folder) or a folder of exports. For a single export, `author` overrides the owner's handle. @throws
+ * {ImportFileError}
+ */
 export async function readMessages(
-  named: string,
+  source: string,
   { author: writer, posts }: { readonly author?: FileUser | undefined; readonly posts?: string | undefined },
   context: Reading,
 ): Promise<ArchivedMessages> {
-  const path = basename(named) === fileName ? dirname(named) : named;
+  const path = basename(source) === fileName ? dirname(source) : source;
   if (writer !== undefined && posts !== undefined && posts !== path && dirname(posts) !== path)
     throw new ImportFileError(
-      named,
+      source,
       undefined,
-      'is not the folder of the posts, whose --author may be another: import the messages by themselves',
+      'is not the folder that contains the posts, so --author is ambiguous: import the messages separately',
     );
   const sent: ArchivedMessage[] = [];
   const [own, received] = [new Set<string>(), new Set<string>()];
@@ -69,7 +72,7 @@ export async function readMessages(
       for (const [at, record] of records.entries()) {
         const message = parseMessage(record);
         if (typeof message === 'string') throw new ImportFileError(file, lineOf(at), `${message}: fix or remove this line`);
-        // Without `to`, which loses those who leave from one export to the next.
+        // `to` is excluded, because participants who leave disappear from it in later exports.
         const fingerprint = fingerprintOf(JSON.stringify([record['conversation'], message.from, message.time, message.text]));
         const id = importedPostId(`message of ${from}`, fingerprint, message.time) as string as MessageId;
         (message.from === owner ? own : received).add(context.retain(file, fingerprint.toString('base64')));
@@ -79,9 +82,9 @@ export async function readMessages(
   }
   const missing = [...received].filter((fingerprint) => !own.has(fingerprint));
   return {
-    // An export has the newest first.
+    // An export lists the newest message first.
     sent: sent.toReversed().toSorted((one, other) => one.time - other.time),
-    leftOut: [{ what: 'messages that others wrote, which only their own exports can bring', count: missing.length }],
+    leftOut: [{ what: 'received messages, which can only be imported from the export of their sender', count: missing.length }],
   };
 }
 
@@ -92,7 +95,7 @@ async function findExports(path: string, writer: FileUser | undefined, signal: A
   if (exports.length === 0)
     throw new ImportFileError(path, undefined, `is neither a Starling export, with ${fileName} and actor.json, nor a folder of them`);
   if (exports[0]!.entry !== undefined && writer !== undefined)
-    throw new ImportFileError(path, undefined, 'is a folder of exports, which name their owners: leave out --author');
+    throw new ImportFileError(path, undefined, 'is a folder of exports, each with its own owner: omit --author');
   const found: { folder: Folder; file: InputFile; owner: Handle }[] = [];
   for (const each of exports) {
     const { folder } = each;
@@ -107,7 +110,7 @@ async function findExports(path: string, writer: FileUser | undefined, signal: A
   return found;
 }
 
-/** The message, or what is wrong with it. */
+/** Returns the parsed message, or an error message as a string. */
 function parseMessage({
   at,
   text,
@@ -118,12 +121,12 @@ function parseMessage({
   to: others,
 }: JsonRecord): Omit<ArchivedMessage, 'id' | 'folder'> | string {
   const time = typeof at === 'string' && /^\d{4}-.+(?:Z|[+-]\d\d:\d\d)$/.test(at) ? Date.parse(at) : NaN;
-  if (!(time >= 0)) return '"at" is no time, such as "2026-01-31T12:00:00Z"';
+  if (!(time >= 0)) return '"at" must be a timestamp, such as "2026-01-31T12:00:00Z"';
   const from = handleIn(sender);
-  if (from === undefined) return '"from" is no handle';
+  if (from === undefined) return '"from" is not a valid handle';
   const to = Array.isArray(others) ? [...new Set(others.map(handleIn))] : [undefined];
   if (!to.every((handle) => handle !== undefined) || to.length >= limits.conversationPeopleMax)
-    return `"to" is no list of at most ${limits.conversationPeopleMax - 1} handles`;
+    return `"to" must be a list of at most ${limits.conversationPeopleMax - 1} handles`;
   if (typeof text !== 'string' || !isStorable(text) || text.length > limits.postBytesMax) return '"text" is missing, damaged or too long';
   if (typeof contentWarning !== 'string' || !isStorable(contentWarning) || contentWarning.length > limits.postBytesMax)
     return '"contentWarning" is damaged or too long';

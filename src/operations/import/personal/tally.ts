@@ -22,33 +22,33 @@ export type PersonalKind =
   | 'hidden post'
   | 'profile';
 
-/** What the files cannot know of the account here. */
+/** Rejections that skip one item instead of failing the import. Each text follows the plural of the item's kind. */
 const reasons: { readonly [Reason in Rejection]?: string } = {
-  'too-many-lists': `beyond the ${limits.listsMax} that one may have`,
-  'too-many-list-members': `beyond the ${limits.listMembersMax} of a list`,
-  'too-many-followed-tags': `beyond the ${limits.followedTagsMax} that one may have`,
-  'too-many-edits': `beyond the ${limits.editsMax} of a post`,
-  'too-many-pins': `beyond the ${limits.pinsMax} that one may have`,
-  'too-many-muted-words': `beyond the ${limits.mutedWordsMax} that one may have`,
-  'too-many-filters': `beyond the ${limits.filtersMax} that one may have`,
+  'too-many-lists': `over the limit of ${limits.listsMax}`,
+  'too-many-list-members': `over the limit of ${limits.listMembersMax} per list`,
+  'too-many-followed-tags': `over the limit of ${limits.followedTagsMax}`,
+  'too-many-edits': `over the limit of ${limits.editsMax} per post`,
+  'too-many-pins': `over the limit of ${limits.pinsMax}`,
+  'too-many-muted-words': `over the limit of ${limits.mutedWordsMax}`,
+  'too-many-filters': `over the limit of ${limits.filtersMax}`,
   'too-many-filter-keywords': `whose keywords exceed the limit of ${limits.filterKeywordsMax}`,
   'cannot-pin-others': 'of posts by other people',
   'cannot-follow-self': "of the owner's own handle",
   'cannot-block-self': "of the owner's own handle",
   'cannot-mute-self': "of the owner's own handle",
   'post-too-long': 'that are too long',
-  'list-not-found': 'whose list is not here',
+  'list-not-found': 'whose list does not exist here',
   'member-not-followed': 'whom the owner does not follow here: add --follows',
-  'edited-meanwhile': 'of posts that were edited here meanwhile',
+  'edited-meanwhile': 'of posts that have since been edited here',
   'post-not-found': 'of posts that were deleted here',
   'post-empty': 'that would leave a post empty',
-  'message-empty': 'that have neither text nor picture',
+  'message-empty': 'that have no text or image',
   'message-too-long': 'that are too long',
 };
 
-/** Sends commands one by one, and counts what becomes of them. A refusal costs that command alone. */
+/** Sends commands one at a time and counts the outcomes. An expected rejection skips only that command. */
 export class Tally {
-  /** Without what was there before. */
+  /** Excludes items that already existed. */
   readonly added: { [Kind in PersonalKind]?: number } = {};
   readonly leftOut: LeftOut[] = [];
   readonly #context: ImportContext;
@@ -59,13 +59,16 @@ export class Tally {
     this.#commandIdOf = createCommandIds(context.namespace);
   }
 
-  /** `key`: the same for the same command of a later import. `item` names it if it is left out. Returns whether it was new. @throws {JobFailed} */
+  /**
+   * Returns whether the item was new. `key` must be stable across imports. `item` identifies it in the report if it is skipped. @throws
+   * {JobFailed}
+   */
   async send(kind: PersonalKind, user: UserId, key: string, command: Command, item?: string): Promise<boolean> {
     this.#context.signal.throwIfAborted();
     let reason: string | undefined;
-    const leavesOut = (rejection: Rejection) => (reason = reasons[rejection]) !== undefined;
+    const shouldSkip = (rejection: Rejection) => (reason = reasons[rejection]) !== undefined;
     const commandId = this.#commandIdOf(command.type, key);
-    const { known, refused } = await sendCommands({ ...this.#context, leavesOut }, user, [{ commandId, clientChose: false, command }]);
+    const { known, refused } = await sendCommands({ ...this.#context, shouldSkip }, user, [{ commandId, clientChose: false, command }]);
     if (refused > 0)
       this.leftOut.push({ what: `${kind}s ${reason ?? 'of people who are suspended or deleted'}`, count: 1, ...(item && { item }) });
     else if (known === 0) this.added[kind] = (this.added[kind] ?? 0) + 1;

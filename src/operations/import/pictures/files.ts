@@ -5,32 +5,35 @@ import { MediaRefused } from '../../../media/image.ts';
 import type { Caption } from '../../../network/model/image.ts';
 import type { Folder } from '../folders/folder.ts';
 
-/** A picture as a table or an archive names it. */
-export interface NamedPicture extends Caption {
-  /** From the folder of that file. */
+/** A reference to an image in a table or an archive. */
+export interface ImageReference extends Caption {
+  /** A path relative to the folder of the table or archive. */
   readonly name: string;
-  /** The archive that contains it. Absent for a table. */
+  /** The archive that contains the image. Undefined for a table. */
   readonly folder?: Folder;
 }
 
-/** The real path of a picture. Tables come from strangers, and what they name is published: so it has to be in their folder. @throws {MediaRefused} */
-export async function findPicture(folder: string, name: string): Promise<string> {
-  const named = inside(folder, resolve(folder, name.replaceAll('\\', '/')));
-  const real = await realpath(named).catch(() => refuse('There is no such file beside the table. Between two names stands a "|".'));
-  const found = await stat(inside(await realpath(folder), real));
-  if (!found.isFile()) refuse('This is no plain file. Name the picture itself.');
+/**
+ * Resolves the real path of an image. Tables are untrusted and the images get published, so the file must be inside the table's folder.
+ * @throws {MediaRefused}
+ */
+export async function findImage(folder: string, name: string): Promise<string> {
+  const named = requireInside(folder, resolve(folder, name.replaceAll('\\', '/')));
+  const real = await realpath(named).catch(() => refuse('There is no such file next to the table. Separate several file names with "|".'));
+  const found = await stat(requireInside(await realpath(folder), real));
+  if (!found.isFile()) refuse('This is not a regular file. Give the path of the image itself.');
   if (found.size > limits.mediaBytesMax) throw new MediaRefused('media-file-too-large');
-  await access(real, constants.R_OK).catch(() => refuse('Starling may not read this file. Change its permissions.'));
+  await access(real, constants.R_OK).catch(() => refuse('Starling has no permission to read this file. Change its permissions.'));
   return real;
 }
 
-function inside(folder: string, path: string): string {
-  const way = relative(folder, path);
-  return way.split(sep)[0] === '..' || isAbsolute(way)
-    ? refuse('This leads out of the folder of the table. Copy the picture there.')
+function requireInside(folder: string, path: string): string {
+  const relativePath = relative(folder, path);
+  return relativePath.split(sep)[0] === '..' || isAbsolute(relativePath)
+    ? refuse('This path is outside the folder of the table. Copy the image into that folder.')
     : path;
 }
 
-function refuse(why: string): never {
-  throw new MediaRefused('media-not-found', why);
+function refuse(reason: string): never {
+  throw new MediaRefused('media-not-found', reason);
 }

@@ -9,23 +9,23 @@ import type { Node } from '../../../node/node.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { InputFile } from '../text/input-file.ts';
 
-/** What an import needs of a node for pictures. */
+/** The node services that an import uses to validate and store images. */
 export interface Intake {
-  /** Those of these posts that were ever written, and whether with pictures. */
+  /** Returns which of these posts were ever created, and whether they had images. */
   findWritten(ids: readonly PostId[]): Promise<readonly { readonly id: PostId; readonly hasPictures: boolean }[]>;
-  /** Keeps nothing. @throws {MediaRefused} */
+  /** Validates an image without storing it. @throws {MediaRefused} */
   check(file: InputFile): Promise<void>;
-  /** Ready for a command. @throws {MediaRefused} @throws {MediaStoreUnavailable} */
+  /** Stores an image, so that a command can attach it. @throws {MediaRefused} @throws {MediaStoreUnavailable} */
   take(owner: UserId, file: InputFile, caption: Caption, purpose?: Purpose): Promise<Image>;
   close(): Promise<void>;
 }
 
-/** Undefined where the node has no place for pictures. It has a decoder process of its own, so that uploads do not wait for it. */
+/** Returns undefined if the node has no media store. The intake has its own decoder process, so that it does not delay uploads. */
 export async function openIntake(node: Node): Promise<Intake | undefined> {
   const { media } = node;
   if (media === undefined || node.readSide === undefined) return undefined;
   const { database } = node.readSide;
-  // The node's metrics tell of its gateway's decoder.
+  // Use a separate registry, because the node's metrics describe the gateway's decoder.
   const pictures = await startImages({ ...node, database, metrics: createMetrics() }, { media }, {});
   return {
     findWritten: (ids) =>
@@ -36,9 +36,9 @@ export async function openIntake(node: Node): Promise<Intake | undefined> {
       }),
     check: (file) => pictures.check(senderOf(file, {})),
     async take(owner, file, caption, purpose) {
-      const picture = await pictures.uploadAsOperator(owner, senderOf(file, caption, purpose));
-      await pictures.uploads.claim(owner, picture.id);
-      return picture;
+      const image = await pictures.uploadAsOperator(owner, senderOf(file, caption, purpose));
+      await pictures.uploads.claim(owner, image.id);
+      return image;
     },
     close: () => pictures.close(),
   };

@@ -1,35 +1,35 @@
 import type { NonEmpty } from '../../../events/event-log.ts';
 
-/** The items of one key that wait for their turn. */
+/** The queued items of one key. */
 interface Lane<T> {
   items: T[];
-  /** Index of the next item. Those before it are done, and are dropped many at once. */
+  /** The index of the next item. Earlier items are finished and are removed in bulk. */
   next: number;
-  /** A free lane is not at work, and something waits in it. */
+  /** The lane has no batch in flight. */
   free: boolean;
-  /** Neighbours among the free lanes of the same length. */
+  /** Links in the doubly linked list of free lanes of the same length. */
   before: Lane<T> | undefined;
   after: Lane<T> | undefined;
 }
 
-/** Items of one key that are worked on together. */
+/** Items of one key that are processed together. */
 export interface LaneBatch<T> {
   readonly items: NonEmpty<T>;
   readonly lane: Lane<T>;
 }
 
-/** A lane drops its done items when there are more of them than this, and more than still wait. */
+/** A lane is compacted when its finished items exceed this number and outnumber the queued ones. */
 const doneMax = 64;
 
-/** Sorts items into lanes, one for each key. A lane gives its next items only when its last lane batch has ended. */
+/** A queue with one FIFO lane per key. Each lane has at most one batch in flight. */
 export function createLaneQueue<T>(keyOf: (item: T) => unknown) {
-  // Lanes stay to the end: most keys come back, and a map that is emptied all the time costs more.
+  // Empty lanes are not deleted, because most keys recur and recreating them is slower.
   const lanes = new Map<unknown, Lane<T>>();
   const free = createLongestFirst<T>();
   let waiting = 0;
 
   return {
-    /** Items that wait, over all lanes. */
+    /** The number of queued items in all lanes. */
     waiting: () => waiting,
     add(item: T): void {
       const key = keyOf(item);
@@ -40,7 +40,7 @@ export function createLaneQueue<T>(keyOf: (item: T) => unknown) {
       if (lane.free) free.add(lane);
       waiting++;
     },
-    /** The next items, at most `max`, of the free lane in which most wait. */
+    /** Takes up to `max` items from the longest free lane. */
     take(max: number): LaneBatch<T> | undefined {
       const lane = free.take();
       if (lane === undefined) return undefined;
@@ -69,8 +69,8 @@ function nextItems<T>(lane: Lane<T>, max: number): NonEmpty<T> {
 }
 
 /**
- * Free lanes, the longest first: begun late, it would be at work alone when all others are through.
- * Lanes of one length are chained, so that each can be taken out at once.
+ * A priority queue of free lanes, longest first: a long lane that starts late would still be running after all others have finished. Lanes
+ * of the same length form a linked list, so removal takes constant time.
  */
 function createLongestFirst<T>() {
   const firstOfLength: (Lane<T> | undefined)[] = [];

@@ -2,72 +2,71 @@ import type { NonEmpty } from '../../../events/event-log.ts';
 import { type LaneBatch, createLaneQueue } from './lane-queue.ts';
 
 export interface LaneOptions<T, K> {
-  /** Items with the same key are begun in their order. */
+  /** Items with the same key are processed in order. */
   readonly keyOf: (item: T) => K;
-  /** Items with the same key that are begun together; the next ones when all of these have ended. Asked for each lane batch. */
+  /** The maximum number of items per call to `work`. Evaluated for each batch. */
   readonly togetherMax: () => number;
-  /** Items at work at the same time, over all keys. */
+  /** The concurrency limit in items, across all keys. */
   readonly inFlightMax: number;
-  /** Items that are read ahead, in search of keys that are free; a whole batch may go beyond it. */
+  /** How many items to read ahead to find idle keys. May be exceeded by one input batch. */
   readonly aheadMax: number;
   readonly signal: AbortSignal;
-  /** Works on items with the same key, in their order. */
+  /** Processes a batch of items with the same key. */
   readonly work: (items: NonEmpty<T>) => Promise<void>;
 }
 
 /**
- * Works on the items of all batches, many at once. Those of one key come in lane batches, one lane batch after the other: they can share work,
- * and what waits behind a lane batch holds no place in which another key could go on.
- * After the first failure, or when `signal` aborts, nothing is begun any more. What runs is awaited, then the failure is thrown.
+ * Processes items concurrently across keys, and in sequential batches within each key. Items queued behind a busy key do not count toward
+ * the concurrency limit. After a failure or an abort, it starts nothing new, waits for running batches, and then throws.
  */
 export async function forEachInLanes<T, K>(batches: AsyncIterable<readonly T[]>, options: LaneOptions<T, K>): Promise<void> {
   const { togetherMax, inFlightMax, aheadMax, signal, work } = options;
   const queue = createLaneQueue(options.keyOf);
   let running = 0;
-  let beginning = false;
+  let isDispatchScheduled = false;
   let failed: { readonly cause: unknown } | undefined;
   let wake = () => {};
 
   const stopped = () => failed !== undefined || signal.aborted;
 
-  const begin = (): void => {
+  const dispatch = (): void => {
     while (running < inFlightMax && !stopped()) {
       const laneBatch = queue.take(Math.min(togetherMax(), inFlightMax - running));
       if (laneBatch === undefined) return;
       running += laneBatch.items.length;
       work(laneBatch.items).then(
-        () => ended(laneBatch),
+        () => onFinished(laneBatch),
         (cause: unknown) => {
           failed ??= { cause };
-          ended(laneBatch);
+          onFinished(laneBatch);
         },
       );
     }
   };
 
-  const ended = (laneBatch: LaneBatch<T>): void => {
+  const onFinished = (laneBatch: LaneBatch<T>): void => {
     running -= laneBatch.items.length;
     queue.end(laneBatch);
-    if (beginning) return;
-    beginning = true;
-    // Only after all that end in this moment: they make room for a large lane batch. And only when others had their turn: what needs no disk,
-    // such as a command that was carried out before, ends without ever waiting.
+    if (isDispatchScheduled) return;
+    isDispatchScheduled = true;
+    // Deferring lets all batches that finish in this tick free their slots, so the next batch can be large. It also yields to the event
+    // loop, because work without I/O, such as a repeated command, would otherwise starve it.
     setImmediate(() => {
-      beginning = false;
-      begin();
+      isDispatchScheduled = false;
+      dispatch();
       wake();
     });
   };
 
-  const until = async (holds: () => boolean): Promise<void> => {
-    while (!holds()) await new Promise<void>((resolve) => (wake = resolve));
+  const until = async (condition: () => boolean): Promise<void> => {
+    while (!condition()) await new Promise<void>((resolve) => (wake = resolve));
   };
 
   try {
     for await (const batch of batches) {
       if (stopped()) break;
       for (const item of batch) queue.add(item);
-      begin();
+      dispatch();
       await until(() => queue.waiting() < aheadMax || stopped());
     }
     await until(() => queue.waiting() === 0 || stopped());

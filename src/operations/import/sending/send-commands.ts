@@ -6,68 +6,70 @@ import type { Clock } from '../../../platform/clock.ts';
 import type { NonEmpty } from '../../../events/event-log.ts';
 import type { CommandId, UserId } from '../../../events/ids.ts';
 import { JobFailed } from '../../jobs/job-failed.ts';
-import type { Absence } from './absent.ts';
+import type { InactiveReason } from './inactive-users.ts';
 
-/** How often an import sends a command that the system was too busy for, and the pause before each new try: a minute in all. */
-export const importTriesMax = 20;
+/** An import retries an unavailable system for about a minute in total. */
+export const importAttemptsMax = 20;
 const importRetryMs = 3_000;
 
 export interface Sender {
   readonly commands: CommandClient;
   readonly clock: Clock;
   readonly signal: AbortSignal;
-  /** Hears of each refusal. True: that command is left out, and the import goes on. */
-  readonly leavesOut?: (rejection: Rejection) => boolean;
+  /** Called for each rejection. Return true to skip the command and continue the import. */
+  readonly shouldSkip?: (rejection: Rejection) => boolean;
 }
 
-/** What became of commands of one user. */
-export interface Sent {
-  /** How many had been carried out before. */
+export interface SendResult {
+  /** Commands that had already been executed. */
   readonly known: number;
-  /** How many were refused, since the user is away or by `leavesOut`. */
+  /** Commands skipped because the user is inactive or `shouldSkip` returned true. */
   readonly refused: number;
-  readonly absence: Absence | undefined;
+  readonly absence: InactiveReason | undefined;
 }
 
 /**
- * Sends commands of one user until each has its answer. A command that is sent twice does no harm: its id is the same.
- * @throws {JobFailed}
+ * Sends one user's commands, retrying until each is accepted or rejected. Retries are safe, because the command ids do not change. @throws
+ * {JobFailed}
  */
-export async function sendCommands(sender: Sender, userId: UserId, all: NonEmpty<Wanted>): Promise<Sent> {
-  const { commands, clock, signal, leavesOut } = sender;
-  let left: readonly Wanted[] = all;
+export async function sendCommands(sender: Sender, userId: UserId, all: NonEmpty<Wanted>): Promise<SendResult> {
+  const { commands, clock, signal, shouldSkip } = sender;
+  let pending: readonly Wanted[] = all;
   let known = 0;
   let refused = 0;
-  let absence: Absence | undefined;
+  let absence: InactiveReason | undefined;
   let last: Answer | undefined;
-  for (let tries = 0; tries < importTriesMax; tries++) {
-    const [first, ...others] = left;
+  for (let attempt = 0; attempt < importAttemptsMax; attempt++) {
+    const [first, ...others] = pending;
     if (first === undefined) break;
     if (last !== undefined) {
       if (last.outcome === 'unavailable' && last.reason === 'upgrade-in-progress' && first.command.type === 'ImportPost') break;
-      // A log on servers is away for seconds when one of them dies.
+      // A replicated log is unavailable for a few seconds after a server fails.
       await clock.sleep(last.outcome === 'overloaded' ? last.retryAfterMs : importRetryMs, signal);
       signal.throwIfAborted();
     }
-    const answers = await commands.sendAll(userId, [first, ...others]);
-    left = left.filter((each, at) => {
-      const answer = answers[at]!;
-      if (answer.outcome !== 'accepted' && answer.outcome !== 'rejected') return (last = answer);
-      const whyAway = answer.outcome === 'rejected' ? absences[answer.rejection] : undefined;
-      if (whyAway !== undefined) {
+    const replies = await commands.sendAll(userId, [first, ...others]);
+    pending = pending.filter((each, at) => {
+      const reply = replies[at]!;
+      if (reply.outcome !== 'accepted' && reply.outcome !== 'rejected') return (last = reply);
+      const inactiveReason = reply.outcome === 'rejected' ? inactiveReasons[reply.rejection] : undefined;
+      if (inactiveReason !== undefined) {
         refused++;
-        absence = whyAway;
-      } else if (answer.outcome === 'rejected' && leavesOut?.(answer.rejection)) refused++;
-      else if (wasKnown(each, answer)) known++;
+        absence = inactiveReason;
+      } else if (reply.outcome === 'rejected' && shouldSkip?.(reply.rejection)) refused++;
+      else if (wasRepeated(each, reply)) known++;
       return false;
     });
   }
-  if (left.length > 0) throw noAnswer(last);
+  if (pending.length > 0) throw retriesExhausted(last);
   return { known, refused, absence };
 }
 
-/** Everybody was registered first, so who is not found was deleted. */
-const absences: { readonly [Reason in Rejection]?: Absence } = { 'account-suspended': 'suspended', 'user-not-found': 'deleted' };
+/** All users are registered first, so a user who is not found has been deleted. */
+const inactiveReasons: { readonly [Reason in Rejection]?: InactiveReason } = {
+  'account-suspended': 'suspended',
+  'user-not-found': 'deleted',
+};
 
 /** The content of these commands may differ between two imports of the same thing: a text was edited, or a mute has less time left. */
 const mayDiffer = new Set<Command['type']>([
@@ -80,30 +82,30 @@ const mayDiffer = new Set<Command['type']>([
   'ChangeFaces',
 ]);
 
-function wasKnown({ command }: Wanted, answer: Answer & { outcome: 'accepted' | 'rejected' }): boolean {
-  if (answer.outcome === 'accepted') return answer.repeated;
-  // After some days an actor has forgotten the command. The user is there all the same.
-  if (command.type === 'RegisterUser' && answer.rejection === 'handle-taken') return true;
-  if (mayDiffer.has(command.type) && answer.rejection === 'command-id-reused') return true;
-  throw new JobFailed('REFUSED', `the system refused a command of the import (${command.type}): ${answer.rejection}`);
+function wasRepeated({ command }: Wanted, reply: Answer & { outcome: 'accepted' | 'rejected' }): boolean {
+  if (reply.outcome === 'accepted') return reply.repeated;
+  // An actor forgets command ids after a few days, but the user still exists.
+  if (command.type === 'RegisterUser' && reply.rejection === 'handle-taken') return true;
+  if (mayDiffer.has(command.type) && reply.rejection === 'command-id-reused') return true;
+  throw new JobFailed('REFUSED', `an import command (${command.type}) was rejected: ${reply.rejection}`);
 }
 
-function noAnswer(last: Answer | undefined): JobFailed {
+function retriesExhausted(last: Answer | undefined): JobFailed {
   if (last?.outcome === 'unavailable' && last.reason === 'upgrade-in-progress')
     return new JobFailed('NO_ANSWER', 'some nodes still run an older release: finish the upgrade, then run the import again');
   if (last?.outcome === 'unavailable' && last.reason === 'log-unavailable') {
     return new JobFailed(
       'LOG_UNAVAILABLE',
-      'the event log takes no more events: is its disk full, or are most of its servers away? Cure that and import again; it goes on where it was',
+      'the event log is unavailable: check that its disk has free space and that a majority of its servers are running, then run the import again to resume',
     );
   }
   return new JobFailed(
     'NO_ANSWER',
-    `a command found no answer (${last?.outcome}) in ${importTriesMax} tries: import again; it goes on where it was`,
+    `a command still failed (${last?.outcome}) after ${importAttemptsMax} attempts: run the import again to resume`,
   );
 }
 
-/** The ids derive from the content, so the log needs no note of commands that changed nothing. */
-export function wanted(commandId: CommandId, command: Command): Wanted {
+/** Import command ids derive from the content, so the log does not need to record commands that changed nothing. */
+export function commandRequest(commandId: CommandId, command: Command): Wanted {
   return { commandId, clientChose: false, command };
 }

@@ -5,20 +5,20 @@ import type { Throttle } from '../../../platform/throttle.ts';
 import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
 
-/** Users whose commands are on their way at once: their actors decide in one turn of the event loop. */
-export const gentleUsersMax = 8;
+/** Users with commands in flight while throttled. Their actors may all run in one event loop turn. */
+export const throttledUsersMax = 8;
 
-/** Commits that the read model may lack: whoever wants to read what she has just written waits for them. */
-export const gentleAheadMax = 48;
+/** The maximum read model lag, in commits. A user who reads their own write has to wait for this backlog. */
+export const throttledLagMax = 48;
 
-/** A send of fewer commands earns a shorter rest: it waits as long for the log, but is less work. */
-const commandsOfFullRest = 3;
+/** Smaller batches get a proportionally shorter pause, because they wait as long for the log but use less CPU. */
+const commandsPerFullPause = 3;
 
-/** What was carried out before is answered at once. With rests that are as short, the users together would fill the thread. */
+/** Repeated commands return immediately. Without a minimum duration, their pauses would be too short to free the event loop. */
 const sendMinMs = 4;
 
-/** While the read model is away or far behind, an import takes a step after this time. */
-const readModelMs = 2_000;
+/** If the read model is unavailable or far behind, the import continues after this timeout. */
+const readModelTimeoutMs = 2_000;
 
 interface Ports {
   readonly commands: CommandClient;
@@ -27,24 +27,25 @@ interface Ports {
   readonly clock: Clock;
 }
 
-/** A client for imports. While people are served it sends few commands at once, and keeps in step with the read model. */
+/** The command client for imports. While the site is serving requests, it limits concurrency and waits for the read model to catch up. */
 export function throttledCommands({ commands, readSide, throttle, clock }: Ports): CommandClient {
-  const places = new Semaphore(gentleUsersMax);
+  const semaphore = new Semaphore(throttledUsersMax);
   const newest: Position[] = [];
 
-  const sendGently: CommandClient['sendAll'] = async (user, wanted) => {
-    const begun = clock.monotonicMs();
-    const answers = await commands.sendAll(user, wanted);
-    const tookMs = Math.max(sendMinMs, clock.monotonicMs() - begun);
-    await clock.sleep(throttle.pauseMsAfter(tookMs) * Math.min(1, wanted.length / commandsOfFullRest));
-    for (const answer of answers) if (answer.outcome === 'accepted' && answer.position) newest.push(answer.position);
-    const due = newest.splice(0, newest.length - gentleAheadMax).at(-1);
-    if (due) await readSide?.caughtUp.waitFor(['network'], due, readModelMs);
-    return answers;
+  const sendThrottled: CommandClient['sendAll'] = async (user, requests) => {
+    const startedAt = clock.monotonicMs();
+    const replies = await commands.sendAll(user, requests);
+    const tookMs = Math.max(sendMinMs, clock.monotonicMs() - startedAt);
+    await clock.sleep(throttle.pauseMsAfter(tookMs) * Math.min(1, requests.length / commandsPerFullPause));
+    for (const reply of replies) if (reply.outcome === 'accepted' && reply.position) newest.push(reply.position);
+    const due = newest.splice(0, newest.length - throttledLagMax).at(-1);
+    if (due) await readSide?.caughtUp.waitFor(['network'], due, readModelTimeoutMs);
+    return replies;
   };
 
   return {
     ...commands,
-    sendAll: (user, wanted) => (throttle.isThrottling() ? places.run(() => sendGently(user, wanted)) : commands.sendAll(user, wanted)),
+    sendAll: (user, requests) =>
+      throttle.isThrottling() ? semaphore.run(() => sendThrottled(user, requests)) : commands.sendAll(user, requests),
   };
 }

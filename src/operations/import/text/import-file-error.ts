@@ -4,7 +4,7 @@ import { type InputFile, pathOf } from './input-file.ts';
 export class ImportFileError extends Error {
   readonly code = 'IMPORT_FILE';
   override readonly name = 'ImportFileError';
-  constructor(file: InputFile, line: number | undefined, what: string, options?: ErrorOptions) {
-    super(`${pathOf(file)}${line === undefined ? '' : `:${line}`}: ${what}`, options);
+  constructor(file: InputFile, line: number | undefined, message: string, options?: ErrorOptions) {
+    super(`${pathOf(file)}${line === undefined ? '' : `:${line}`}: ${message}`, options);
   }
 }

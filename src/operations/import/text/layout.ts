@@ -3,14 +3,14 @@ import { readRecordHeader, readRecordRows } from './record-rows.ts';
 import { type RecordPath, recordPathOf } from './records.ts';
 import { firstRows, isBlank, oneColumn, readCells, type Row, type RowBatch } from './rows.ts';
 
-/** Where a table lies in its file. */
+/** The position and format of a table within its file. */
 export interface Layout {
   readonly separator: string;
-  /** Of a JSON file: where its rows stand. */
+  /** For JSON, the path of the records. */
   readonly records?: RecordPath;
-  /** What stands above the first row of data: titles, notes, blank rows and the header. */
+  /** The number of rows before the data: titles, comments, blank rows and the header. */
   readonly rowsAbove: number;
-  /** Cells of the header, as they are; undefined where the table has none. */
+  /** The raw header cells, or undefined if there is no header. */
   readonly header: Row | undefined;
   /** The first row of data, if the beginning of the file has one. */
   readonly first: Row | undefined;
@@ -21,19 +21,19 @@ export function readRows(file: string, { separator, records, header }: Layout): 
   return records === undefined ? readCells(file, separator) : readRecordRows(file, records, header!);
 }
 
-/** What stands between the cells of a row. Lists from research have spaces. */
+/** Cell separators. `withSpaces` adds the space, which research edge lists use. */
 export const separators: readonly string[] = ['\t', ';', ',', '|'];
 export const withSpaces: readonly string[] = [...separators, ' '];
 
-/** Finds a header with the first separator that shows one. */
+/** Tries each separator until one yields a header. */
 export function findHeader(
   text: string,
   isHeader: (names: readonly string[], rows: readonly Row[], at: number) => boolean,
-  among = separators,
+  candidates = separators,
 ): Layout | undefined {
-  for (const separator of among) {
+  for (const separator of candidates) {
     const rows = firstRows(text, separator);
-    const at = rows.findIndex((row, place) => isHeader(row.map(columnName), rows, place));
+    const at = rows.findIndex((row, index) => isHeader(row.map(columnName), rows, index));
     if (at < 0) continue;
     const below = rows.slice(at + 1);
     const rowsAbove = at + (isRule(below[0]) ? 2 : 1);
@@ -44,7 +44,7 @@ export function findHeader(
   return undefined;
 }
 
-/** The table in a JSON file; undefined for any other file. @throws {ImportFileError} */
+/** Returns the layout of a JSON file, or undefined for any other format. @throws {ImportFileError} */
 export async function findRecords(file: string): Promise<Layout | undefined> {
   const records = recordPathOf(await readBeginning(file));
   if (records === undefined) return undefined;
@@ -56,8 +56,8 @@ export async function findRecords(file: string): Promise<Layout | undefined> {
 export function findFirstRow(text: string, isData: (row: Row, next: Row | undefined) => boolean): Layout | undefined {
   for (const separator of withSpaces) {
     const rows = firstRows(text, separator);
-    const at = rows.findIndex((row) => !isNote(row));
-    const next = rows.slice(at + 1).find((row) => !isNote(row));
+    const at = rows.findIndex((row) => !isCommentOrBlank(row));
+    const next = rows.slice(at + 1).find((row) => !isCommentOrBlank(row));
     if (at >= 0 && isData(rows[at]!, next)) return { separator, rowsAbove: at, header: undefined, first: rows[at] };
   }
   return undefined;
@@ -71,39 +71,39 @@ function withRowNames(header: Row, data: readonly Row[]): Row {
   return areNumbered && areWider ? ['', ...header] : header;
 }
 
-/** The line under the header, in Markdown and in what databases print. */
+/** Recognizes the line under the header in Markdown tables and database output. */
 function isRule(row: Row | undefined): boolean {
   return row !== undefined && !isBlank(row) && row.every((cell) => /^\s*:?[-+]*:?\s*$/.test(cell));
 }
 
-/** Blank rows, notes of programs, and the line with which Excel is told the separator. */
-export function isNote(row: Row): boolean {
+/** Recognizes blank rows, comments and Excel's `sep=` line. */
+export function isCommentOrBlank(row: Row): boolean {
   return isBlank(row) || /^\s*(?:#|%|sep=)/i.test(row[0]!);
 }
 
-/** Files that were put together bring their header again, perhaps in another order. */
-export function isHeaderAgain(row: Row, header: Row | undefined): boolean {
+/** Concatenated files repeat their header, possibly with the columns in a different order. */
+export function isRepeatedHeader(row: Row, header: Row | undefined): boolean {
   if (header === undefined || header.length < 2) return false;
   return header.every((name) => row.some((cell) => isSameName(cell, name)) || name === '');
 }
 
-/** Undefined where the rows below a second header can be read as those above it. */
-export function whyOtherHeader(row: Row, header: Row): string | undefined {
+/** Returns an error message if a repeated header has a different column order. */
+export function checkRepeatedHeader(row: Row, header: Row): string | undefined {
   const names = row.length < header.length && header[0] === '' ? ['', ...row] : row;
   if (header.every((name, at) => isSameName(names[at] ?? '', name))) return undefined;
-  return 'a second header has the columns in another order: import the two tables one by one';
+  return 'a second header has the columns in a different order: import the two tables separately';
 }
 
 function isSameName(one: string, other: string): boolean {
   return one.trim().length === other.trim().length && one.trim().toLowerCase() === other.trim().toLowerCase();
 }
 
-/** "Follower ID", "follower_id" and "followerId" are one name: "follower". */
+/** Normalizes "Follower ID", "follower_id" and "followerId" to "follower". */
 export function columnName(cell: string): string {
   return wholeName(cell).replace(/ (?:id|handle|name|number)$/, '');
 }
 
-/** In lower case, with spaces between the words. */
+/** Normalizes a name to lowercase words separated by spaces. */
 export function wholeName(cell: string): string {
   return cell
     .trim()

@@ -5,35 +5,35 @@ import { toLineFeeds, toUtf8 } from './encoding.ts';
 import { ImportFileError } from './import-file-error.ts';
 import type { InputFile } from './input-file.ts';
 
-/** Some whole lines in a row, with a line feed between them. */
+/** Consecutive complete lines, separated by line feeds. */
 export interface TextBlock {
-  /** Number of the first line, from 1. */
+  /** 1-based. */
   readonly firstLine: number;
   readonly text: string;
 }
 
-/** The first characters of a file, some thousands of them. @throws {ImportFileError} */
+/** Reads the first block of a file as text. @throws {ImportFileError} */
 export async function readBeginning(file: InputFile): Promise<string> {
   try {
     for await (const block of toUtf8(readBytes(file))) return new TextDecoder().decode(block);
   } catch (cause) {
-    throw explain(file, 1, cause);
+    throw toImportError(file, 1, cause);
   }
   return '';
 }
 
-/** Reads text as people save it, plain or gzip, a block at a time. @throws {ImportFileError} */
+/** Streams a plain or gzipped text file, normalizing its encoding and line endings. @throws {ImportFileError} */
 export async function* readText(file: InputFile): AsyncGenerator<TextBlock> {
   let line = 1;
   let rest: Buffer = Buffer.alloc(0);
-  let isMarked = false;
+  let startsWithBom = false;
   const decode = (firstLine: number, block: Buffer): TextBlock => {
     const text = decodeLines(file, firstLine, block);
-    if (!text.includes(mark)) return { firstLine, text };
-    if (firstLine === 1) isMarked = text.startsWith(mark);
-    // Another file was put behind this one. Programs that write the mark at the beginning write it in each.
+    if (!text.includes(byteOrderMark)) return { firstLine, text };
+    if (firstLine === 1) startsWithBom = text.startsWith(byteOrderMark);
+    // Concatenated files contain further byte order marks. If the file starts with one, each later one starts a new line.
     const whole = text.replace(/^\uFEFF+/gm, '');
-    return { firstLine, text: isMarked ? whole.replaceAll(mark, '\n') : whole };
+    return { firstLine, text: startsWithBom ? whole.replaceAll(byteOrderMark, '\n') : whole };
   };
   try {
     for await (const chunk of toLineFeeds(toUtf8(readBytes(file)))) {
@@ -41,20 +41,20 @@ export async function* readText(file: InputFile): AsyncGenerator<TextBlock> {
       const end = block.lastIndexOf(10) + 1;
       rest = block.subarray(end);
       if (rest.length > limits.importLineBytesMax)
-        throw new ImportFileError(file, line + count(block, end), `the line is longer than ${limits.importLineBytesMax} bytes`);
+        throw new ImportFileError(file, line + countLines(block, end), `the line is longer than ${limits.importLineBytesMax} bytes`);
       if (end === 0) continue;
       yield decode(line, block.subarray(0, end - 1));
-      line += count(block, end);
+      line += countLines(block, end);
     }
   } catch (cause) {
-    throw explain(file, line, cause);
+    throw toImportError(file, line, cause);
   }
   if (rest.length > 0) yield decode(line, rest);
 }
 
-/** Some lines in a row, without their ends. */
+/** Consecutive lines, without line endings. */
 export interface LineBatch {
-  /** Number of the first one, from 1. */
+  /** 1-based. */
   readonly firstLine: number;
   readonly lines: readonly string[];
 }
@@ -64,8 +64,7 @@ export async function* readLines(file: InputFile): AsyncGenerator<LineBatch> {
   for await (const { firstLine, text } of readText(file)) yield { firstLine, lines: text.split('\n') };
 }
 
-/** The byte-order mark. */
-const mark = '\uFEFF';
+const byteOrderMark = '\uFEFF';
 
 function decodeLines(file: InputFile, firstLine: number, block: Buffer): string {
   try {
@@ -74,13 +73,13 @@ function decodeLines(file: InputFile, firstLine: number, block: Buffer): string 
   } catch {
     throw new ImportFileError(
       file,
-      firstLine + count(block, firstBrokenLine(block)),
-      'not UTF-8, but an old code page, it seems: save the file again as UTF-8 (in Excel "CSV UTF-8", in Notepad the encoding "UTF-8")',
+      firstLine + countLines(block, firstBrokenLine(block)),
+      'not UTF-8, and probably a legacy code page: save the file again as UTF-8 (choose "CSV UTF-8" in Excel, or the encoding "UTF-8" in Notepad)',
     );
   }
 }
 
-/** Where the first line that is not UTF-8 begins. */
+/** Returns the offset of the first line that is not valid UTF-8. */
 function firstBrokenLine(block: Buffer): number {
   let start = 0;
   for (;;) {
@@ -90,22 +89,22 @@ function firstBrokenLine(block: Buffer): number {
   }
 }
 
-function count(block: Buffer, end: number): number {
+function countLines(block: Buffer, end: number): number {
   let lines = 0;
   for (let at = block.indexOf(10); at >= 0 && at < end; at = block.indexOf(10, at + 1)) lines++;
   return lines;
 }
 
-/** What went wrong with the file, in words. `line`: the first one that was not read. */
-export function explain(file: InputFile, line: number, cause: unknown): unknown {
+/** Converts a known I/O or decoding error to an `ImportFileError`. `line` is the first unread line. */
+export function toImportError(file: InputFile, line: number, cause: unknown): unknown {
   const { code } = cause as NodeJS.ErrnoException;
   const near = `after about line ${line - 1}`;
-  const wrong = (what: string) => new ImportFileError(file, undefined, what, { cause });
-  if (code === 'Z_BUF_ERROR') return wrong(`the gzip data ends too soon (${near}): was the file cut?`);
-  if (code?.startsWith('Z_')) return wrong(`the gzip data is damaged (${near})`);
-  if (code === 'ERR_ENCODING_INVALID_ENCODED_DATA') return wrong(`the UTF-16 text is damaged (${near}): was the file cut?`);
-  if (code === 'ENOENT') return wrong('no such file');
-  if (code === 'EISDIR') return wrong('a directory, not a file: name the file in it');
-  if (code === 'EACCES' || code === 'EPERM') return wrong('this user may not read it');
+  const fileError = (message: string) => new ImportFileError(file, undefined, message, { cause });
+  if (code === 'Z_BUF_ERROR') return fileError(`the gzip data ends too soon (${near}): the file may be truncated`);
+  if (code?.startsWith('Z_')) return fileError(`the gzip data is damaged (${near})`);
+  if (code === 'ERR_ENCODING_INVALID_ENCODED_DATA') return fileError(`the UTF-16 text is damaged (${near}): the file may be truncated`);
+  if (code === 'ENOENT') return fileError('no such file');
+  if (code === 'EISDIR') return fileError('is a directory, not a file: pass the file inside it');
+  if (code === 'EACCES' || code === 'EPERM') return fileError('permission denied');
   return cause;
 }

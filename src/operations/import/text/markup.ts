@@ -1,13 +1,13 @@
 import { textOfHtml } from '../../../network/reporting/trackers/sources/html-text.ts';
 
-// Twitter gives "&" as "&amp;", also in tables that others have made of its posts. Mastodon gives a post as paragraphs of HTML.
+// Twitter escapes "&" as "&amp;", and tables derived from its data do too. Mastodon provides posts as HTML paragraphs.
 
-const signs: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'", '#39': "'", '#x27': "'" };
+const characters: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'", '#39': "'", '#x27': "'" };
 const entity = /&(amp|lt|gt|quot|apos|#39|#x27);/g;
 const bare = /[<>]|&(?!(?:amp|lt|gt|quot|apos|#39|#x27);)/;
 const paragraphs = /^<p[\s>][^]*<\/p>$/;
 
-/** Is each "&", "<" and ">" of these texts written as an entity? Then the texts are meant without. One that is not says that people typed them. */
+/** Returns true if every "&", "<" and ">" in the texts is escaped. A single unescaped one means that the entities were typed literally. */
 export async function areEscaped(batches: AsyncIterable<readonly string[]>): Promise<boolean> {
   let found = false;
   for await (const texts of batches) {
@@ -21,10 +21,10 @@ export async function areEscaped(batches: AsyncIterable<readonly string[]>): Pro
 }
 
 export function unescaped(text: string): string {
-  return text.replace(entity, (_, name: string) => signs[name]!);
+  return text.replace(entity, (_, name: string) => characters[name]!);
 }
 
-/** The text of a post that is a piece of HTML; any other as it is. */
+/** Converts a post made of HTML paragraphs to plain text. Other posts are returned unchanged. */
 export function withoutParagraphs(text: string): string {
   return paragraphs.test(text) ? textOfHtml(text, { qualifyMentions: true }) : text;
 }

@@ -1,6 +1,6 @@
-/** Words that R, pandas, Julia, JavaScript, databases and spreadsheets write where there is no value. */
+/** Placeholders for missing values in R, pandas, Julia, JavaScript, databases and spreadsheets. */
 const missing = /^(?:NA|N\/A|NaN|nan|NaT|missing|undefined|null|NULL|None|<NA>|\\N|#N\/A)$/;
-/** Those of them that nobody posts as a text of one word. */
+/** The subset that is implausible as a one-word post. */
 const missingText = /^(?:NA|NaN|NULL|<NA>|\\N|#N\/A)$/;
 
 export function isMissing(cell: string): boolean {

@@ -2,12 +2,12 @@ import { limits } from '../../../config/limits.ts';
 import { ImportFileError } from './import-file-error.ts';
 import { readText } from './lines.ts';
 
-/** A cell as spreadsheets save it: in quotation marks, and each one inside of it written twice. */
+/** A quoted CSV cell, with inner quotation marks doubled. */
 const cell = /^"(?:[^"]|"")*"$/;
 
 /**
- * Is a file of one column a table, whose quotation marks do not belong to the texts? Looks until one line says no: in a table none has a
- * quotation mark in its midst. @throws {ImportFileError} when neither the marks nor the name of the file tell
+ * Returns whether the quotation marks in a one-column file are CSV quoting and not part of the text. One line that is invalid CSV rules
+ * that out. @throws {ImportFileError} if neither the quoting nor the file name is conclusive.
  */
 export async function isQuoted(path: string, hasTableName: boolean): Promise<boolean> {
   let open = '';
@@ -18,7 +18,7 @@ export async function isQuoted(path: string, hasTableName: boolean): Promise<boo
     for (const [index, line] of text.split('\n').entries()) {
       if (open === '' && !line.includes('"')) continue;
       const candidate = `${open}${line}`.trim();
-      // The text may go on in the next line.
+      // A cell may continue on the next line.
       const isOpen = candidate.split('"').length % 2 === 0;
       if (isOpen ? candidate.length > limits.postBytesMax : !cell.test(candidate)) return false;
       open = isOpen ? `${candidate}\n` : '';
@@ -31,6 +31,6 @@ export async function isQuoted(path: string, hasTableName: boolean): Promise<boo
   throw new ImportFileError(
     path,
     firstCell,
-    'the post stands in quotation marks: say --posts-format table if a spreadsheet put them there, or --posts-format lines if they belong to the post',
+    'the post is in quotation marks: pass --posts-format table if a spreadsheet added them, or --posts-format lines if they are part of the post',
   );
 }

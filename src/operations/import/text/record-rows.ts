@@ -2,12 +2,12 @@ import { isRecord } from '../../../platform/json.ts';
 import { type JsonRecord, type RecordPath, readRecords } from './records.ts';
 import type { Row, RowBatch } from './rows.ts';
 
-// A JSON file is a table in another spelling: the names of its fields are the header.
+// Presents a JSON file as a table, with its field names as the header.
 
-/** Records whose fields are looked at for the header. */
+/** The number of records sampled to build the header. */
 const previewMax = 20;
 
-/** Lists that are one cell in a table. */
+/** Array fields that are joined into one cell. */
 const listNames = /^(?:pictures|media|images|photos|descriptions|alt)$/;
 
 export async function readRecordHeader(file: string, path: RecordPath): Promise<{ header: Row; rows: readonly Row[] }> {
@@ -30,7 +30,7 @@ export async function* readRecordRows(file: string, path: RecordPath, header: Ro
   }
 }
 
-/** With names such as `user.screen_name` for what stands inside of another field. */
+/** Flattens a record. Nested fields get dotted names, such as `user.screen_name`. */
 function cellsOf(record: JsonRecord): Map<string, string> {
   const cells = new Map<string, string>();
   const add = (name: string, value: unknown, depth: number): void => {
@@ -44,8 +44,8 @@ function cellsOf(record: JsonRecord): Map<string, string> {
     if (typeof type === 'string' && typeof id === 'string') cells.set(type, id);
   };
   for (const [name, value] of Object.entries(record)) add(name, value, 0);
-  // Twitter's stream cuts `text` after 140 characters.
-  const whole = cells.get('extended_tweet.full_text');
-  if (whole !== undefined) cells.set('text', whole);
+  // Twitter's streaming API truncates `text` to 140 characters.
+  const fullText = cells.get('extended_tweet.full_text');
+  if (fullText !== undefined) cells.set('text', fullText);
   return cells;
 }

@@ -5,25 +5,23 @@ import { readBytes } from './bytes.ts';
 import { toUtf8 } from './encoding.ts';
 import { ImportFileError } from './import-file-error.ts';
 import type { InputFile } from './input-file.ts';
-import { explain } from './lines.ts';
+import { toImportError } from './lines.ts';
 
-/** An object of JSON. */
 export type JsonRecord = Readonly<Record<string, unknown>>;
 
-/** Some records of a file, in their order. */
 export interface RecordBatch {
   readonly records: readonly JsonRecord[];
-  /** Number of the line in which a record ends, from 1. */
+  /** The 1-based line on which a record ends. */
   lineOf(record: number): number;
 }
 
-/** Where the records stand in their file: each by itself, often one a line, in a list, or in that of an ActivityPub collection. */
+/** The location of the records: at the top level (as in NDJSON), in an array, or in an ActivityPub collection. */
 export type RecordPath = '$' | '$.*' | '$.orderedItems.*';
 
-/** What stands before the JSON in a file for browsers, such as `window.YTD.tweets.part0 = `. */
+/** The prefix of JSON that is wrapped in a script, such as `window.YTD.tweets.part0 = `. */
 const assignment = /^(?:(?:var|let|const)\s+)?[\w$.]+\s*=\s*(?=[[{])/;
 
-/** By how the file begins. Undefined for what is not JSON. */
+/** Detects the record path from the start of a file. Returns undefined if the file is not JSON. */
 export function recordPathOf(beginning: string): RecordPath | undefined {
   const json = beginning.trimStart().replace(assignment, '');
   if (/^\[\s*(?:[[{\]"]|$)/.test(json)) return '$.*';
@@ -31,14 +29,14 @@ export function recordPathOf(beginning: string): RecordPath | undefined {
   return json.includes('"orderedItems"') ? '$.orderedItems.*' : '$';
 }
 
-/** Ids of posts have more digits than a number of JavaScript. They stay text. */
-class TokenizerOfIds extends Tokenizer {
+/** Parses long integers as strings, because post ids exceed the precision of a JavaScript number. */
+class LongIdTokenizer extends Tokenizer {
   protected override parseNumber(digits: string): number {
     return /^\d{16,}$/.test(digits) ? (digits as unknown as number) : Number(digits);
   }
 }
 
-/** Reads a JSON file a block at a time: an archive may be larger than what the memory holds. @throws {ImportFileError} */
+/** Streams the records of a JSON file, which may be larger than memory. @throws {ImportFileError} */
 export async function* readRecords(file: InputFile, path: RecordPath): AsyncGenerator<RecordBatch> {
   const parser = createParser(path);
   let line = 1;
@@ -46,7 +44,7 @@ export async function* readRecords(file: InputFile, path: RecordPath): AsyncGene
   let json: Buffer = Buffer.alloc(0);
   try {
     for await (const block of toUtf8(readBytes(file))) {
-      json = withoutMarks(read === 0 ? withoutAssignment(block) : block);
+      json = withoutBoms(read === 0 ? withoutAssignment(block) : block);
       line += linesIn(block.subarray(0, block.length - json.length));
       const { records, ends } = parser.parse(json, read);
       const [firstLine, before, text] = [line, read, json];
@@ -54,29 +52,34 @@ export async function* readRecords(file: InputFile, path: RecordPath): AsyncGene
       line += linesIn(json);
       read += json.length;
       if (read - parser.lastEnd > limits.importRecordBytesMax) {
-        const what = `this JSON is no list of posts or people: nothing in it ends within ${limits.importRecordBytesMax} bytes`;
-        throw new ImportFileError(file, line, what);
+        const message = `this JSON is not a list of posts or users: no record ends within ${limits.importRecordBytesMax} bytes`;
+        throw new ImportFileError(file, line, message);
       }
     }
     parser.end();
   } catch (cause) {
-    // Errors of the parser have no code.
-    if ((cause as NodeJS.ErrnoException).code !== undefined) throw explain(file, line, cause);
+    // Parser errors have no code.
+    if ((cause as NodeJS.ErrnoException).code !== undefined) throw toImportError(file, line, cause);
     const damagedLine = line + linesIn(json.subarray(0, Math.max(0, parser.at - read)));
-    throw new ImportFileError(file, damagedLine, 'the JSON is damaged here: was the file cut, or put together of several?', { cause });
+    throw new ImportFileError(
+      file,
+      damagedLine,
+      'the JSON is damaged here: the file may be truncated, or concatenated from several files',
+      { cause },
+    );
   }
 }
 
 function createParser(path: RecordPath) {
-  // Each record by itself: any number of them, with nothing between but white space.
+  // Accept any number of top-level records, separated by whitespace.
   const separator = path === '$' ? { separator: '' } : {};
-  const tokenizer = new TokenizerOfIds(separator);
+  const tokenizer = new LongIdTokenizer(separator);
   const parser = new TokenParser({ paths: [path], keepStack: false, ...separator });
   let found: { records: JsonRecord[]; ends: number[] };
   let at = 0;
   let lastEnd = 0;
   tokenizer.onToken = (token) => {
-    if (parser.isEnded) throw new TokenizerError('more JSON stands behind the list');
+    if (parser.isEnded) throw new TokenizerError('unexpected JSON after the array');
     at = token.offset;
     parser.write(token);
   };
@@ -89,21 +92,21 @@ function createParser(path: RecordPath) {
     found.ends.push(at);
   };
   return {
-    /** Places of the last token, and of the last one of a record, in bytes from the beginning of the JSON. */
+    /** `at` is the byte offset of the last token, and `lastEnd` that of the end of the last record. */
     get at() {
       return at;
     },
     get lastEnd() {
       return parser.isEnded ? Infinity : lastEnd;
     },
-    /** The records that end in this piece, and where. `begins`: place of the piece. */
-    parse(json: Buffer, begins: number): typeof found {
+    /** Returns the records that end in this chunk, with their end offsets. */
+    parse(json: Buffer, chunkOffset: number): typeof found {
       found = { records: [], ends: [] };
       try {
         tokenizer.write(json);
       } catch (cause) {
-        // A list in a file for browsers may have a semicolon behind it.
-        if (!parser.isEnded || !isEndOfScript(json.subarray(Math.max(0, at + 1 - begins)))) throw cause;
+        // A script may have a semicolon after the array.
+        if (!parser.isEnded || !isEndOfScript(json.subarray(Math.max(0, at + 1 - chunkOffset)))) throw cause;
       }
       return found;
     },
@@ -121,11 +124,11 @@ function withoutAssignment(block: Buffer): Buffer {
   return block.subarray(Math.min(256, block.length) - json.length);
 }
 
-const mark = Buffer.from('\uFEFF');
+const byteOrderMark = Buffer.from('\uFEFF');
 
-/** Without the byte-order marks of files that were put behind others. */
-function withoutMarks(json: Buffer): Buffer {
-  for (let at = json.indexOf(mark); at >= 0; at = json.indexOf(mark, at + 1))
+/** Blanks out the byte order marks of concatenated files. */
+function withoutBoms(json: Buffer): Buffer {
+  for (let at = json.indexOf(byteOrderMark); at >= 0; at = json.indexOf(byteOrderMark, at + 1))
     if (at === 0 || json[at - 1] === 10) json.fill(' ', at, at + 3);
   return json;
 }

@@ -6,14 +6,14 @@ import { readText } from './lines.ts';
 
 export type Row = readonly string[];
 
-/** Some rows of a table, as a spreadsheet saves it: a cell in quotation marks may hold separators, line ends and marks written twice. */
+/** A batch of CSV rows. Quoted cells may contain separators, line breaks and doubled quotation marks. */
 export interface RowBatch {
   readonly rows: readonly Row[];
-  /** Number of the line in which a row begins, from 1. */
+  /** The 1-based line on which a row starts. */
   lineOf(row: number): number;
 }
 
-/** Stands for no separator: each line is one cell. */
+/** A separator that does not occur in text, so that each line is one cell. */
 export const oneColumn = Papa.UNIT_SEP;
 
 /** @throws {ImportFileError} */
@@ -32,14 +32,18 @@ export async function* readCells(file: InputFile, separator: string): AsyncGener
   if (rest !== '') throw unclosed(file, restLine);
 }
 
-/** The first rows of a text, with whatever is wrong in them: enough to see titles, the header and some data. */
+/** Parses enough rows to see the titles, the header and some data. Syntax errors are ignored. */
 export function firstRows(text: string, separator: string): readonly Row[] {
-  const notes = lineEnds(/^(?:[#%].*\n)*/.exec(text)![0]);
-  return Papa.parse<string[]>(separator === ' ' ? squeezed(text) : text, { delimiter: separator, newline: '\n', preview: notes + 20 }).data;
+  const commentLines = lineEnds(/^(?:[#%].*\n)*/.exec(text)![0]);
+  return Papa.parse<string[]>(separator === ' ' ? collapseSpaces(text) : text, {
+    delimiter: separator,
+    newline: '\n',
+    preview: commentLines + 20,
+  }).data;
 }
 
-/** With one space between the cells, where a program has aligned them. Quoted cells stay as they are. */
-function squeezed(text: string): string {
+/** Collapses the spaces that align columns, except inside quoted cells. */
+function collapseSpaces(text: string): string {
   if (!/ {2}|^ | $/m.test(text)) return text;
   return text.replace(/"[^"]*"|(^ +| +$)|( {2,})/gm, (found, edge?: string, gap?: string) => (edge ? '' : gap ? ' ' : found));
 }
@@ -49,8 +53,8 @@ export function isBlank(row: Row): boolean {
 }
 
 function parseBatch(file: InputFile, separator: string, firstLine: number, block: string): RowBatch {
-  const text = separator === ' ' ? squeezed(block) : block;
-  // Without quotation marks there is nothing to parse. A list of follows is read in half the time so.
+  const text = separator === ' ' ? collapseSpaces(block) : block;
+  // Fast path for text without quotation marks. It halves the time to read a follows file.
   if (!text.includes('"')) return { rows: text.split('\n').map((line) => line.split(separator)), lineOf: (row) => firstLine + row };
   const { data: rows, errors } = Papa.parse<string[]>(text, { delimiter: separator, newline: '\n' });
   const lines = [firstLine];
@@ -60,27 +64,27 @@ function parseBatch(file: InputFile, separator: string, firstLine: number, block
   };
   const [error] = errors;
   if (error === undefined) return { rows, lineOf };
-  const what = 'the quotation marks do not pair up: a cell begins and ends with one, and one inside of it is written twice';
-  throw new ImportFileError(file, lineOf(error.row ?? 0), text.includes('\\"') ? `${what} (in R: write.csv)` : what);
+  const message = 'unbalanced quotation marks: a quoted cell must start and end with one, and any inside it must be doubled';
+  throw new ImportFileError(file, lineOf(error.row ?? 0), text.includes('\\"') ? `${message} (in R: write.csv)` : message);
 }
 
-/** Behind the last line end that is not inside of a cell: an even number of quotation marks stands before it. */
+/** Returns the offset after the last line break that is outside a quoted cell. */
 function endOfRows(block: string): number {
-  let isOpen = marks(block) % 2 === 1;
+  let isOpen = countQuotes(block) % 2 === 1;
   let end = block.length;
   while (isOpen && end > 0) {
     const start = block.lastIndexOf('\n', end - 2) + 1;
-    isOpen = marks(block.slice(start, end)) % 2 === 0;
+    isOpen = countQuotes(block.slice(start, end)) % 2 === 0;
     end = start;
   }
   return end;
 }
 
 function unclosed(file: InputFile, line: number): ImportFileError {
-  return new ImportFileError(file, line, 'a quotation mark opens a cell here, and none closes it');
+  return new ImportFileError(file, line, 'a quoted cell starts here but is never closed');
 }
 
-const marks = (text: string): number => count(text, '"');
+const countQuotes = (text: string): number => count(text, '"');
 const lineEnds = (text: string): number => count(text, '\n');
 
 function count(text: string, character: string): number {

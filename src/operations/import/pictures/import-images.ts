@@ -12,11 +12,11 @@ import type { PostsFile } from '../posts-file.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import type { InputFile } from '../text/input-file.ts';
 import type { FileUser } from '../users.ts';
-import { findPicture, type NamedPicture } from './files.ts';
+import { findImage, type ImageReference } from './files.ts';
 import type { Intake } from './intake.ts';
 
-// A picture is decoded twice: to check it before anything is written, and to store it right before its post is sent. So an import needs no
-// room for all of them, and one that is interrupted leaves the sweeper only those of the posts that were under way.
+// Each image is decoded twice: once for validation before anything is written, and again just before its post is sent. The import therefore
+// needs no temporary space for all images, and an interruption orphans only the images of posts in flight.
 
 type Posts = AsyncIterable<readonly LinkedPost[]>;
 
@@ -26,17 +26,18 @@ interface Context {
   report(progress: Progress): void;
 }
 
-type LocatedPicture = NamedPicture & { readonly line: number | undefined };
+type LocatedImage = ImageReference & { readonly line: number | undefined };
 
 /** Two archives may use the same name. */
-const keyOf = ({ folder, name }: NamedPicture): string => (folder ? `${folder.path}/${name}` : name);
+const keyOf = ({ folder, name }: ImageReference): string => (folder ? `${folder.path}/${name}` : name);
 
-const noPlace = 'import through a running gateway (--data), or set STARLING_MEDIA and DATABASE_URL as the gateways have them';
+const noStoreAdvice =
+  'import through a running gateway (--data), or set STARLING_MEDIA and DATABASE_URL to the values that the gateways use';
 
-/** The pictures of one posts file. */
-export class PictureImport {
+/** Imports the images of one posts file. */
+export class ImageImport {
   readonly leftOut: LeftOut[] = [];
-  /** Posts with pictures that an earlier import has written. Their files are not read. */
+  /** Posts with images that an earlier import already created. Their files are not read. */
   readonly written = new Set<PostId>();
   stored = 0;
   readonly #file: PostsFile;
@@ -47,35 +48,38 @@ export class PictureImport {
     this.#context = context;
   }
 
-  /** Returns the file; an archive without what cannot be taken, since nobody can mend it. @throws {ImportFileError} */
+  /**
+   * Validates all images. An invalid image fails a table, but is dropped from an archive, which the operator cannot fix. @throws
+   * {ImportFileError}
+   */
   async check(posts: Posts): Promise<PostsFile> {
     const file = this.#file;
     const { intake, signal, report } = this.#context;
     if (intake === undefined && file.format !== 'archive')
-      throw new ImportFileError(file.path, undefined, `names pictures, and this node has no place for them: ${noPlace}`);
+      throw new ImportFileError(file.path, undefined, `refers to images, but this node has no media store: ${noStoreAdvice}`);
     const pictures = await this.#findNew(posts);
     if (intake === undefined)
-      return this.#without(new Set(pictures.keys()), 'pictures, since this node has no STARLING_MEDIA or no database');
+      return this.#without(new Set(pictures.keys()), 'images, because this node has no STARLING_MEDIA or no database');
 
-    const refused = new Set<string>();
-    const attempt = (picture: LocatedPicture, work: Promise<unknown>) =>
+    const rejected = new Set<string>();
+    const attempt = (image: LocatedImage, work: Promise<unknown>) =>
       work.catch((error: unknown) => {
-        const isOfFile = error instanceof MediaRefused && error.code !== 'media-unavailable';
-        if (!isOfFile || file.format !== 'archive') throw this.#failure(error, picture.name, picture.line);
-        refused.add(keyOf(picture));
+        const isFileError = error instanceof MediaRefused && error.code !== 'media-unavailable';
+        if (!isFileError || file.format !== 'archive') throw this.#failure(error, image.name, image.line);
+        rejected.add(keyOf(image));
       });
-    // A wrong name is told at once, not after minutes of decoding.
-    for (const picture of pictures.values()) if (!signal.aborted) await attempt(picture, this.#find(picture));
-    const found = [...pictures.values()].filter((picture) => !refused.has(keyOf(picture)));
-    for (const [at, picture] of found.entries()) {
+    // Check all names first, so that a wrong one is not reported only after minutes of decoding.
+    for (const image of pictures.values()) if (!signal.aborted) await attempt(image, this.#find(image));
+    const found = [...pictures.values()].filter((image) => !rejected.has(keyOf(image)));
+    for (const [at, image] of found.entries()) {
       signal.throwIfAborted();
-      await attempt(picture, this.#find(picture).then(intake.check));
-      report({ phase: 'checking the pictures', done: at + 1, total: found.length, unit: 'pictures' });
+      await attempt(image, this.#find(image).then(intake.check));
+      report({ phase: 'checking the images', done: at + 1, total: found.length, unit: 'images' });
     }
-    return this.#without(refused, 'pictures that the archive lacks, or that are damaged or too large');
+    return this.#without(rejected, 'images that are missing from the archive, damaged or too large');
   }
 
-  /** Gives each post its pictures. `ownerOf`: undefined for who is away. */
+  /** Stores the images of each post and attaches them. `ownerOf` returns undefined for an inactive user. */
   async *store(posts: Posts, ownerOf: (author: FileUser) => UserId | undefined): Posts {
     for await (const batch of posts) {
       let ready: LinkedPost[] = [];
@@ -83,7 +87,7 @@ export class PictureImport {
         const owner = post.pictures?.length && !this.written.has(post.postId) && ownerOf(post.author);
         if (!owner) ready.push(post);
         else {
-          yield [...ready, { ...post, details: { ...post.details, media: await this.#take(post, owner) } }];
+          yield [...ready, { ...post, details: { ...post.details, media: await this.#storeImages(post, owner) } }];
           ready = [];
         }
       }
@@ -91,13 +95,13 @@ export class PictureImport {
     }
   }
 
-  async #take({ pictures = [], line }: LinkedPost, owner: UserId): Promise<Image[]> {
+  async #storeImages({ pictures = [], line }: LinkedPost, owner: UserId): Promise<Image[]> {
     const media: Image[] = [];
-    for (const picture of pictures) {
-      const { name, folder: _, ...caption } = picture;
+    for (const image of pictures) {
+      const { name, folder: _, ...caption } = image;
       this.#context.signal.throwIfAborted();
       try {
-        media.push(await this.#context.intake!.take(owner, await this.#find(picture), caption));
+        media.push(await this.#context.intake!.take(owner, await this.#find(image), caption));
       } catch (error) {
         throw this.#failure(error, name, line);
       }
@@ -106,9 +110,9 @@ export class PictureImport {
     return media;
   }
 
-  /** The pictures of posts that are not written yet, each with the first line that names it. */
-  async #findNew(posts: Posts): Promise<ReadonlyMap<string, LocatedPicture>> {
-    const found = new Map<string, LocatedPicture>();
+  /** Returns the images of posts that do not exist yet, each with the first line that refers to it. */
+  async #findNew(posts: Posts): Promise<ReadonlyMap<string, LocatedImage>> {
+    const found = new Map<string, LocatedImage>();
     let tooLate = 0;
     for await (const batch of posts) {
       this.#context.signal.throwIfAborted();
@@ -119,20 +123,20 @@ export class PictureImport {
         unwritten.delete(id);
       }
       for (const { pictures = [], line } of unwritten.values())
-        for (const picture of pictures) if (!found.has(keyOf(picture))) found.set(keyOf(picture), { ...picture, line });
+        for (const image of pictures) if (!found.has(keyOf(image))) found.set(keyOf(image), { ...image, line });
     }
-    this.leftOut.push({ what: 'pictures of posts that were imported without them before', count: tooLate });
+    this.leftOut.push({ what: 'images of posts that were previously imported without them', count: tooLate });
     return found;
   }
 
-  #find({ folder, name }: NamedPicture): Promise<InputFile> {
-    return folder ? folder.findPicture(name) : findPicture(dirname(this.#file.path), name);
+  #find({ folder, name }: ImageReference): Promise<InputFile> {
+    return folder ? folder.findImage(name) : findImage(dirname(this.#file.path), name);
   }
 
   #without(keys: ReadonlySet<string>, what: string): PostsFile {
     const file = this.#file;
     if (file.format !== 'archive' || keys.size === 0) return file;
-    const posts = file.posts.map((post) => ({ ...post, pictures: post.pictures?.filter((picture) => !keys.has(keyOf(picture))) ?? [] }));
+    const posts = file.posts.map((post) => ({ ...post, pictures: post.pictures?.filter((image) => !keys.has(keyOf(image))) ?? [] }));
     const empty = new Set(posts.filter(({ text, pictures }) => !isVisible(text) && pictures.length === 0));
     for (const key of keys) this.leftOut.push(leftOutItem(what, key));
     for (const { url, id } of empty) this.leftOut.push(leftOutItem(reasons.mediaOnly, url ?? id));
