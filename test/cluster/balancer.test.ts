@@ -88,7 +88,7 @@ test('a port that somebody listens on is refused with the cure, and the ones bef
   const taken = await startTarget('a');
   for (const host of ['127.0.0.1', '0.0.0.0'])
     await expect(assertFree([free!, taken], 'choose another', host)).rejects.toThrow(
-      `port ${taken} is taken by another program: stop it, or choose another`,
+      `port ${taken} is in use by another program: stop that program, or choose another`,
     );
   await assertFree([free!], 'choose another');
 });

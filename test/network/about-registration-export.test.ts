@@ -261,7 +261,7 @@ describe('an export', () => {
     await run('import', { posts, author: 'busy' });
     await run('suspend-user', { handle: 'busy' });
     await run('export-user', { handle: 'busy', file });
-    await expect(run('export-user', { handle: 'ben', file })).rejects.toThrow('exists already');
+    await expect(run('export-user', { handle: 'ben', file })).rejects.toThrow('already exists');
     const { read } = unpack('busy');
     expect(JSON.parse(await read('outbox.json')).orderedItems).toHaveLength(batchSize + 1);
     expect(await read('posts.html')).toContain('href="posts-2.html"');

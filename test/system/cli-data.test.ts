@@ -109,7 +109,7 @@ describe('import', () => {
     // Killed in the middle of it, as soon as some commands are done.
     await eventually(async () => ((await amounts(node.url))['UserRegistered'] ?? 0) > 20, 'some users are there');
     await node.kill();
-    expect(await killed).toMatchObject({ exitCode: 1, output: expect.stringContaining('went away before the job ended') });
+    expect(await killed).toMatchObject({ exitCode: 1, output: expect.stringContaining('was lost before the job finished') });
     const finished = await runStarling(importArguments(sources));
     expect(finished).toMatchObject({ exitCode: 0, output: expect.stringContaining('already had an account') });
     const again = await start(sources.dataDirectory);
@@ -140,10 +140,10 @@ describe('import', () => {
     const sources = await makeSources(60, 150);
     const node = await start(sources.dataDirectory);
     const cases: readonly (readonly [file: 'follows' | 'posts', content: string | Uint8Array, message: RegExp])[] = [
-      ['follows', 'follower\tfollowee\n1\t2\n1\tx\n', /follows\.tsv\.gz:3: users are numbers in this file, and "x" is none/],
+      ['follows', 'follower\tfollowee\n1\t2\n1\tx\n', /follows\.tsv\.gz:3: this file identifies users by number, but "x" is not a number/],
       ['follows', (await readFile(sources.follows)).subarray(0, 200), /the gzip data ends too soon/],
       ['posts', `${'fine\n'.repeat(3)}${'x'.repeat(501)}\n`, /posts\.txt:4: too long for a post: at most 500 characters/],
-      ['posts', 'fine\n"Coffee, then code"\n', /posts\.txt:2: the post stands in quotation marks: say --posts-format/],
+      ['posts', 'fine\n"Coffee, then code"\n', /posts\.txt:2: the post is in quotation marks: pass --posts-format/],
       ['posts', Buffer.from([0x61, 0x0a, 0xc3, 0x28, 0x0a]), /posts\.txt:2: not UTF-8/],
     ];
     const good = { follows: await readFile(sources.follows), posts: await readFile(sources.posts) };
@@ -172,7 +172,7 @@ describe('backup and restore', () => {
     expect((await stat(file)).mode & 0o777).toBe(0o600);
     expect(await runStarling(['backup', file, '--data', dataDirectory])).toMatchObject({
       exitCode: 1,
-      output: expect.stringContaining('exists already'),
+      output: expect.stringContaining('already exists'),
     });
     expect(await runStarling(['restore', file, '--data', dataDirectory])).toMatchObject({
       exitCode: 1,
@@ -197,7 +197,7 @@ describe('backup and restore', () => {
     await rename(postgres, `${postgres}-elsewhere`);
     expect(await runStarling(['backup', file, '--force', '--data', dataDirectory])).toMatchObject({
       exitCode: 1,
-      output: expect.stringContaining('say where it is with DATABASE_URL'),
+      output: expect.stringContaining('set DATABASE_URL'),
     });
     await rename(`${postgres}-elsewhere`, postgres);
 
@@ -211,7 +211,7 @@ describe('backup and restore', () => {
       await writeFile(join(folder, name), damaged);
       expect(await runStarling(['restore', join(folder, name), '--data', restored])).toMatchObject({
         exitCode: 1,
-        output: expect.stringContaining('the backup is damaged'),
+        output: expect.stringContaining('the file is damaged'),
       });
     }
     expect(await runStarling(['restore', file, '--data', restored])).toMatchObject({

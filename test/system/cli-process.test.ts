@@ -120,7 +120,7 @@ describe('a running Starling', () => {
     });
 
     const again = await start({ dataDirectory, args: ['--demo'] });
-    await eventually(() => again.output().includes('35 people live here, and go on'), 'it says so');
+    await eventually(() => again.output().includes('Resumed the demo with 35 users'), 'it says so');
     const { statistics } = await gql(again.url, count);
     await eventually(async () => (await gql(again.url, count)).statistics.amount > statistics.amount, 'somebody does something', 20_000);
     expect(await again.stop('SIGTERM')).toBe(0);
@@ -132,7 +132,7 @@ describe('a running Starling', () => {
     await register(node.url, 'june_moves');
     expect(await node.stop()).toBe(0);
     const again = await start({ dataDirectory, args: ['--demo'] });
-    await eventually(() => again.output().includes('Other people live in this system: --demo leaves it as it is'), 'it says so');
+    await eventually(() => again.output().includes('This system already has real users, so --demo has no effect'), 'it says so');
     expect((await gql(again.url, '{ user(handle: "lukas_b") { id } }')).user).toBeNull();
     expect(await again.stop()).toBe(0);
   });

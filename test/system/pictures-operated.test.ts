@@ -50,7 +50,7 @@ test.for(['files', 'S3'])('backup, restore, verify and status know pictures in %
   expect(await first.run(0, 'backup', file)).toContain('3 images');
   await node.stop();
   // Who forgets to name the bucket gets no backup that looks good.
-  if (s3) expect(await systemAt(first.data).run(1, 'backup', `${file}.2`)).toContain('name it with STARLING_MEDIA');
+  if (s3) expect(await systemAt(first.data).run(1, 'backup', `${file}.2`)).toContain('set its location with STARLING_MEDIA');
   else await expectDamageRefused(file, `media/${face.id.slice(0, 2)}/${face.id}.small`);
 
   const second = systemAt(join(folder, 'data'), await s3?.createBucket());
@@ -98,6 +98,6 @@ async function expectDamageRefused(backup: string, name: string): Promise<void> 
   tar('-xzf', backup);
   await writeFile(join(cwd, name), 'rot');
   tar('-czf', file, ...tar('-tzf', backup).trim().split('\n'));
-  expect(await systemAt(join(folder, 'data')).run(1, 'restore', file)).toContain(`${name} is not what was saved`);
+  expect(await systemAt(join(folder, 'data')).run(1, 'restore', file)).toContain(`${name} does not match its checksum`);
   expect(await readdir(folder)).not.toContain('data');
 }

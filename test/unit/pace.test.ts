@@ -139,7 +139,7 @@ it('lets an import send few commands of one user together from when people come'
     yield Array<Wanted>(73).fill({} as Wanted);
   }
   await runPhase(
-    { name: 'posts', total: 73, items: items(), userOf: () => 1, wantedOf: (wanted) => wanted },
+    { name: 'posts', total: 73, items: items(), userOf: () => 1, commandOf: (wanted) => wanted },
     {
       commands: { sendAll } as CommandClient,
       clock,

@@ -81,7 +81,7 @@ function postCommand(post: LinkedPost, isHistory: boolean, { idOf, commandIdOf, 
 }
 
 /** A post waits until the posts that it refers to are in the log, because other actors write them. */
-function createDependencyOrder(): NonNullable<Phase<LinkedPost>['inTurn']> {
+function createDependencyOrder(): NonNullable<Phase<LinkedPost>['afterDependencies']> {
   const inFlight = new Map<PostId, Promise<void>>();
   return async (posts, send) => {
     const own = new Set(posts.map(({ postId }) => postId));

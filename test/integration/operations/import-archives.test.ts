@@ -263,7 +263,7 @@ describe('ZIP files and folders', () => {
 
   test('archives in a folder must be named after their owners', async () => {
     const posts = await writeFolder({ 'una.zip': await zipped(twitter('una')), 'vic.zip': await zipped(twitter('ben')) });
-    await expect(runImport(system, { posts })).rejects.toThrow('vic.zip: says that it is the export of ben');
+    await expect(runImport(system, { posts })).rejects.toThrow('vic.zip: claims to be the export of ben');
   });
 
   test('an archive cannot claim the parent of a followers-only reply', async () => {

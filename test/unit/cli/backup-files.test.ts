@@ -113,13 +113,16 @@ it('a backup is restored when every file is what was saved, and not where one is
   await write(JSON.stringify(manifest));
   expect(await verified()).toEqual(manifest);
   await writeFile(path, 'whale');
-  await expect(verified()).rejects.toMatchObject({ code: 'BACKUP_DAMAGED', message: expect.stringContaining('is not what was saved') });
+  await expect(verified()).rejects.toMatchObject({
+    code: 'BACKUP_DAMAGED',
+    message: expect.stringContaining('does not match its checksum'),
+  });
   await write(JSON.stringify({ ...manifest, files: [] }));
   await expect(verified()).rejects.toMatchObject({ code: 'BACKUP_DAMAGED', message: expect.stringContaining('log.mdb is missing') });
   await write('{');
   await expect(verified()).rejects.toMatchObject({ code: 'BACKUP_DAMAGED' });
   await write(JSON.stringify({ format: 5, otherwise: true }));
-  await expect(verified()).rejects.toMatchObject({ code: 'BACKUP_NEWER', message: expect.stringContaining('reads up to 4') });
+  await expect(verified()).rejects.toMatchObject({ code: 'BACKUP_NEWER', message: expect.stringContaining('supports formats up to 4') });
 });
 
 it('sessions are saved whole where the disk takes a part of what is written', async () => {

@@ -40,7 +40,7 @@ test('a backup removes what killed ones have left beside its file, and nothing e
 
 test('a backup to a full disk says which one', async () => {
   const file = join(await tempDir('backup'), 'backup.tar.gz');
-  const full = `${file} cannot be written: its disk is full: make room there, or choose another place`;
+  const full = `${file} cannot be written: its disk is full: free some space or choose another disk`;
   await expect(withStagingFolder(file, () => writeFile('/dev/full', 'part'))).rejects.toThrow(full);
   // As LMDB says it.
   await expect(withStagingFolder(file, () => Promise.reject(new Error('No space left on device')))).rejects.toThrow(full);

@@ -64,7 +64,7 @@ describe('the control socket', () => {
       await requestJob(${JSON.stringify(path)}, { job: 'status', arguments: {} }, { signal: new AbortController().signal, report: () => undefined })
         .then(() => console.log('answered'), (error) => console.log(error.code, error.message));`;
     const { stdout } = await run(process.execPath, ['--import', 'tsx', '--input-type=module', '--eval', source]);
-    expect(stdout).toMatch(/^FORBIDDEN .*control\.sock is not for this user: run the command as the user that runs Starling there/);
+    expect(stdout).toMatch(/^FORBIDDEN permission denied for .*control\.sock: run the command as the user that runs Starling/);
   });
 
   it('is not waited for without end when its process stands still', async () => {
@@ -75,7 +75,7 @@ describe('the control socket', () => {
     onTestFinished(() => void server.close());
     await expect(requestJob(path, status, { ...quiet, idleTimeoutMs: 50 })).rejects.toMatchObject({
       code: 'NO_ANSWER',
-      message: 'the running Starling said nothing for 0.05 s: does it stand still, or its log or database?',
+      message: 'the running node did not respond for 0.05 s: check whether the process, its event log or its database is stuck',
     });
   });
 
@@ -138,12 +138,12 @@ describe('the control socket', () => {
   });
 
   it.each([
-    ['nonsense\n', 'BAD_REQUEST', 'a request is one line with a JSON object'],
-    ['[]\n', 'BAD_REQUEST', 'a request is one line with a JSON object'],
+    ['nonsense\n', 'BAD_REQUEST', 'a request must be a JSON object on one line'],
+    ['[]\n', 'BAD_REQUEST', 'a request must be a JSON object on one line'],
     ['{}\n', 'UNKNOWN_JOB', `there is no job null: ${jobNames.join(', ')} are`],
     ['{"job":"__proto__"}\n', 'UNKNOWN_JOB', `there is no job "__proto__": ${jobNames.join(', ')} are`],
-    ['{"job":"status","arguments":[]}\n', 'BAD_REQUEST', '"arguments" is a JSON object'],
-    ['x'.repeat(controlRequestBytesMax + 1), 'BAD_REQUEST', 'a request has at most 65536 bytes'],
+    ['{"job":"status","arguments":[]}\n', 'BAD_REQUEST', '"arguments" must be a JSON object'],
+    ['x'.repeat(controlRequestBytesMax + 1), 'BAD_REQUEST', 'a request can be at most 65536 bytes'],
   ])('refuses %.60j', async (bytes, code, message) => {
     const path = await serve(async () => 1);
     expect(JSON.parse(await send(path, bytes))).toEqual({ error: { code, message } });

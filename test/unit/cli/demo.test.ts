@@ -44,14 +44,14 @@ test('people whose system died while they moved in all live in it after the next
   expect(await registered()).toHaveLength(7);
 
   const { welcome } = await moveIn(Infinity);
-  expect(welcome.join()).toContain(`${handles.length} people live here now.`);
+  expect(welcome.join()).toContain(`Created the demo with ${handles.length} users.`);
   expect((await registered()).toSorted()).toEqual(handles.toSorted());
 });
 
 test('the town shows what the network can do, in six languages, and moves in once', async () => {
   const { moveIn, count } = await startSystem();
   await moveIn(Infinity);
-  expect((await moveIn(Infinity)).welcome.join()).toContain('and go on');
+  expect((await moveIn(Infinity)).welcome.join()).toContain('Resumed the demo');
   for (const type of ['AnswerHidden', 'WordMuted', 'AccountLocked', 'TagFollowed', 'PostEdited'])
     expect(await count((event) => event.type === type), type).toBe(1);
   for (const type of ['PostLiked', 'PostReposted', 'ListMemberAdded', 'PollVoted', 'MessageSent'])
@@ -66,6 +66,6 @@ test('the town moves in with the people of the former demo, unless somebody else
   const [free, taken] = [await startSystem(), await startSystem()];
   for (const { register } of [free, taken]) await register('bruno', 'murmuration');
   await taken.register('lukas_b', 'a password of his own');
-  expect((await free.moveIn(Infinity)).welcome.join()).toContain('live here now');
-  expect((await taken.moveIn(Infinity)).welcome.join()).toContain('leaves it as it is');
+  expect((await free.moveIn(Infinity)).welcome.join()).toContain('Created the demo');
+  expect((await taken.moveIn(Infinity)).welcome.join()).toContain('has no effect');
 });

@@ -67,18 +67,18 @@ describe('an archive of Twitter', () => {
     [
       'nobody knows whose it is',
       { 'tweets.js': files['tweets.js'] },
-      /tweets.js: does not say whose posts these are: leave account.js beside it, or say --author HANDLE/,
+      /tweets.js: does not identify the author of its posts: put account.js next to it, or pass --author HANDLE/,
     ],
     [
       'it has no posts',
       { 'like.js': 'window.YTD.like.part0 = [ { "like" : { "tweetId" : "1" } } ]' },
       /like.js: has no posts: .* data\/tweets.js/,
     ],
-    ['it is cut', { ...files, 'tweets.js': files['tweets.js'].slice(0, 900) }, /tweets.js:\d+: the JSON is damaged .* was the file cut/],
+    ['it is cut', { ...files, 'tweets.js': files['tweets.js'].slice(0, 900) }, /tweets.js:\d+: the JSON is damaged .* may be truncated/],
     [
       'one stands behind the other',
       { ...files, 'tweets.js': `${files['tweets.js']}\n${files['tweets.js']}` },
-      /the JSON is damaged .* put together of several/,
+      /the JSON is damaged .* concatenated from several/,
     ],
   ])('is refused with the cure where %s', async (_, wrong, message) => {
     await expect(read(wrong)).rejects.toThrow(message);

@@ -39,6 +39,6 @@ test('an import waits for a log that is away, as one is whose leader died', asyn
 test('a log that stays away ends it, with the cure', async () => {
   await expect(importWhileAway(Infinity)).rejects.toMatchObject({
     code: 'LOG_UNAVAILABLE',
-    message: expect.stringContaining('is its disk full, or are most of its servers away'),
+    message: expect.stringContaining('check that its disk has free space and that a majority of its servers are running'),
   });
 });

@@ -61,7 +61,7 @@ describe('readLines', () => {
     for (const after of [second, Buffer.alloc(0)]) {
       const path = await fileOf(Buffer.concat([first, Buffer.alloc(300 * 1024), after]));
       await expect(linesOf(path)).rejects.toThrow(
-        /: the gzip data is followed by zero bytes, at byte \d+ of \d+: was a part of the file lost\?$/,
+        /: the gzip data is followed by zero bytes, at byte \d+ of \d+: part of the file may be missing$/,
       );
     }
   });
@@ -80,24 +80,24 @@ describe('readLines', () => {
       expect(await linesOf(await fileOf(gzipSync(bytes)))).toEqual(lines);
     }
     await expect(linesOf(await fileOf(little.subarray(0, little.length - 1)))).rejects.toThrow(
-      /UTF-16 text is damaged .*: was the file cut\?/,
+      /UTF-16 text is damaged .*: the file may be truncated/,
     );
   });
 
   it('names the line that is in an old code page, and the cure', async () => {
     const path = await fileOf(Buffer.from('one\ntwo\ncaf\u00e9\nfour\n', 'latin1'));
-    await expect(linesOf(path)).rejects.toThrow(/file:3: not UTF-8, but an old code page, it seems: save the file again as UTF-8/);
+    await expect(linesOf(path)).rejects.toThrow(/file:3: not UTF-8, and probably a legacy code page: save the file again as UTF-8/);
   });
 
   it('refuses a workbook, with the cure', async () => {
     const path = await fileOf(Buffer.from('PK\u0003\u0004 and so on'));
-    await expect(linesOf(path)).rejects.toThrow(/file: a workbook or an archive, not text: save the sheet as "CSV UTF-8"/);
+    await expect(linesOf(path)).rejects.toThrow(/file: is a workbook or an archive, not text: save the sheet as "CSV UTF-8"/);
   });
 
   it('says that gzip data is cut or damaged', async () => {
     const whole = gzipSync(Array.from({ length: 50_000 }, (_, index) => `${index * 7919}`).join('\n'));
     const cut = await fileOf(whole.subarray(0, whole.length - 20_000));
-    await expect(linesOf(cut)).rejects.toThrow(/file: the gzip data ends too soon \(after about line \d+\): was the file cut\?/);
+    await expect(linesOf(cut)).rejects.toThrow(/file: the gzip data ends too soon \(after about line \d+\): the file may be truncated/);
     const altered = Buffer.from(whole);
     altered.fill(0x55, 60_000, 60_100);
     await expect(linesOf(await fileOf(altered))).rejects.toThrow(/the gzip data is damaged \(after about line \d+\)/);
@@ -117,7 +117,7 @@ describe('readLines', () => {
   it('refuses a pipe without waiting for somebody who writes to it', async () => {
     const pipe = join(await tempDir(), 'pipe');
     execFileSync('mkfifo', [pipe]);
-    await expect(linesOf(pipe)).rejects.toThrow('pipe: not a file that can be read more than once');
+    await expect(linesOf(pipe)).rejects.toThrow('pipe: is not a regular file, and the import needs to read it more than once');
   });
 });
 

@@ -109,40 +109,37 @@ describe('a follows file', () => {
     ['user_id,following\n1,350\n', /:1: "user_id,following" is neither/],
     ['My followers\n\n1,2\n', /:1: "My followers" is neither/],
     ['1,2,3\n', /:1: "1,2,3" is neither/],
-    ['1,2\nfollower,followee\n3,4\n', /:1: a follow stands above the header/],
-    ['follower\tfollowee\n1\t2\n1 2\n', /:3: a whole number without leading zeros is wanted, not "1 2"/],
-    ['follower\tfollowee\n1\t2\n-1\t2\n', /:3: a whole number .* not "-1"/],
-    ['follower\tfollowee\n01\t2\n', /:2: a whole number without leading zeros is wanted, not "01"/],
-    ['follower\tfollowee\n1\t2\t3\n', /:2: 2 cells are wanted in a row, not 3/],
-    ['follower\tfollowee\n1\t2\n1\t\n', /:3: a cell is empty where a user should stand/],
+    ['1,2\nfollower,followee\n3,4\n', /:1: a follow appears above the header/],
+    ['follower\tfollowee\n1\t2\n1 2\n', /:3: expected a whole number without leading zeros, but found "1 2"/],
+    ['follower\tfollowee\n1\t2\n-1\t2\n', /:3: expected a whole number .* but found "-1"/],
+    ['follower\tfollowee\n01\t2\n', /:2: expected a whole number without leading zeros, but found "01"/],
+    ['follower\tfollowee\n1\t2\t3\n', /:2: expected 2 cells in this row, but found 3/],
+    ['follower\tfollowee\n1\t2\n1\t\n', /:3: expected a user, but the cell is empty/],
     ['follower\tfollowee\n3\t3\n', /:2: 3 cannot follow themselves/],
     ['ada,bruno\nada,Ada\n', /:2: ada cannot follow themselves/],
-    ['follower,followee\nada,ben\nfollowee,follower\nada,eve\n', /:3: a second header has the columns in another order/],
+    ['follower,followee\nada,ben\nfollowee,follower\nada,eve\n', /:3: a second header has the columns in a different order/],
     ['"V1","V2"\nvera,ben\n', /:1: .*: name its columns "follower" and "followee"/],
     ['src,dst\nada,ben\n', /:1: .*: name its columns "follower" and "followee"/],
-    ['ada,ben\nada,undefined\n', /:2: "undefined" stands for a missing value/],
-    ['ada,ben\n#REF!,ben\n', /:2: "#REF!" is no handle/],
+    ['ada,ben\nada,undefined\n', /:2: "undefined" is a placeholder for a missing value/],
+    ['ada,ben\n#REF!,ben\n', /:2: "#REF!" is not a valid handle/],
     ['1,2\n1,1.23457e+06\n', /:2: a spreadsheet has rounded/],
-    ['digraph {\na -> b\n}\n', /a file of a graph program/],
-    ['%%MatrixMarket matrix coordinate pattern general\n3 3 1\n1 2\n', /a file of a graph program/],
-    ['1,2\n1,NaN\n', /:2: "NaN" stands for a missing value where a user is wanted: remove the rows without one$/],
-    ['ada,ben\nada,None\n', /:2: "None" stands for a missing value .*, or write "@None" if it is a handle/],
-    ['follower\tfollowee\nada\t\\N\n', /:2: "\\\\N" stands for a missing value/],
-    [
-      '1 2 7\n1 3 4\n',
-      /:1: "1 2 7" is neither .*: write a line above it with a name for each column, .* such as follower, followee, column3 if/,
-    ],
+    ['digraph {\na -> b\n}\n', /this graph format is not supported/],
+    ['%%MatrixMarket matrix coordinate pattern general\n3 3 1\n1 2\n', /this graph format is not supported/],
+    ['1,2\n1,NaN\n', /:2: "NaN" is a placeholder for a missing value: remove the rows that have no user$/],
+    ['ada,ben\nada,None\n', /:2: "None" is a placeholder for a missing value: .*, or write "@None" if it is a handle/],
+    ['follower\tfollowee\nada\t\\N\n', /:2: "\\\\N" is a placeholder for a missing value/],
+    ['1 2 7\n1 3 4\n', /:1: "1 2 7" is neither .*: add a header line with the same separator, such as follower, followee, column3 if/],
     ['ada ben carla\nben\n', /:1: "ada ben carla" is neither two users/],
     ['Account address,Show boosts,Languages\nada@town.example,true,\n', /add --author HANDLE/],
     ['source,target,weight\nada,ben,1\n', /:1: "source,target,weight" is neither .*: name its columns "follower" and "followee"/],
-    ['<?xml version="1.0"?>\n<graphml/>\n', /follows: a page or a graph \(HTML or XML\), not text: save its rows as a table/],
-    ['graph [\n  directed 1\n', /:1: a file of a graph program: save its edges as a table/],
+    ['<?xml version="1.0"?>\n<graphml/>\n', /follows: is HTML or XML, not plain text: save its rows as CSV/],
+    ['graph [\n  directed 1\n', /:1: this graph format is not supported: save its edges as CSV/],
     ['{"nodes": [{"id": 1}], "links": []}', /this JSON does not say who follows whom/],
-    ['ada,bruno\nada,Carla Costa\n', /:2: "Carla Costa" is no handle: 1 to 30 of a-z, 0-9 and _ are wanted/],
-    ['"1","2"\n"1","\n3"\n"1","2" 3\n', /:4: the quotation marks do not pair up/],
-    ['follower,followee\n1,2\n"1,3\n2,3\n', /:3: a quotation mark opens a cell here, and none closes it/],
+    ['ada,bruno\nada,Carla Costa\n', /:2: "Carla Costa" is not a valid handle: use 1 to 30 characters from a-z, 0-9 and _/],
+    ['"1","2"\n"1","\n3"\n"1","2" 3\n', /:4: unbalanced quotation marks/],
+    ['follower,followee\n1,2\n"1,3\n2,3\n', /:3: a quoted cell starts here but is never closed/],
     ['follower,followee\n1.23457E+17,1\n', /:2: a spreadsheet has rounded this number: "1.23457E\+17"/],
-    ['123456789012345000,123456789012346000\n', /the long numbers, such as 123456789012345000: all end in zeros/],
+    ['123456789012345000,123456789012346000\n', /the long ids, such as 123456789012345000: they all end in zeros/],
   ])('refuses %j', async (content, message) => {
     await expect(check(content)).rejects.toThrow(message);
   });
@@ -229,42 +226,45 @@ describe('a posts file', () => {
 
   it('is not a column of people', async () => {
     await expect(postsIn('author\r\nada\r\nben\r\n', { postsName: 'posts.csv' })).rejects.toThrow(
-      /:1: has only a column "author": one with/,
+      /:1: has only the column "author": put the posts in/,
     );
   });
 
   it('asks where quotation marks may belong to the posts or to the table', async () => {
     const content = 'Good morning\n"Coffee, then code"\n';
-    await expect(postsIn(content)).rejects.toThrow(/posts:2: the post stands in quotation marks: say --posts-format table if .* lines if/);
+    await expect(postsIn(content)).rejects.toThrow(/posts:2: the post is in quotation marks: pass --posts-format table if .* lines if/);
     expect(await postsIn(content, { postsFormat: 'table' })).toEqual(['Good morning', 'Coffee, then code']);
     expect(await postsIn(content, { postsFormat: 'lines' })).toEqual(['Good morning', '"Coffee, then code"']);
     expect(await postsIn(content, { postsName: 'posts.csv' })).toEqual(['Good morning', 'Coffee, then code']);
   });
 
   it.each([
-    ['ada,Hello\nbruno,Hi\n', /:1: these seem to be 2 columns: write a header above them/],
-    ['1\tHello\n2\tHi\n', /:1: these seem to be 2 columns/],
-    ['author,text\nada,Hello, world\n', /:2: the row has 3 cells instead of 2: a text with a separator in it needs quotation marks/],
-    ['tweet_id,user,words\n1,ada,one\n', /:1: the header does not say where the posts are/],
-    ['author,text\nada,one\ntext,author\ntwo,ben\n', /:3: a second header has the columns in another order/],
+    ['ada,Hello\nbruno,Hi\n', /:1: this looks like 2 columns without a recognized header: name the post column/],
+    ['1\tHello\n2\tHi\n', /:1: this looks like 2 columns/],
+    [
+      'author,text\nada,Hello, world\n',
+      /:2: the row has 3 cells instead of 2: put quotation marks around any text that contains the separator/,
+    ],
+    ['tweet_id,user,words\n1,ada,one\n', /:1: the header has no column for the posts/],
+    ['author,text\nada,one\ntext,author\ntwo,ben\n', /:3: a second header has the columns in a different order/],
     ['[{"content":"<p>psst</p>","visibility":"direct"}]', /:1: the visibility "direct" is not supported/],
     ["{'author': 'ada', 'text': 'one'}\n", /code or markup/],
     ['\uFEFF<?xml version="1.0"?>\n<rss/>\n', /code or markup/],
-    ['"author" "text"\n"ada" "say \\"hi\\" now"\n', /:2: the quotation marks .*in R: write.csv/],
-    ['author,text\nada,NaN\n', /:2: "NaN" stands for a missing text: remove the rows without one/],
-    ['[{"author":"ada","name":"x"}]', /this JSON has no posts: a list of .* is wanted\. If each line is a post .* --posts-format lines/],
+    ['"author" "text"\n"ada" "say \\"hi\\" now"\n', /:2: unbalanced quotation marks.*in R: write.csv/],
+    ['author,text\nada,NaN\n', /:2: "NaN" is a placeholder for a missing text: remove the rows that have no text/],
     [
-      '// exported today\n[\n  {\n    "text": "one"\n  }\n]\n',
-      /:2: JSON, which the beginning of the file is not: remove what stands above it/,
+      '[{"author":"ada","name":"x"}]',
+      /this JSON has no posts: expected a list of .*\. To import each line literally, pass --posts-format lines/,
     ],
+    ['// exported today\n[\n  {\n    "text": "one"\n  }\n]\n', /:2: JSON starts here, after other text: remove the lines above it/],
     ['{"text":"one"}\n{"text":\n', /:\d: the JSON is damaged/],
-    ['<!DOCTYPE html>\n<p>one</p>\n', /a page or a graph/],
-    ['author,text\nada,\n', /:2: the post has no character that one can see/],
-    ['author,text\nCarla Costa,Hi\n', /:2: "Carla Costa" is no handle/],
+    ['<!DOCTYPE html>\n<p>one</p>\n', /is HTML or XML/],
+    ['author,text\nada,\n', /:2: the post has no visible characters/],
+    ['author,text\nCarla Costa,Hi\n', /:2: "Carla Costa" is not a valid handle/],
     ['author,text\n17,Hi\n', /none of the authors is in the follows file/],
-    ['fine\n\u200B\n', /:2: the post has no character that one can see/],
+    ['fine\n\u200B\n', /:2: the post has no visible characters/],
     [`fine\n${'x'.repeat(501)}\n`, /:2: too long for a post: at most 500 characters/],
-    ['fine\na\0b\n', /:2: holds a NUL character/],
+    ['fine\na\0b\n', /:2: the post contains a NUL character/],
   ])('refuses %j', async (content, message) => {
     await expect(postsIn(content)).rejects.toThrow(message);
   });

@@ -86,7 +86,7 @@ describe('posts with ids', () => {
     [
       'above what they answer',
       'id,author,text,in_reply_to\n8,ben,two,7\n7,ada,one,\n9,ada,last,\n',
-      /the post 7 stands below .* the oldest first/,
+      /post 7 appears after .* oldest first/,
     ],
     [
       'rounded by a spreadsheet',
@@ -110,15 +110,15 @@ describe('a file of likes and reposts', () => {
   });
 
   it.each([
-    ['cat,7\n', /does not say who likes which post: write a header/],
+    ['cat,7\n', /cannot find the user and post columns: add a header/],
     ['user,post,type\ncat,7,hate\n', /reactions.csv:2: "hate" is neither "like" nor "repost"/],
-    ['user,post\ncat,\n', /reactions.csv:2: a cell is empty where the id of a post should stand/],
-    ['user,post\ncat,99\n', /names no post of the posts file/],
+    ['user,post\ncat,\n', /reactions.csv:2: expected a post id, but the cell is empty/],
+    ['user,post\ncat,99\n', /does not match any post in the posts file/],
   ])('is refused: %s', async (reactions, message) => {
     await expect(doneBy(posts, reactions)).rejects.toThrow(message);
   });
 
   it('needs posts with ids', async () => {
-    await expect(doneBy('author,text\nada,one\n', 'user,post\ncat,7\n')).rejects.toThrow(/a posts file with a column "id" is needed/);
+    await expect(doneBy('author,text\nada,one\n', 'user,post\ncat,7\n')).rejects.toThrow(/requires a posts file with an "id" column/);
   });
 });

@@ -35,9 +35,9 @@ test('only the leader counts where every server lists replicas, as version 2.15 
 });
 
 test('one that runs, and is not known or not heard, is left out', () => {
-  expect(natsHealthOf(three({ leader: 'a', replicas: [replica('b', second)] }, follows, {}))).toEqual({ ...well, leftOut: 'c' });
-  expect(natsHealthOf(three(leads(second, 44 * second), follows, follows))).toEqual({ ...well, leftOut: 'c' });
-  expect(natsHealthOf(three(leads(second, 0), follows, follows)), 'never heard').toEqual({ ...well, leftOut: 'c' });
+  expect(natsHealthOf(three({ leader: 'a', replicas: [replica('b', second)] }, follows, {}))).toEqual({ ...well, excluded: 'c' });
+  expect(natsHealthOf(three(leads(second, 44 * second), follows, follows))).toEqual({ ...well, excluded: 'c' });
+  expect(natsHealthOf(three(leads(second, 0), follows, follows)), 'never heard').toEqual({ ...well, excluded: 'c' });
 });
 
 test('nobody is left out while nobody leads', () => {

@@ -56,7 +56,7 @@ it('a restore to a full disk says where, and goes on when there is room', async 
   await pack(gathered, [logFileName], file, { replace: false, signal: new AbortController().signal });
   execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=64k', 'tmpfs', data]);
   onTestFinished(() => void execFileSync('umount', ['-l', data]));
-  await expect(run(given(file, data), {} as CommandContext)).rejects.toThrow(/^the disk is full at .*: make room there and restore again$/);
+  await expect(run(given(file, data), {} as CommandContext)).rejects.toThrow(/^the disk is full at .*: free some space and restore again$/);
   execFileSync('mount', ['-o', 'remount,size=1m', data]);
   await expect(run(given(file, data), {} as CommandContext)).rejects.toThrow('it has no manifest');
 });

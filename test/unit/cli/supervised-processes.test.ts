@@ -23,7 +23,7 @@ test('a process whose start cannot be written down runs all the same, and is sta
   onTestFinished(() => processes.stop());
   processes.start({ name: 'brief', command: process.execPath, args: ['-e', ''], env: {} });
   await eventually(() => lines.filter((line) => /brief runs with pid \d+/.test(line)).length >= 2, 'it was started again');
-  expect(lines).toContain('brief is not noted: ENOSPC: no space left on device');
+  expect(lines).toContain('brief has no pid file: ENOSPC: no space left on device');
   expect(lines.some((line) => line.startsWith('brief ended with exit code 0'))).toBe(true);
 });
 
@@ -42,5 +42,5 @@ test('a process that cannot be started, since too many files are open, is starte
   onTestFinished(() => processes.stop());
   processes.start({ name: 'brief', command: process.execPath, args: ['-e', ''], env: {} });
   await eventually(() => lines.some((line) => /brief runs with pid \d+/.test(line)), 'it was started later');
-  expect(lines[0]).toMatch(/^brief cannot be run: spawn EMFILE; it is started again/);
+  expect(lines[0]).toMatch(/^brief cannot be run: spawn EMFILE; restarting/);
 });

@@ -84,10 +84,10 @@ test('JSON names them in lists, also far from its beginning', async () => {
 
 test.each([
   ['missing.jpg,', 'no such file'],
-  ['../outside.jpg,', 'leads out'],
-  ['FOLDER/../outside.jpg,', 'leads out'],
-  ['link.jpg,', 'leads out'],
-  ['folder.jpg,', 'no plain file'],
+  ['../outside.jpg,', 'outside the folder'],
+  ['FOLDER/../outside.jpg,', 'outside the folder'],
+  ['link.jpg,', 'outside the folder'],
+  ['folder.jpg,', 'not a regular file'],
   ['large.jpg,', '16 MiB'],
   ['cut.jpg,', 'a part of it is missing'],
   ['phone.jpg,', 'send it as JPEG'],
@@ -138,7 +138,7 @@ const tweetFiles = { 'tweets_media/1-Ab.jpg': photo, 'tweets_media/2-Ab.jpg': ph
 
 test('an archive of Twitter brings the pictures that it has', async () => {
   const file = await write(tweets, tweetFiles);
-  const lacking = [leftOut('videos', 1), leftOut('damaged', 1), leftOut('only a picture', 1)];
+  const lacking = [leftOut('videos', 1), leftOut('damaged', 1), leftOut('only an image', 1)];
   expect(await run(file, 'fay')).toMatchObject({ pictures: 2, leftOut: lacking });
   expect(await run(file, 'fay')).toMatchObject({ pictures: 0, repeated: 3 });
   expect(await postsOf('fay')).toMatchObject([{ text: 'look', media: [{}] }, { text: '', sensitive: true, media: [{}] }, { media: [] }]);

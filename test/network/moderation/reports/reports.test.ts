@@ -115,7 +115,7 @@ describe('an operator', () => {
     });
     expect(await logIn('new_one', 'correct horse')).toMatch(/^st_/);
     await expect(createUserJob.run(node, { handle: 'new_one', password: 'correct horse' }, job)).rejects.toThrow('taken');
-    await expect(createUserJob.run(node, { handle: 'no-handle', password: 'correct horse' }, job)).rejects.toThrow('is no handle');
+    await expect(createUserJob.run(node, { handle: 'no-handle', password: 'correct horse' }, job)).rejects.toThrow('is not a valid handle');
     await expect(createUserJob.run(node, { handle: 'x', name: 'a\nb', password: 'correct horse' }, job)).rejects.toThrow('one line');
     await expect(createUserJob.run(node, { handle: 'x' }, job)).rejects.toThrow('argument "password" is needed');
     await expect(createUserJob.run(node, { bio: 'x' }, job)).rejects.toThrow('argument "bio" is not known: handle, name, password are');
@@ -186,7 +186,7 @@ describe('an operator', () => {
     for (const { id } of reports) expect(await closeReportJob.run(node, { id }, job)).toEqual({ id, changed: true });
     expect((await listReportsJob.run(node, {}, job)).open).toBe(before);
     for (const change of [deleteUserJob, suspendJob, restoreJob])
-      await expect(change.run(node, { handle: 'troll' }, job)).rejects.toThrow('the account of troll is deleted, for good');
+      await expect(change.run(node, { handle: 'troll' }, job)).rejects.toThrow('the account troll has been permanently deleted');
     await expect(createUserJob.run(node, { handle: 'troll', password: 'correct horse' }, job)).rejects.toThrow('taken');
     expect((await listUsersJob.run(node, { prefix: 'troll' }, job)).users).toEqual([]);
   });

@@ -130,7 +130,7 @@ test('an export speaks for its owner alone, keeps its dates and rings no phone',
       line('cem_before', ['dee', 'nobody'], 'you two') +
       line('cem_before', ['foe'], 'you'),
   });
-  const reasons = ['others wrote', 'a block', 'no account here', 'export lacks'];
+  const reasons = ['received messages', 'a block', 'no account here', 'are missing'];
   expect((await run({ ...files, author: 'cem' })).leftOut).toEqual(reasons.map((reason) => leftOut(reason, 1)));
   expect(await talk(dee, 'cem', 'text createdAt')).toEqual([{ text: 'hello', createdAt: longAgo }]);
   expect(await readFile(join(await exportOf('cem', undefined, here), 'messages.ndjson'), 'utf8')).toContain(longAgo);
@@ -153,12 +153,12 @@ test('lists of Mastodon, saved by a spreadsheet, fill those that are here with w
 });
 
 test.each([
-  ['lists.csv', 'A,b@old.example\nA,b\n', ':2: a title and an address'],
-  ['lists.csv', ',b@old.example\n', ':1: "" is no title'],
-  ['private.json', '{"followedTags":"birds"}', ': "followedTags" is no list'],
+  ['lists.csv', 'A,b@old.example\nA,b\n', ':2: expected a list title and an account address'],
+  ['lists.csv', ',b@old.example\n', ':1: "" is not a valid list title'],
+  ['private.json', '{"followedTags":"birds"}', ': "followedTags" must be a list'],
   ['private.json', '{"followedTags":["two words"]}', ': "two words" is no hashtag'],
-  ['messages.ndjson', line('joe', ['ada'], 'hi', { at: '01/02/2024' }), ':1: "at" is no time'],
-  ['messages.ndjson', line('joe', ['a b'], 'hi'), ':1: "to" is no list'],
+  ['messages.ndjson', line('joe', ['ada'], 'hi', { at: '01/02/2024' }), ':1: "at" must be a timestamp'],
+  ['messages.ndjson', line('joe', ['a b'], 'hi'), ':1: "to" must be a list'],
   ['messages.ndjson', `${line('joe', ['ada'], 'hi')}{"at":`, ':2: the JSON is damaged'],
 ])('a wrong %s is named, and nothing is imported: %j', async (name, content, error) => {
   const tail = await here.node.log.tail();
@@ -169,10 +169,10 @@ test.each([
 test('messages are refused as posts, and from a folder of another name than their owner', async () => {
   const { messages } = await archiveOf('joe', { 'messages.ndjson': line('joe', ['ada'], 'secret') });
   const asPosts = { posts: join(messages, 'messages.ndjson'), author: 'joe' };
-  await expect(run(asPosts)).rejects.toThrow('never become posts');
-  await expect(run({ ...asPosts, postsFormat: 'lines' })).rejects.toThrow('never become posts');
+  await expect(run(asPosts)).rejects.toThrow('never imported as posts');
+  await expect(run({ ...asPosts, postsFormat: 'lines' })).rejects.toThrow('never imported as posts');
   await expect(run({ messages: dirname(messages) })).rejects.toThrow('name the folder "joe"');
-  await expect(run({ ...(await archiveOf('kim', {})), messages, author: 'kim' })).rejects.toThrow('may be another');
+  await expect(run({ ...(await archiveOf('kim', {})), messages, author: 'kim' })).rejects.toThrow('--author is ambiguous');
   await expect(run({ messages: `${messages}.zip` })).rejects.toThrow('neither a Starling export');
 });
 
