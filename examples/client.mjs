@@ -6,7 +6,7 @@ import { WebSocket } from 'ws';
 const url = process.env.STARLING_URL ?? 'http://localhost:8080/graphql';
 let token;
 
-async function ask(query, variables) {
+async function request(query, variables) {
   const headers = { 'content-type': 'application/json', accept: 'application/graphql-response+json' };
   if (token) headers.authorization = `Bearer ${token}`;
   const response = await fetch(url, { method: 'POST', headers, body: JSON.stringify({ query, variables }) });
@@ -20,7 +20,7 @@ async function mutate(query, fields) {
   const input = { ...fields, commandId: crypto.randomUUID() };
   for (let attempt = 1; ; attempt++) {
     try {
-      return await ask(query, { input });
+      return await request(query, { input });
     } catch (error) {
       // A network error has no code.
       if (attempt === 5 || ![undefined, 'TIMEOUT', 'OVERLOADED'].includes(error.code)) throw error;
@@ -40,26 +40,26 @@ const page = `query ($after: String, $atLeast: Position) {
 }`;
 const posts = [];
 for (let after = null, more = true; more;) {
-  const { edges, pageInfo } = (await ask(page, { after, atLeast: createPost.position })).homeTimeline;
+  const { edges, pageInfo } = (await request(page, { after, atLeast: createPost.position })).homeTimeline;
   posts.push(...edges);
   ({ hasNextPage: more, endCursor: after } = pageInfo);
 }
 for (const { node } of posts) console.log('read:', node.text);
 
 const connectionParams = { authorization: `Bearer ${token}` };
-const live = createClient({ url: url.replace('http', 'ws'), webSocketImpl: WebSocket, connectionParams, shouldRetry: () => true });
+const client = createClient({ url: url.replace('http', 'ws'), webSocketImpl: WebSocket, connectionParams, shouldRetry: () => true });
 const query = 'subscription ($after: String) { homeTimeline(after: $after) { cursor node { text } } }';
 // After reconnecting, graphql-ws subscribes again with this object. Keep its cursor current, or posts arrive twice.
 const variables = { after: posts[0].cursor };
-live.subscribe(
+client.subscribe(
   { query, variables },
   {
     next({ data, errors }) {
       if (errors) return console.error(errors);
       variables.after = data.homeTimeline.cursor;
-      console.log('pushed:', data.homeTimeline.node.text);
+      console.log('received:', data.homeTimeline.node.text);
     },
     error: console.error,
-    complete: () => void live.dispose(),
+    complete: () => void client.dispose(),
   },
 );

@@ -1,11 +1,11 @@
 #!/bin/sh
-# Signs up (or in), writes a line, follows somebody, and prints the feed.
-# Usage: sh client.sh NAME PASSWORD "TEXT" [WHOM]
+# Signs up, logs in, posts, optionally follows a user, and prints the home timeline.
+# Usage: sh client.sh NAME PASSWORD "TEXT" [USER_TO_FOLLOW]
 set -eu
 url=${STARLING_URL:-http://localhost:8080}/rest
-name=$1 password=$2 text=$3 whom=${4:-}
+name=$1 password=$2 text=$3 followee=${4:-}
 
-ask() { # METHOD PATH [FIELD=VALUE…]
+request() { # METHOD PATH [FIELD=VALUE…]
   method=$1 path=$2
   shift 2
   for field; do
@@ -15,11 +15,11 @@ ask() { # METHOD PATH [FIELD=VALUE…]
   curl --silent --show-error --fail-with-body -X "$method" -H "Authorization: Bearer ${token:-}" "$url$path" "$@"
 }
 
-ask POST /user "name=$name" "password=$password" > /dev/null || true # it may be there already
-token=$(ask POST /session "name=$name" "password=$password" | sed 's/.*"token":"\([^"]*\)".*/\1/')
+request POST /user "name=$name" "password=$password" > /dev/null || true # The account may already exist.
+token=$(request POST /session "name=$name" "password=$password" | sed 's/.*"token":"\([^"]*\)".*/\1/')
 
-ask POST "/tweet/$name" "tweet=$text"
+request POST "/tweet/$name" "tweet=$text"
 echo
-if [ -n "$whom" ]; then ask POST "/follow/$name" "followee_id=$whom" && echo; fi
-ask GET "/feed/$name?limit=5"
+if [ -n "$followee" ]; then request POST "/follow/$name" "followee_id=$followee" && echo; fi
+request GET "/feed/$name?limit=5"
 echo

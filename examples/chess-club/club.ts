@@ -45,7 +45,7 @@ const Query = {
 const Mutation = {
   async join(_: unknown, input: { name: string }, context: GatewayContext) {
     const name = parseHandle(input.name);
-    if (name === undefined) throw badUserInput('A name has letters, digits and underscores.');
+    if (name === undefined) throw badUserInput('A name can contain only letters, digits and underscores.');
     const result = await sendCommand(context, { type: 'Join', name }, undefined, userIdOf(name, context.services.namespace));
     return result.accepted ? 'welcome' : result.rejection;
   },

@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -11,6 +10,7 @@ import { gql, register } from '../support/graphql-client.ts';
 import { startIdentityProvider } from '../support/identity-provider.ts';
 import type { TestProvider } from '../support/identity-provider.ts';
 import { makeFreshData } from '../support/fresh-data.ts';
+import { readPage } from '../support/page-links.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
@@ -58,7 +58,7 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/running/authent
     await new Promise<void>((resolve) => product.listen(0, '127.0.0.1', resolve));
     site = proxy.url.replace('127.0.0.1', 'localhost');
     app = `http://127.0.0.1:${(product.address() as AddressInfo).port}`;
-    manual = (await readFile(new URL('../../docs/running/authentication.md', import.meta.url), 'utf8'))
+    manual = (readPage('docs/running/authentication.md') + readPage('docs/building/authentication.md'))
       .replaceAll('https://social.example.org', site)
       .replaceAll('https://app.example.org', app)
       .replace('https://starling:SECRET@id.example.org', provider.address);

@@ -45,13 +45,13 @@ test('the example client posts, reads and subscribes, and receives no duplicates
   const account = { handle: publicTimeline.edges[0].node.author.handle, password: 'correct horse' };
   const { login } = await gql(starling.url, 'mutation ($input: LoginInput!) { login(input: $input) { token } }', { input: account });
   await gql(starling.url, 'mutation { createPost(input: { text: "News" }) { position } }', {}, login.token);
-  await eventually(() => output.includes('pushed: News'), 'it is pushed the next one', 30_000);
+  await eventually(() => output.includes('received: News'), 'it is pushed the next one', 30_000);
   proxy.disconnect();
   await gql(starling.url, 'mutation { createPost(input: { text: "Missed" }) { position } }', {}, login.token);
-  await eventually(() => output.includes('pushed: Missed'), 'it has reconnected', 30_000);
+  await eventually(() => output.includes('received: Missed'), 'it has reconnected', 30_000);
   client.kill();
   await ended;
-  expect(output).toBe('read: Hello from a client\npushed: News\npushed: Missed\n');
+  expect(output).toBe('read: Hello from a client\nreceived: News\nreceived: Missed\n');
 });
 
 test('the example of a REST client runs as it stands', async () => {

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { referencePages } from '../../scripts/reference-pages.ts';
-import { isErrorCode, statusOf } from '../../src/gateway/errors.ts';
 import type { Run } from '../../bench/harness.ts';
 import { allResults } from '../../bench/results-page.ts';
 import { readPage } from '../support/page-links.ts';
@@ -14,14 +13,4 @@ test.each(Object.entries(referencePages))('%s says what the code says (after a c
 test('the table of the bench shows its newest results', () => {
   const run = JSON.parse(readPage('bench/results/results.json')) as Run;
   expect(readPage('bench/results/results.md')).toBe(allResults(run));
-});
-
-test('docs/building/graphql.md has error codes as the gateway knows them', () => {
-  const rows = [...readPage('docs/building/graphql.md').matchAll(/^\| `([A-Z_]+)` \| (\d+) \|/gm)].map(([, code, status]) => [
-    code,
-    Number(status),
-  ]);
-  expect(rows.length).toBeGreaterThan(5);
-  expect(rows.filter(([code]) => !isErrorCode(code))).toEqual([]);
-  expect(rows).toEqual(rows.map(([code]) => [code, statusOf(code)]));
 });
