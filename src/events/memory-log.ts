@@ -14,12 +14,12 @@ import type { EventTypes } from './event-types.ts';
 export interface MemoryLogOptions {
   readonly eventTypes: EventTypes;
   readonly random: Random;
-  /** Instead of a new one. */
+  /** Generated if omitted. */
   readonly id?: LogId;
   readonly namespace?: string;
 }
 
-/** A log for tests and simulations: it lives as long as the object. */
+/** Creates an in-memory log for tests and simulations. */
 export function createMemoryLog(options: MemoryLogOptions): EventLog {
   const { eventTypes } = options;
   const id = options.id ?? newLogId(options.random);

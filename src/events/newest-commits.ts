@@ -2,21 +2,21 @@ import type { RecordedCommit } from './event-log.ts';
 import { takeBatch } from './batches.ts';
 import type { SizedCommit } from './batches.ts';
 
-/** Commits that are kept decoded for the subscribers that are up to date: some seconds of a busy system. */
+/** The number of decoded commits cached for up-to-date subscribers. This covers a few seconds on a busy site. */
 const newestCommitsMax = 2_048;
 const newestCommitsBytesMax = 4 * 1024 * 1024;
 
-/** The newest commits of a log, decoded, bounded in number and bytes. */
+/** A cache of the latest decoded commits, bounded by count and size. */
 export function createNewestCommits() {
-  // A ring: a commit stands at its number modulo the length. A `Map` or a shifted array would keep dropped commits alive until a full garbage collection.
+  // A ring buffer indexed by commit number. A `Map` or a shifted array would retain evicted commits until a full garbage collection.
   const ring = Array.from<SizedCommit | undefined>({ length: newestCommitsMax });
   const slotOf = (commit: number) => commit % ring.length;
-  /** Numbers of the commits that are here: `first` included, `next` not. */
+  /** The cache contains the commit numbers in [first, next). */
   let first = 1;
   let next = 1;
   let bytes = 0;
 
-  function dropFirst(): void {
+  function evictOldest(): void {
     bytes -= ring[slotOf(first)]!.bytes;
     ring[slotOf(first)] = undefined;
     first += 1;
@@ -27,17 +27,17 @@ export function createNewestCommits() {
   }
 
   return {
-    /** The commit after the last one that was added. */
+    /** Commits must be added consecutively. */
     add({ recorded, bytes: size }: SizedCommit): void {
       if (first === next) first = next = recorded.commit;
-      if (next - first === ring.length) dropFirst();
-      // A new object, since the caller's may hold more, which would stay in memory as long.
+      if (next - first === ring.length) evictOldest();
+      // Copy the entry, because the caller's object may have other properties that should not be retained.
       ring[slotOf(next)] = { recorded, bytes: size };
       next += 1;
       bytes += size;
-      while (bytes > newestCommitsBytesMax) dropFirst();
+      while (bytes > newestCommitsBytesMax) evictOldest();
     },
-    /** A batch that begins with this commit, or undefined when it is no longer here. */
+    /** Returns a batch that starts at this commit, or undefined if the commit is not cached. */
     from(commit: number): readonly RecordedCommit[] | undefined {
       return commit < first || commit >= next ? undefined : takeBatch(since(commit));
     },

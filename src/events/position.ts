@@ -3,7 +3,7 @@ import { limits } from '../config/limits.ts';
 import { parseLogId } from './ids.ts';
 import type { LogId } from './ids.ts';
 
-/** A place in the one order of all events. Positions rise from commit to commit; there may be gaps. */
+/** Locates an event in the total order of the log. Positions increase with every commit, but may have gaps. */
 export interface Position {
   readonly logId: LogId;
   /** Number of the commit in the log; the first is 1. */
@@ -16,14 +16,14 @@ export function comparePositions(a: Position, b: Position): number {
   return a.commit - b.commit || a.index - b.index;
 }
 
-/** The position of the last event of a commit: all of the commit lies at or before it. */
+/** Returns the position of a commit's last event. */
 export function lastPositionOf(logId: LogId, commit: { readonly commit: number; readonly events: readonly unknown[] }): Position {
   return { logId, commit: commit.commit, index: commit.events.length - 1 };
 }
 
 const placesPerCommit = BigInt(limits.eventsPerCommitMax);
 
-/** Commit and index in one number that sorts as positions do and fits a signed 64-bit integer: SQL stores it. */
+/** Packs a position into a "place": a single number that has the same order and fits a signed 64-bit integer. SQL tables store places. */
 export function placeOf(position: Position): bigint {
   return BigInt(position.commit) * placesPerCommit + BigInt(position.index);
 }
@@ -34,13 +34,16 @@ export function positionOf(logId: LogId, place: bigint | string): Position {
   return { logId, commit: Number(whole / placesPerCommit), index: Number(whole % placesPerCommit) };
 }
 
-// version (1) | log id (16) | commit (8) | index (2) | CRC-32 of what stands before (4); big-endian
+// version (1) | log id (16) | commit (8) | index (2) | CRC-32 of the preceding bytes (4); big-endian
 const formatVersion = 1;
 const checkedBytes = 27;
 const formattedBytes = 31;
 const formattedPattern = /^[A-Za-z0-9_-]{42}$/;
 
-/** An opaque text for clients: 42 characters of base64url. It has a checksum, so that an altered text is not taken for another position. */
+/**
+ * Encodes a position for clients as an opaque, 42-character base64url string. A checksum prevents a corrupted string from parsing as
+ * another position.
+ */
 export function formatPosition(position: Position): string {
   const bytes = Buffer.allocUnsafe(formattedBytes);
   bytes[0] = formatVersion;
@@ -51,11 +54,11 @@ export function formatPosition(position: Position): string {
   return bytes.toString('base64url');
 }
 
-/** Undefined for a text that `formatPosition` did not make. The caller checks whether it belongs to this log. */
+/** The inverse of `formatPosition`. Returns undefined for invalid input. The caller must check that the position belongs to this log. */
 export function parsePosition(text: string): Position | undefined {
   if (!formattedPattern.test(text)) return undefined;
   const bytes = Buffer.from(text, 'base64url');
-  // The last character has spare bits, so several texts decode to the same bytes. Only one of them is ours.
+  // The last character has spare bits, so several strings decode to the same bytes. Accept only the canonical one.
   if (bytes[0] !== formatVersion || bytes.toString('base64url') !== text) return undefined;
   if (bytes.readUInt32BE(checkedBytes) !== crc32(bytes.subarray(0, checkedBytes))) return undefined;
   const hex = bytes.toString('hex', 1, 17);
@@ -69,24 +72,24 @@ export function parsePosition(text: string): Position | undefined {
 const numberOfStart = 10n ** 17n;
 
 /**
- * What stands at a position of the log, as a number: for addresses, and for clients that know no other ids. Always 18 digits, so that numbers and
- * their texts have the same order. As text, since JavaScript's numbers would lose the last digits.
+ * Derives a numeric id from a position, for URLs and for clients that support only numeric ids. It always has 18 digits, so numeric and
+ * string order agree. It is a string because a JavaScript number would lose the last digits.
  */
 export function numberOf(position: Position): string {
   return (numberOfStart + placeOf(position)).toString();
 }
 
-/** The inverse of `numberOf`; undefined for a text that it did not make. */
+/** The inverse of `numberOf`. Returns undefined for invalid input. */
 export function positionOfNumber(logId: LogId, text: string): Position | undefined {
   return /^[1-9]\d{17}$/.test(text) ? positionOf(logId, BigInt(text) - numberOfStart) : undefined;
 }
 
-/** `placeOf` as a plain number, for folding many events: exact below 8 * 10^12 commits. */
+/** Like `placeOf`, but avoids BigInt for bulk processing. Exact below 8 * 10^12 commits. */
 export function placeOfEvent(commit: number, index: number): number {
   return commit * limits.eventsPerCommitMax + index;
 }
 
-/** A place as SQL takes it. */
+/** Returns a position's place as an SQL parameter. */
 export function placeText(position: Position): string {
   return placeOf(position).toString();
 }
@@ -95,7 +98,7 @@ export function positionOrNull(logId: LogId, place: string | null): Position | n
   return place === null ? null : positionOf(logId, place);
 }
 
-/** The commit that a place stands in. */
+/** Returns the commit number of a place. */
 export function commitOfPlace(place: string): number {
   return Number(BigInt(place) / BigInt(limits.eventsPerCommitMax));
 }

@@ -24,7 +24,7 @@ async function server(options: NatsServerOptions = { jetStream: true }): Promise
 }
 
 async function open(url: string, more: Partial<JetStreamLogOptions> = {}): Promise<EventLog> {
-  const log = await openJetStreamLog({ eventTypes, ...ports, servers: [url], space: 'test', replicas: 1, patienceMs: 500, ...more });
+  const log = await openJetStreamLog({ eventTypes, ...ports, servers: [url], space: 'test', replicas: 1, timeoutMs: 500, ...more });
   onTestFinished(() => log.close());
   return log;
 }
@@ -57,7 +57,7 @@ async function edit(url: string, change: object): Promise<void> {
 it('refuses a NATS without JetStream', async () => {
   const { url } = await server({});
   expect(await refusalOf(open(url))).toBe(
-    'this NATS has no JetStream: start nats-server with "-js", or with a jetstream block in its configuration',
+    'JetStream is not enabled on this NATS server: start nats-server with "-js", or with a jetstream block in its configuration',
   );
 });
 
@@ -87,12 +87,12 @@ it('refuses a stream of a newer format, and one that is not ours', async () => {
   const { url } = await server();
   await (await open(url)).close();
   await edit(url, { metadata: { starling_format: '2' } });
-  expect(await refusalOf(open(url))).toContain('has format 2, this version of Starling reads 1: use a newer one');
+  expect(await refusalOf(open(url))).toContain('has format 2, but this version of Starling supports format 1: use a newer version');
   await edit(url, { metadata: {} });
-  expect(await refusalOf(open(url))).toContain('is not an event log of Starling');
+  expect(await refusalOf(open(url))).toContain('is not a Starling event log');
 });
 
-it('refuses a stream that was set to drop old messages', async () => {
+it('refuses a stream that is configured to drop old messages', async () => {
   const { url } = await server();
   await (await open(url)).close();
   await edit(url, { max_msgs: 1_000 });
@@ -123,14 +123,14 @@ it('refuses a stream with fewer replicas than asked for, and takes one with more
   const first = await open(url);
   expect(await refusalOf(open(url, { replicas: 3 }))).toContain('nats stream edit STARLING_test --replicas 3');
   await edit(url, { num_replicas: 3 });
-  const second = await open(url, { replicas: 3, patienceMs: 10_000 });
-  const third = await open(url, { replicas: 1, patienceMs: 10_000 });
+  const second = await open(url, { replicas: 3, timeoutMs: 10_000 });
+  const third = await open(url, { replicas: 1, timeoutMs: 10_000 });
   expect([second.id, third.id]).toEqual([first.id, first.id]);
 });
 
 it('refuses a server whose messages are too small for the largest commit', async () => {
   const { url } = await server({ jetStream: true, maxPayloadBytes: 100_000 });
-  expect(await refusalOf(open(url))).toMatch(/100000 bytes at the most, the log needs \d+: raise max_payload/);
+  expect(await refusalOf(open(url))).toMatch(/100000 bytes, but the log needs \d+: raise max_payload/);
 });
 
 it('refuses servers that are too old: for replicas older than 2.11.0, otherwise than 2.10.0', async () => {
@@ -149,10 +149,10 @@ it('refuses servers that are too old: for replicas older than 2.11.0, otherwise 
   };
   expect(await refusalOf(open(await old('2.9.10')))).toBe(
     'this nats-server is version 2.9.10, and an event log with 1 replica needs 2.10.0 or later: ' +
-      'upgrade all servers of NATS first, one after the other, and then Starling',
+      'upgrade all NATS servers first, one at a time, and then Starling',
   );
   expect(await refusalOf(open(await old('2.10.29'), { replicas: 3 }))).toContain('with 3 replicas needs 2.11.0 or later');
-  expect(await refusalOf(open(await old('2.11.0'), { replicas: 3, patienceMs: 0 }))).not.toContain('upgrade');
+  expect(await refusalOf(open(await old('2.11.0'), { replicas: 3, timeoutMs: 0 }))).not.toContain('upgrade');
 });
 
 it('keeps two spaces on one NATS apart', async () => {
@@ -169,7 +169,7 @@ it('keeps two spaces on one NATS apart', async () => {
 it('is made once when many make it at the same moment', async () => {
   const cluster = await startNatsCluster();
   onTestFinished(() => cluster.remove());
-  const opening = Array.from({ length: 12 }, (_, n) => open(cluster.urls[n % 3] ?? '', { replicas: 3, patienceMs: 20_000 }));
+  const opening = Array.from({ length: 12 }, (_, n) => open(cluster.urls[n % 3] ?? '', { replicas: 3, timeoutMs: 20_000 }));
   const logs = await Promise.all(opening);
   expect(new Set(logs.map(({ id, namespace }) => `${id} ${namespace}`)).size).toBe(1);
   const head = await logs[0]?.append('runs' as StreamName, 'no-stream', { events: [{ type: 'CommandNoted' }], time: 1 });

@@ -27,7 +27,7 @@ async function setUp(config: string, jetStream = false) {
     const log = await openJetStreamLog({
       eventTypes,
       ...{ name: 'test', clock: systemClock, random: systemRandom, logger },
-      ...{ servers: [url], space: 'test', replicas: 1, patienceMs: 1_000 },
+      ...{ servers: [url], space: 'test', replicas: 1, timeoutMs: 1_000 },
     });
     onTestFinished(() => log.close());
     return log;
@@ -81,7 +81,7 @@ it('refuses a log that drops old messages when it has reached max_bytes', async 
   const { nats, open } = await setUp('', true);
   await (await open()).close();
   await edit(nats.url, { max_bytes: 2_000_000, discard: 'old' as StreamConfig['discard'] });
-  await expect(open()).rejects.toThrow('was set to drop old messages');
+  await expect(open()).rejects.toThrow('is configured to drop old messages');
 });
 
 it('names max_file_store when a server has reached it', { timeout: 60_000 }, async () => {

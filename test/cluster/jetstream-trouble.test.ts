@@ -290,7 +290,7 @@ it('hands out nothing twice when the replica that serves the consumer is behind'
   const run = async () => {
     // A server that does not have message 8 yet begins with the first that comes, as one does that is behind.
     const deliveries = { ...ports, report, connection, requests, api: createJetStreamApi(requests, systemClock), stream: natsStream };
-    for await (const batch of deliver(deliveries, { from: 8, signal: ending.signal, patienceMs: Infinity })) {
+    for await (const batch of deliver(deliveries, { from: 8, signal: ending.signal, timeoutMs: Infinity })) {
       seen.push(...batch.map(({ sequence }) => sequence));
     }
   };
@@ -321,7 +321,7 @@ it('hands out every message once while the servers do not agree on a consumer, a
   const seen: number[] = [];
   const run = async () => {
     const deliveries = { ...ports, report, connection, requests, api: { ...api, createConsumer }, stream: natsStream };
-    for await (const batch of deliver(deliveries, { from: 1, signal: ending.signal, patienceMs: Infinity })) {
+    for await (const batch of deliver(deliveries, { from: 1, signal: ending.signal, timeoutMs: Infinity })) {
       seen.push(...batch.map(({ sequence }) => sequence));
     }
   };
@@ -355,7 +355,7 @@ it('reads one stream while the servers do not agree on a consumer', async () => 
   const api = { ...createJetStreamApi(requests, systemClock), createConsumer: () => new Promise<never>(() => {}) };
   const deliveries = { ...ports, report, connection, requests, api, stream: natsStream };
   const seen: number[] = [];
-  for await (const batch of deliver(deliveries, { from: 1, subject: subjectOf('test', own), signal: ending.signal, patienceMs: 5_000 })) {
+  for await (const batch of deliver(deliveries, { from: 1, subject: subjectOf('test', own), signal: ending.signal, timeoutMs: 5_000 })) {
     seen.push(...batch.map(({ sequence }) => sequence));
     if (seen.length === 4) ending.abort();
   }

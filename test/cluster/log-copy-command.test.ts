@@ -46,7 +46,7 @@ test('a copy that was killed is refused by a node, goes on, is complete and equa
   expect(await ended).toBe('SIGKILL');
 
   const refused = await runStarling(['start', '--data', to, '--port', '0']);
-  expect(refused).toMatchObject({ exitCode: 1, output: expect.stringContaining('run the same "starling log copy" once more') });
+  expect(refused).toMatchObject({ exitCode: 1, output: expect.stringContaining('run the same "starling log copy" command again') });
   const resumed = await copy('--verify');
   expect(resumed).toMatchObject({
     exitCode: 0,

@@ -115,7 +115,7 @@ describe('a copy of an embedded log', () => {
     const interrupt = new AbortController();
     const interrupted = copy(source, to, { signal: interrupt.signal, report: () => interrupt.abort(new Error('interrupted')) });
     await expect(interrupted).rejects.toThrow('interrupted');
-    const cure = /is a copy of another log that is not complete: run the same "starling log copy" once more/;
+    const cure = /is an incomplete copy of another log: run the same "starling log copy" command again/;
     await expect(openLmdbLog({ eventTypes, directory: to, ...ports })).rejects.toThrow(cure);
     await expect(openLmdbLog({ eventTypes, directory: to, ...ports, readOnly: true })).rejects.toThrow(LogUnavailable);
     const resumed = await copy(source, to);
@@ -134,7 +134,7 @@ describe('a copy of an embedded log', () => {
     await writer.post(1, 1);
     await writer.post(1, 2);
     await expect(copy(breaking(source), to)).rejects.toThrow('broken');
-    await expect(openLmdbLog({ eventTypes, directory: to, ...ports })).rejects.toThrow(/that is not complete/);
+    await expect(openLmdbLog({ eventTypes, directory: to, ...ports })).rejects.toThrow(/an incomplete copy/);
     await writer.post(1, 3);
     expect(await copy(source, to)).toMatchObject({ copied: 2, commits: 4 });
     expect(await copy(source, to)).toMatchObject({ copied: 0, commits: 4 });
@@ -163,7 +163,7 @@ describe('a copy of an embedded log', () => {
   test.each([
     ['version', { firstVersion: 2, predecessor: 1 }, /the chain is broken at commit 2: it has version 2, but version 1 comes next/],
     ['number', { commit: 5 }, /commit 2 is missing from the log: found commit 5 instead/],
-    ['predecessor', { predecessor: 0 }, /it follows commit 0, but 1 is the last before it/],
+    ['predecessor', { predecessor: 0 }, /it follows commit 0, but the stream's previous commit is 1/],
   ])('stops at a broken chain: %s', async (_, broken, message) => {
     const source = createMemoryLog({ eventTypes, random: seededRandom(1) });
     const writer = createWriter(source);
@@ -252,13 +252,13 @@ describe('a copy into EventStoreDB, and back', () => {
     const { into, openCopy } = await place(source);
     await expect(openCopy()).rejects.toThrow(/there is no event log in EventStoreDB: it has no stream copy:log/);
     await expect(into(quiet, breaking(source))).rejects.toThrow('broken');
-    await expect(openCopy()).rejects.toThrow(/"copy" in EventStoreDB is a copy of another log that is not complete/);
+    await expect(openCopy()).rejects.toThrow(/"copy" in EventStoreDB is an incomplete copy of another log/);
     const resumed = await into();
     expect(resumed.commits).toBe(121);
     expect(resumed.copied).toBeLessThan(121);
     await createWriter(source).register(77);
     await expect(into(quiet, breaking(source))).rejects.toThrow('broken');
-    await expect(openCopy()).rejects.toThrow(/that is not complete/);
+    await expect(openCopy()).rejects.toThrow(/an incomplete copy/);
     expect(await into()).toMatchObject({ copied: 1, commits: 122 });
     const copied = await openCopy();
     expect(await compareLogs(source, copied, (await source.tail())?.position, quiet)).toMatchObject({ commits: 122, different: 0 });
@@ -315,7 +315,7 @@ describe('a copy into JetStream, and back', () => {
     await fill(source, 20, 100);
     await expect(openCopy('part')).rejects.toThrow(/there is no event log in JetStream: it has no stream STARLING_part/);
     await expect(into('part', breaking(source))).rejects.toThrow('broken');
-    const unfinished = /the space "part" in JetStream is a copy of another log that is not complete/;
+    const unfinished = /the space "part" in JetStream is an incomplete copy of another log/;
     await expect(openCopy('part')).rejects.toThrow(unfinished);
     await expect(openJetStreamLog({ eventTypes, ...at('part') })).rejects.toThrow(unfinished);
     const resumed = await into('part', source);

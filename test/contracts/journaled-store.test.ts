@@ -11,8 +11,8 @@ import type { PostId } from '../../src/network/model/post-id.ts';
 import { frameAlignment } from '../../src/events/lmdb/journal/frames.ts';
 import { journalAreaBytes, openJournal, readJournal } from '../../src/events/lmdb/journal/journal.ts';
 import type { Journal } from '../../src/events/lmdb/journal/journal.ts';
-import { createJournaledStore, journalRestMs, journalRetryMs } from '../../src/events/lmdb/journal/journaled-store.ts';
-import { createReadingStore, recoverFrom } from '../../src/events/lmdb/journal/recovery.ts';
+import { createJournaledStore, journalFlushDelayMs, journalRetryMs } from '../../src/events/lmdb/journal/journaled-store.ts';
+import { createReadOnlyStore, recoverFrom } from '../../src/events/lmdb/journal/recovery.ts';
 import { decodeStored, encodedCommit, encodeHead } from '../../src/events/lmdb/format.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { createManualClock } from '../support/manual-clock.ts';
@@ -46,7 +46,7 @@ function createTable(commits: Uint8Array[] = []): Table {
     eventTypes,
     id: logId,
     namespace: 'n',
-    about: { id: logId, namespace: 'n' },
+    descriptor: { id: logId, namespace: 'n' },
     path: '/data/log/log.mdb',
     last: () => commits.length,
     commit: (number) => commits[number - 1],
@@ -65,7 +65,7 @@ function createTable(commits: Uint8Array[] = []): Table {
       indexed = slice?.indexed ?? indexed;
       return true;
     },
-    writeAbout: () => Promise.resolve(),
+    writeDescriptor: () => Promise.resolve(),
     backup: () => Promise.resolve(),
     close: () => Promise.resolve(),
   };
@@ -103,7 +103,7 @@ async function start(table: Table, path: string) {
   const releasing = (has: boolean): boolean => (has || table.release(), has);
   const watched: Journal = {
     ...journal,
-    holds: (bytes) => releasing(journal.holds(bytes)),
+    fitsInArea: (bytes) => releasing(journal.fitsInArea(bytes)),
     hasRoom: (bytes) => releasing(journal.hasRoom(bytes)),
   };
   return { clock, journal, store: createJournaledStore(table.store, watched, { clock, logger: silentLogger }) };
@@ -138,7 +138,7 @@ describe('a journaled store', () => {
         let running = await start(table, path);
         const answered: EncodedCommit[] = [];
         for (const what of [...steps, 'crash' as const]) {
-          if (what === 'rest') await running.clock.advance(journalRestMs);
+          if (what === 'rest') await running.clock.advance(journalFlushDelayMs);
           else if (what === 'hold') table.hold();
           else if (what === 'release') table.release();
           else if (what === 'full') table.refuse(new LogUnavailable('no space left'));
@@ -186,7 +186,7 @@ describe('a journaled store', () => {
     expect([store.last(), store.indexed()]).toEqual([2, 2]);
     expect(store.head(stream)).toEqual(encodeHead(group[1]!.head));
     table.hold();
-    await clock.advance(journalRestMs);
+    await clock.advance(journalFlushDelayMs);
     expect([store.last(), store.indexed(), store.head(stream)]).toEqual([2, 2, encodeHead(group[1]!.head)]);
     expect(store.commit(2)).toEqual(group[1]!.encoded);
     table.release();
@@ -211,17 +211,17 @@ describe('a journaled store', () => {
     let arrive = () => {};
     reached = new Promise((resolve) => (arrive = resolve));
     const second = write(2);
-    await clock.advance(journalRestMs);
+    await clock.advance(journalFlushDelayMs);
     arrive();
     await second;
     // The other area now, and once more the first one, while what is in the other is on its way.
     await write(3);
     table.hold();
-    await clock.advance(journalRestMs);
+    await clock.advance(journalFlushDelayMs);
     await write(4);
     expect(digestsOf(await recovered(table, path))).toEqual(digestsOf(bytesOf(all)));
     table.release();
-    await clock.advance(2 * journalRestMs);
+    await clock.advance(2 * journalFlushDelayMs);
     expect(table.commits).toHaveLength(4);
     await store.close();
   });
@@ -267,7 +267,7 @@ describe('a journaled store', () => {
     };
     const { clock, store } = await start({ ...table, store: failing }, path);
     await store.write(commitsOf(1, [10]), undefined);
-    await clock.advance(journalRestMs);
+    await clock.advance(journalFlushDelayMs);
     await expect(store.write(commitsOf(2, [10]), undefined)).rejects.toThrow(AppendOutcomeUnknown);
     await expect(store.backup('/backup')).rejects.toThrow(AppendOutcomeUnknown);
     await store.close();
@@ -279,21 +279,21 @@ describe('a journaled store', () => {
     const { clock, store } = await start(table, join(await tempDir('journal'), 'journal'));
     await store.write(commitsOf(1, [10]), undefined);
     table.refuse(new AppendOutcomeUnknown('input/output error'));
-    await clock.advance(journalRestMs);
+    await clock.advance(journalFlushDelayMs);
     expect(await store.write(commitsOf(2, [10]), undefined)).toBe(true);
     await expect(store.backup('/backup')).rejects.toThrow(LogUnavailable);
     table.refuse(undefined);
-    await clock.advance(journalRetryMs + journalRestMs);
+    await clock.advance(journalRetryMs + journalFlushDelayMs);
     expect(table.commits).toHaveLength(2);
     await store.close();
   });
 
   it('does not say what a journal could not write', async () => {
     const failing: Journal = {
-      holds: () => true,
+      fitsInArea: () => true,
       hasRoom: () => true,
       append: () => Promise.reject(new AppendOutcomeUnknown('input/output error')),
-      turn: () => {},
+      switchArea: () => {},
       close: () => Promise.resolve(),
     };
     const store = createJournaledStore(createTable().store, failing, { clock: createManualClock(), logger: silentLogger });
@@ -407,7 +407,7 @@ describe('a journal that is found', () => {
     const path = await found((journal) => append(journal, commitsOf(4, [10])));
     const table = createTable(bytesOf(commitsOf(1, [10, 10])));
     await expect(recovered(table, path)).rejects.toThrow(LogCorrupt);
-    await expect(recovered(table, path)).rejects.toThrow('goes on with commit 4, but commit 3 is missing');
+    await expect(recovered(table, path)).rejects.toThrow('continues with commit 4, but commit 3 is missing');
   });
 
   it('adds nothing to a file that has it all', async () => {
@@ -420,15 +420,15 @@ describe('a journal that is found', () => {
     const table = createTable(bytesOf(commitsOf(1, [10])));
     const [first, second] = commitsOf(2, [10, 10]).map(({ recorded, encoded }) => ({ first: recorded.commit, stored: [encoded] }));
     let reads = 0;
-    const reading = createReadingStore(table.store, () => ((reads += 1) % 3 === 0 ? [first!, second!] : [second!]));
+    const reading = createReadOnlyStore(table.store, () => ((reads += 1) % 3 === 0 ? [first!, second!] : [second!]));
     expect([reading.last(), reads]).toEqual([3, 6]);
-    expect(() => createReadingStore(table.store, () => [second!])).toThrow('commit 2 is missing');
+    expect(() => createReadOnlyStore(table.store, () => [second!])).toThrow('commit 2 is missing');
   });
 
   it('is read in both its areas, by who only reads as well', async () => {
     const path = await found(async (journal) => {
       await append(journal, commitsOf(1, [10]));
-      journal.turn();
+      journal.switchArea();
       await append(journal, commitsOf(2, [10, 10]));
     });
     const copy = `${path}.copy`;
@@ -437,7 +437,7 @@ describe('a journal that is found', () => {
     for (const standing of [0, 1, 2, 3]) {
       const table = createTable(all.slice(0, standing));
       expect(await recovered(table, copy)).toEqual(all);
-      const reading = createReadingStore(table.store, () => readJournal(copy, logId));
+      const reading = createReadOnlyStore(table.store, () => readJournal(copy, logId));
       expect(reading.last()).toBe(3);
       expect([1, 2, 3].map((number) => reading.commit(number))).toEqual(all);
     }

@@ -13,16 +13,16 @@ import { eventTypes } from '../../src/network/events.ts';
 
 /** A log of exactly these commits, written behind its back; a bit of those in `damaged` is turned over. Open to read only, until the test ends. */
 export async function forgeLog(
-  about: { readonly id: LogId; readonly namespace: string },
+  descriptor: { readonly id: LogId; readonly namespace: string },
   commits: readonly RecordedCommit[],
   damaged: readonly number[] = [],
   wrongEnds: readonly (readonly [StreamName, StreamHead])[] = [],
 ): Promise<LmdbEventLog> {
   const directory = await tempDir('forged');
   const path = join(directory, logFileName);
-  const store = await openLmdbStore({ eventTypes, directory, path, readOnly: false, logger: silentLogger, aboutNew: () => about });
+  const store = await openLmdbStore({ eventTypes, directory, path, readOnly: false, logger: silentLogger, describeNew: () => descriptor });
   const group = commits.map((recorded) => {
-    const commit = encodedCommit(about.id, recorded, eventTypes);
+    const commit = encodedCommit(descriptor.id, recorded, eventTypes);
     if (damaged.includes(recorded.commit)) commit.encoded[commit.bytes - 3]! ^= 1;
     return commit;
   });

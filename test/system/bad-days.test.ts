@@ -247,7 +247,7 @@ test.skipIf(!canMount())(
       },
     ]);
     expect((await fetch(`${node.url}/healthz`)).status).toBe(200);
-    const cause = 'the event log takes nothing: its disk is full. Make room, then it goes on';
+    const cause = 'the event log takes nothing: its disk is full. Free some space, and writes will resume';
     const readiness = await fetch(`${node.url}/readyz`);
     expect([readiness.status, await readiness.json()]).toEqual([
       503,

@@ -185,9 +185,7 @@ describe('durability of the LMDB log', () => {
     await again.append('u' as StreamName, 'no-stream', commitOf('fourth'));
     await copyFile(join(directory, journalFileName), join(older, journalFileName));
     for (const readOnly of [true, false])
-      await expect(openAt(older, { readOnly })).rejects.toThrow(
-        /goes on with commit 3, but commit 2 is missing: put the file in its place/,
-      );
+      await expect(openAt(older, { readOnly })).rejects.toThrow(/continues with commit 3, but commit 2 is missing: restore the log file/);
   });
 
   it('a copy that goes its own way is another log, with the same streams', async () => {
@@ -250,7 +248,7 @@ describe('trouble of the LMDB log', () => {
       for (const readOnly of [true, false]) {
         const opening = openAt(directory, { readOnly });
         await expect(opening).rejects.toThrow(LogCorrupt);
-        await expect(opening).rejects.toThrow(`${path} is cut short: ${left} of ${size} bytes are there. Put the whole file in its place`);
+        await expect(opening).rejects.toThrow(`${path} is truncated: it has ${left} of ${size} bytes. Replace it with the complete file`);
       }
     }
   });
@@ -296,7 +294,7 @@ describe('trouble of the LMDB log', () => {
       const after = (await append()).at(-1)!;
       expect(after.version).toBe(before.length + together - 1);
       // Thousands may be refused each second, and the log file stands on a disk too.
-      expect(said).toEqual(['the event log cannot write', 'the event log writes again']);
+      expect(said).toEqual(['cannot write to the event log', 'the event log is writable again']);
       await log.close();
       const again = await openAt(join(directory, 'log'));
       expect(await readAll(again, stream)).toHaveLength(before.length + together);
@@ -339,7 +337,7 @@ describe('trouble of the LMDB log', () => {
         .then(() => console.log('opened'), (error) => console.log(error.code, error.message));`;
     if (root) await chmod(join(directory, '..'), 0o755);
     const { stdout } = await run(process.execPath, ['--import', 'tsx', '--input-type=module', '--eval', source]);
-    expect(stdout).toMatch(/^LOG_UNAVAILABLE no permission for the directory of the event log: give it to the user that runs Starling/);
+    expect(stdout).toMatch(/^LOG_UNAVAILABLE permission denied for the event log directory: make the user that runs Starling its owner/);
   });
 
   it('a file that is no log, and one of a newer format, are refused', async () => {
@@ -347,14 +345,14 @@ describe('trouble of the LMDB log', () => {
     await writeFile(join(directory, logFileName), 'these are not the bytes of a log'.repeat(1_000));
     await expect(openLmdbLog({ eventTypes, directory, ...ports })).rejects.toThrow(LogCorrupt);
     await writeFile(join(directory, logFileName), '');
-    await expect(openLmdbLog({ eventTypes, directory, ...ports, readOnly: true })).rejects.toThrow('no event log was begun there');
+    await expect(openLmdbLog({ eventTypes, directory, ...ports, readOnly: true })).rejects.toThrow('no event log has been created there');
     const empty = await tempDir('log');
     await expect(openLmdbLog({ eventTypes, directory: empty, ...ports, readOnly: true })).rejects.toThrow('there is no event log here');
     expect(await readdir(empty)).toEqual([]);
-    const { parseAbout } = await import('../../src/events/log-about.ts');
+    const { parseDescriptor } = await import('../../src/events/log-descriptor.ts');
     const about = { format: 2, id: '00000000-0000-4000-8000-000000000000', namespace: 'n' };
-    expect(() => parseAbout(about, '/data/log.mdb')).toThrow(/has format 2, .* reads 1: use a newer one/);
-    expect(() => parseAbout({ ...about, format: 1, id: 'x' }, '/data/log.mdb')).toThrow(LogCorrupt);
+    expect(() => parseDescriptor(about, '/data/log.mdb')).toThrow(/has format 2, .* supports format 1: use a newer version/);
+    expect(() => parseDescriptor({ ...about, format: 1, id: 'x' }, '/data/log.mdb')).toThrow(LogCorrupt);
   });
 
   it('a flipped bit stops who reads it, by the number of the commit, and does not show the content', async () => {
@@ -374,7 +372,7 @@ describe('trouble of the LMDB log', () => {
     const follow = async () => {
       for await (const batch of damaged.subscribe('start', AbortSignal.timeout(5_000))) seen.push(...batch.map(({ commit }) => commit));
     };
-    await expect(follow()).rejects.toThrow(/^commit 3: the checksum does not fit the content$/);
+    await expect(follow()).rejects.toThrow(/^commit 3: the checksum does not match the content$/);
     await expect(readAll(damaged, stream)).rejects.toThrow(LogCorrupt);
     expect(seen.every((commit) => commit < 3)).toBe(true);
     // What is whole can still be read.
@@ -395,7 +393,7 @@ describe('trouble of the LMDB log', () => {
     const head = await log.append(stream, 'no-stream', commitOf('mine'));
     await run(process.execPath, writerArguments(directory, '1', '3'));
     const others = Array.from({ length: together - 1 }, () => commitOf('over theirs'));
-    await expect(log.appendAll!(stream, head, [commitOf('over theirs'), ...others])).rejects.toThrow('another process writes');
+    await expect(log.appendAll!(stream, head, [commitOf('over theirs'), ...others])).rejects.toThrow('another process is writing');
     await log.close();
     const again = await openAt(directory);
     expect(await readAll(again, 'stream-0' as StreamName)).toHaveLength(3);

@@ -1,7 +1,7 @@
 import { LogCorrupt, LogUnavailable } from '../event-log.ts';
 import type { RecordedCommit, StreamHead } from '../event-log.ts';
 import type { LogId } from '../ids.ts';
-import type { LogAbout } from '../log-about.ts';
+import type { LogDescriptor } from '../log-descriptor.ts';
 
 /** The source log of a copy. */
 export interface CopiedLog {
@@ -36,7 +36,7 @@ export interface LogImport {
 }
 
 /** @throws {LogUnavailable} if the target contains a log that is not a copy of the source. */
-export function assertCopyOf(source: CopiedLog, target: LogAbout, keepsPositions: boolean, location: string): void {
+export function assertCopyOf(source: CopiedLog, target: LogDescriptor, keepsPositions: boolean, location: string): void {
   const same = keepsPositions ? target.id === source.id : target.copyOf === source.id;
   if (same && target.namespace === source.namespace) return;
   throw new LogUnavailable(

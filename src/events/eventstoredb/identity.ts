@@ -2,16 +2,16 @@ import type { Random } from '../../platform/random.ts';
 import type { EsdbClient } from './client.ts';
 import { AppendOutcomeUnknown, LogUnavailable, WrongExpectedVersion } from '../event-log.ts';
 import { newEventId } from '../ids.ts';
-import { parseAbout, storedAbout } from '../log-about.ts';
-import type { LogAbout } from '../log-about.ts';
+import { parseDescriptor, serializeDescriptor } from '../log-descriptor.ts';
+import type { LogDescriptor } from '../log-descriptor.ts';
 
 const attemptsMax = 3;
 
 /** The log's descriptor, which is stored as the last event of a dedicated stream. */
 export interface Identity {
-  readonly about: LogAbout;
+  readonly descriptor: LogDescriptor;
   /** Replaces the descriptor. The id and namespace must not change. @throws {LogUnavailable} @throws {AppendOutcomeUnknown} */
-  describe(about: LogAbout): Promise<void>;
+  describe(descriptor: LogDescriptor): Promise<void>;
 }
 
 /**
@@ -23,20 +23,25 @@ export async function openIdentity(
   client: EsdbClient,
   stream: string,
   random: Random,
-  describeNew: (() => LogAbout) | undefined,
+  describeNew: (() => LogDescriptor) | undefined,
 ): Promise<Identity> {
-  const write = (after: number | 'no-stream', about: LogAbout) =>
+  const write = (after: number | 'no-stream', descriptor: LogDescriptor) =>
     client.append(stream, after, [
-      { id: newEventId(random), type: after === 'no-stream' ? 'LogBegun' : 'LogDescribed', data: storedAbout(about), metadata: {} },
+      {
+        id: newEventId(random),
+        type: after === 'no-stream' ? 'LogBegun' : 'LogDescribed',
+        data: serializeDescriptor(descriptor),
+        metadata: {},
+      },
     ]);
   for (let attempt = 0; attempt < attemptsMax; attempt += 1) {
     for await (const [event] of client.readStream(stream, { backwards: true, count: 1 })) {
       if (event === undefined) break;
       let { revision } = event;
       return {
-        about: parseAbout(event.data, `the stream ${stream} of EventStoreDB`),
-        async describe(about) {
-          ({ revision } = await write(revision, about));
+        descriptor: parseDescriptor(event.data, `the stream ${stream} of EventStoreDB`),
+        async describe(descriptor) {
+          ({ revision } = await write(revision, descriptor));
         },
       };
     }

@@ -4,7 +4,7 @@ import type { CopiedLog, LogImport } from '../copy/log-import.ts';
 import { LogUnavailable } from '../event-log.ts';
 import type { EventLog } from '../event-log.ts';
 import { newLogId, newNamespace } from '../ids.ts';
-import { refuseUnfinishedCopy } from '../log-about.ts';
+import { rejectUnfinishedCopy } from '../log-descriptor.ts';
 import { lastOf } from './chunks.ts';
 import { openEsdbClient } from './client.ts';
 import type { EsdbClient } from './client.ts';
@@ -25,10 +25,10 @@ export async function openEventStoreDbLog(options: EventStoreDbLogOptions): Prom
   const { space, random, logger, existing = false } = options;
   const describeNew = () => ({ id: newLogId(random), namespace: newNamespace(random) });
   return withClient(options, async (client) => {
-    const { about } = await openIdentity(client, identityStream(space), random, existing ? undefined : describeNew);
-    refuseUnfinishedCopy(about, nameOf(space));
-    logger.info({ logId: about.id, space }, 'event log open in EventStoreDB');
-    return createStoredLog(client, about, options);
+    const { descriptor } = await openIdentity(client, identityStream(space), random, existing ? undefined : describeNew);
+    rejectUnfinishedCopy(descriptor, nameOf(space));
+    logger.info({ logId: descriptor.id, space }, 'event log open in EventStoreDB');
+    return createStoredLog(client, descriptor, options);
   });
 }
 
@@ -41,11 +41,11 @@ export async function openEventStoreDbImport(options: EventStoreDbLogOptions & {
   const { space, random, source } = options;
   const describeNew = () => ({ id: newLogId(random), namespace: source.namespace, copyOf: source.id, copyUnfinished: true });
   return withClient(options, async (client) => {
-    const { about, describe } = await openIdentity(client, identityStream(space), random, describeNew);
-    assertCopyOf(source, about, false, nameOf(space));
-    const { id, namespace } = about;
+    const { descriptor, describe } = await openIdentity(client, identityStream(space), random, describeNew);
+    assertCopyOf(source, descriptor, false, nameOf(space));
+    const { id, namespace } = descriptor;
     const mark = (copyUnfinished: boolean) => describe({ id, namespace, copyOf: source.id, ...(copyUnfinished && { copyUnfinished }) });
-    return openAppendingImport(createStoredLog(client, about, options), { mark, keepsPositions: false });
+    return openAppendingImport(createStoredLog(client, descriptor, options), { mark, keepsPositions: false });
   });
 }
 

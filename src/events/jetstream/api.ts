@@ -60,7 +60,7 @@ export function createJetStreamApi(requests: NatsRequests, clock: Clock) {
   const hedgedRead = createHedgedRead(clock);
 
   async function call(name: string, body: object = {}): Promise<unknown> {
-    return parseReply(await requests.ask(`$JS.API.${name}`, Buffer.from(JSON.stringify(body))));
+    return parseReply(await requests.requestIdempotent(`$JS.API.${name}`, Buffer.from(JSON.stringify(body))));
   }
 
   /** Reads from the stream's leader. Returns undefined if there is no such message. */
@@ -79,7 +79,7 @@ export function createJetStreamApi(requests: NatsRequests, clock: Clock) {
 
   /** Reads from a random replica, which may be stale. */
   async function getFromReplica(stream: string, selector: object): Promise<StoredMessage | undefined> {
-    const reply = await requests.ask(`$JS.API.DIRECT.GET.${stream}`, Buffer.from(JSON.stringify(selector)));
+    const reply = await requests.requestIdempotent(`$JS.API.DIRECT.GET.${stream}`, Buffer.from(JSON.stringify(selector)));
     const sequence = Number(reply.headers?.get('Nats-Sequence'));
     if (!(sequence > 0)) return undefined;
     return { sequence, subject: reply.headers?.get('Nats-Subject') ?? '', data: reply.data };
@@ -99,7 +99,7 @@ export function createJetStreamApi(requests: NatsRequests, clock: Clock) {
     /** Publishes a message whose precondition is meant to fail, and returns the resulting error. */
     async probe(subject: string, fence: MsgHdrs): Promise<unknown> {
       try {
-        return parseReply(await requests.ask(subject, new Uint8Array(), fence));
+        return parseReply(await requests.requestIdempotent(subject, new Uint8Array(), fence));
       } catch (error) {
         return error;
       }

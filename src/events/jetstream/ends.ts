@@ -9,13 +9,16 @@ import { expectingLast, lastSequenceIn, neverLast } from './fence.ts';
 import type { KnownCommits } from './known-commits.ts';
 import { leaderTimeoutMs } from './leadership.ts';
 import type { Leadership } from './leadership.ts';
-import { aboutSequence, commitOf, natsStreamOf, sequenceOf, subjectOf } from './message.ts';
+import { descriptorSequence, commitOf, natsStreamOf, sequenceOf, subjectOf } from './message.ts';
 
-/** Pause before a stream is asked for its end again while an append to it is under way. */
+/** The delay before retrying a head lookup while an append to the stream is in flight. */
 const busyPauseMs = 5;
 
-/** How often any replica is asked for a message that should be there, before the leader is: there may be none for some seconds, and one replica may be behind. */
-const replicaTriesMax = 10;
+/**
+ * How many times to ask replicas for an expected message before asking the leader. One replica may be stale, but there may be no leader for
+ * several seconds.
+ */
+const replicaAttemptsMax = 10;
 
 export interface EndsPorts {
   readonly api: JetStreamApi;
@@ -28,28 +31,28 @@ export interface EndsPorts {
   readonly assertOpen: () => void;
 }
 
-/** Where the log ends, and where its streams do. All @throws {LogUnavailable} */
+/** Looks up the end of the log and the heads of streams. Every function can throw `LogUnavailable`. */
 export function createEnds({ api, space, logId, commits, leadership, clock, assertOpen }: EndsPorts) {
   /**
-   * Number of the last commit of a stream, 0 for none. The server is asked with an append that it must refuse: so the answer comes from where it checks
-   * appends to the stream.
+   * Returns the number of a stream's last commit, or 0 if it is empty. It sends an append whose precondition must fail, so that the result
+   * comes from the same server state that real appends are checked against.
    */
-  async function lastCommit(of: StreamName): Promise<number> {
+  async function lastCommit(streamName: StreamName): Promise<number> {
     assertOpen();
-    const giveUpAt = clock.monotonicMs() + leaderTimeoutMs;
+    const deadline = clock.monotonicMs() + leaderTimeoutMs;
     for (;;) {
-      const refusal = await api.probe(subjectOf(space, of), expectingLast(neverLast));
-      const last = lastSequenceIn(refusal);
+      const error = await api.probe(subjectOf(space, streamName), expectingLast(neverLast));
+      const last = lastSequenceIn(error);
       if (typeof last === 'number') return last === 0 ? 0 : commitOf(last);
-      if (last !== 'busy' || clock.monotonicMs() > giveUpAt) throw unavailable(refusal);
+      if (last !== 'busy' || clock.monotonicMs() > deadline) throw unavailable(error);
       await clock.sleep(busyPauseMs);
     }
   }
 
-  async function head(of: StreamName, { allowStale = false } = {}): Promise<ExpectedVersion> {
+  async function head(streamName: StreamName, { allowStale = false } = {}): Promise<ExpectedVersion> {
     for (;;) {
       const validUntil = allowStale ? Infinity : await orUnavailable(leadership.confirm());
-      const last = await lastCommit(of);
+      const last = await lastCommit(streamName);
       if (clock.monotonicMs() > validUntil) continue;
       return last === 0 ? 'no-stream' : commits.headAt(last);
     }
@@ -58,7 +61,7 @@ export function createEnds({ api, space, logId, commits, leadership, clock, asse
   async function tail(): ReturnType<EventLog['tail']> {
     assertOpen();
     const message = await orUnavailable(api.lastMessage(natsStreamOf(space)));
-    if (message === undefined || message.sequence === aboutSequence) return undefined;
+    if (message === undefined || message.sequence === descriptorSequence) return undefined;
     try {
       const last = commits.decode(message);
       return { position: lastPositionOf(logId, last), time: last.time };
@@ -68,7 +71,7 @@ export function createEnds({ api, space, logId, commits, leadership, clock, asse
     }
   }
 
-  /** The log may lose its end while somebody reads it. Only a leader that surely leads may say so. @throws {LogEndLost} */
+  /** Checks that the log still contains a commit. Only a confirmed leader is trusted to report that it was lost. @throws {LogEndLost} */
   async function assertReached(commit: number): Promise<void> {
     if ((await orUnavailable(api.messageAt(natsStreamOf(space), sequenceOf(commit)))) !== undefined) return;
     await orUnavailable(leadership.confirm());
@@ -77,17 +80,17 @@ export function createEnds({ api, space, logId, commits, leadership, clock, asse
   }
 
   /**
-   * For a reader that goes on after a loss: is the message that it has read last still there? `data`: what it was, if that is known.
-   * @throws {LogEndLost} @throws {LogCorrupt} when another commit has its number.
+   * Checks that the last message that a reader saw is still in the log, before the reader resumes. `data` is its content, if known.
+   * @throws {LogEndLost} @throws {LogCorrupt} if a different commit now has that number.
    */
   async function assertSame(sequence: number, data: Uint8Array | undefined): Promise<void> {
-    for (let tries = 0; tries < replicaTriesMax; tries++) {
+    for (let attempts = 0; attempts < replicaAttemptsMax; attempts++) {
       const found = await orUnavailable(api.messageAnywhere(natsStreamOf(space), sequence));
       if (found === undefined) await clock.sleep(busyPauseMs);
       else if (data === undefined || Buffer.compare(found.data, data) === 0) return;
       else
         throw new LogCorrupt(
-          `commit ${commitOf(sequence)} is not the one that was read before: the log has lost its end, and went on without it`,
+          `commit ${commitOf(sequence)} is not the one that was read before: the log lost its latest commits and has reused their numbers`,
         );
     }
     await assertReached(commitOf(sequence));

@@ -1,9 +1,9 @@
 import { headers } from 'nats';
 import type { MsgHdrs } from 'nats';
 import { JetStreamError } from './api.ts';
-import { aboutSequence } from './message.ts';
+import { descriptorSequence } from './message.ts';
 
-/** The server takes the message only if the last one on its subject has this sequence; 0 for none. */
+/** Headers for a conditional publish, which succeeds only if the subject's last message has this sequence (0 for an empty subject). */
 export function expectingLast(sequence: number): MsgHdrs {
   const fence = headers();
   fence.set('Nats-Expected-Last-Subject-Sequence', String(sequence));
@@ -11,14 +11,15 @@ export function expectingLast(sequence: number): MsgHdrs {
 }
 
 /**
- * No stream of ours can end with it, since the first message of all says which log it is. So a message that expects it is refused, and the refusal names the
- * true end. Not a number beyond the end: nats-server 2.10 would first wait until all replicas have written it down.
+ * A sequence that can never be the head of an event stream, because it belongs to the log's descriptor. A publish that expects it always
+ * fails, and the error reveals the actual head.
+ * A sequence past the end would be slower: nats-server 2.10 would first wait for all replicas to record the message.
  */
-export const neverLast = aboutSequence;
+export const neverLast = descriptorSequence;
 
 const codes = { wrongLast: 10_071, busySubject: 10_164 };
 
-/** The last sequence on the subject, if the server refuses because of it; 'busy' while another append to the subject is under way. */
+/** Extracts the subject's actual last sequence from a failed conditional publish. Returns 'busy' if another append to it is in flight. */
 export function lastSequenceIn(error: unknown): number | 'busy' | undefined {
   if (!(error instanceof JetStreamError)) return undefined;
   if (error.errorCode === codes.busySubject) return 'busy';

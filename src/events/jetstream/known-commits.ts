@@ -8,12 +8,12 @@ import type { JetStreamApi, StoredMessage } from './api.ts';
 import { decodeMessage, sequenceOf } from './message.ts';
 import type { EventTypes } from '../event-types.ts';
 
-/** Commits of which stream and version are remembered, to check what an append expects: about 100 bytes each. */
+/** The number of cached commits, at about 100 bytes each. They are used to validate the head that an append expects. */
 const knownCommitsMax = 65_536;
 
 export type KnownCommits = ReturnType<typeof createKnownCommits>;
 
-/** Remembers stream and version of commits that were read or appended. Others are looked up by their number. */
+/** Caches the stream and version of commits that were read or appended. On a cache miss, the commit is fetched by number. */
 export function createKnownCommits({
   api,
   stream,
@@ -27,8 +27,8 @@ export function createKnownCommits({
 }) {
   const heads = new LRUCache<number, StreamHead & { readonly stream: StreamName }>({ max: knownCommitsMax });
 
-  function remember(of: StreamName, { version, position }: StreamHead): void {
-    heads.set(position.commit, { stream: of, version, position });
+  function remember(streamName: StreamName, { version, position }: StreamHead): void {
+    heads.set(position.commit, { stream: streamName, version, position });
   }
 
   /** @throws {LogCorrupt} */
@@ -44,7 +44,7 @@ export function createKnownCommits({
     return message && decode(message);
   }
 
-  /** @throws {LogUnavailable} @throws {LogCorrupt} also when it is missing. */
+  /** @throws {LogUnavailable} @throws {LogCorrupt} if the commit is damaged or missing. */
   async function read(commit: number): Promise<RecordedCommit> {
     const found = await find(commit);
     if (found === undefined) throw new LogCorrupt(`commit ${commit} is missing from the log`);
@@ -56,18 +56,18 @@ export function createKnownCommits({
     decode,
     find,
     read,
-    /** Where the stream of this commit ended with it. */
+    /** Returns the head that the commit's stream had immediately after that commit. */
     async headAt(commit: number): Promise<StreamHead> {
       const known = heads.get(commit);
       if (known === undefined) return headAfter(logId, await read(commit));
       const { version, position } = known;
       return { version, position };
     },
-    /** Did the stream once end like this? */
-    async isHead(of: StreamName, { version, position }: StreamHead): Promise<boolean> {
+    /** Returns whether this is a current or former head of the stream. */
+    async isHead(streamName: StreamName, { version, position }: StreamHead): Promise<boolean> {
       if (!heads.has(position.commit)) await find(position.commit);
       const found = heads.get(position.commit);
-      return found !== undefined && found.stream === of && found.version === version && found.position.index === position.index;
+      return found !== undefined && found.stream === streamName && found.version === version && found.position.index === position.index;
     },
   };
 }

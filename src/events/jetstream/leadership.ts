@@ -3,79 +3,85 @@ import type { Logger } from '../../platform/logger.ts';
 import { LogUnavailable } from '../event-log.ts';
 import type { StreamInfo } from './api.ts';
 
-// WHO MAY SAY WHERE A STREAM ENDS. A leader that was cut off goes on believing in itself for up to 20 s (`lostQuorumInterval` and its check, raft.go of
-// nats-server 2.10). Until then it would answer from the past. A write would prove that it leads, but every write stays in the log for ever. So the leader is
-// asked when it last heard from each replica, which STREAM.INFO tells. There are two cases, since replicas vote for any candidate, even while they hear
-// their leader:
+// Confirms that the JetStream leader is still the leader, so that reading a stream's head from it is linearizable.
 //
-//   all were heard lately   A replica that hears its leader does not stand for election for `minElectionTimeout` (4 s). So nobody else can lead until that
-//                           long after the oldest word. Until then, less a margin, the leader is not asked again.
-//   one is silent           It may be dead, or stand for election where the leader cannot hear it. Then a majority must have been heard after the call
-//                           began: they had voted for no other leader until then. So everything acknowledged before the call is known to this leader.
-//                           Replicas speak once a second, and with every append.
+// A partitioned leader takes up to 20 s to step down (see `lostQuorumInterval` and its check in raft.go of nats-server 2.10), and serves
+// stale reads until then. A write would prove leadership, but it would stay in the log forever. Instead, we use STREAM.INFO to find out
+// when the leader last had contact with each follower. Followers vote for any candidate, even while they are in contact with their leader,
+// so there are two cases:
 //
-// This assumes that the servers have the election time-out that is compiled in, that all clocks run at the same pace, and that a word of a replica takes less
-// than `wordMs`. A leader that steps down on purpose knows it at once, and no longer answers.
+// 1. All followers had recent contact. A follower does not start an election until `minElectionTimeout` (4 s) after its last contact, so no
+//    other leader can exist until 4 s after the oldest contact. This gives a lease: until it expires, minus a margin, no further check is
+//    needed.
+// 2. A follower is unresponsive. It may be dead, or it may be running an election that the leader cannot see. In this case, a majority must
+//    have had contact after the call began. They had not elected another leader by then, so this leader has every append that was
+//    acknowledged before the call. Followers contact the leader once a second and with every append.
+//
+// This assumes that the servers use their compiled-in election timeout, that all clocks run at the same rate, and that a follower's message
+// arrives within `messageDelayMaxMs`. A leader that steps down voluntarily is safe, because it stops replying immediately.
 const electionTimeoutMs = 4_000;
 const marginMs = 1_000;
-const wordMs = 50;
+const messageDelayMaxMs = 50;
 
-/** How long the leader may take to show that it still leads: two of the heartbeats, which come every second, and some more. */
+/** How long to wait for confirmation: two one-second heartbeats, plus a margin. */
 export const leaderTimeoutMs = 2_500;
 
-/** How often it is asked again in that time. */
+/** The polling interval while waiting for confirmation. */
 const leaderPollMs = 50;
 
-/** Silence of a replica after which it is worth a line in the logs. */
-const replicaSilentMs = 10_000;
+/** A replica is reported as unresponsive after this long without contact. */
+const replicaTimeoutMs = 10_000;
 
 export interface Leadership {
-  /** How many copies there are, as far as is known. An operator may change it at any time. */
+  /** The last known replica count. An operator can change it at any time. */
   readonly replicas: number;
-  /** Until when, on the monotonic clock, the leader's answers are the present. @throws {LogUnavailable} when nobody can tell. */
+  /**
+   * Returns the monotonic time until which the caller can trust reads from the leader. @throws {LogUnavailable} if leadership cannot be
+   * confirmed.
+   */
   confirm(): Promise<number>;
 }
 
 export interface LeadershipOptions {
-  /** Asks the leader. */
+  /** Fetches STREAM.INFO from the leader. */
   readonly info: () => Promise<StreamInfo>;
-  /** As many as there were when the log was opened. */
+  /** The replica count when the log was opened. */
   readonly replicas: number;
   readonly clock: Clock;
   readonly logger: Logger;
 }
 
 export function createLeadership({ info, clock, logger, ...options }: LeadershipOptions): Leadership {
-  const tellSilent = createSilenceReport(logger);
+  const reportUnresponsive = createReplicaReport(logger);
   let { replicas } = options;
   let validUntil = -Infinity;
-  let asking: Promise<Answer> | undefined;
+  let pendingReport: Promise<ContactReport> | undefined;
 
-  interface Answer {
+  interface ContactReport {
     readonly sentAt: number;
-    /** When each of the other replicas was last heard, on our clock: at the latest possible. */
-    readonly heardAt: readonly number[];
+    /** A lower bound for the time of the leader's last contact with each follower, on our monotonic clock. */
+    readonly lastContacts: readonly number[];
   }
 
-  async function ask(): Promise<Answer> {
+  async function fetchReport(): Promise<ContactReport> {
     const sentAt = clock.monotonicMs();
     const found = await info();
     replicas = found.config.num_replicas;
-    const others = found.cluster?.replicas ?? [];
-    // One that was never heard has 0, or half a century.
-    const heardAt = others.map(({ active }) => (active > 0 ? sentAt - active / 1e6 : -Infinity));
-    tellSilent(silentReplicas(found));
-    return { sentAt, heardAt };
+    const followers = found.cluster?.replicas ?? [];
+    // For a follower that has never had contact, `active` is either 0 or about half a century.
+    const lastContacts = followers.map(({ active }) => (active > 0 ? sentAt - active / 1e6 : -Infinity));
+    reportUnresponsive(unresponsiveReplicas(found));
+    return { sentAt, lastContacts };
   }
 
-  /** What the answer proves, to a call that began then. */
-  function provenUntil({ sentAt, heardAt }: Answer, began: number): number {
-    // Alone it leads. If it gets replicas, they too need the time of an election to lead without it.
+  /** Returns the time until which the report proves leadership, for a call that started at `began`. */
+  function provenUntil({ sentAt, lastContacts }: ContactReport, began: number): number {
+    // A single server is always the leader. If replicas are added, they also need an election timeout before they can replace it.
     if (replicas === 1) return sentAt + electionTimeoutMs - marginMs;
-    if (heardAt.length !== replicas - 1) return -Infinity;
-    const all = Math.min(...heardAt) + electionTimeoutMs - marginMs;
-    if (clock.monotonicMs() < all) return all;
-    const majority = heardAt.filter((at) => at > began + wordMs).length + 1 > replicas / 2;
+    if (lastContacts.length !== replicas - 1) return -Infinity;
+    const leaseEnd = Math.min(...lastContacts) + electionTimeoutMs - marginMs;
+    if (clock.monotonicMs() < leaseEnd) return leaseEnd;
+    const majority = lastContacts.filter((at) => at > began + messageDelayMaxMs).length + 1 > replicas / 2;
     return majority ? Infinity : -Infinity;
   }
 
@@ -83,14 +89,14 @@ export function createLeadership({ info, clock, logger, ...options }: Leadership
     const began = clock.monotonicMs();
     for (;;) {
       if (clock.monotonicMs() < validUntil) return validUntil;
-      asking ??= ask().finally(() => (asking = undefined));
-      const until = provenUntil(await asking, began);
-      // A majority proves it to this call alone.
+      pendingReport ??= fetchReport().finally(() => (pendingReport = undefined));
+      const until = provenUntil(await pendingReport, began);
+      // Proof by a majority (case 2) is valid only for this call, so it is not cached.
       if (until === Infinity) return Infinity;
       validUntil = Math.max(validUntil, until);
       if (clock.monotonicMs() < validUntil) continue;
       if (clock.monotonicMs() - began > leaderTimeoutMs)
-        throw new LogUnavailable('no leader of the event log can show that a majority of its replicas follows it');
+        throw new LogUnavailable('no leader of the event log can confirm that it is in contact with a majority of the replicas');
       await clock.sleep(leaderPollMs);
     }
   }
@@ -103,22 +109,19 @@ export function createLeadership({ info, clock, logger, ...options }: Leadership
   };
 }
 
-/** Names of the servers that the leader has not heard for a while, or never. */
-export function silentReplicas({ cluster }: Pick<StreamInfo, 'cluster'>): readonly string[] {
-  return (cluster?.replicas ?? []).filter(({ active }) => active <= 0 || active > replicaSilentMs * 1e6).map(({ name }) => name);
+/** Returns the names of the servers that have had no recent contact with the leader. */
+export function unresponsiveReplicas({ cluster }: Pick<StreamInfo, 'cluster'>): readonly string[] {
+  return (cluster?.replicas ?? []).filter(({ active }) => active <= 0 || active > replicaTimeoutMs * 1e6).map(({ name }) => name);
 }
 
-/** A silent replica counts as dead, and the log survives the death of a minority only: so each change is worth a line. */
-function createSilenceReport(logger: Logger): (names: readonly string[]) => void {
-  let told = '';
+/** Logs every change in the set of unresponsive replicas, because the log survives only the loss of a minority. */
+function createReplicaReport(logger: Logger): (names: readonly string[]) => void {
+  let reported = '';
   return (names) => {
-    const before = told;
-    told = names.join(', ');
-    if (told === before) return;
-    if (names.length === 0) return logger.info({}, 'the leader of the event log hears all its replicas again');
-    logger.warn(
-      { servers: names },
-      'the leader of the event log does not hear some replicas: one whose server runs may need a restart of it',
-    );
+    const before = reported;
+    reported = names.join(', ');
+    if (reported === before) return;
+    if (names.length === 0) return logger.info({}, 'all event log replicas are responding again');
+    logger.warn({ servers: names }, 'some event log replicas are not responding; if their servers are running, they may need a restart');
   };
 }

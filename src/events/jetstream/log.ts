@@ -7,7 +7,7 @@ import { createInFlight } from '../../platform/in-flight.ts';
 import { assertSameLog, LogUnavailable } from '../event-log.ts';
 import type { EventLog, RecordedCommit } from '../event-log.ts';
 import { newLogId, newNamespace } from '../ids.ts';
-import { refuseUnfinishedCopy } from '../log-about.ts';
+import { rejectUnfinishedCopy } from '../log-descriptor.ts';
 import { replyTimeoutMs, orUnavailable, createJetStreamApi } from './api.ts';
 import type { JetStreamApi } from './api.ts';
 import { createAppend } from './append.ts';
@@ -15,53 +15,53 @@ import { createConsumerReport } from './delivery/consumer-report.ts';
 import { deliver } from './delivery/deliver.ts';
 import { createEnds } from './ends.ts';
 import { createKnownCommits } from './known-commits.ts';
-import { createLeadership, silentReplicas } from './leadership.ts';
+import { createLeadership, unresponsiveReplicas } from './leadership.ts';
 import { decodeMessage, natsStreamOf, sequenceOf } from './message.ts';
-import type { About } from './message.ts';
+import type { Descriptor } from './message.ts';
 import type { JetStreamLogOptions } from './options.ts';
 import { createStreamReader } from './reader.ts';
-import { createRoomReport, isStreamFull } from './room.ts';
-import { assertServerFits, watchElections, watchServers } from './servers.ts';
-import { openLogStream, startPatienceMs } from './opening/stream.ts';
+import { createCapacityReport, isStreamFull } from './capacity.ts';
+import { assertServerCompatible, watchElections, watchServers } from './servers.ts';
+import { openLogStream, startTimeoutMs } from './opening/stream.ts';
 import type { LogStream } from './opening/stream.ts';
 import type { EventTypes } from '../event-types.ts';
 
-/** Silence after which a look-up is asked again: far above a busy server's time. */
+/** A read is resent after this long without a reply. This is far above the latency of a busy server. */
 const resendMs = 600;
 
 /**
- * The log in a stream of JetStream; `message.ts` says how it stands there. An append resolves when a majority of the replicas has it in memory. When disks
- * have it depends on the server's `sync_interval`.
- * @throws {NatsUnreachable} @throws {LogUnavailable} with the cure when it cannot be opened. @throws {LogCorrupt}
+ * Opens a log that is stored in a JetStream stream (see `message.ts` for the format). An append resolves once a majority of the replicas
+ * has it in memory. The servers' `sync_interval` determines when it reaches their disks.
+ * @throws {NatsUnreachable} @throws {LogUnavailable} with a suggested fix if the log cannot be opened. @throws {LogCorrupt}
  */
 export async function openJetStreamLog(options: JetStreamLogOptions): Promise<EventLog> {
   const { random, space, existing = false } = options;
-  const aboutNew = () => ({ id: newLogId(random), namespace: newNamespace(random) });
-  const { log, about } = await openJetStream(options, existing ? undefined : aboutNew);
-  if (about.copyUnfinished) await log.close();
-  refuseUnfinishedCopy(about, `the space "${space}" in JetStream`);
+  const describeNew = () => ({ id: newLogId(random), namespace: newNamespace(random) });
+  const { log, descriptor } = await openJetStream(options, existing ? undefined : describeNew);
+  if (descriptor.copyUnfinished) await log.close();
+  rejectUnfinishedCopy(descriptor, `the space "${space}" in JetStream`);
   return log;
 }
 
 interface OpenedLog {
   readonly log: EventLog;
-  readonly about: LogStream;
+  readonly descriptor: LogStream;
   readonly api: JetStreamApi;
 }
 
-/** Also opens a copy that is not complete. `aboutNew`: what a new log says about itself; without it none is made. */
-export async function openJetStream(options: JetStreamLogOptions, aboutNew: (() => About) | undefined): Promise<OpenedLog> {
-  const { space, replicas, clock, logger, patienceMs = startPatienceMs } = options;
-  assert(/^[A-Za-z0-9_-]{1,64}$/.test(space), 'the name of a space is 1 to 64 of A-Z a-z 0-9 _ -');
+/** Opens the log even if it is an unfinished copy. A missing log is created with the result of `describeNew`, if that is given. */
+export async function openJetStream(options: JetStreamLogOptions, describeNew: (() => Descriptor) | undefined): Promise<OpenedLog> {
+  const { space, replicas, clock, logger, timeoutMs = startTimeoutMs } = options;
+  assert(/^[A-Za-z0-9_-]{1,64}$/.test(space), 'a space name must be 1 to 64 characters from A-Z, a-z, 0-9, _ and -');
   const connection = await openNatsConnection(options);
   try {
-    assertServerFits(connection.info, replicas);
+    assertServerCompatible(connection.info, replicas);
     const requests = createNatsRequests(connection, { clock, timeoutMs: replyTimeoutMs, resendMs });
     const api = createJetStreamApi(requests, clock);
-    const about = await openLogStream({ ...options, api, aboutNew, patienceMs });
-    assertServerFits(connection.info, about.replicas);
-    logger.info({ logId: about.id, stream: natsStreamOf(space), replicas: about.replicas }, 'event log open');
-    return { log: createLog({ connection, requests, api, about }, options), about, api };
+    const descriptor = await openLogStream({ ...options, api, describeNew, timeoutMs });
+    assertServerCompatible(connection.info, descriptor.replicas);
+    logger.info({ logId: descriptor.id, stream: natsStreamOf(space), replicas: descriptor.replicas }, 'event log open');
+    return { log: createLog({ connection, requests, api, descriptor }, options), descriptor, api };
   } catch (error) {
     await connection.close();
     throw error;
@@ -72,28 +72,28 @@ interface LogParts {
   readonly connection: NatsConnection;
   readonly requests: NatsRequests;
   readonly api: JetStreamApi;
-  readonly about: LogStream;
+  readonly descriptor: LogStream;
 }
 
-function createLog({ connection, requests, api, about }: LogParts, options: JetStreamLogOptions): EventLog {
+function createLog({ connection, requests, api, descriptor }: LogParts, options: JetStreamLogOptions): EventLog {
   const { space, clock, random, logger, metrics, eventTypes } = options;
-  const { id, namespace } = about;
+  const { id, namespace } = descriptor;
   const stream = natsStreamOf(space);
   const closing = new AbortController();
   const appends = createInFlight();
-  const reportRoom = createRoomReport(logger);
+  const reportCapacity = createCapacityReport(logger);
   const info = async () => {
     const found = await api.streamInfo(stream);
-    reportRoom(found);
+    reportCapacity(found);
     return found;
   };
-  const leadership = createLeadership({ info, replicas: about.replicas, clock, logger });
+  const leadership = createLeadership({ info, replicas: descriptor.replicas, clock, logger });
   const servers = watchServers(connection, { log: leadership, logger });
   watchElections(connection, { stream, requests, logger });
 
   function assertOpen(): void {
     if (closing.signal.aborted) throw new LogUnavailable('the log is closed');
-    servers.assertFit();
+    servers.assertCompatible();
   }
 
   const commits = createKnownCommits({ api, stream, logId: id, eventTypes });
@@ -111,7 +111,7 @@ function createLog({ connection, requests, api, about }: LogParts, options: JetS
     const from = sequenceOf(after === 'start' ? 1 : after.commit + 1);
     const either = AbortSignal.any([signal, closing.signal]);
     const { assertSame } = ends;
-    for await (const messages of deliver(delivery, { from, signal: either, patienceMs: Infinity, assertSame })) {
+    for await (const messages of deliver(delivery, { from, signal: either, timeoutMs: Infinity, assertSame })) {
       const { decoded, damage } = decodeAll(messages, eventTypes);
       metrics?.commitsRead.inc(decoded.length);
       if (decoded.length > 0) yield decoded;
@@ -131,9 +131,9 @@ function createLog({ connection, requests, api, about }: LogParts, options: JetS
     id,
     namespace,
     dense: true,
-    async append(...what) {
+    async append(...args) {
       assertOpen();
-      return appends.add(append(...what));
+      return appends.add(append(...args));
     },
     read,
     async commitAt(position) {
@@ -148,13 +148,13 @@ function createLog({ connection, requests, api, about }: LogParts, options: JetS
       isStreamFull(await orUnavailable(info())) ? 'it has reached max_bytes of its NATS stream. Raise it' : undefined,
     async replicas() {
       const found = await orUnavailable(info());
-      return { all: found.config.num_replicas, silent: silentReplicas(found) };
+      return { all: found.config.num_replicas, silent: unresponsiveReplicas(found) };
     },
     close: () => (closed ??= close()),
   };
 }
 
-/** What comes before a damaged commit is handed out, and then the error. */
+/** Returns the commits before the first damaged one together with the error, so that the caller can deliver them before it throws. */
 function decodeAll(messages: readonly Parameters<typeof decodeMessage>[0][], types: EventTypes) {
   const decoded: RecordedCommit[] = [];
   try {

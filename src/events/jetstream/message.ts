@@ -8,12 +8,16 @@ import type { LogId, StreamName } from '../ids.ts';
 import type { StoredMessage } from './api.ts';
 import type { EventTypes } from '../event-types.ts';
 
-// How the log stands in JetStream, format 1. One NATS stream, STARLING_<space>, holds everything:
-//   starling.<space>.about         The first message: JSON with format, id and name space of the log; of a copy also the id of its source.
-//                                  This is not in the metadata of the NATS stream, since two nodes that make the stream at the same moment may overwrite it
-//                                  (seen with 2.10.27). The metadata only says when a copy is complete.
-//   starling.<space>.log.<stream>  All others: one commit each. A CRC-32 (4 bytes, big-endian) of the JSON of the codec, and that JSON.
-//                                  The number of the commit is the sequence of the message less one.
+// The storage layout in JetStream, format 1. A single NATS stream, STARLING_<space>, has two kinds of subject:
+//
+// starling.<space>.about
+//   The first message is the log's descriptor: JSON with its format, id and namespace, and the source's id if it is a copy. It is not
+//   stored in the stream's metadata, because two nodes that create the stream concurrently can overwrite that (seen with 2.10.27). The
+//   metadata records only the format and whether a copy is complete.
+//
+// starling.<space>.log.<stream>
+//   Every other message is one commit: a CRC-32 (4 bytes, big-endian) of the codec's JSON, followed by that JSON. The commit number is the
+//   message sequence minus one.
 export const formatVersion = 1;
 
 const checksumBytes = 4;
@@ -22,9 +26,9 @@ export function natsStreamOf(space: string): string {
   return `STARLING_${space}`;
 }
 
-export const aboutSequence = 1;
+export const descriptorSequence = 1;
 
-export function aboutSubject(space: string): string {
+export function descriptorSubject(space: string): string {
   return `starling.${space}.about`;
 }
 
@@ -34,37 +38,37 @@ export function subjectOf(space: string, stream: StreamName | '*'): string {
 }
 
 export function sequenceOf(commit: number): number {
-  return commit + aboutSequence;
+  return commit + descriptorSequence;
 }
 
 export function commitOf(sequence: number): number {
-  return sequence - aboutSequence;
+  return sequence - descriptorSequence;
 }
 
-export interface About {
+export interface Descriptor {
   readonly id: LogId;
   readonly namespace: string;
-  /** Of a copy: the id of the source. */
+  /** The id of the source, if this log is a copy. */
   readonly copyOf?: LogId;
 }
 
-export function encodeAbout(about: About): Buffer {
-  return Buffer.from(JSON.stringify({ format: formatVersion, ...about }));
+export function encodeDescriptor(descriptor: Descriptor): Buffer {
+  return Buffer.from(JSON.stringify({ format: formatVersion, ...descriptor }));
 }
 
 /** @throws {LogCorrupt} */
-export function decodeAbout(data: Uint8Array): About {
-  let about: { readonly format?: unknown; readonly id?: unknown; readonly namespace?: unknown; readonly copyOf?: unknown };
+export function decodeDescriptor(data: Uint8Array): Descriptor {
+  let descriptor: { readonly format?: unknown; readonly id?: unknown; readonly namespace?: unknown; readonly copyOf?: unknown };
   try {
-    about = JSON.parse(Buffer.from(data).toString()) as typeof about;
+    descriptor = JSON.parse(Buffer.from(data).toString()) as typeof descriptor;
   } catch (cause) {
-    throw new LogCorrupt('the first message of the NATS stream does not say which log it is', { cause });
+    throw new LogCorrupt('the first message of the NATS stream is not a valid log descriptor', { cause });
   }
-  const id = typeof about.id === 'string' ? parseLogId(about.id) : undefined;
-  if (about.format !== formatVersion || id === undefined || typeof about.namespace !== 'string')
-    throw new LogCorrupt('the first message of the NATS stream does not say which log it is');
-  const copyOf = typeof about.copyOf === 'string' ? parseLogId(about.copyOf) : undefined;
-  return { id, namespace: about.namespace, ...(copyOf && { copyOf }) };
+  const id = typeof descriptor.id === 'string' ? parseLogId(descriptor.id) : undefined;
+  if (descriptor.format !== formatVersion || id === undefined || typeof descriptor.namespace !== 'string')
+    throw new LogCorrupt('the first message of the NATS stream is not a valid log descriptor');
+  const copyOf = typeof descriptor.copyOf === 'string' ? parseLogId(descriptor.copyOf) : undefined;
+  return { id, namespace: descriptor.namespace, ...(copyOf && { copyOf }) };
 }
 
 export function encodeMessage(commit: UnnumberedCommit, types: EventTypes): Buffer {
@@ -76,12 +80,12 @@ export function encodeMessage(commit: UnnumberedCommit, types: EventTypes): Buff
 /** @throws {LogCorrupt} */
 export function decodeMessage({ sequence, subject, data }: StoredMessage, types: EventTypes): RecordedCommit {
   const number = commitOf(sequence);
-  if (data.length <= checksumBytes) throw new LogCorrupt(`commit ${number}: is cut short`);
-  // Only one view: the whole log is read here, and each view costs as much as the checksum.
+  if (data.length <= checksumBytes) throw new LogCorrupt(`commit ${number}: is truncated`);
+  // Create only one buffer view. This runs for every commit in the log, and a view costs as much as the checksum.
   const json = Buffer.from(data.buffer, data.byteOffset + checksumBytes, data.byteLength - checksumBytes);
   const checksum = ((data[0]! << 24) | (data[1]! << 16) | (data[2]! << 8) | data[3]!) >>> 0;
-  if (checksum !== crc32(json)) throw new LogCorrupt(`commit ${number}: the checksum does not fit the content`);
+  if (checksum !== crc32(json)) throw new LogCorrupt(`commit ${number}: the checksum does not match the content`);
   const commit = decodeCommit(json, number, types);
-  if (!subject.endsWith(`.${commit.stream}`)) throw new LogCorrupt(`commit ${number}: stands on the subject of another stream`);
+  if (!subject.endsWith(`.${commit.stream}`)) throw new LogCorrupt(`commit ${number}: is stored under the subject of another stream`);
   return commit;
 }

@@ -6,15 +6,15 @@ import type { EventTypes } from '../event-types.ts';
 
 export interface JetStreamLogOptions extends NatsOptions {
   readonly eventTypes: EventTypes;
-  /** Keeps logs apart on one NATS: 1 to 64 of A-Z a-z 0-9 _ -. */
+  /** Separates logs that share a NATS cluster. 1 to 64 characters from A-Z, a-z, 0-9, _ and -. */
   readonly space: string;
-  /** Copies of the log, each on a server of its own. With three, the log survives the loss of one server. */
+  /** The number of servers that store the log. With three, the log survives the loss of one server. */
   readonly replicas: number;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics?: Pick<Metrics, 'commitsRead'>;
   /** How long to wait for servers that are just starting. */
-  readonly patienceMs?: number;
-  /** Refuse to make a new log. */
+  readonly timeoutMs?: number;
+  /** Fail if the log does not exist, instead of creating it. */
   readonly existing?: boolean;
 }

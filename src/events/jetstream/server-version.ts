@@ -1,15 +1,15 @@
-// No import: the command line uses it before anything else is loaded.
+// Keep this file free of imports: the CLI uses it before loading anything else.
 
-/** Older servers have no metadata of streams, which holds the format of the log. */
+/** Older servers do not support stream metadata, which stores the log's format. */
 export const versionMin = '2.10.0';
 
 /**
- * The same for a log with replicas. After the death of a leader, older servers may answer without the last acknowledged commit (seen with 2.10.27).
- * They also get no security fixes any more.
+ * The minimum for a replicated log. After a leader fails, reads from older servers may miss the last acknowledged commit (seen with
+ * 2.10.27). They also no longer receive security fixes.
  */
 export const versionMinReplicated = '2.11.0';
 
-/** Both are `major.minor.patch`. What may follow, as in `2.12.0-RC.1`, does not count. */
+/** Compares `major.minor.patch` versions, ignoring any suffix such as `-RC.1`. */
 export function isOlder(version: string, than: string): boolean {
   const [left, right] = [version, than].map((text) => text.split(/[.-]/).map(Number)) as [number[], number[]];
   const index = [0, 1, 2].find((part) => left[part] !== right[part]);

@@ -6,49 +6,52 @@ import type { NatsRequests } from '../../platform/nats/nats-requests.ts';
 import { LogUnavailable } from '../event-log.ts';
 import { isOlder, versionMin, versionMinReplicated } from './server-version.ts';
 
-/** How long answers of a leader that was replaced may still be on their way. */
-const electedMs = 100;
+/** How long replies from a former leader may still be in flight. */
+const lateReplyMs = 100;
 
-/** Checks the server that we are connected to: it says nothing about the others. @throws {LogUnavailable} with the cure. */
-export function assertServerFits(info: { readonly version: string; readonly max_payload: number } | undefined, replicas: number): void {
+/** Checks only the connected server, not the rest of the cluster. @throws {LogUnavailable} with a suggested fix. */
+export function assertServerCompatible(
+  info: { readonly version: string; readonly max_payload: number } | undefined,
+  replicas: number,
+): void {
   const needed = replicas > 1 ? versionMinReplicated : versionMin;
   const version = info?.version ?? '0.0.0';
   if (isOlder(version, needed))
     throw new LogUnavailable(
       `this nats-server is version ${version}, and an event log with ${replicas} ${replicas > 1 ? 'replicas' : 'replica'} needs ${needed} or later: ` +
-        'upgrade all servers of NATS first, one after the other, and then Starling',
+        'upgrade all NATS servers first, one at a time, and then Starling',
     );
   // A commit of the largest size must fit.
-  const room = limits.commitBytesMax + limits.jetStreamHeaderBytes;
-  if (info !== undefined && info.max_payload < room)
+  const payloadMin = limits.commitBytesMax + limits.jetStreamHeaderBytes;
+  if (info !== undefined && info.max_payload < payloadMin)
     throw new LogUnavailable(
-      `this nats-server takes messages of ${info.max_payload} bytes at the most, the log needs ${room}: raise max_payload`,
+      `this nats-server limits messages to ${info.max_payload} bytes, but the log needs ${payloadMin}: raise max_payload`,
     );
 }
 
 /**
- * Checks again whenever the connection comes to another server, since the servers of a cluster are upgraded one by one. Also when the log gets more
- * replicas, which older servers do not keep safe. `log`: how many it has now.
+ * Repeats the compatibility check after each reconnect, because the servers of a cluster are upgraded one at a time. Also repeats it when
+ * `log.replicas` changes, because replication is unsafe on older servers.
  */
 export function watchServers(
   connection: Pick<NatsConnection, 'info' | 'status'>,
   { log, logger }: { readonly log: { readonly replicas: number }; readonly logger: Logger },
-): { /** @throws {LogUnavailable} with the cure. */ assertFit(): void } {
+): { /** @throws {LogUnavailable} with a suggested fix. */ assertCompatible(): void } {
   let checked: { readonly info: typeof connection.info; readonly replicas: number } = { info: connection.info, replicas: log.replicas };
-  let unfit: Error | undefined;
+  let incompatibility: Error | undefined;
 
   function check(): void {
     const { info } = connection;
     const { replicas } = log;
-    // Without a connection nothing is known of the next server, and nothing can be sent.
+    // While disconnected, the next server is unknown and nothing can be sent anyway.
     if (info === undefined || (info === checked.info && replicas === checked.replicas)) return;
     checked = { info, replicas };
-    unfit = undefined;
+    incompatibility = undefined;
     try {
-      assertServerFits(info, replicas);
+      assertServerCompatible(info, replicas);
     } catch (error) {
-      unfit = error as Error;
-      logger.error({ err: error }, 'this server does not fit; the event log takes no appends from here');
+      incompatibility = error as Error;
+      logger.error({ err: error }, 'incompatible NATS server; appends through it are disabled');
     }
   }
 
@@ -58,26 +61,26 @@ export function watchServers(
   void watch();
 
   return {
-    assertFit() {
+    assertCompatible() {
       check();
-      if (unfit) throw new LogUnavailable(unfit.message, { cause: unfit });
+      if (incompatibility) throw new LogUnavailable(incompatibility.message, { cause: incompatibility });
     },
   };
 }
 
 /**
- * A new leader knows nothing of the requests that its predecessor had, so they fail soon after an election instead of at their time-out.
- * A user who may not subscribe to elections waits longer.
+ * Fails pending requests shortly after a leader election, because the new leader will never reply to them.
+ * If the NATS user may not subscribe to election advisories, the requests time out instead.
  */
 export function watchElections(
   connection: NatsConnection,
   { stream, requests, logger }: { stream: string; requests: NatsRequests; logger: Logger },
 ): void {
   connection.subscribe(`$JS.EVENT.ADVISORY.STREAM.LEADER_ELECTED.${stream}`, {
-    callback(refused) {
-      if (refused) return logger.debug({ err: refused }, 'elections of the event log cannot be heard');
+    callback(error) {
+      if (error) return logger.debug({ err: error }, 'cannot subscribe to event log leader elections');
       logger.info({}, 'the event log has a new leader');
-      void requests.giveUp(electedMs, 'its leader was replaced');
+      void requests.failPendingAfter(lateReplyMs, 'its leader was replaced');
     },
   });
 }

@@ -2,7 +2,7 @@ import type { NonEmpty, StreamHead } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';
 import type { EncodedCommit } from './format.ts';
 
-/** Appends that share one write and one sync: more add latency and no throughput. */
+/** The maximum number of appends that share one write and sync. Larger groups add latency without improving throughput. */
 export const appendsPerGroupMax = 2_048;
 
 /** An append that was accepted, and is not on disk yet. */
@@ -11,25 +11,25 @@ export interface QueuedAppend {
   readonly commits: NonEmpty<EncodedCommit>;
   readonly resolve: (heads: NonEmpty<StreamHead>) => void;
   readonly reject: (error: Error) => void;
-  /** Refuse the appends that expected the same end of the stream, and came later. */
-  rivals?: (() => void)[];
+  /** Callbacks that reject the later appends that conflict with this one. */
+  conflicts?: (() => void)[];
 }
 
-/** The appends that wait for the disk, in order. */
+/** A FIFO queue of appends that are waiting to be written. */
 export class AppendQueue {
   #appends: QueuedAppend[] = [];
   #lastOfStream = new Map<StreamName, QueuedAppend>();
-  #rivals = 0;
-  /** How many commits the appends have together. */
+  #conflicts = 0;
+  /** The total number of commits in the queue. */
   commits = 0;
 
   get isEmpty(): boolean {
     return this.#appends.length === 0;
   }
 
-  /** All who wait for an answer. */
+  /** The number of queued commits plus the conflicting appends that have not been rejected yet. */
   get waiting(): number {
-    return this.commits + this.#rivals;
+    return this.commits + this.#conflicts;
   }
 
   lastOf(stream: StreamName): QueuedAppend | undefined {
@@ -42,19 +42,21 @@ export class AppendQueue {
     this.commits += append.commits.length;
   }
 
-  /** `refuse` is called when the winner is done. Until then nobody could read the end that the rival should have expected. */
-  addRival(winner: QueuedAppend, refuse: () => void): void {
-    (winner.rivals ??= []).push(refuse);
-    this.#rivals += 1;
+  /**
+   * Defers a rejection until the winning append has finished. Before that, the losing writer could not read the new head in order to retry.
+   */
+  addConflict(winner: QueuedAppend, reject: () => void): void {
+    (winner.conflicts ??= []).push(reject);
+    this.#conflicts += 1;
   }
 
-  refuseRivals({ rivals }: QueuedAppend): void {
-    if (rivals === undefined) return;
-    this.#rivals -= rivals.length;
-    for (const refuse of rivals) refuse();
+  rejectConflicts({ conflicts }: QueuedAppend): void {
+    if (conflicts === undefined) return;
+    this.#conflicts -= conflicts.length;
+    for (const reject of conflicts) reject();
   }
 
-  /** The appends of the next write: as many as share one, at least one. None is split. */
+  /** Returns the appends for the next write: as many as fit in a group, and at least one. An append is never split. */
   nextGroup(): QueuedAppend[] {
     let commits = 0;
     const end = this.#appends.findIndex((append) => (commits += append.commits.length) > appendsPerGroupMax);
@@ -66,7 +68,8 @@ export class AppendQueue {
     const removed = this.#appends.slice(0, count);
     this.#appends = this.#appends.slice(count);
     for (const append of removed) this.commits -= append.commits.length;
-    // A new map: one that is filled and emptied for ever keeps what it held alive, which more than doubles the time of garbage collection under load.
+    // Rebuild the map. A long-lived map that is constantly filled and emptied retains its old entries, which more than doubles GC time
+    // under load.
     this.#lastOfStream = new Map(this.#appends.map((append) => [append.stream, append]));
     return removed;
   }

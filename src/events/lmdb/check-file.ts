@@ -1,37 +1,42 @@
 import { open } from 'node:fs/promises';
 import { LogCorrupt, LogUnavailable } from '../event-log.ts';
 
-/** Pages by which the file may be shorter than it says: LMDB does not write pages at the end that a transaction took and gave back. */
+/**
+ * The file may be this many pages shorter than its header says, because LMDB does not write trailing pages that a transaction allocated and
+ * freed.
+ */
 const logFileSlackPages = 16;
 
-// LMDB crashes the process over a file that is not its own, and over a page that is missing, since it maps the file into memory.
-// So the beginning of the file is checked before LMDB opens it. The first two pages hold the same fields, and the newer one counts. Little-endian,
-// behind the header of the page (struct MDB_meta in lmdb's mdb.c): magic at 24, version at 28, size of a page at 48, number of the last page at 144,
-// number of the transaction that wrote it at 152.
+// LMDB memory-maps its file, so a foreign or truncated file crashes the process. The header is therefore checked before LMDB opens it.
+// The first two pages are meta pages, and the newer one is current. Their little-endian fields (struct MDB_meta in mdb.c) are at these
+// offsets: magic 24, version 28, page size 48, last page number 144, transaction id 152.
 const magic = 0xbeefc0de;
 const version = 2;
 const metaBytes = 160;
 
-/** An empty file is a new log. @throws {LogCorrupt} when it is no log, or cut short. @throws {LogUnavailable} when it is empty, and is opened to read only. */
+/**
+ * Checks the file's header and size. An empty file counts as a new log.
+ * @throws {LogCorrupt} if the file is truncated or not a log. @throws {LogUnavailable} if it is empty and opened read-only.
+ */
 export async function assertLmdbFile(path: string, readOnly: boolean): Promise<void> {
   const file = await open(path, readOnly ? 'r' : 'a+', 0o600);
   try {
     const first = await file.read(Buffer.alloc(metaBytes), 0, metaBytes, 0);
-    if (first.bytesRead === 0 && readOnly) throw new LogUnavailable(`${path} is empty: no event log was begun there`);
+    if (first.bytesRead === 0 && readOnly) throw new LogUnavailable(`${path} is empty: no event log has been created there`);
     if (first.bytesRead === 0) return;
     if (first.bytesRead < metaBytes || !isMeta(first.buffer)) {
-      throw new LogCorrupt(`${path} is not an event log of Starling, or its beginning is damaged`);
+      throw new LogCorrupt(`${path} is not a Starling event log, or its header is damaged`);
     }
     const pageBytes = first.buffer.readUInt32LE(48);
     const second = await file.read(Buffer.alloc(metaBytes), 0, metaBytes, pageBytes);
     const metas = [first.buffer, ...(second.bytesRead === metaBytes && isMeta(second.buffer) ? [second.buffer] : [])];
     const newest = metas.reduce((a, b) => (b.readBigUInt64LE(152) > a.readBigUInt64LE(152) ? b : a));
-    const wanted = (Number(newest.readBigUInt64LE(144)) + 1) * pageBytes;
-    // Asked last: another process may write, and the file never becomes shorter.
+    const expectedBytes = (Number(newest.readBigUInt64LE(144)) + 1) * pageBytes;
+    // Read the size after the header, because another process may be writing and the file only grows.
     const { size } = await file.stat();
-    if (size + logFileSlackPages * pageBytes < wanted) {
+    if (size + logFileSlackPages * pageBytes < expectedBytes) {
       throw new LogCorrupt(
-        `${path} is cut short: ${size} of ${wanted} bytes are there. Put the whole file in its place, or make a new directory of a backup (starling restore)`,
+        `${path} is truncated: it has ${size} of ${expectedBytes} bytes. Replace it with the complete file, or restore a backup into a new directory (starling restore)`,
       );
     }
   } finally {

@@ -2,26 +2,26 @@ import { statfs } from 'node:fs/promises';
 import { constants } from 'node:os';
 import { AppendOutcomeUnknown, LogCorrupt, LogUnavailable } from '../event-log.ts';
 
-// Errors of LMDB and of the file system, as errors of the port, with a cure where there is one.
+// Translates LMDB and file system errors into `EventLog` errors, with a suggested fix where possible.
 
 const { EACCES, EDQUOT, EFBIG, EIO, ENOENT, ENOSPC, EPERM, EROFS } = constants.errno;
 /** From lmdb.h: the map cannot grow. */
 const mapFull = -30792;
-/** From lmdb.h: the file is damaged, not one of LMDB, or of another version of it. */
+/** From lmdb.h: the file is damaged, is not an LMDB file, or has an incompatible version. */
 const damaged = new Set([-30793, -30794, -30796, -30797]);
-/** With less free space a write can fail though some bytes are free: LMDB writes several pages at once. */
+/** Below this much free space a write can fail, because LMDB writes several pages at once. */
 const fullBelowBytes = 1024 * 1024;
 
 /**
- * Throws like a full disk when there is no room for so many bytes. LMDB must not find out by itself:
- * its error message overruns its buffer (3.5.6), and the process may crash.
+ * Throws ENOSPC if the disk does not have enough space for a write. This must be checked in advance: on a full disk, lmdb 3.5.6 overflows
+ * the buffer of its error message, which can crash the process.
  */
-export async function assertRoom(directory: string, bytes: number): Promise<void> {
-  // Twice, since pages are not full, and LMDB copies the pages that lead to them.
+export async function assertFreeSpace(directory: string, bytes: number): Promise<void> {
+  // Double the size, because pages are not full and LMDB also copies their parent pages.
   if (await isFull(directory, 2 * bytes)) throw Object.assign(new Error('no space left on device'), { code: ENOSPC });
 }
 
-/** What a failed write means: either certainly nothing was written, or it is not known. */
+/** Classifies a failed write: either nothing was written, or the outcome is unknown. */
 export async function writeFailure(
   error: unknown,
   options: { directory: string; nothingWritten: () => boolean },
@@ -29,30 +29,31 @@ export async function writeFailure(
   const { directory } = options;
   const cause = await causeOf(error);
   const code = codeOf(cause);
-  // LMDB reports an input/output error when the file system wrote only a part.
+  // LMDB reports a partial write as an I/O error.
   const full = code === ENOSPC || code === EDQUOT || code === mapFull || (code === EIO && (await isFull(directory)));
   const certain = (full || code === EFBIG) && holds(options.nothingWritten);
   if (!certain) return new AppendOutcomeUnknown(`the log in ${directory} failed while writing: ${messageOf(cause)}`, { cause });
-  if (full) return new LogUnavailable(`no space left for the log in ${directory}: free some, then appends work again`, { cause });
-  return new LogUnavailable(`the log in ${directory} has reached the largest file that is allowed (ulimit -f)`, { cause });
+  if (full)
+    return new LogUnavailable(`no space left for the log in ${directory}: free some disk space, and appends will resume`, { cause });
+  return new LogUnavailable(`the log in ${directory} has reached the file size limit (ulimit -f)`, { cause });
 }
 
 export async function openFailure(thrown: unknown, directory: string): Promise<Error> {
   if (thrown instanceof LogUnavailable || thrown instanceof LogCorrupt) return thrown;
   const error = await causeOf(thrown);
   const code = codeOf(error);
-  const says = (what: string) => new LogUnavailable(`${what} (${directory})`, { cause: error });
+  const unavailable = (message: string) => new LogUnavailable(`${message} (${directory})`, { cause: error });
   if (code === EACCES || code === EPERM)
-    return says('no permission for the directory of the event log: give it to the user that runs Starling');
-  if (code === EROFS) return says('the directory of the event log stands on a file system that is read-only');
-  if (code === ENOSPC || code === EDQUOT) return says('no space left for the event log: free some');
-  if (code === ENOENT) return says('there is no event log here');
+    return unavailable('permission denied for the event log directory: make the user that runs Starling its owner');
+  if (code === EROFS) return unavailable('the event log directory is on a read-only file system');
+  if (code === ENOSPC || code === EDQUOT) return unavailable('no space left for the event log: free some disk space');
+  if (code === ENOENT) return unavailable('there is no event log here');
   if (code !== undefined && damaged.has(code))
     return new LogCorrupt(`the file of the event log in ${directory} is damaged: ${messageOf(error)}`, { cause: error });
-  return says(`the event log cannot be opened: ${messageOf(error)}`);
+  return unavailable(`the event log cannot be opened: ${messageOf(error)}`);
 }
 
-/** The error of a write has the reason in a second promise. */
+/** lmdb reports the cause of a failed write through a separate promise, `commitError`. */
 async function causeOf(error: unknown): Promise<unknown> {
   const reason = (error as { commitError?: Promise<unknown> } | undefined)?.commitError;
   try {
@@ -74,7 +75,7 @@ function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : 'unknown error';
 }
 
-/** Would a write of some bytes fail? */
+/** Returns whether the disk is too full for a write of this size. */
 export async function isFull(directory: string, bytes = 0): Promise<boolean> {
   const stats = await statfs(directory).catch(() => undefined);
   return stats !== undefined && stats.bavail * stats.bsize < fullBelowBytes + bytes;

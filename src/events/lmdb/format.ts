@@ -9,17 +9,18 @@ import { headAfter } from '../stream-chain.ts';
 
 /** A commit that has its number, ready to be written. */
 export interface EncodedCommit extends SizedCommit {
-  /** As `encodeStored` makes it. */
+  /** The output of `encodeStored`. */
   readonly encoded: Buffer;
-  /** Where its stream ends after it. */
+  /** The stream's head after this commit. */
   readonly head: StreamHead;
 }
 
-// How the embedded log stands on disk: three tables of LMDB. Numbers are big-endian, so that they sort; they have 6 bytes unless it says otherwise.
-//   commits:  number of the commit → CRC-32 (4) of the number and all that follows; predecessor or 0; version of the first event; the JSON of the codec
-//   heads:    name of the stream → number of its last commit; version of its last event; index of that event in the commit (2)
-//   about:    'log' → JSON of `log-about.ts`; 'index' → JSON: how far `heads` goes (see stored-log.ts); 'indexed' → the same for versions before
-//             (see `IndexReach`)
+// The on-disk layout of the embedded log: three LMDB tables. Numbers are big-endian, so that they sort, and have 6 bytes unless noted.
+//   commits  commit number → CRC-32 (4) of the number and the rest of the value; predecessor or 0; first version; the codec's JSON
+//   heads    stream name → number of its last commit; version of its last event; index of that event in the commit (2)
+//   about    'log' → the descriptor as JSON (see `log-descriptor.ts`)
+//            'index' → the `IndexCheckpoint` of `heads` as JSON
+//            'indexed' → the last indexed commit, as read by older versions (see `index-checkpoint.ts`)
 
 const numberBytes = 6;
 const checksumBytes = 4;
@@ -35,7 +36,7 @@ export function commitOfKey(key: Uint8Array): number {
   return asBuffer(key).readUIntBE(0, numberBytes);
 }
 
-/** `encoded`: where the bytes are known already. */
+/** Pass `encoded` if the commit has already been encoded. */
 export function encodedCommit(
   logId: LogId,
   recorded: RecordedCommit,
@@ -56,17 +57,17 @@ export function encodeStored(commit: RecordedCommit, types: EventTypes): Buffer 
 /** @throws {LogCorrupt} */
 export function decodeStored(commit: number, stored: Uint8Array, types: EventTypes): RecordedCommit {
   const bytes = asBuffer(stored);
-  if (bytes.length <= headerBytes) throw new LogCorrupt(`commit ${commit}: is cut short`);
-  if (bytes.readUInt32BE() !== checksumOf(commit, bytes)) throw new LogCorrupt(`commit ${commit}: the checksum does not fit the content`);
+  if (bytes.length <= headerBytes) throw new LogCorrupt(`commit ${commit}: is truncated`);
+  if (bytes.readUInt32BE() !== checksumOf(commit, bytes)) throw new LogCorrupt(`commit ${commit}: the checksum does not match the content`);
   return decodeCommit(bytes.subarray(headerBytes), commit, types);
 }
 
-/** Reads only what leads back through a stream, without the cost of decoding. @throws {LogCorrupt} */
+/** Reads only the header fields needed to walk back through a stream, without parsing the JSON. @throws {LogCorrupt} */
 export function decodeLink(commit: number, stored: Uint8Array): { readonly predecessor: number; readonly firstVersion: number } {
   const bytes = asBuffer(stored);
-  if (bytes.length <= headerBytes) throw new LogCorrupt(`commit ${commit}: is cut short`);
+  if (bytes.length <= headerBytes) throw new LogCorrupt(`commit ${commit}: is truncated`);
   const predecessor = bytes.readUIntBE(checksumBytes, numberBytes);
-  if (predecessor >= commit) throw new LogCorrupt(`commit ${commit}: has a predecessor that does not stand before it`);
+  if (predecessor >= commit) throw new LogCorrupt(`commit ${commit}: has a predecessor that does not precede it`);
   return { predecessor, firstVersion: bytes.readUIntBE(checksumBytes + numberBytes, numberBytes) };
 }
 
@@ -86,7 +87,7 @@ export function decodeHead(logId: LogId, value: Uint8Array): StreamHead {
   };
 }
 
-// LMDB has no checksums, so a flipped bit in a text would go unnoticed. The number of the commit is part of it: no commit is taken for another one.
+// LMDB has no checksums, so a flipped bit would go unnoticed. Including the commit number also detects a commit stored under the wrong key.
 function checksumOf(commit: number, stored: Buffer): number {
   return crc32(stored.subarray(checksumBytes), commit % 2 ** 32);
 }

@@ -10,35 +10,35 @@ import type { EventTypes } from '../event-types.ts';
 import { AppendQueue } from './append-queue.ts';
 import type { QueuedAppend } from './append-queue.ts';
 
-// Many appends, one sync. An append is checked and encoded at once, against the end of its stream as the queue will leave it. Then it waits in the queue.
-// One group of appends at a time goes to disk:
+// Group commit: many appends share one disk sync. Each append is validated and encoded immediately, against the head that its stream will
+// have after the queued appends. It then waits in the queue, and one group is written at a time:
 //
-//   idle ──append──→ gathering ──end of this turn of the event loop──→ writing ──synced──→ idle, or gathering if more are queued
+//   idle ──append──→ gathering ──end of this event loop iteration──→ writing ──synced──→ idle, or gathering if more are queued
 //
-// When a write fails, all queued appends are refused, since they may build on those that failed. If certainly nothing was written, it goes on with the next
-// append. If that is not known, the log stops: only opening it again shows what is on disk.
+// If a write fails, all queued appends fail, because they may depend on the failed ones. If nothing was written, the log keeps accepting
+// new appends. If the outcome is unknown, the log stops, because only reopening it can establish what is on disk.
 
 export interface GroupCommitOptions {
   readonly eventTypes: EventTypes;
   readonly logId: LogId;
   /** Number of the last commit on disk. */
   readonly last: number;
-  /** The end of a stream on disk. */
+  /** Returns a stream's head among the commits on disk. */
   readonly headOf: (stream: StreamName) => StreamHead | undefined;
-  /** Resolves when all are synced. @throws {LogUnavailable} when none is written. @throws {AppendOutcomeUnknown} */
+  /** Resolves once the group is synced. @throws {LogUnavailable} if nothing was written. @throws {AppendOutcomeUnknown} */
   readonly write: (group: readonly EncodedCommit[]) => Promise<void>;
-  /** The group is on disk: readers may see it. */
+  /** Called once a group is durable and may become visible to readers. */
   readonly written: (group: readonly EncodedCommit[]) => void;
-  /** The log has stopped for good. */
+  /** Called if the log stops permanently. */
   readonly stopped?: (error: LogUnavailable) => void;
 }
 
 export interface GroupCommit {
-  /** Appends all the commits or none; returns the end of the stream after each. */
+  /** Appends the commits atomically, and returns the head after each. */
   append(stream: StreamName, expected: ExpectedVersion, commits: NonEmpty<NewCommit>): Promise<NonEmpty<StreamHead>>;
-  /** @throws {LogUnavailable} when the log is closed, or stopped because it is not known what is on disk. */
+  /** @throws {LogUnavailable} if the log is closed, or has stopped after a write with an unknown outcome. */
   assertRunning(): void;
-  /** Refuses new appends, and resolves when the queue is empty. */
+  /** Rejects new appends, and resolves when the queue is empty. */
   close(): Promise<void>;
 }
 
@@ -46,16 +46,16 @@ export function createGroupCommit({ logId, eventTypes, headOf, write, written, .
   const queue = new AppendQueue();
   let lastOnDisk = options.last;
   let state: 'idle' | 'gathering' | 'writing' = 'idle';
-  /** Why no more appends are taken. */
-  let refusal: string | undefined;
+  /** Set once the log no longer accepts appends. */
+  let stopReason: string | undefined;
   let closed: Promise<void> | undefined;
-  let queueIsEmpty = () => {};
+  let onDrained = () => {};
 
   function assertRunning(): void {
-    if (refusal !== undefined) throw new LogUnavailable(refusal);
+    if (stopReason !== undefined) throw new LogUnavailable(stopReason);
   }
 
-  /** @throws when it is refused at once. */
+  /** @throws if the append can be rejected immediately. */
   function enqueue(
     stream: StreamName,
     expected: ExpectedVersion,
@@ -63,13 +63,13 @@ export function createGroupCommit({ logId, eventTypes, headOf, write, written, .
     { resolve, reject }: Pick<QueuedAppend, 'resolve' | 'reject'>,
   ): void {
     assertRunning();
-    if (queue.waiting >= limits.appendsWaitingMax) throw new LogUnavailable(`${queue.waiting} appends wait for the disk already`);
+    if (queue.waiting >= limits.appendsWaitingMax) throw new LogUnavailable(`${queue.waiting} appends are already waiting for the disk`);
     for (const commit of commits) assertWellFormed(stream, commit);
     const last = queue.lastOf(stream);
     const before = last?.commits.at(-1)?.head ?? headOf(stream);
     if (!isExpected(expected, before)) {
       if (last === undefined) throw new WrongExpectedVersion(stream);
-      return queue.addRival(last, () => reject(new WrongExpectedVersion(stream)));
+      return queue.addConflict(last, () => reject(new WrongExpectedVersion(stream)));
     }
     const next = lastOnDisk + queue.commits + 1;
     const encoded = inChain(before, commits, (commit, after, index) =>
@@ -92,34 +92,34 @@ export function createGroupCommit({ logId, eventTypes, headOf, write, written, .
     try {
       await write(commits);
     } catch (error) {
-      refuseAll(group.length, error instanceof Error ? error : new AppendOutcomeUnknown('the write failed', { cause: error }));
-      return goOn();
+      failAll(group.length, error instanceof Error ? error : new AppendOutcomeUnknown('the write failed', { cause: error }));
+      return scheduleNext();
     }
     lastOnDisk += commits.length;
     queue.remove(group.length);
     written(commits);
     for (const append of group) {
       append.resolve(headsOf(append.commits));
-      queue.refuseRivals(append);
+      queue.rejectConflicts(append);
     }
-    goOn();
+    scheduleNext();
   }
 
-  function goOn(): void {
+  function scheduleNext(): void {
     state = 'idle';
-    if (queue.isEmpty) queueIsEmpty();
+    if (queue.isEmpty) onDrained();
     else gather();
   }
 
-  /** `failed`: how many of them were in the group that failed with this error. */
-  function refuseAll(failed: number, error: Error): void {
+  /** Fails all queued appends. The first `failed` of them were in the group that caused the error. */
+  function failAll(failed: number, error: Error): void {
     if (!(error instanceof LogUnavailable)) {
-      refusal = 'the log was stopped, because it is not known whether the last commits are on disk: start the process again';
-      options.stopped?.(new LogUnavailable(refusal, { cause: error }));
+      stopReason = 'the log was stopped, because it is not known whether the last commits are on disk: restart the process';
+      options.stopped?.(new LogUnavailable(stopReason, { cause: error }));
     }
     for (const [index, append] of queue.remove().entries()) {
       append.reject(index < failed ? error : new LogUnavailable('not appended, because the appends before it failed', { cause: error }));
-      queue.refuseRivals(append);
+      queue.rejectConflicts(append);
     }
   }
 
@@ -127,9 +127,9 @@ export function createGroupCommit({ logId, eventTypes, headOf, write, written, .
     assertRunning,
     append: (stream, expected, commits) => new Promise((resolve, reject) => enqueue(stream, expected, commits, { resolve, reject })),
     close() {
-      refusal ??= 'the log is closed';
+      stopReason ??= 'the log is closed';
       closed ??= new Promise((resolve) => {
-        queueIsEmpty = resolve;
+        onDrained = resolve;
         if (state === 'idle') resolve();
       });
       return closed;

@@ -3,21 +3,21 @@ import { assertCopyOf, assertVersionFollows } from '../copy/log-import.ts';
 import type { CopiedLog, LogImport } from '../copy/log-import.ts';
 import { LogCorrupt, LogUnavailable } from '../event-log.ts';
 import type { RecordedCommit, StreamHead } from '../event-log.ts';
-import type { LogAbout } from '../log-about.ts';
+import type { LogDescriptor } from '../log-descriptor.ts';
 import type { CommitStore } from './store.ts';
 import type { EncodedCommit } from './format.ts';
 import { encodedCommit } from './format.ts';
 import { headsAt, readStored } from './stored-log.ts';
 
 export interface ImportStore extends CommitStore {
-  readonly about: LogAbout;
-  writeAbout(about: LogAbout): Promise<void>;
+  readonly descriptor: LogDescriptor;
+  writeDescriptor(descriptor: LogDescriptor): Promise<void>;
 }
 
-/** Each call of `append` is one transaction, with one sync. @throws {LogUnavailable} when the store holds something else. */
+/** Each `append` is one transaction with one sync. @throws {LogUnavailable} if the store contains a different log. */
 export function createStoredImport(store: ImportStore, source: CopiedLog): LogImport {
-  const { id, about, eventTypes } = store;
-  assertCopyOf(source, about, source.dense, store.path);
+  const { id, descriptor, eventTypes } = store;
+  assertCopyOf(source, descriptor, source.dense, store.path);
   let last = store.last();
   const heads = headsAt(store, last);
 
@@ -40,28 +40,29 @@ export function createStoredImport(store: ImportStore, source: CopiedLog): LogIm
     keepsPositions: source.dense,
     count: () => last,
     last: async () => (last === 0 ? undefined : readStored(store, last).recorded),
-    begin: () => store.writeAbout({ ...about, copyOf: source.id, copyUnfinished: true }),
+    begin: () => store.writeDescriptor({ ...descriptor, copyOf: source.id, copyUnfinished: true }),
     async append(commits) {
       const group = commits.map(next);
       const slice = heads.slice(group.length);
-      if (!(await store.write(group, slice))) throw new LogUnavailable(`another process writes ${store.path}: only one may`);
+      if (!(await store.write(group, slice)))
+        throw new LogUnavailable(`another process is writing to ${store.path}: only one writer is allowed`);
       if (slice) heads.written(slice);
     },
     async finish() {
-      const rest = heads.rest();
+      const rest = heads.remaining();
       if (rest) await store.write([], rest);
-      await store.writeAbout({ id, namespace: about.namespace, copyOf: source.id });
+      await store.writeDescriptor({ id, namespace: descriptor.namespace, copyOf: source.id });
     },
     close: () => store.close(),
   };
 }
 
-/** A commit that keeps its number must follow the same commit as in the source. @throws {LogCorrupt} */
+/** Checks that a commit has the same number and predecessor in the copy as in the source. @throws {LogCorrupt} */
 function assertSamePosition({ commit, stream, predecessor }: RecordedCommit, next: number, before: StreamHead | undefined): void {
-  if (commit !== next) throw new LogCorrupt(`commit ${next} is missing from the log: ${commit} stands in its place`);
+  if (commit !== next) throw new LogCorrupt(`commit ${next} is missing from the log: found commit ${commit} instead`);
   const expected = before?.position.commit ?? null;
   if (predecessor === expected) return;
   throw new LogCorrupt(
-    `${stream}: the chain is broken at commit ${commit}: it follows commit ${predecessor}, but ${expected} is the last before it`,
+    `${stream}: the chain is broken at commit ${commit}: it follows commit ${predecessor}, but the stream's previous commit is ${expected}`,
   );
 }

@@ -12,7 +12,7 @@ import { newLogId, newNamespace } from '../ids.ts';
 import type { LogId, StreamName } from '../ids.ts';
 import { isFull, openFailure } from './failures.ts';
 import { createJournaledStore } from './journal/journaled-store.ts';
-import { createReadingStore, recoverFrom } from './journal/recovery.ts';
+import { createReadOnlyStore, recoverFrom } from './journal/recovery.ts';
 import { openJournal, readJournal } from './journal/journal.ts';
 import { decodeHead } from './format.ts';
 import { openLmdbStore } from './store.ts';
@@ -20,31 +20,34 @@ import type { LmdbStore, LmdbStoreOptions } from './store.ts';
 import { createStoredImport } from './import.ts';
 import { createStoredLog } from './stored-log.ts';
 import type { CopiedLog, LogImport } from '../copy/log-import.ts';
-import { refuseUnfinishedCopy } from '../log-about.ts';
+import { rejectUnfinishedCopy } from '../log-descriptor.ts';
 import type { EventTypes } from '../event-types.ts';
 
 export interface LmdbLogOptions {
   readonly eventTypes: EventTypes;
-  /** Made if it is missing. Only one process may write: the caller holds the lock of the data directory. */
+  /** Created if it is missing. Only one process may write, so the caller must hold the data directory's lock. */
   readonly directory: string;
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics?: Metrics;
   readonly clock?: Clock;
-  /** For a second process: it follows what the first one appends, and writes nothing itself. */
+  /** Lets a second process follow the log while another process writes it. */
   readonly readOnly?: boolean;
-  /** Called when the log has stopped for good, since it is not known what is on disk. Only a new start of the process helps. */
+  /** Called if the log stops after a write with an unknown outcome. The process must then be restarted. */
   readonly onStopped?: (error: Error) => void;
 }
 
 export interface LmdbEventLog extends EventLog {
-  /** Number of the last commit, which is also how many there are. */
+  /** The number of commits, which is also the number of the last one. */
   readonly commitCount: number;
-  /** Where the index says that a stream ends; undefined when the index does not reach commit `last` yet. To check the index, which has no checksums. */
+  /**
+   * Returns a stream's head according to the index, or undefined if the index does not cover commit `last` yet. Used to verify the index,
+   * which has no checksums.
+   */
   indexedHead(stream: StreamName, last: number): ExpectedVersion | undefined;
   /**
-   * Writes a copy of the log's file as of one moment, synced, readable by its owner alone. Appends go on. `path` must not exist.
-   * `copy` writes the file in our place, such as in another process. It is called once the journal's commits are in the log's file.
+   * Writes a consistent, synced copy of the log file that only its owner can read, without blocking appends. `path` must not exist.
+   * `copy` overrides how the file is copied, for example to do it in another process. It is called after the journal has been flushed.
    */
   backup(path: string, copy?: (path: string) => Promise<void>): Promise<void>;
 }
@@ -56,17 +59,17 @@ export const logFileName = 'log.mdb';
 export const journalFileName = 'journal';
 
 /**
- * Opens the embedded log. An append resolves when it is on disk. All appends that come during one sync share the next.
- * @throws {LogUnavailable} with the cure when it cannot be opened. @throws {LogCorrupt}
+ * Opens the embedded log. An append resolves once it is on disk, and all appends that arrive during one sync share the next.
+ * @throws {LogUnavailable} with a suggested fix if the log cannot be opened. @throws {LogCorrupt}
  */
 export async function openLmdbLog(options: LmdbLogOptions): Promise<LmdbEventLog> {
   const { directory, eventTypes, random, logger, readOnly = false, clock = systemClock, metrics, onStopped } = options;
   const path = join(directory, logFileName);
-  if (!readOnly) await makeDirectory(directory);
-  const aboutNew = () => ({ id: newLogId(random), namespace: newNamespace(random) });
-  const store = await openWithJournal({ directory, eventTypes, path, readOnly, logger, aboutNew }, clock);
+  if (!readOnly) await createDirectory(directory);
+  const describeNew = () => ({ id: newLogId(random), namespace: newNamespace(random) });
+  const store = await openWithJournal({ directory, eventTypes, path, readOnly, logger, describeNew }, clock);
   try {
-    refuseUnfinishedCopy(store.about, path);
+    rejectUnfinishedCopy(store.descriptor, path);
     const log = createStoredLog(store, { readOnly, clock, logger, ...(metrics && { metrics }), ...(onStopped && { onStopped }) });
     logger.info({ logId: log.id, commits: store.last(), directory, readOnly }, 'event log open');
     return {
@@ -79,7 +82,7 @@ export async function openLmdbLog(options: LmdbLogOptions): Promise<LmdbEventLog
         const bytes = store.head(stream);
         return bytes === undefined ? 'no-stream' : decodeHead(store.id, bytes);
       },
-      readOnlyReason: async () => ((await isFull(directory)) ? 'its disk is full. Make room, then it goes on' : undefined),
+      readOnlyReason: async () => ((await isFull(directory)) ? 'its disk is full. Free some space, and writes will resume' : undefined),
       backup: (to, copy) => store.backup(to, copy),
     };
   } catch (error) {
@@ -89,18 +92,18 @@ export async function openLmdbLog(options: LmdbLogOptions): Promise<LmdbEventLog
 }
 
 /**
- * Gives a restored copy an id of its own. The original may go on, and the same position would then mean two things.
- * Streams, versions and user ids stay. Locking as for the log. @throws {LogUnavailable} @throws {LogCorrupt}
+ * Gives a restored log a new id. The original may keep growing, and the same position would then refer to two different events.
+ * Streams, versions and user ids are unchanged. The caller must hold the directory's lock. @throws {LogUnavailable} @throws {LogCorrupt}
  */
 export async function renewLogId({ directory, eventTypes, random, logger }: Omit<LmdbLogOptions, 'readOnly'>): Promise<LogId> {
   const path = join(directory, logFileName);
-  const aboutNew = () => {
-    throw new LogCorrupt(`${path} is not an event log of Starling`);
+  const describeNew = () => {
+    throw new LogCorrupt(`${path} is not a Starling event log`);
   };
-  const store = await openWithoutJournal({ directory, eventTypes, path, readOnly: false, logger, aboutNew });
+  const store = await openWithoutJournal({ directory, eventTypes, path, readOnly: false, logger, describeNew });
   const id = newLogId(random);
   try {
-    await store.writeAbout({ ...store.about, id });
+    await store.writeDescriptor({ ...store.descriptor, id });
   } finally {
     await store.close();
   }
@@ -108,20 +111,20 @@ export async function renewLogId({ directory, eventTypes, random, logger }: Omit
 }
 
 /**
- * Opens an embedded log to copy `source` into: a new one, or what an earlier copy of the same source has left. Locking as for the log.
- * @throws {LogUnavailable} when another log stands there. @throws {LogCorrupt}
+ * Opens an embedded log as the target of a copy of `source`, or resumes an earlier copy. The caller must hold the directory's lock.
+ * @throws {LogUnavailable} if the directory contains a different log. @throws {LogCorrupt}
  */
 export async function openLmdbImport(options: Omit<LmdbLogOptions, 'readOnly'> & { readonly source: CopiedLog }): Promise<LogImport> {
   const { directory, eventTypes, random, logger, source } = options;
   const path = join(directory, logFileName);
-  await makeDirectory(directory);
-  const aboutNew = () => ({
+  await createDirectory(directory);
+  const describeNew = () => ({
     id: source.dense ? source.id : newLogId(random),
     namespace: source.namespace,
     copyOf: source.id,
     copyUnfinished: true,
   });
-  const store = await openWithoutJournal({ directory, eventTypes, path, readOnly: false, logger, aboutNew });
+  const store = await openWithoutJournal({ directory, eventTypes, path, readOnly: false, logger, describeNew });
   try {
     return createStoredImport(store, source);
   } catch (error) {
@@ -130,13 +133,12 @@ export async function openLmdbImport(options: Omit<LmdbLogOptions, 'readOnly'> &
   }
 }
 
-/** The table with its journal, for a log. */
 async function openWithJournal(options: LmdbStoreOptions, clock: Clock): Promise<LmdbStore> {
   const { directory, readOnly, logger } = options;
   const path = join(directory, journalFileName);
   const store = readOnly ? await openLmdbStore(options) : await openWithoutJournal(options);
   try {
-    if (readOnly) return createReadingStore(store, () => readJournal(path, store.id));
+    if (readOnly) return createReadOnlyStore(store, () => readJournal(path, store.id));
     const journal = await openJournal(path, { logId: store.id, clock });
     await syncPath(directory);
     return createJournaledStore(store, journal, { clock, logger });
@@ -146,7 +148,7 @@ async function openWithJournal(options: LmdbStoreOptions, clock: Clock): Promise
   }
 }
 
-/** The table alone, after everything in the journal was moved to it. */
+/** Opens only the table, after recovering any commits from the journal. */
 async function openWithoutJournal(options: LmdbStoreOptions): Promise<LmdbStore> {
   const store = await openLmdbStore(options);
   try {
@@ -158,7 +160,7 @@ async function openWithoutJournal(options: LmdbStoreOptions): Promise<LmdbStore>
   }
 }
 
-async function makeDirectory(directory: string): Promise<void> {
+async function createDirectory(directory: string): Promise<void> {
   await mkdir(directory, { recursive: true, mode: 0o700 }).catch(async (error: unknown) => {
     throw await openFailure(error, directory);
   });

@@ -6,33 +6,33 @@ import type { LogId, StreamName } from '../ids.ts';
 import type { EventTypes } from '../event-types.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
-import { assertRoom, openFailure, writeFailure } from './failures.ts';
+import { assertFreeSpace, openFailure, writeFailure } from './failures.ts';
 import { assertLmdbFile } from './check-file.ts';
-import { parseAbout, storedAbout } from '../log-about.ts';
-import type { LogAbout } from '../log-about.ts';
+import { parseDescriptor, serializeDescriptor } from '../log-descriptor.ts';
+import type { LogDescriptor } from '../log-descriptor.ts';
 import { commitKey, commitOfKey, encodeHead } from './format.ts';
 import type { EncodedCommit } from './format.ts';
-import { reachOf, reachAfter, indexedForOlder, assertReadable } from './index-reach.ts';
-import type { IndexReach } from './index-reach.ts';
+import { parseIndexCheckpoint, indexCheckpointAfter, indexedForOlder, assertReadable } from './index-checkpoint.ts';
+import type { IndexCheckpoint } from './index-checkpoint.ts';
 
-/** Where the embedded log keeps its commits: bytes in, bytes out. */
+/** Byte-level storage for the commits of the embedded log. */
 export interface CommitStore {
   readonly eventTypes: EventTypes;
   readonly id: LogId;
   readonly namespace: string;
-  /** For messages. */
+  /** Used in error messages. */
   readonly path: string;
-  /** Number of the last commit on disk, also when another process has just written it. 0 for none. */
+  /** Returns the number of the last commit on disk, even if another process has just written it, or 0 if there is none. */
   last(): number;
-  /** Valid until the next call: decode it at once. */
+  /** The returned bytes are valid only until the next call, so decode them immediately. */
   commit(number: number): Uint8Array | undefined;
   head(stream: StreamName): Uint8Array | undefined;
-  /** The heads of all commits up to this one are stored. */
+  /** Returns the number of the last commit that the stored head index covers. */
   indexed(): number;
   /**
-   * Writes all of it or nothing. When it resolves, the commits are on disk. Heads are only an index and may follow later.
-   * Returns false, and writes nothing, when the first number is taken already.
-   * @throws {LogUnavailable} when nothing was written. @throws {AppendOutcomeUnknown}
+   * Writes atomically, and resolves once the commits are on disk. Heads are only an index, and may be written later.
+   * Returns false without writing if the first commit number already exists.
+   * @throws {LogUnavailable} if nothing was written. @throws {AppendOutcomeUnknown}
    */
   write(commits: readonly EncodedCommit[], heads: HeadSlice | undefined): Promise<boolean>;
   close(): Promise<void>;
@@ -40,32 +40,35 @@ export interface CommitStore {
 
 export interface LmdbStoreOptions {
   readonly eventTypes: EventTypes;
-  /** Where `path` stands. */
+  /** The directory that contains `path`. */
   readonly directory: string;
   readonly path: string;
-  /** Neither makes the file nor writes to it. */
+  /** If true, the file is neither created nor modified. */
   readonly readOnly: boolean;
   readonly logger: Logger;
-  /** Called for a new file. */
-  readonly aboutNew: () => LogAbout;
+  /** Returns the descriptor for a new file. */
+  readonly describeNew: () => LogDescriptor;
 }
 
 export interface LmdbStore extends CommitStore {
-  /** As it was when the file was opened. */
-  readonly about: LogAbout;
+  /** The descriptor at the time the file was opened. */
+  readonly descriptor: LogDescriptor;
   /** Synced when it resolves. */
-  writeAbout(about: LogAbout): Promise<void>;
-  /** A copy of the file as of one moment, synced, readable by its owner alone. `path` must not exist. */
+  writeDescriptor(descriptor: LogDescriptor): Promise<void>;
+  /** Writes a consistent, synced copy of the file that only its owner can read. `path` must not exist. */
   backup(path: string, copy?: (path: string) => Promise<void>): Promise<void>;
 }
 
-/** The file of an embedded log. Nothing else knows that it is LMDB. @throws {LogUnavailable} with the cure. @throws {LogCorrupt} */
+/**
+ * Opens the file of an embedded log. This is the only module that calls LMDB. @throws {LogUnavailable} with a suggested fix. @throws
+ * {LogCorrupt}
+ */
 export async function openLmdbStore(options: LmdbStoreOptions): Promise<LmdbStore> {
   const { directory, path, readOnly } = options;
   let env: RootDatabase | undefined;
   try {
     await assertLmdbFile(path, readOnly);
-    // Opened once to see that it can be written: LMDB would crash over a lock table that it may not write.
+    // Check that the lock table is writable, because LMDB would crash otherwise.
     if (!readOnly) await (await openFile(`${path}-lock`, 'a', 0o600)).close();
     // Without `overlappingSync: false` a write resolves when it is visible, which is before it is on disk.
     env = open({ path, noSubdir: true, readOnly, overlappingSync: false, eventTurnBatching: false, maxDbs: 4 });
@@ -78,26 +81,26 @@ export async function openLmdbStore(options: LmdbStoreOptions): Promise<LmdbStor
 
 async function openTables(
   env: RootDatabase,
-  { directory, path, readOnly, logger, aboutNew, eventTypes }: LmdbStoreOptions,
+  { directory, path, readOnly, logger, describeNew, eventTypes }: LmdbStoreOptions,
 ): Promise<LmdbStore> {
-  // Undefined when it is missing in a file that is opened to read only, though the type says otherwise.
-  const abouts = env.openDB<unknown, string>('about', { encoding: 'json' }) as Database<unknown, string> | undefined;
+  // Despite its type, this returns undefined if the table is missing from a read-only file.
+  const aboutTable = env.openDB<unknown, string>('about', { encoding: 'json' }) as Database<unknown, string> | undefined;
   const commits = env.openDB<Uint8Array, Uint8Array>('commits', { encoding: 'binary', keyEncoding: 'binary' });
   const heads = env.openDB<Uint8Array, StreamName>('heads', { encoding: 'binary' });
 
-  const writeAbout = async (about: LogAbout) => {
-    await abouts?.put('log', storedAbout(about));
+  const writeDescriptor = async (descriptor: LogDescriptor) => {
+    await aboutTable?.put('log', serializeDescriptor(descriptor));
     await syncPath(directory);
   };
-  if (!readOnly && abouts?.get('log') === undefined) await writeAbout(aboutNew());
-  const about = parseAbout(abouts?.get('log'), path);
+  if (!readOnly && aboutTable?.get('log') === undefined) await writeDescriptor(describeNew());
+  const descriptor = parseDescriptor(aboutTable?.get('log'), path);
 
-  /** Another process may write it. */
-  const readReach = () => {
+  /** Always reads the latest value, because another process may be writing. */
+  const readCheckpoint = () => {
     env.resetReadTxn();
-    return reachOf(abouts?.get('index'), abouts?.get('indexed'));
+    return parseIndexCheckpoint(aboutTable?.get('index'), aboutTable?.get('indexed'));
   };
-  assertReadable(readReach(), path, eventTypes);
+  assertReadable(readCheckpoint(), path, eventTypes);
 
   const last = () => {
     env.resetReadTxn();
@@ -107,51 +110,51 @@ async function openTables(
 
   let failing = false;
 
-  const putAll = (group: readonly EncodedCommit[], slice: HeadSlice | undefined, reach: IndexReach | undefined): void => {
+  const putAll = (group: readonly EncodedCommit[], slice: HeadSlice | undefined, checkpoint: IndexCheckpoint | undefined): void => {
     for (const { recorded, encoded } of group) void commits.put(commitKey(recorded.commit), encoded);
     for (const [stream, head] of slice?.heads ?? []) void heads.put(stream, encodeHead(head));
-    if (reach === undefined) return;
-    void abouts?.put('index', reach);
-    void abouts?.put('indexed', indexedForOlder(reach));
+    if (checkpoint === undefined) return;
+    void aboutTable?.put('index', checkpoint);
+    void aboutTable?.put('indexed', indexedForOlder(checkpoint));
   };
 
-  /** One transaction. False when the first number is taken. */
+  /** Writes one transaction. Returns false if the first commit number already exists. */
   const writeAll = (group: readonly EncodedCommit[], slice: HeadSlice | undefined): Promise<boolean> => {
     const first = group[0]?.recorded.commit;
-    const before = readReach();
+    const before = readCheckpoint();
     const commitsOfGroup = group.map(({ recorded }) => recorded);
-    const reach = reachAfter(before, commitsOfGroup, eventTypes, slice?.indexed);
-    const puts = () => putAll(group, slice, reach === before ? undefined : reach);
+    const checkpoint = indexCheckpointAfter(before, commitsOfGroup, eventTypes, slice?.indexed);
+    const puts = () => putAll(group, slice, checkpoint === before ? undefined : checkpoint);
     return first === undefined ? commits.batch(puts) : commits.ifNoExists(commitKey(first), puts);
   };
 
   return {
-    id: about.id,
-    namespace: about.namespace,
+    id: descriptor.id,
+    namespace: descriptor.namespace,
     eventTypes,
-    about,
+    descriptor,
     path,
     last,
-    writeAbout,
+    writeDescriptor,
     commit(number) {
-      // A view into the library's own buffer, which may be longer than the value: a copy would cost as much as the look-up.
+      // Return a view into the library's buffer, which may be longer than the value. A copy would cost as much as the lookup.
       const value = commits.getBinaryFast(commitKey(number));
       return value?.subarray(0, value.length);
     },
     head: (stream) => heads.get(stream),
-    indexed: () => readReach().indexed,
+    indexed: () => readCheckpoint().indexed,
     async write(group, slice) {
       const first = group[0]?.recorded.commit;
       try {
-        await assertRoom(directory, bytesOf(group, slice));
+        await assertFreeSpace(directory, bytesOf(group, slice));
         const written = await writeAll(group, slice);
-        if (failing) logger.warn({ commit: first }, 'the event log writes again');
+        if (failing) logger.warn({ commit: first }, 'the event log is writable again');
         failing = false;
         return written;
       } catch (error) {
         const failure = await writeFailure(error, { directory, nothingWritten: () => first === undefined || last() === first - 1 });
-        // Once, and not for each of the thousands of appends that fail while a disk is full.
-        if (!failing) logger.error({ err: failure, commits: group.length }, 'the event log cannot write');
+        // Log once, not for each of the thousands of appends that fail while the disk is full.
+        if (!failing) logger.error({ err: failure, commits: group.length }, 'cannot write to the event log');
         failing = true;
         throw failure;
       }
@@ -165,7 +168,7 @@ async function openTables(
   };
 }
 
-/** About the room that they take in the file. */
+/** Estimates the space that a write takes in the file. */
 function bytesOf(group: readonly EncodedCommit[], slice: HeadSlice | undefined): number {
   const headBytes = 128;
   return group.reduce((sum, { bytes }) => sum + bytes, 0) + headBytes * (slice?.heads.length ?? 0);
@@ -173,6 +176,6 @@ function bytesOf(group: readonly EncodedCommit[], slice: HeadSlice | undefined):
 
 export interface HeadSlice {
   readonly heads: readonly (readonly [StreamName, StreamHead])[];
-  /** In the last slice: the heads of all commits up to this one are then on disk. */
+  /** Set only in the final slice: once that is written, the index covers all commits up to this one. */
   readonly indexed: number | undefined;
 }

@@ -18,10 +18,10 @@ import { decodeHead, decodeLink, decodeStored } from './format.ts';
 import { createStreamHeads } from './stream-heads.ts';
 import type { StreamHeads } from './stream-heads.ts';
 
-/** How often a process that only reads the log looks for commits of the one that writes. */
+/** How often a read-only process polls for new commits. */
 const readOnlyPollMs = 50;
 
-/** A stream is read for so long at a time. Its commits lie far apart, and each that is not in memory holds the thread until the disk has answered. */
+/** A stream read yields to the event loop after this long. A stream's commits are scattered, and each page fault blocks the thread. */
 const readingStepMs = 1;
 
 export interface StoredLogOptions {
@@ -29,17 +29,17 @@ export interface StoredLogOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics?: Metrics;
-  /** Called when it has stopped for good. */
+  /** Called if the log stops permanently. */
   readonly onStopped?: (error: Error) => void;
 }
 
-/** The port over a store: appends in groups, reads through the index of heads, subscriptions from memory. */
+/** Implements `EventLog` on a store, using group commit for appends, the head index for reads, and a commit feed for subscriptions. */
 export function createStoredLog(store: CommitStore, { readOnly, clock, logger, metrics, onStopped }: StoredLogOptions): EventLog {
   const { id } = store;
   let ends = readEnds(store);
 
-  /** The end, which another process may have moved. */
-  function present(): typeof ends {
+  /** Returns the current ends, reloading them if another process has appended. */
+  function currentEnds(): typeof ends {
     appends.assertRunning();
     if (readOnly && store.last() !== ends.last) ends = readEnds(store);
     return ends;
@@ -51,7 +51,7 @@ export function createStoredLog(store: CommitStore, { readOnly, clock, logger, m
     return batch;
   }
 
-  /** It gives others a turn after each step, and returns nothing in between. */
+  /** Returns a function that yields to the event loop when a step is over, and otherwise returns undefined. */
   function createPause(): PauseIfDue {
     let since = clock.monotonicMs();
     const pause = async () => {
@@ -64,7 +64,8 @@ export function createStoredLog(store: CommitStore, { readOnly, clock, logger, m
 
   async function write(group: readonly EncodedCommit[]): Promise<void> {
     const slice = ends.heads.slice(group.length);
-    if (!(await store.write(group, slice))) throw new LogUnavailable(`another process writes ${store.path}: only one may`);
+    if (!(await store.write(group, slice)))
+      throw new LogUnavailable(`another process is writing to ${store.path}: only one writer is allowed`);
     if (slice) ends.heads.written(slice);
   }
 
@@ -90,19 +91,19 @@ export function createStoredLog(store: CommitStore, { readOnly, clock, logger, m
     ...(onStopped && { stopped: onStopped }),
   });
 
-  /** Saves the next start from reading the last commits again. */
-  async function writeRestOfIndex(): Promise<void> {
-    const rest = ends.heads.rest();
+  /** Completes the index, so that the next start does not have to reindex the latest commits. */
+  async function flushIndex(): Promise<void> {
+    const rest = ends.heads.remaining();
     if (rest === undefined) return;
     await store.write([], rest).catch((error: unknown) => {
-      logger.warn({ err: error }, 'the index of the event log could not be written: the next start reads the last commits again');
+      logger.warn({ err: error }, 'cannot write the event log index; the latest commits will be reindexed at the next start');
     });
   }
 
   async function close(): Promise<void> {
     await appends.close();
     feed.close();
-    if (!readOnly) await writeRestOfIndex();
+    if (!readOnly) await flushIndex();
     await store.close();
   }
 
@@ -111,10 +112,10 @@ export function createStoredLog(store: CommitStore, { readOnly, clock, logger, m
     id,
     namespace: store.namespace,
     dense: true,
-    ...appendingTo(appends, readOnly),
+    ...appendMethods(appends, readOnly),
 
     async *read(stream, fromVersion = 0) {
-      const { heads } = present();
+      const { heads } = currentEnds();
       const pause = createPause();
       const commits = await commitsOfStream(store, heads.get(stream), fromVersion, pause);
       const check = createChainCheck(stream, fromVersion === 0);
@@ -130,14 +131,14 @@ export function createStoredLog(store: CommitStore, { readOnly, clock, logger, m
 
     async commitAt(position) {
       assertSameLog(id, position);
-      const { last } = present();
+      const { last } = currentEnds();
       return position.commit >= 1 && position.commit <= last ? readStored(store, position.commit).recorded : undefined;
     },
 
-    head: async (stream) => present().heads.get(stream) ?? 'no-stream',
+    head: async (stream) => currentEnds().heads.get(stream) ?? 'no-stream',
 
     async tail() {
-      const { tail } = present();
+      const { tail } = currentEnds();
       return tail && { position: lastPositionOf(id, tail), time: tail.time };
     },
 
@@ -150,10 +151,9 @@ export function createStoredLog(store: CommitStore, { readOnly, clock, logger, m
   };
 }
 
-/** The two ways to append. */
-function appendingTo(appends: GroupCommit, readOnly: boolean): Pick<EventLog, 'append' | 'appendAll'> {
+function appendMethods(appends: GroupCommit, readOnly: boolean): Pick<EventLog, 'append' | 'appendAll'> {
   const assertWritable = () => {
-    if (readOnly) throw new LogUnavailable('the log was opened to read only');
+    if (readOnly) throw new LogUnavailable('the log was opened read-only');
   };
   return {
     async append(stream, expected, commit) {
@@ -168,7 +168,7 @@ function appendingTo(appends: GroupCommit, readOnly: boolean): Pick<EventLog, 'a
   };
 }
 
-/** Where the log and its streams end. */
+/** Loads the end of the log and the heads of its streams. */
 function readEnds(store: CommitStore) {
   const last = store.last();
   const tail: RecordedCommit | undefined = last === 0 ? undefined : readStored(store, last).recorded;
@@ -189,7 +189,9 @@ export function readStored(store: CommitStore, commit: number): SizedCommit {
   return { recorded: decodeStored(commit, bytes, store.eventTypes), bytes: bytes.length };
 }
 
-/** Numbers of the commits of a stream, from the one that holds the version to the end. Found by walking back from the end. @throws {LogCorrupt} */
+/**
+ * Walks back from the head to list a stream's commit numbers, starting with the commit that contains `fromVersion`. @throws {LogCorrupt}
+ */
 async function commitsOfStream(
   store: CommitStore,
   head: StreamHead | undefined,
@@ -208,7 +210,7 @@ async function commitsOfStream(
   return commits.toReversed();
 }
 
-/** Where streams end as of commit `last`: from the stored index, and from the commits that it does not know of yet. */
+/** Returns the stream heads as of commit `last`, from the stored index plus the commits that it does not cover yet. */
 export function headsAt(store: CommitStore, last: number): StreamHeads {
   const indexed = store.indexed();
   const heads = createStreamHeads({

@@ -2,28 +2,28 @@ import type { StreamHead } from '../event-log.ts';
 import type { HeadSlice } from './store.ts';
 import type { StreamName } from '../ids.ts';
 
-// An index: where does each stream end? To write it with every append would cost a random page of the disk each time. So new heads stay in memory, and go to
-// disk later, sorted, one slice with each group of appends: neighbours share pages. After a crash, what was in memory is read again from the commits after
-// `indexed`. That is the last commit whose head is on disk, together with the heads of all commits before it.
+// A write-behind index from each stream to its head. Updating it on every append would cost a random page write each time. Instead, new
+// heads are buffered in memory and flushed in sorted order, one slice with each group of appends, so that neighboring keys share pages.
+// The index on disk covers every commit up to `indexed`. After a crash, the buffered heads are rebuilt from the later commits.
 
-/** Commits whose heads may be in memory alone. After a crash as many are read again, in some 100 ms. */
+/** A flush starts when this many commits are not indexed on disk. Reindexing them after a crash takes about 100 ms. */
 export const commitsNotIndexedMax = 32_768;
 
-/** Heads in memory from which on they go to disk: about 200 bytes each. While they go, as many new ones may come. */
+/** A flush also starts when this many heads are buffered, at about 200 bytes each. As many again may accumulate during the flush. */
 export const streamHeadsHeldMax = 16_384;
 
-/** Heads of one slice at the least: these share some pages. */
+/** The minimum slice size, so that the heads in a slice share pages. */
 const headsPerSliceMin = 32;
 
 export interface StreamHeads {
   get(stream: StreamName): StreamHead | undefined;
-  /** After a commit is on disk. */
+  /** Call this once a commit is on disk. */
   record(stream: StreamName, head: StreamHead): void;
-  /** What to write together with a group of `commits` appends, or undefined while memory holds few. */
+  /** Returns the heads to write together with a group of `commits` appends, or undefined if no flush is due. */
   slice(commits: number): HeadSlice | undefined;
-  /** All that is in memory, in one slice. */
-  rest(): HeadSlice | undefined;
-  /** The slice is on disk. */
+  /** Returns all buffered heads as one slice. */
+  remaining(): HeadSlice | undefined;
+  /** Call this once a slice is on disk. */
   written(slice: HeadSlice): void;
 }
 
@@ -31,18 +31,18 @@ export function createStreamHeads(options: { indexed: number; headOnDisk: (strea
   let indexed = options.indexed;
   let last = indexed;
   let newest = new Map<StreamName, StreamHead>();
-  /** Older than `newest`: these are going to disk, or are there. */
+  /** The previous buffer, which is being flushed or has been flushed. */
   let older = new Map<StreamName, StreamHead>();
-  /** The heads of `older`, sorted. The first `done` are on disk. With the last of them, the index knows of every commit up to `last`. */
-  let leaving: { heads: [StreamName, StreamHead][]; last: number; done: number } | undefined;
+  /** The sorted heads of `older`, of which the first `done` are on disk. Once all are, the index covers every commit up to `last`. */
+  let flush: { heads: [StreamName, StreamHead][]; last: number; done: number } | undefined;
 
-  const leave = () => {
-    // Names sort as their keys do, or nearly: it only matters that neighbours stay together.
+  const startFlush = () => {
+    // String order is close enough to LMDB's key order, because only locality matters.
     const heads = [...newest].toSorted(([a], [b]) => (a < b ? -1 : 1));
-    leaving = { heads, last, done: 0 };
+    flush = { heads, last, done: 0 };
     older = newest;
     newest = new Map();
-    return leaving;
+    return flush;
   };
 
   return {
@@ -52,21 +52,21 @@ export function createStreamHeads(options: { indexed: number; headOnDisk: (strea
       last = head.position.commit;
     },
     slice(commits) {
-      if (!leaving && newest.size < streamHeadsHeldMax && last - indexed < commitsNotIndexedMax) return undefined;
-      const { heads, done, last: lastLeaving } = leaving ?? leave();
-      // Twice as many as come, so that these are gone before the next ones are too many.
+      if (!flush && newest.size < streamHeadsHeldMax && last - indexed < commitsNotIndexedMax) return undefined;
+      const { heads, done, last: lastFlushed } = flush ?? startFlush();
+      // Flush twice as fast as heads arrive, so that this flush finishes before the next one is due.
       const slice = heads.slice(done, done + Math.max(headsPerSliceMin, 2 * commits));
-      return { heads: slice, indexed: done + slice.length === heads.length ? lastLeaving : undefined };
+      return { heads: slice, indexed: done + slice.length === heads.length ? lastFlushed : undefined };
     },
-    rest() {
+    remaining() {
       if (last === indexed) return undefined;
-      return { heads: [...(leaving?.heads.slice(leaving.done) ?? []), ...newest], indexed: last };
+      return { heads: [...(flush?.heads.slice(flush.done) ?? []), ...newest], indexed: last };
     },
     written(slice) {
-      if (leaving) leaving.done += slice.heads.length;
+      if (flush) flush.done += slice.heads.length;
       if (slice.indexed === undefined) return;
       indexed = slice.indexed;
-      leaving = undefined;
+      flush = undefined;
     },
   };
 }

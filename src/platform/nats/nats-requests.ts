@@ -14,9 +14,9 @@ export interface NatsRequests extends ConnectionState {
   /** Resolves with the first reply, even if it reports an error. @throws {NatsRequestFailed} */
   request(subject: string, payload: Uint8Array, headers?: MsgHdrs, timeoutMs?: number): Promise<Msg>;
   /** Resends an idempotent request until a reply arrives, because requests can be lost silently during a failover. */
-  ask(subject: string, payload: Uint8Array, headers?: MsgHdrs): Promise<Msg>;
+  requestIdempotent(subject: string, payload: Uint8Array, headers?: MsgHdrs): Promise<Msg>;
   /** After the delay, fails the requests that were pending at the time of this call and still are. Use it when their server is gone. */
-  giveUp(afterMs: number, reason: string): Promise<void>;
+  failPendingAfter(afterMs: number, reason: string): Promise<void>;
   /** Fails all pending requests. */
   close(): void;
 }
@@ -69,9 +69,9 @@ export function createNatsRequests(
 
   return Object.assign(state, {
     request,
-    ask: (subject: string, payload: Uint8Array, headers?: MsgHdrs) =>
+    requestIdempotent: (subject: string, payload: Uint8Array, headers?: MsgHdrs) =>
       resendUntilReply(() => request(subject, payload, headers), resendMs, clock),
-    async giveUp(afterMs: number, reason: string) {
+    async failPendingAfter(afterMs: number, reason: string) {
       const before = pending.tokens();
       await clock.sleep(afterMs, closing.signal);
       for (const token of before) pending.fail(token, 'no-answer', reason);

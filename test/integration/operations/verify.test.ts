@@ -493,7 +493,7 @@ describe('the log', () => {
     // The chains that they stand in count as taken up after them.
     expect(faultsOf(report)).toEqual({ undecodable: 3 });
     expect(report.looked.log).toMatchObject({ commits: 60 });
-    expect(report.faults.find(({ kind }) => kind === 'undecodable')!.examples[0]).toMatch(/commit 24: the checksum does not fit/);
+    expect(report.faults.find(({ kind }) => kind === 'undecodable')!.examples[0]).toMatch(/commit 24: the checksum does not match/);
   });
 
   test('commits that are missing', async () => {

@@ -8,14 +8,14 @@ test('that the log gives no consumer is told once for each reason, and that it d
   const lines: string[] = [];
   const warn = ({ err }: { err?: Error }) => void lines.push(err!.message);
   const report = createConsumerReport({ ...silentLogger, warn, info: () => void lines.push('well') });
-  report.made();
+  report.created();
   for (let tries = 1; tries < 100; tries++) report.failed(new NatsRequestFailed('no-answer', `no answer for consumer ${tries}`));
   for (let tries = 1; tries < 100; tries++) {
     report.failed(new JetStreamError(10_008, 'no leader'));
     report.failed(new NatsRequestFailed('no-answer', `no answer for consumer ${tries}`));
   }
-  report.made();
-  report.made();
+  report.created();
+  report.created();
   report.failed(new NatsRequestFailed('no-answer', 'again'));
   expect(lines).toEqual(['no answer for consumer 1', 'no leader', 'well', 'again']);
 });

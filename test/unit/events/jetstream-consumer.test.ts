@@ -1,14 +1,20 @@
 import { describe, expect, test } from 'vitest';
-import { behindMs, doubtMs, heartbeatMs, openConsumer, silenceMs } from '../../../src/events/jetstream/delivery/consumer.ts';
+import {
+  probeEmptyMs,
+  probeSilentMs,
+  heartbeatMs,
+  openConsumer,
+  heartbeatTimeoutMs,
+} from '../../../src/events/jetstream/delivery/consumer.ts';
 import { createConsumerReport } from '../../../src/events/jetstream/delivery/consumer-report.ts';
-import { consumerTriesMax } from '../../../src/events/jetstream/delivery/create-consumer.ts';
+import { placementAttemptsMax } from '../../../src/events/jetstream/delivery/create-consumer.ts';
 import type { DeliveryPorts } from '../../../src/events/jetstream/delivery/options.ts';
 import { oneByOneMs } from '../../../src/events/jetstream/delivery/one-by-one.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 
-const patienceMs = 4_000;
+const timeoutMs = 4_000;
 
 interface Played {
   /** Sequences that the log has, where it answers. */
@@ -53,7 +59,7 @@ async function setUp({ held = new Set(), places = ['near'], subject }: Played = 
     report: createConsumerReport(silentLogger),
   };
   const signal = new AbortController().signal;
-  const opened = await openConsumer(ports, { from: 7, signal, patienceMs, ...(subject !== undefined && { subject }) });
+  const opened = await openConsumer(ports, { from: 7, signal, timeoutMs, ...(subject !== undefined && { subject }) });
   let taken: unknown = 'nothing yet';
   const take = () => void opened.take().then((batch) => (taken = batch));
   take();
@@ -78,7 +84,7 @@ describe('a consumer of everything', () => {
 
   test('may live elsewhere when it does not', async () => {
     const { made, deleted } = await setUp({ places: [] });
-    expect(made).toHaveLength(consumerTriesMax);
+    expect(made).toHaveLength(placementAttemptsMax);
     expect(deleted).toEqual(made.slice(0, -1));
   });
 
@@ -91,7 +97,7 @@ describe('a consumer of everything', () => {
 describe('a consumer that says nothing', () => {
   test('is lost soon where the log has what it should have sent', async () => {
     const { clock, taken } = await setUp({ held: new Set([7]) });
-    await clock.advance(doubtMs - 1);
+    await clock.advance(probeSilentMs - 1);
     expect(taken()).toBe('nothing yet');
     await clock.advance(heartbeatMs / 2 + oneByOneMs + 1);
     expect(taken()).toBeUndefined();
@@ -99,13 +105,13 @@ describe('a consumer that says nothing', () => {
 
   test('is lost in its time also where nobody else answers', async () => {
     const { clock, taken } = await setUp({ held: 'silent' });
-    await clock.advance(silenceMs + heartbeatMs / 2);
+    await clock.advance(heartbeatTimeoutMs + heartbeatMs / 2);
     expect(taken()).toBeUndefined();
   });
 
   test('gets more time where the log has nothing either', async () => {
     const { clock, taken } = await setUp();
-    await clock.advance(silenceMs);
+    await clock.advance(heartbeatTimeoutMs);
     expect(taken()).toBe('nothing yet');
     await clock.advance(heartbeatMs);
     expect(taken()).toBeUndefined();
@@ -124,18 +130,18 @@ describe('a consumer that says nothing', () => {
         await clock.advance(heartbeatMs);
       }
     };
-    await live(10 * behindMs);
+    await live(10 * probeEmptyMs);
     expect(taken(), 'nobody has more').not.toBeUndefined();
     held.add(8);
-    await live(behindMs / 2);
+    await live(probeEmptyMs / 2);
     expect(taken(), 'it has its time').not.toBeUndefined();
-    await live(behindMs);
+    await live(probeEmptyMs);
     expect(taken()).toBeUndefined();
   });
 
   test('brings nothing of one stream, which has more, and is lost before patience is', async () => {
     const { clock, taken, beat } = await setUp({ subject: 'a.stream' });
-    for (let lived = 0; lived <= patienceMs / 2; lived += heartbeatMs / 2) {
+    for (let lived = 0; lived <= timeoutMs / 2; lived += heartbeatMs / 2) {
       expect(taken()).toBe('nothing yet');
       beat();
       await clock.advance(heartbeatMs / 2);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LogUnavailable } from '../../../src/events/event-log.ts';
 import type { StreamInfo } from '../../../src/events/jetstream/api.ts';
-import { createLeadership, silentReplicas } from '../../../src/events/jetstream/leadership.ts';
+import { createLeadership, unresponsiveReplicas } from '../../../src/events/jetstream/leadership.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import type { Logger } from '../../../src/platform/logger.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
@@ -118,6 +118,6 @@ test('a replica that is not heard is told once, and once more when it is', async
 test('a copy of the log counts as silent when its server was not heard for a while, or never', () => {
   const seconds = { 'heard now': 0.4, 'heard lately': 8, 'not heard lately': 12, 'never heard': 0 };
   const replicas = Object.entries(seconds).map(([name, ago]) => ({ name, active: ago * 1e9 }));
-  expect(silentReplicas({ cluster: { leader: 'n0', replicas } })).toEqual(['not heard lately', 'never heard']);
-  expect(silentReplicas({})).toEqual([]);
+  expect(unresponsiveReplicas({ cluster: { leader: 'n0', replicas } })).toEqual(['not heard lately', 'never heard']);
+  expect(unresponsiveReplicas({})).toEqual([]);
 });

@@ -8,8 +8,8 @@ const infoOf = (version: string) => ({ version, max_payload: 1_048_576 }) as Ser
 function connectedTo(version: string) {
   const connection = { info: infoOf(version) as ServerInfo | undefined, async *status() {} };
   const log = { replicas: 1 };
-  const { assertFit } = watchServers(connection, { log, logger: silentLogger });
-  return { connection, log, assertFit };
+  const { assertCompatible } = watchServers(connection, { log, logger: silentLogger });
+  return { connection, log, assertFit: assertCompatible };
 }
 
 test('a server that is too old for replicas takes no appends any more once there are some', () => {

@@ -38,7 +38,7 @@ describe('the heads of streams', () => {
     }
     expect(left).toEqual(left.toSorted());
     expect([left.length, table.indexed()]).toEqual([streams, streams]);
-    expect(heads.rest()).toBeUndefined();
+    expect(heads.remaining()).toBeUndefined();
   });
 
   it('are let go when they are on disk and the next ones leave', () => {
@@ -96,7 +96,7 @@ describe('the heads of streams', () => {
           if (heads.get(name) !== last.get(name)) expect(heads.get(name)).toEqual(last.get(name));
         }
         for (const [name, head] of last) if (heads.get(name)?.version !== head.version) expect(heads.get(name)).toEqual(head);
-        table.write(heads.rest());
+        table.write(heads.remaining());
         for (const [name, head] of last) if (table.disk.get(name)?.version !== head.version) expect(table.disk.get(name)).toEqual(head);
       }),
       { numRuns: 2 },

@@ -3,7 +3,7 @@ import {
   createWriteThread,
   mainThreadCommitsMin as enough,
   mainThreadWriteMsMax as msMax,
-  mainThreadWriteRestMs as restMs,
+  mainThreadCooldownMs as restMs,
 } from '../../../src/events/lmdb/journal/write-thread.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 
@@ -16,7 +16,7 @@ function startWriting() {
     for (let group = 0; group < groups; group += 1) {
       if (!thread.isMain(enough)) continue;
       count += 1;
-      thread.took(ms);
+      thread.record(ms);
     }
     return count;
   };

@@ -1,14 +1,16 @@
 import type { DeliveryPorts } from './options.ts';
 
-/** The server deletes a consumer that nobody pulled from for this long. */
+/** The server deletes a consumer that has had no pull requests for this long. */
 const consumerIdleMs = 60_000;
 
-/** Tries to get a consumer on the server that this node is connected to. Of three servers, each try finds it with one chance in three. */
-export const consumerTriesMax = 6;
+/**
+ * Attempts to place a consumer on the server that this node is connected to. With three servers, each attempt has a one-in-three chance.
+ */
+export const placementAttemptsMax = 6;
 
 /**
- * Makes a consumer and returns its name. The servers place it by chance, and one on another server sends everything through two. For a consumer of
- * everything it is worth to try again.
+ * Creates a consumer and returns its name. JetStream places consumers randomly, and one on another server adds a network hop to every
+ * message. For an unfiltered consumer, it is worth retrying to avoid that.
  */
 export async function createConsumer(
   { connection, api, stream, random }: DeliveryPorts,
@@ -24,11 +26,11 @@ export async function createConsumer(
     num_replicas: 1,
     inactive_threshold: consumerIdleMs * 1e6,
   };
-  for (let tries = 1; ; tries++) {
+  for (let attempts = 1; ; attempts++) {
     const name = `starling-${Buffer.from(random.bytes(9)).toString('base64url')}`;
     const { cluster } = await api.createConsumer(stream, name, config);
-    const isNear = cluster?.leader === undefined || cluster.leader === connection.info?.server_name;
-    if (isNear || subject !== undefined || tries === consumerTriesMax) return name;
+    const isLocal = cluster?.leader === undefined || cluster.leader === connection.info?.server_name;
+    if (isLocal || subject !== undefined || attempts === placementAttemptsMax) return name;
     api.deleteConsumer(stream, name).catch(() => {});
   }
 }

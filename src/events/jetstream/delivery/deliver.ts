@@ -8,28 +8,28 @@ import type { Consumer } from './consumer.ts';
 import { readOneByOne } from './one-by-one.ts';
 import type { DeliveryOptions, DeliveryPorts } from './options.ts';
 
-/** Mean pause before a consumer that was lost is made again. */
+/** The mean delay before a lost consumer is recreated. */
 const retryMs = 250;
 
 /**
- * Messages in batches, in order, then new ones as they come, until the signal aborts. Nothing is skipped and nothing comes twice.
- * They come from a consumer of the server. One that is lost, falls silent or leaves something out is replaced by another, from the next message on.
- * While the servers do not agree on one, messages are read one by one.
- * @throws {LogUnavailable} when nothing came for `patienceMs`. @throws {LogCorrupt} when a message is missing.
+ * Yields existing and new messages in order and in batches, without gaps or duplicates, until the signal aborts.
+ * If the consumer is lost, stalls or skips a message, a new one resumes at the next message. While a consumer is being created, messages
+ * are read individually.
+ * @throws {LogUnavailable} if nothing arrives for `timeoutMs`. @throws {LogCorrupt} if a message is missing.
  */
 export async function* deliver(ports: DeliveryPorts, options: DeliveryOptions): AsyncGenerator<readonly StoredMessage[]> {
   const { clock, random, report } = ports;
-  const { signal, patienceMs, assertSame } = options;
+  const { signal, timeoutMs, assertSame } = options;
   let next = options.from;
   let last: StoredMessage | undefined;
-  let goodAt = clock.monotonicMs();
+  let lastDeliveryAt = clock.monotonicMs();
   for (let losses = 0; !signal.aborted; losses++) {
     try {
       if (losses > 0) await assertSame?.(next - 1, last?.data);
       for await (const batch of deliverOnce(ports, { ...options, from: next })) {
         last = batch.at(-1)!;
         next = last.sequence + 1;
-        goodAt = clock.monotonicMs();
+        lastDeliveryAt = clock.monotonicMs();
         yield batch;
       }
     } catch (error) {
@@ -37,12 +37,13 @@ export async function* deliver(ports: DeliveryPorts, options: DeliveryOptions): 
       report.failed(error);
     }
     if (signal.aborted) return;
-    if (clock.monotonicMs() - goodAt > patienceMs) throw new LogUnavailable('JetStream delivers no commits: do most of its servers run?');
+    if (clock.monotonicMs() - lastDeliveryAt > timeoutMs)
+      throw new LogUnavailable('JetStream is not delivering commits: check that a majority of its servers is running');
     await clock.sleep(retryMs * (0.5 + random.float()), signal);
   }
 }
 
-/** The same for as long as one consumer lives. */
+/** Delivers messages for the lifetime of one consumer. */
 async function* deliverOnce(ports: DeliveryPorts, options: DeliveryOptions): AsyncGenerator<readonly StoredMessage[]> {
   const { signal } = options;
   const opening = openConsumer(ports, options);
@@ -54,7 +55,7 @@ async function* deliverOnce(ports: DeliveryPorts, options: DeliveryOptions): Asy
     }
     if (signal.aborted) return;
     const consumer = await opening;
-    ports.report.made();
+    ports.report.created();
     yield* takeFrom(consumer, next, ports, options);
   } finally {
     opening.then(({ close }) => close()).catch(() => {});
@@ -71,19 +72,19 @@ async function* takeFrom(
   for (;;) {
     const taken = await consumer.take();
     if (taken === undefined) return;
-    // Some may have come one by one already. And a server that is behind may begin with older messages.
+    // Skip messages that were already read individually. A stale server may also start with older messages.
     const batch = taken.filter(({ sequence }) => sequence >= next);
     const first = batch[0]?.sequence;
     if (first === undefined) continue;
     if (subject === undefined && first !== next) {
-      // Only a server that has later messages can tell that one is missing.
-      const there = await api.nextMessage(stream, '>', next);
-      if (there !== undefined && there.sequence > next) throw new LogCorrupt(`commit ${commitOf(next)} is missing from the log`);
-      return logger.warn({ expected: next, found: first }, 'a consumer left out a commit; making another one');
+      // The message is really missing only if the leader lacks it but has later ones.
+      const stored = await api.nextMessage(stream, '>', next);
+      if (stored !== undefined && stored.sequence > next) throw new LogCorrupt(`commit ${commitOf(next)} is missing from the log`);
+      return logger.warn({ expected: next, found: first }, 'consumer skipped a commit; recreating it');
     }
     next = batch.at(-1)!.sequence + 1;
     yield batch;
-    // A subscriber that catches up would keep the event loop for itself.
+    // Yield, so that a subscriber that is catching up does not block the event loop.
     if (batch.length === commitsPerReadMax) await nextTurn();
   }
 }

@@ -6,7 +6,7 @@ interface Batch {
   bytes: number;
 }
 
-/** Messages that have come and were not taken yet, in batches. The last batch still grows. */
+/** Buffers received messages in batches until the reader takes them. New messages are added to the last batch. */
 export class DeliveredMessages {
   readonly #batches: Batch[] = [];
   bytes = 0;

@@ -2,15 +2,15 @@ import { bytesPerBatchMax } from '../../batches.ts';
 import type { StoredMessage } from '../api.ts';
 import type { DeliveryOptions, DeliveryPorts } from './options.ts';
 
-/** How often the next message is asked for while the servers do not agree on a consumer: far above the time that making one takes. */
+/** The polling interval while there is no consumer. Creating one normally takes much less time than this. */
 export const oneByOneMs = 50;
 
-/** Messages of one batch. */
 const messagesPerBatchMax = 128;
 
 /**
- * Reads message after message until there is a consumer. All servers have to agree on a consumer, and cannot while they have no leader. Or they may give it
- * to a server that has just died. Any replica answers here: one that is behind has no more yet, but leaves nothing out.
+ * Polls for messages individually until the consumer is ready. Creating a consumer requires consensus, so it stalls while the cluster has
+ * no leader, or if the consumer is assigned to a server that has just died.
+ * Any replica can serve these reads: a stale one may lack the newest messages, but it has no gaps.
  */
 export async function* readOneByOne(
   { api, stream, clock }: DeliveryPorts,
@@ -27,8 +27,8 @@ export async function* readOneByOne(
     const batch: StoredMessage[] = [];
     let bytes = 0;
     while (!stop.aborted && batch.length < messagesPerBatchMax && bytes < bytesPerBatchMax) {
-      const asked = subject === undefined ? api.messageAnywhere(stream, next) : api.nextMessageAnywhere(stream, subject, next);
-      const message = await asked.catch(() => undefined);
+      const request = subject === undefined ? api.messageAnywhere(stream, next) : api.nextMessageAnywhere(stream, subject, next);
+      const message = await request.catch(() => undefined);
       if (message === undefined) break;
       batch.push(message);
       bytes += message.data.length;

@@ -20,11 +20,11 @@ export interface DeliveryPorts {
 export interface DeliveryOptions {
   /** Sequence of the first message. */
   readonly from: number;
-  /** Of one subject alone. Without it, every message there is. */
+  /** Delivers only this subject. By default, all messages are delivered. */
   readonly subject?: string;
   readonly signal: AbortSignal;
-  /** How long to go on trying while nothing comes. */
-  readonly patienceMs: number;
-  /** Called before a consumer that was lost is made again, with the message before its first one: is the log still the same? @throws {LogCorrupt} */
+  /** How long to keep retrying while no messages arrive. */
+  readonly timeoutMs: number;
+  /** Checks that the last delivered message is unchanged. Called before a lost consumer is recreated. @throws {LogCorrupt} */
   readonly assertSame?: (sequence: number, data: Uint8Array | undefined) => Promise<void>;
 }

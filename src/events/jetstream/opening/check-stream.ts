@@ -5,40 +5,44 @@ import { formatVersion, natsStreamOf } from '../message.ts';
 
 interface StreamCheckOptions {
   readonly space: string;
-  /** As many as were asked for. */
+  /** The configured replica count. */
   readonly replicas: number;
   readonly logger: Logger;
 }
 
-/** Can a log stand in this NATS stream? @throws {LogUnavailable} with the cure. @throws {LogCorrupt} when messages are missing. */
-export function assertStreamFits({ config, state }: StreamInfo, { space, replicas, logger }: StreamCheckOptions): void {
+/**
+ * Checks that the NATS stream can safely store a log. @throws {LogUnavailable} with a suggested fix. @throws {LogCorrupt} if messages are
+ * missing.
+ */
+export function assertStreamUsable({ config, state }: StreamInfo, { space, replicas, logger }: StreamCheckOptions): void {
   const stream = natsStreamOf(space);
-  const refuse = (why: string): never => {
-    throw new LogUnavailable(`the NATS stream ${stream} ${why}`);
+  const fail = (problem: string): never => {
+    throw new LogUnavailable(`the NATS stream ${stream} ${problem}`);
   };
   const format = Number(config.metadata?.['starling_format']);
-  if (format > formatVersion) refuse(`has format ${format}, this version of Starling reads ${formatVersion}: use a newer one`);
-  if (format !== formatVersion) refuse('is not an event log of Starling: choose another name with STARLING_SPACE');
-  if (dropsMessages(config)) refuse('was set to drop old messages, and the log would lose events: remove its limits');
-  // Also when no message is left. Numbers that were given once must not be given to the commits of another log.
+  if (format > formatVersion)
+    fail(`has format ${format}, but this version of Starling supports format ${formatVersion}: use a newer version`);
+  if (format !== formatVersion) fail('is not a Starling event log: choose another name with STARLING_SPACE');
+  if (dropsMessages(config)) fail('is configured to drop old messages, so the log would lose events: remove its limits');
+  // This also rejects a stream that has been emptied, because its sequence numbers must not be reused for another log.
   if (state.messages !== state.last_seq || (state.messages > 0 && state.first_seq !== 1))
     throw new LogCorrupt(
       `the NATS stream ${stream} has lost messages: it holds ${state.messages}, from ${state.first_seq} to ${state.last_seq}`,
     );
-  if (!config.allow_direct)
-    refuse(`does not let its messages be read one by one: allow it with "nats stream edit ${stream} --allow-direct"`);
-  // Starling never changes the number itself. Nodes with different settings would take turns, and the operator decides when a large log is copied.
+  if (!config.allow_direct) fail(`does not allow direct reads: enable them with "nats stream edit ${stream} --allow-direct"`);
+  // Starling never changes the replica count. Nodes with different settings would keep overriding each other, and the operator should
+  // decide when a large log is replicated.
   if (config.num_replicas < replicas)
-    refuse(
-      `has ${config.num_replicas} replicas, and STARLING_LOG_REPLICAS asks for ${replicas}: ` +
-        `raise it with "nats stream edit ${stream} --replicas ${replicas}" and start the nodes again, or ask for fewer`,
+    fail(
+      `has ${config.num_replicas} replicas, but STARLING_LOG_REPLICAS is ${replicas}: ` +
+        `raise it with "nats stream edit ${stream} --replicas ${replicas}" and restart the nodes, or lower the setting`,
     );
   if (config.num_replicas > replicas)
-    logger.debug({ stream, replicas: config.num_replicas, asked: replicas }, 'the event log has more replicas than asked for');
+    logger.debug({ stream, replicas: config.num_replicas, asked: replicas }, 'the event log has more replicas than configured');
 }
 
 function dropsMessages(config: StreamInfo['config']): boolean {
-  // A full stream that discards new messages refuses appends, and keeps what it has.
+  // A size limit is safe with `discard: 'new'`, because a full stream then rejects appends and keeps its messages.
   if (config.max_bytes > 0 && config.discard !== 'new') return true;
   const limits = [config.max_msgs, config.max_msgs_per_subject, config.max_age];
   return config.retention !== 'limits' || limits.some((max) => max > 0);

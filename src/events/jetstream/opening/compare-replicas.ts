@@ -3,45 +3,47 @@ import { LogCorrupt } from '../../event-log.ts';
 import type { JetStreamApi, StoredMessage } from '../api.ts';
 import { commitOf } from '../message.ts';
 
-// A server that lost power may have lost messages that it had not synced. Together with one that never had them it can form a majority, and gives their numbers
-// to new messages. The other servers keep the old ones: nats-server never compares them, and readers then see one or the other, by chance.
+// Detects replicas that have diverged. After a power failure, a server may lack messages that it had not synced. It can then form a
+// majority with a server that never received them, and reuse their sequence numbers. The remaining servers keep the old messages.
+// nats-server never compares them, so readers would see either version at random.
 
-/** How often a message is read. A random replica answers each time: of three, one that differs is missed once in 650 messages. */
+/** Each read goes to a random replica. With three replicas, 16 reads miss a given one with a probability of 1 in 650. */
 const readsPerMessage = 16;
 
-/** How long a leader may take to have a message that a replica has already. */
+/** How long to wait for the leader to return a message that a replica already has. */
 const leaderBehindMs = 2_000;
 const leaderPollMs = 100;
 
 export interface ReplicasToCompare {
   readonly api: JetStreamApi;
   readonly stream: string;
-  /** Sequence of the last message, as the leader knows it. */
+  /** The last sequence according to the leader. */
   readonly last: number;
   readonly replicas: number;
   readonly clock: Clock;
 }
 
 /**
- * Reads some messages from all replicas: the last ones, further apart the older they are, and one past the end, which nobody may have.
- * @throws {LogCorrupt} with the cure, when one reads differently.
+ * Compares a sample of messages across the replicas: the last message, older ones at exponentially growing distances, and the sequence just
+ * past the leader's end.
+ * @throws {LogCorrupt} with recovery instructions if they differ.
  */
 export async function assertReplicasAgree({ api, stream, last, replicas, clock }: ReplicasToCompare): Promise<void> {
   if (replicas === 1) return;
 
   async function differs(sequence: number): Promise<boolean> {
     const reads = Array.from({ length: readsPerMessage }, () => api.messageOfReplica(stream, sequence).catch(() => undefined));
-    // A replica that is behind has none yet.
+    // A lagging replica may not have the message yet, which is not a divergence.
     const found = (await Promise.all(reads)).filter((message) => message !== undefined);
     if (found.length === 0) return false;
-    const expected = await ofLeader(sequence);
+    const expected = await readFromLeader(sequence);
     return expected === undefined || found.some((message) => !isSame(message, expected));
   }
 
-  async function ofLeader(sequence: number): Promise<StoredMessage | undefined> {
-    for (const giveUpAt = clock.monotonicMs() + leaderBehindMs; ;) {
+  async function readFromLeader(sequence: number): Promise<StoredMessage | undefined> {
+    for (const deadline = clock.monotonicMs() + leaderBehindMs; ;) {
       const message = await api.messageOfLeader(stream, sequence);
-      if (message !== undefined || clock.monotonicMs() > giveUpAt) return message;
+      if (message !== undefined || clock.monotonicMs() > deadline) return message;
       await clock.sleep(leaderPollMs);
     }
   }
@@ -53,8 +55,8 @@ export async function assertReplicasAgree({ api, stream, last, replicas, clock }
   if (first === Infinity) return;
   throw new LogCorrupt(
     `commit ${commitOf(first)} is not the same on all servers of the NATS stream ${stream}: servers that lost power have lost commits. ` +
-      `To go on with what its leader has, run "nats stream edit ${stream} --replicas 1" and then "--replicas ${replicas}", start the nodes again, ` +
-      'and build the read models again with "starling replay". With "sync_interval: always" in their configuration, servers lose nothing',
+      `To continue with the leader's data, run "nats stream edit ${stream} --replicas 1" and then "--replicas ${replicas}", restart the nodes, ` +
+      'and rebuild the read models with "starling replay". To prevent this, set "sync_interval: always" in the configuration of the servers',
   );
 }
 

@@ -3,21 +3,29 @@ import type { Logger } from '../../../platform/logger.ts';
 import { LogCorrupt, LogUnavailable } from '../../event-log.ts';
 import { JetStreamError, notFound } from '../api.ts';
 import type { JetStreamApi, StreamInfo } from '../api.ts';
-import { assertStreamFits } from './check-stream.ts';
+import { assertStreamUsable } from './check-stream.ts';
 import { assertReplicasAgree } from './compare-replicas.ts';
 import { expectingLast, lastSequenceIn } from '../fence.ts';
-import { aboutSequence, aboutSubject, decodeAbout, encodeAbout, formatVersion, natsStreamOf, subjectOf } from '../message.ts';
-import type { About } from '../message.ts';
-import { isNotReady, openingRefusal } from './refusal.ts';
+import {
+  descriptorSequence,
+  descriptorSubject,
+  decodeDescriptor,
+  encodeDescriptor,
+  formatVersion,
+  natsStreamOf,
+  subjectOf,
+} from '../message.ts';
+import type { Descriptor } from '../message.ts';
+import { isNotReady, openFailure } from './open-failure.ts';
 
-/** How long opening the log waits for servers that start together, and the pause between two tries. */
-export const startPatienceMs = 20_000;
+/** How long to wait for servers that are still starting, and the delay between attempts. */
+export const startTimeoutMs = 20_000;
 const startRetryMs = 250;
 
-export interface LogStream extends About {
-  /** As many as the stream has, which may be more than were asked for. */
+export interface LogStream extends Descriptor {
+  /** The actual replica count, which may be higher than the configured one. */
   readonly replicas: number;
-  /** It is a copy of another log that is not complete: nobody may take it for the whole log. */
+  /** True for an incomplete copy of another log, which must not be used as a normal log. */
   readonly copyUnfinished: boolean;
 }
 
@@ -28,26 +36,26 @@ export interface LogStreamOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   /** How long to wait for servers that are just starting. */
-  readonly patienceMs: number;
-  /** What a new log says about itself. Without it none is made. */
-  readonly aboutNew: (() => About) | undefined;
+  readonly timeoutMs: number;
+  /** Returns the descriptor for a new log. If this is undefined, a missing log is an error. */
+  readonly describeNew: (() => Descriptor) | undefined;
 }
 
-/** Finds the NATS stream of the log, or makes it. @throws {LogUnavailable} with the cure. @throws {LogCorrupt} */
+/** Finds or creates the log's NATS stream. @throws {LogUnavailable} with a suggested fix. @throws {LogCorrupt} */
 export async function openLogStream(options: LogStreamOptions): Promise<LogStream> {
-  const { clock, patienceMs, logger } = options;
-  const giveUpAt = clock.monotonicMs() + patienceMs;
+  const { clock, timeoutMs, logger } = options;
+  const deadline = clock.monotonicMs() + timeoutMs;
   for (;;) {
     try {
-      const info = await findOrMakeStream(options);
-      assertStreamFits(info, options);
-      const about = await findOrMakeAbout(options);
+      const info = await findOrCreateStream(options);
+      assertStreamUsable(info, options);
+      const descriptor = await findOrCreateDescriptor(options);
       const { num_replicas: replicas, metadata } = info.config;
       await assertReplicasAgree({ ...options, stream: natsStreamOf(options.space), last: info.state.last_seq, replicas });
-      return { ...about, replicas, copyUnfinished: about.copyOf !== undefined && metadata?.[copyKey] !== copyComplete };
+      return { ...descriptor, replicas, copyUnfinished: descriptor.copyOf !== undefined && metadata?.[copyKey] !== copyComplete };
     } catch (cause) {
       if (cause instanceof LogUnavailable || cause instanceof LogCorrupt) throw cause;
-      if (!isNotReady(cause) || clock.monotonicMs() > giveUpAt) throw openingRefusal(cause, options);
+      if (!isNotReady(cause) || clock.monotonicMs() > deadline) throw openFailure(cause, options);
       logger.debug({ err: cause }, 'JetStream is not ready yet');
       await clock.sleep(startRetryMs);
     }
@@ -64,16 +72,16 @@ export async function markCopy(api: JetStreamApi, space: string, unfinished: boo
   await api.updateStream(stream, { ...config, metadata: { ...config.metadata, [copyKey]: unfinished ? 'unfinished' : copyComplete } });
 }
 
-async function findOrMakeStream({ api, space, replicas, aboutNew }: LogStreamOptions): Promise<StreamInfo> {
+async function findOrCreateStream({ api, space, replicas, describeNew }: LogStreamOptions): Promise<StreamInfo> {
   const stream = natsStreamOf(space);
   const found = await api.streamInfo(stream).catch((error: unknown) => {
     if (error instanceof JetStreamError && error.errorCode === notFound.stream) return undefined;
     throw error;
   });
   if (found) return found;
-  if (aboutNew === undefined) throw new LogUnavailable(`there is no event log in JetStream: it has no stream ${stream}`);
+  if (describeNew === undefined) throw new LogUnavailable(`there is no event log in JetStream: it has no stream ${stream}`);
   await api.createStream(stream, streamConfig(space, replicas)).catch((error: unknown) => {
-    // Another node made it a moment ago, with another number of replicas.
+    // Another node has just created it with a different replica count.
     if (!(error instanceof JetStreamError && error.errorCode === nameInUse)) throw error;
   });
   return api.streamInfo(stream);
@@ -83,7 +91,7 @@ const nameInUse = 10_058;
 
 function streamConfig(space: string, replicas: number): object {
   return {
-    subjects: [aboutSubject(space), subjectOf(space, '*')],
+    subjects: [descriptorSubject(space), subjectOf(space, '*')],
     storage: 'file',
     num_replicas: replicas,
     retention: 'limits',
@@ -94,22 +102,22 @@ function streamConfig(space: string, replicas: number): object {
     max_msgs_per_subject: -1,
     deny_delete: true,
     deny_purge: true,
-    // The least that is allowed, in nanoseconds. Messages have no ids, since the expected sequence keeps a second copy out.
+    // The minimum, in nanoseconds. Deduplication by message id is not needed, because the expected sequence already prevents duplicates.
     duplicate_window: 100_000_000,
-    // Any replica may answer a read by number, and not the leader alone.
+    // Lets every replica serve reads by sequence, not only the leader.
     allow_direct: true,
     metadata: { starling_format: String(formatVersion) },
   };
 }
 
-/** The first node to write the first message decides which log this is. */
-async function findOrMakeAbout({ api, space, aboutNew }: LogStreamOptions): Promise<About> {
+/** If nodes race to write the descriptor, the first one determines the log's identity. */
+async function findOrCreateDescriptor({ api, space, describeNew }: LogStreamOptions): Promise<Descriptor> {
   const stream = natsStreamOf(space);
   for (;;) {
-    const first = await api.messageAt(stream, aboutSequence);
-    if (first) return decodeAbout(first.data);
-    if (aboutNew === undefined) throw new LogUnavailable(`there is no event log in JetStream: the stream ${stream} is empty`);
-    await api.publish(aboutSubject(space), encodeAbout(aboutNew()), expectingLast(0)).catch((error: unknown) => {
+    const first = await api.messageAt(stream, descriptorSequence);
+    if (first) return decodeDescriptor(first.data);
+    if (describeNew === undefined) throw new LogUnavailable(`there is no event log in JetStream: the stream ${stream} is empty`);
+    await api.publish(descriptorSubject(space), encodeDescriptor(describeNew()), expectingLast(0)).catch((error: unknown) => {
       if (lastSequenceIn(error) === undefined) throw error;
     });
   }

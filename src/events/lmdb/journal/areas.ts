@@ -5,7 +5,7 @@ import { AppendOutcomeUnknown, LogUnavailable } from '../../event-log.ts';
 import type { StreamHead } from '../../event-log.ts';
 import type { StreamName } from '../../ids.ts';
 
-/** What one area of the journal holds, in memory. */
+/** The in-memory contents of one journal area. */
 interface Area {
   readonly commits: EncodedCommit[];
   readonly heads: Map<StreamName, StreamHead>;
@@ -15,16 +15,16 @@ interface Area {
 const emptyArea = (): Area => ({ commits: [], heads: new Map(), indexed: undefined });
 
 /**
- * The two areas of the journal: one is filled by appends while the commits of the other move to the table.
- * What is not in the table yet is read from here.
+ * Double-buffers the journal: appends fill one area while the other is flushed to the LMDB table.
+ * Also serves reads of the commits that have not been flushed yet.
  */
 export class JournalAreas {
   readonly #table: CommitStore;
   readonly #journal: Journal;
   #filling = emptyArea();
-  #moving: Area | undefined;
-  #move: Promise<void> | undefined;
-  /** Set once it is not known what the table holds. Nothing is written after that. */
+  #flushing: Area | undefined;
+  #pendingFlush: Promise<void> | undefined;
+  /** Set when a flush has an unknown outcome. Nothing is written after that. */
   broken: AppendOutcomeUnknown | undefined;
 
   constructor(table: CommitStore, journal: Journal) {
@@ -33,31 +33,31 @@ export class JournalAreas {
   }
 
   get isEmpty(): boolean {
-    return this.#moving === undefined && this.#filling.commits.length === 0;
+    return this.#flushing === undefined && this.#filling.commits.length === 0;
   }
 
-  /** No area is free while one is on its way. */
-  get isMoving(): boolean {
-    return this.#moving !== undefined || this.#move !== undefined;
+  /** While an area is being flushed, there is no spare area to switch to. */
+  get isFlushing(): boolean {
+    return this.#flushing !== undefined || this.#pendingFlush !== undefined;
   }
 
   get indexed(): number | undefined {
-    return this.#filling.indexed ?? this.#moving?.indexed;
+    return this.#filling.indexed ?? this.#flushing?.indexed;
   }
 
   head(stream: StreamName): StreamHead | undefined {
-    return this.#filling.heads.get(stream) ?? this.#moving?.heads.get(stream);
+    return this.#filling.heads.get(stream) ?? this.#flushing?.heads.get(stream);
   }
 
   commit(number: number): Uint8Array | undefined {
-    for (const area of [this.#filling, this.#moving]) {
+    for (const area of [this.#filling, this.#flushing]) {
       const first = area?.commits[0]?.recorded.commit;
       if (first !== undefined && number >= first) return area?.commits[number - first]?.encoded;
     }
     return undefined;
   }
 
-  /** Call this before the journal writes the group, so that the group moves together with the area in which it stands. */
+  /** Call this before writing the group to the journal, so that it is flushed together with the area that contains it. */
   add(group: readonly EncodedCommit[], slice: HeadSlice | undefined): void {
     for (const commit of group) this.#filling.commits.push(commit);
     for (const [stream, head] of slice?.heads ?? []) this.#filling.heads.set(stream, head);
@@ -65,38 +65,40 @@ export class JournalAreas {
   }
 
   /**
-   * Moves one area to the table: one that failed before, otherwise the one that was filled until now. The other one takes appends as soon as this begins.
-   * @throws {LogUnavailable} when it can be tried again. @throws {AppendOutcomeUnknown}
+   * Flushes one area to the table. Retries a failed flush if there is one. Otherwise flushes the active area, and immediately switches
+   * appends to the other.
+   * @throws {LogUnavailable} if the flush can be retried. @throws {AppendOutcomeUnknown}
    */
-  move(): Promise<void> {
-    this.#move ??= this.#moveOldest().finally(() => (this.#move = undefined));
-    return this.#move;
+  flush(): Promise<void> {
+    this.#pendingFlush ??= this.#flushOldest().finally(() => (this.#pendingFlush = undefined));
+    return this.#pendingFlush;
   }
 
-  /** Moves all commits up to this one. Later ones may stay, so that busy writers do not keep the caller waiting. */
-  async moveUpTo(commit: number): Promise<void> {
-    while (((this.#moving ?? this.#filling).commits[0]?.recorded.commit ?? Infinity) <= commit) await this.move();
+  /** Flushes all commits up to this one. Later commits may remain, so that continuous writes cannot block the caller. */
+  async flushUpTo(commit: number): Promise<void> {
+    while (((this.#flushing ?? this.#filling).commits[0]?.recorded.commit ?? Infinity) <= commit) await this.flush();
   }
 
-  async #moveOldest(): Promise<void> {
+  async #flushOldest(): Promise<void> {
     if (this.broken) throw this.broken;
     if (this.isEmpty) return;
-    if (this.#moving === undefined) {
-      this.#moving = this.#filling;
+    if (this.#flushing === undefined) {
+      this.#flushing = this.#filling;
       this.#filling = emptyArea();
-      this.#journal.turn();
+      this.#journal.switchArea();
     }
-    const { commits, heads, indexed } = this.#moving;
+    const { commits, heads, indexed } = this.#flushing;
     const slice = heads.size === 0 && indexed === undefined ? undefined : { heads: [...heads], indexed };
     try {
       if (!(await this.#table.write(commits, slice)))
-        throw new AppendOutcomeUnknown(`another process writes ${this.#table.path}: only one may`);
+        throw new AppendOutcomeUnknown(`another process is writing to ${this.#table.path}: only one writer is allowed`);
     } catch (error) {
       if (!(error instanceof AppendOutcomeUnknown)) throw error;
-      // What is not in the table can be tried again, since the journal has it. What is there may not be on disk.
+      // If the table lacks the commits, the flush can be retried, because the journal still has them. If it has them, they may not be
+      // durable.
       if (this.#table.last() === commits[0]!.recorded.commit - 1) throw new LogUnavailable(error.message, { cause: error });
       throw (this.broken = error);
     }
-    this.#moving = undefined;
+    this.#flushing = undefined;
   }
 }

@@ -1,25 +1,26 @@
 import { crc32 } from 'node:zlib';
 import type { LogId } from '../../ids.ts';
 
-// How groups of commits stand in the journal: one frame for each. A frame begins at a multiple of a page, so that no write touches what an earlier one has
-// synced. Numbers are big-endian.
-//   CRC-32 of the log's id and all that follows (4); length of the frame in bytes (4); number of the first commit (6); how many there are (4);
-//   then for each commit: its length in bytes (4), and the same bytes that the table gets
-// A frame is written only when the previous one is on disk, and only for numbers that were never acknowledged before. So a whole frame that goes on where the
-// previous one ends belongs to the log. Older frames may stand behind it.
+// The journal stores each group of commits as one frame. Frames are page-aligned, so a write never touches a page that an earlier write has
+// synced. The fields are big-endian, with their sizes in bytes:
+//   header      CRC-32 of the log id and the rest of the frame (4); frame length (4); first commit number (6); commit count (4)
+//   per commit  length (4); the same bytes as in the table
+//
+// A frame is written only after the previous one is on disk, and never reuses an acknowledged commit number. So an intact frame that
+// continues the previous frame's numbering is part of the log. Stale frames from an earlier use of the area may follow it.
 
 export const frameAlignment = 4096;
 const headerBytes = 18;
 const lengthBytes = 4;
 
-/** Commits in the order of their numbers, as they are stored. */
+/** Consecutive commits in their stored encoding. */
 export interface StoredCommits {
   /** Number of the first one. */
   readonly first: number;
   readonly stored: readonly Uint8Array[];
 }
 
-/** The room that a frame takes up. */
+/** Returns the size of a frame, including padding. */
 export function frameBytes(stored: readonly Uint8Array[]): number {
   const bytes = stored.reduce((sum, { length }) => sum + lengthBytes + length, headerBytes);
   return Math.ceil(bytes / frameAlignment) * frameAlignment;
@@ -40,7 +41,7 @@ export function encodeFrame(logId: LogId, { first, stored }: StoredCommits): Buf
   return frame;
 }
 
-/** The commits of an area: its whole frames from the beginning on, as long as each goes on where the previous one ends. */
+/** Decodes an area from its start, stopping at the first frame that is damaged or does not continue the numbering. */
 export function decodeFrames(logId: LogId, area: Buffer): StoredCommits {
   let first = 0;
   const stored: Uint8Array[] = [];

@@ -8,27 +8,28 @@ import { encodeFrame, decodeFrames } from './frames.ts';
 import type { StoredCommits } from './frames.ts';
 import { createWriteThread } from './write-thread.ts';
 
-// A file of two areas that take turns: while the commits of one move to the table, the other takes new ones. Opening it writes the whole file once. After that
-// a write needs no more room on disk, and is safe after one sync. A transaction of LMDB takes two, and on most file systems its file grows as well.
+// The write-ahead journal is a file with two alternating areas: one receives new commits while the other is flushed to the LMDB table.
+// The whole file is preallocated when it is opened, so a write needs no additional disk space and is durable after one sync. An LMDB
+// transaction needs two syncs, and on most file systems has to grow its file as well.
 
 /** Bytes of each of the two areas of the journal. Part of the format of the data directory. */
 export const journalAreaBytes = 1024 * 1024;
 
 export interface Journal {
-  /** Does an empty area hold so many bytes of frames? */
-  holds(bytes: number): boolean;
-  /** Is there room for them in the area whose turn it is? */
+  /** Returns whether a frame of this size fits into an empty area. */
+  fitsInArea(bytes: number): boolean;
+  /** Returns whether a frame of this size fits into the rest of the active area. */
   hasRoom(bytes: number): boolean;
-  /** On disk when it resolves. @throws {AppendOutcomeUnknown} */
+  /** Resolves once the commits are on disk. @throws {AppendOutcomeUnknown} */
   append(commits: StoredCommits): Promise<void>;
-  /** Goes on with the other area. All commits in it must be in the table by now, synced. */
-  turn(): void;
+  /** Switches to the other area. All its commits must already be synced to the table. */
+  switchArea(): void;
   close(): Promise<void>;
 }
 
 const areas = [0, 1];
 
-/** What each area holds; nothing where there is no journal. Synced when it returns, also while another process writes it. */
+/** Reads both areas, or returns nothing if there is no journal. The returned commits are durable even if another process is writing. */
 export function readJournal(path: string, logId: LogId): readonly StoredCommits[] {
   let fd: number;
   try {
@@ -40,7 +41,7 @@ export function readJournal(path: string, logId: LogId): readonly StoredCommits[
   let bytes: Buffer;
   try {
     bytes = readFileSync(fd);
-    // The writing process may not have synced it yet, and a power cut must not take back what we have read.
+    // The writer may not have synced yet, and a power failure must not undo commits that have already been read.
     fdatasyncSync(fd);
   } finally {
     closeSync(fd);
@@ -48,22 +49,24 @@ export function readJournal(path: string, logId: LogId): readonly StoredCommits[
   return areas.map((area) => decodeFrames(logId, bytes.subarray(area * journalAreaBytes, (area + 1) * journalAreaBytes)));
 }
 
-/** Opens an empty journal: everything in it must be in the table. Makes the file if it is missing; then the caller syncs the directory. */
+/**
+ * Opens and clears the journal, so all its commits must already be in the table. If the file is new, the caller must sync the directory.
+ */
 export async function openJournal(path: string, options: { readonly logId: LogId; readonly clock: Clock }): Promise<Journal> {
   const { logId, clock } = options;
-  const file = await openWhole(path);
+  const file = await openPreallocated(path);
   const thread = createWriteThread(clock);
   let area = 0;
   let used = 0;
 
   function writeOnMainThread(frame: Buffer, at: number): void {
-    const begunAt = clock.monotonicMs();
+    const startedAt = clock.monotonicMs();
     try {
       for (let done = 0; done < frame.length;) done += writeSync(file.fd, frame, done, frame.length - done, at + done);
       fdatasyncSync(file.fd);
     } finally {
-      // Also when it failed: a disk that dies slowly is a slow one.
-      thread.took(clock.monotonicMs() - begunAt);
+      // Failed writes count too, because a failing disk is often slow.
+      thread.record(clock.monotonicMs() - startedAt);
     }
   }
 
@@ -73,7 +76,7 @@ export async function openJournal(path: string, options: { readonly logId: LogId
   }
 
   return {
-    holds: (bytes) => bytes <= journalAreaBytes,
+    fitsInArea: (bytes) => bytes <= journalAreaBytes,
     hasRoom: (bytes) => used + bytes <= journalAreaBytes,
     async append(commits) {
       const frame = encodeFrame(logId, commits);
@@ -86,7 +89,7 @@ export async function openJournal(path: string, options: { readonly logId: LogId
         throw new AppendOutcomeUnknown(`the journal ${path} failed while writing: ${(cause as Error).message}`, { cause });
       }
     },
-    turn() {
+    switchArea() {
       area = 1 - area;
       used = 0;
     },
@@ -94,13 +97,13 @@ export async function openJournal(path: string, options: { readonly logId: LogId
   };
 }
 
-/** A file system that runs out of space first writes a part, without an error. */
+/** Loops because a nearly full file system can perform a partial write without reporting an error. */
 async function writeAll(file: FileHandle, bytes: Buffer, at: number): Promise<void> {
   for (let done = 0; done < bytes.length;) done += (await file.write(bytes, done, bytes.length - done, at + done)).bytesWritten;
 }
 
-/** Writes every byte once, also of a file that is there: a copy may have holes, or share its blocks with another file until they are written. */
-async function openWhole(path: string): Promise<FileHandle> {
+/** Writes every byte, even of an existing file: a copied file may be sparse, or share copy-on-write blocks with another file. */
+async function openPreallocated(path: string): Promise<FileHandle> {
   const file = await open(path, constants.O_RDWR | constants.O_CREAT, 0o600);
   try {
     await writeAll(file, Buffer.alloc(areas.length * journalAreaBytes), 0);

@@ -7,20 +7,22 @@ import { frameBytes } from './frames.ts';
 import type { Journal } from './journal.ts';
 import { JournalAreas } from './areas.ts';
 
-// A commit is on disk, and answered, as soon as the journal has it. Later it moves to the table in LMDB, many commits in one transaction:
+// A commit is durable, and is acknowledged, as soon as it is in the journal. It is flushed to the LMDB table later, with many others in one
+// transaction:
 //
-//   write ──→ journal, area A ──synced──→ answered ──after a rest, or when A is full──→ the table ──synced──→ A is free
-//             area B takes the writes in the meantime
+//   write ──→ journal area A ──synced──→ acknowledged ──after a delay, or when A is full──→ table ──synced──→ A is free
+//             (area B receives writes during the flush)
 //
-// Until then it is read from memory, and after a crash from the journal. Heads of streams are only an index: they wait in memory and move with the commits.
+// Until then the commit is read from memory, or from the journal after a crash. Stream heads are only an index, so they are not journaled:
+// they stay in memory and are flushed with the commits.
 
-/** Pause after the table could not be written, as with a full disk. An append that needs room in the journal tries at once. */
+/** The delay after a failed flush, for example on a full disk. An append that needs journal space retries immediately. */
 export const journalRetryMs = 5_000;
 
-/** How long commits stay in the journal alone. All of that time share one transaction. */
-export const journalRestMs = 100;
+/** How long commits accumulate in the journal before they are flushed in one transaction. */
+export const journalFlushDelayMs = 100;
 
-/** `table`: the store without a journal. */
+/** Puts a journal in front of the underlying store, `table`. */
 export function createJournaledStore(
   table: LmdbStore,
   journal: Journal,
@@ -29,25 +31,25 @@ export function createJournaledStore(
   const areas = new JournalAreas(table, journal);
   const closing = new AbortController();
   let last = table.last();
-  let moving: Promise<void> | undefined;
+  let flushing: Promise<void> | undefined;
 
-  async function moveAll(): Promise<void> {
-    let restMs = journalRestMs;
+  async function flushAll(): Promise<void> {
+    let delayMs = journalFlushDelayMs;
     while (!areas.isEmpty && !areas.broken) {
-      await clock.sleep(restMs, closing.signal);
+      await clock.sleep(delayMs, closing.signal);
       if (closing.signal.aborted) return;
-      restMs = await areas.move().then(
-        () => journalRestMs,
-        // The table logs the reason, and so does an append that needs the room.
+      delayMs = await areas.flush().then(
+        () => journalFlushDelayMs,
+        // The table logs the error, and an append that needs the space reports it too.
         () => journalRetryMs,
       );
     }
-    moving = undefined;
+    flushing = undefined;
   }
 
-  /** For a group that no area holds, and for heads alone. */
+  /** Bypasses the journal, for a group that is larger than an area or a write that contains only heads. */
   async function writeToTable(group: readonly EncodedCommit[], slice: HeadSlice | undefined): Promise<boolean> {
-    await areas.moveUpTo(last);
+    await areas.flushUpTo(last);
     const written = await table.write(group, slice);
     if (written) last = group.at(-1)?.recorded.commit ?? last;
     return written;
@@ -66,31 +68,31 @@ export function createJournaledStore(
       const stored = group.map(({ encoded }) => encoded);
       const bytes = frameBytes(stored);
       const first = group[0]?.recorded.commit;
-      if (first === undefined || !journal.holds(bytes)) return writeToTable(group, slice);
+      if (first === undefined || !journal.fitsInArea(bytes)) return writeToTable(group, slice);
       if (table.last() > last) return false;
       while (!journal.hasRoom(bytes)) {
-        // If the other area is free, it takes over as soon as the move begins. Otherwise wait for it.
-        if (areas.isMoving) await areas.move();
-        else areas.move().catch(() => {});
+        // If the other area is free, starting a flush switches to it immediately. Otherwise wait until it is free.
+        if (areas.isFlushing) await areas.flush();
+        else areas.flush().catch(() => {});
       }
       if (areas.broken) throw areas.broken;
       areas.add(group, slice);
       await journal.append({ first, stored });
       last = group.at(-1)!.recorded.commit;
-      if (!areas.isEmpty && !areas.broken) moving ??= moveAll();
+      if (!areas.isEmpty && !areas.broken) flushing ??= flushAll();
       return true;
     },
     async backup(path, copy) {
-      await areas.moveUpTo(last);
+      await areas.flushUpTo(last);
       await table.backup(path, copy);
     },
     async close() {
       closing.abort();
-      await moving;
+      await flushing;
       await areas
-        .moveUpTo(Number.MAX_SAFE_INTEGER)
+        .flushUpTo(Number.MAX_SAFE_INTEGER)
         .catch((error: unknown) =>
-          logger.warn({ err: error }, 'the last commits stay in the journal: the next start moves them to their place'),
+          logger.warn({ err: error }, 'cannot flush the journal; its commits will be recovered at the next start'),
         );
       await journal.close();
       await table.close();

@@ -3,13 +3,17 @@ import { decodeStored, encodedCommit } from '../format.ts';
 import type { StoredCommits } from './frames.ts';
 import { LogCorrupt, LogUnavailable } from '../../event-log.ts';
 
-// Commits that are in the journal and not in the table: after a crash, and at any time for a process that only reads.
-// The journal is read first, then the end of the table. A commit that moves in between is seen twice, and never missed.
+// Reads the commits that are in the journal but not yet in the table. This is needed after a crash, and at all times in a read-only
+// process.
+// The journal is read before the end of the table, so a commit that is flushed in between is seen twice rather than missed.
 
-/** How often a journal is read, while another process writes it, before a commit counts as missing. */
-const journalReadTriesMax = 5;
+/** How many times to read a journal that another process is writing before reporting a commit as missing. */
+const journalReadAttemptsMax = 5;
 
-/** Moves what an earlier process left in the journal to the table. @throws {LogCorrupt} @throws {LogUnavailable} @throws {AppendOutcomeUnknown} */
+/**
+ * Flushes the commits that a previous process left in the journal. @throws {LogCorrupt} @throws {LogUnavailable} @throws
+ * {AppendOutcomeUnknown}
+ */
 export async function recoverFrom(areas: readonly StoredCommits[], table: LmdbStore): Promise<void> {
   const { first, stored } = notInTable(areas, table);
   const { id, eventTypes } = table;
@@ -17,44 +21,44 @@ export async function recoverFrom(areas: readonly StoredCommits[], table: LmdbSt
     encodedCommit(id, decodeStored(first + index, encoded, eventTypes), eventTypes, Buffer.from(encoded)),
   );
   if (group.length > 0 && !(await table.write(group, undefined)))
-    throw new LogUnavailable(`another process writes ${table.path}: only one may`);
+    throw new LogUnavailable(`another process is writing to ${table.path}: only one writer is allowed`);
 }
 
-/** For a process that only reads: the table, and after it what the journal holds each time that the end is asked for. */
-export function createReadingStore(table: LmdbStore, readJournal: () => readonly StoredCommits[]): LmdbStore {
-  /** The other process may write between the reads of the two areas: then one seems to be missing. */
-  const readRest = (tries = 1): StoredCommits => {
+/** A read-only view of the table plus the journal. Each call to `last` reads the journal again. */
+export function createReadOnlyStore(table: LmdbStore, readJournal: () => readonly StoredCommits[]): LmdbStore {
+  /** Retries, because a concurrent write between reading the two areas can make commits appear to be missing. */
+  const readUnflushed = (attempts = 1): StoredCommits => {
     const areas = readJournal();
     try {
       return notInTable(areas, table);
     } catch (error) {
-      if (!(error instanceof LogCorrupt) || tries === journalReadTriesMax) throw error;
-      return readRest(tries + 1);
+      if (!(error instanceof LogCorrupt) || attempts === journalReadAttemptsMax) throw error;
+      return readUnflushed(attempts + 1);
     }
   };
-  let rest = readRest();
+  let unflushed = readUnflushed();
   return {
     ...table,
     last() {
-      rest = readRest();
-      return rest.first - 1 + rest.stored.length;
+      unflushed = readUnflushed();
+      return unflushed.first - 1 + unflushed.stored.length;
     },
-    commit: (number) => rest.stored[number - rest.first] ?? table.commit(number),
+    commit: (number) => unflushed.stored[number - unflushed.first] ?? table.commit(number),
   };
 }
 
 /** @throws {LogCorrupt} when commits are missing between the table and the journal. */
 function notInTable(areas: readonly StoredCommits[], table: LmdbStore): StoredCommits {
   const first = table.last() + 1;
-  const rest: Uint8Array[] = [];
+  const unflushed: Uint8Array[] = [];
   for (const { first: number, stored } of areas.toSorted((a, b) => a.first - b.first)) {
-    const next = first + rest.length;
+    const next = first + unflushed.length;
     if (stored.length === 0 || number + stored.length <= next) continue;
     if (number > next)
       throw new LogCorrupt(
-        `the journal beside ${table.path} goes on with commit ${number}, but commit ${next} is missing: put the file in its place that belongs to it`,
+        `the journal next to ${table.path} continues with commit ${number}, but commit ${next} is missing: restore the log file that belongs to this journal`,
       );
-    rest.push(...stored.slice(next - number));
+    unflushed.push(...stored.slice(next - number));
   }
-  return { first, stored: rest };
+  return { first, stored: unflushed };
 }

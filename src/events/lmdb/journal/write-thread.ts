@@ -1,36 +1,39 @@
 import type { Clock } from '../../../platform/clock.ts';
 
-// Which thread writes a group of commits to the journal? Another thread works beside everything else, but to hand a group over costs two wake-ups. Where
-// other threads compute, each of them may also wait for a core. That is more than a fast disk takes. So the main thread writes large groups itself, as long
-// as the disk is fast. Everything else waits then.
+// Chooses the thread that writes a group to the journal. The thread pool keeps the event loop free, but each handoff costs two wake-ups,
+// and on a busy machine each may have to wait for a core. That takes longer than a write to a fast disk. So while the disk is fast, the
+// main thread writes large groups synchronously, blocking the event loop.
 
-/** Commits of a group from which on the main thread writes it. For a smaller one it would not be worth the wait. */
+/** The minimum group size for a synchronous write. Smaller groups do not justify blocking the event loop. */
 export const mainThreadCommitsMin = 32;
 
-/** Longest mean time of such a write. On a slower disk another thread writes, until the main thread tries again after a rest. */
+/** If synchronous writes average more than this, the thread pool takes over for a cooldown period. */
 export const mainThreadWriteMsMax = 4;
-export const mainThreadWriteRestMs = 5_000;
+export const mainThreadCooldownMs = 5_000;
 
-/** Of one write in the mean: a slow disk is noticed after some ten, and a single long wait for a core changes nothing. */
+/**
+ * The weight of one write in the moving average. A slow disk is detected within tens of writes, while a single scheduling delay has no
+ * effect.
+ */
 const weight = 1 / 32;
 
 export interface WriteThread {
-  /** Does the main thread write a group of so many commits? */
+  /** Returns whether the main thread should write a group of this size. */
   isMain(commits: number): boolean;
-  /** How long the main thread took for one. */
-  took(ms: number): void;
+  /** Records the duration of a write on the main thread. */
+  record(ms: number): void;
 }
 
 export function createWriteThread(clock: Clock): WriteThread {
   let meanMs = 0;
-  let restUntil = -Infinity;
+  let cooldownUntil = -Infinity;
   return {
-    isMain: (commits) => commits >= mainThreadCommitsMin && clock.monotonicMs() >= restUntil,
-    took(ms) {
+    isMain: (commits) => commits >= mainThreadCommitsMin && clock.monotonicMs() >= cooldownUntil,
+    record(ms) {
       meanMs += (ms - meanMs) * weight;
       if (meanMs <= mainThreadWriteMsMax) return;
       meanMs = 0;
-      restUntil = clock.monotonicMs() + mainThreadWriteRestMs;
+      cooldownUntil = clock.monotonicMs() + mainThreadCooldownMs;
     },
   };
 }

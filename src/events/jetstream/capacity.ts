@@ -1,12 +1,12 @@
 import type { Logger } from '../../platform/logger.ts';
 import type { StreamInfo } from './api.ts';
 
-/** Percent of `max_bytes` from which on the log warns, and again after each step. */
+/** The percentage of `max_bytes` at which the first warning is logged. It is repeated at each further step. */
 const fullPercentMin = 80;
 const stepPercent = 5;
 
-/** Warns before the log is full. Without `max_bytes` nobody can tell: the servers do not say how much they may store. */
-export function createRoomReport(logger: Logger): (info: StreamInfo) => void {
+/** Warns before the log is full. This requires `max_bytes`, because the servers do not report their own storage limit. */
+export function createCapacityReport(logger: Logger): (info: StreamInfo) => void {
   let warnAt = fullPercentMin;
   return ({ config, state }) => {
     if (config.max_bytes <= 0) return;
@@ -20,10 +20,10 @@ export function createRoomReport(logger: Logger): (info: StreamInfo) => void {
   };
 }
 
-/** A commit of usual length. */
+/** The size of a typical commit. */
 const commitBytes = 1_024;
 
-/** Appends are refused from here on; reads go on. */
+/** A full stream rejects appends but can still be read. */
 export function isStreamFull({ config, state }: StreamInfo): boolean {
   return config.max_bytes > 0 && state.bytes + commitBytes > config.max_bytes;
 }
