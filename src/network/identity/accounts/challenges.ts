@@ -14,7 +14,7 @@ export const challengesTable: StateTableSql = {
   schema: 'starling',
   sql: `
   create table if not exists starling.challenges (
-    -- Hashes: of the kind with the secret, and of the user or address whose limit it counts against.
+    -- key hashes the kind and the secret. asker hashes the user id or IP address whose quota is charged.
     key bytea primary key,
     asker bytea not null,
     expires_at timestamptz not null,

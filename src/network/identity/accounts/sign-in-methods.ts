@@ -5,16 +5,16 @@ import { parseOperatorFlag } from '../../model/operator-flag.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
 import { parseDigest, parsePasswordHash } from './commands.ts';
 
-/** Stands in place of a hash. No password fits it. */
+/** A placeholder hash that no password matches. */
 export const noPassword = '!';
 
-/** The actor counts the ways in, so that two requests cannot each remove the last but one. */
+/** The actor tracks login methods, so that concurrent requests cannot remove the last two. */
 export interface SignInMethodsState {
   hasPassword: boolean;
-  /** Their ids. Replaced and never changed: all who have none share one list. */
+  /** Passkey ids. Replace the array instead of mutating it: all users without passkeys share the initial one. */
   passkeys: readonly string[];
   hasIdentity: boolean;
-  /** Its hash. It is for emergencies, and does not count as a way in. */
+  /** The hash of the recovery code, which is for emergencies and does not count as a login method. */
   recoveryCode: string | null;
 }
 
@@ -24,20 +24,20 @@ type RecoverAccount = { readonly type: 'RecoverAccount'; readonly codeHash: stri
 type ResetWaysIn = { readonly type: 'ResetWaysIn'; readonly passwordHash: string } & KeptSignInMethods & OperatorFlag;
 
 export interface KeptSignInMethods {
-  /** Ids of passkeys, and the hash of a recovery code. */
+  /** Passkey ids and the recovery code's hash. */
   readonly kept: readonly string[];
   readonly keepsIdentity: boolean;
 }
 
 const rejections = ['last-way-in', 'wrong-recovery-code'] as const;
-export type SignInMethodEntry<Command extends { readonly type: string }, No extends string = never> = CommandEntry<
+export type SignInMethodEntry<Command extends { readonly type: string }, Rejection extends string = never> = CommandEntry<
   Command,
   SignInMethodsState,
-  No | (typeof rejections)[number]
+  Rejection | (typeof rejections)[number]
 >;
 
-/** `removal` takes one way in away. */
-export function unlessLast({ hasPassword, passkeys, hasIdentity }: SignInMethodsState, removal: UserEvent): Decision<'last-way-in'> {
+/** Accepts `removal` unless it would remove the user's last login method. */
+export function removeUnlessLast({ hasPassword, passkeys, hasIdentity }: SignInMethodsState, removal: UserEvent): Decision<'last-way-in'> {
   return Number(hasPassword) + passkeys.length + Number(hasIdentity) > 1 ? accept(removal) : reject('last-way-in');
 }
 
@@ -51,7 +51,7 @@ const removePassword: SignInMethodEntry<RemovePassword> = {
   fingerprintFields: () => [],
   conflictKey: () => undefined,
   decide: ({ keptSession }, state) =>
-    state.hasPassword ? unlessLast(state, { type: 'PasswordChanged', passwordHash: noPassword, keptSession }) : accept(),
+    state.hasPassword ? removeUnlessLast(state, { type: 'PasswordChanged', passwordHash: noPassword, keptSession }) : accept(),
 };
 
 const makeRecoveryCode: SignInMethodEntry<MakeRecoveryCode> = {
@@ -83,7 +83,10 @@ const recoverAccount: SignInMethodEntry<RecoverAccount> = {
       : reject('wrong-recovery-code'),
 };
 
-/** Takes an account back from a thief. It names what stays and is one commit, so that no way in can add another meanwhile. */
+/**
+ * Recovers a compromised account. The command lists the methods to keep and removes the rest in one commit, so an attacker cannot use one
+ * method to add another in the meantime.
+ */
 const resetSignInMethods: SignInMethodEntry<ResetWaysIn> = {
   type: 'ResetWaysIn',
   rateLimit: 'unlimited',

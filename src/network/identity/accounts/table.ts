@@ -2,7 +2,7 @@ import type { StateTableSql } from '../../../projections/migrate.ts';
 import { readModelTable } from '../../model/table.ts';
 import type { EventAbout } from '../../../projections/tables/table.ts';
 
-/** Everybody who has registered. */
+/** All registered users, including suspended and deleted ones. */
 export const users = readModelTable({
   name: 'users',
   columns: {
@@ -20,13 +20,13 @@ export const users = readModelTable({
     avatar: 'text',
     header: 'text',
     password_hash: 'text not null',
-    // Sessions that were opened before this place of the log have ended, but for the one that is kept, by the hash of its token.
+    // Sessions created before this log position are revoked, except `kept_session` (a token hash).
     sessions_from: 'bigint not null',
     kept_session: 'text collate "C"',
   },
   key: ['id'],
   uniqueIndexes: { users_by_handle: '(handle)', users_by_place: '(place)' },
-  // Counts change with every post and follow: where the page has room for the new row, no index is touched.
+  // Counts change with every post and follow. Free space in each page allows HOT updates, which skip the indexes.
   fillfactor: 80,
   addedBy: {
     UserRegistered: ({ handle, name, passwordHash }, { user, time, place }) => ({
@@ -51,7 +51,7 @@ export const users = readModelTable({
     }),
     SessionsEnded: (_, about) => withoutSessions(about),
     AccountSuspended: (_, about) => withoutSessions(about),
-    // The row stays: the handle is never given again.
+    // The row remains, because handles are never reused.
     AccountDeleted: (_, about) => ({ ...withoutSessions(about), name: '', bio: '', avatar: null, header: null, password_hash: '' }),
     ProfileChanged: ({ name, bio, avatar, header }, { user }) => ({
       id: user,
@@ -68,7 +68,7 @@ function withoutSessions({ user, place }: EventAbout) {
   return { id: user, sessions_from: place, kept_session: null };
 }
 
-/** For tables whose rows go by their user. */
+/** Selects the rows of the event's user, in tables keyed by `user_id`. */
 export const rowsOfUser = (_: unknown, { user }: EventAbout) => ({ user_id: user });
 
 export const recoveryCodes = readModelTable({
@@ -83,6 +83,6 @@ export const recoveryCodes = readModelTable({
 export const reauthenticationColumn: StateTableSql = {
   name: 'proofs of sessions',
   schema: 'starling',
-  // Milliseconds since the epoch; null while the log-in is the last proof.
+  // The time of the last reauthentication in epoch milliseconds, or null if there has been none since login.
   sql: 'alter table starling.sessions add column if not exists proved_at bigint',
 };

@@ -14,9 +14,10 @@ import type { Link } from './links.ts';
 import type { Recipient } from '../../instance/mail/recipient.ts';
 import { findAddress, lockAddress, setEstablished, storeAddress } from './queries.ts';
 
-// An address is proposed, and counts once its link is used. The previous address is notified and, if it was established, gets an undo link.
+// A new email address takes effect once its confirmation link is used. The previous address is notified and, if it was established, gets an
+// undo link.
 
-/** Sends the link that confirms an address, in the place of any earlier one. @throws RATE_LIMITED */
+/** Sends a confirmation link, replacing any earlier one. @throws RATE_LIMITED */
 export async function proposeAddress(
   services: NetworkServices,
   { id: userId, handle }: { readonly id: UserId; readonly handle: string },
@@ -44,14 +45,16 @@ export async function proposeAddress(
   });
 }
 
-/** Shows a new account's address as unconfirmed although no mail could be sent, so that the user can ask for one later. */
+/** Records a new account's address as unconfirmed when the email could not be sent, so that the user can request it again. */
 export async function keepUnconfirmed(services: NetworkServices, userId: UserId, recipient: Recipient): Promise<void> {
   await waitForLogTail(services);
   if ((await findOpenLinks(services, userId, 'confirm')).length > 0) return;
   await createLink(services.database, services.random, { purpose: 'confirm', userId, recipient, ttlMs: limits.confirmLinkMs });
 }
 
-/** Puts the address of a link in the place of the user's, or with null none. False if the link was used meanwhile. */
+/**
+ * Sets the user's address to the one in the link, or removes it if `confirmed` is null. Returns false if the link has already been used.
+ */
 export async function replaceAddress(
   { mail, random, logTail, operators }: NetworkServices,
   userId: UserId,
@@ -91,7 +94,7 @@ export function revokeUndoLinks(database: Database, userId: UserId): Promise<voi
 }
 
 /** Removes the address and all links. The address may be an intruder's, so its notice has no undo link. A gateway sends it from the queue. */
-export function forgetAddress(database: Database, userId: UserId, siteName: string): Promise<void> {
+export function purgeAddress(database: Database, userId: UserId, siteName: string): Promise<void> {
   return database.transaction({}, async (session) => {
     await lockAddress(session, userId);
     const old = await findAddress(session, userId);
@@ -103,7 +106,7 @@ export function forgetAddress(database: Database, userId: UserId, siteName: stri
   });
 }
 
-/** Brings the address of the link back. Returns the token for a new password, or undefined if the link was used meanwhile. */
+/** Restores the address in an undo link. Returns a password reset token, or undefined if the link has already been used. */
 export function restoreAddress({ mail, random }: NetworkServices, undo: Link): Promise<string | undefined> {
   const { userId } = undo;
   return mail.transaction(async (session, send) => {
@@ -114,7 +117,7 @@ export function restoreAddress({ mail, random }: NetworkServices, undo: Link): P
     await storeAddress(session, userId, undo.recipient);
     await setEstablished(session, userId, true);
     await deleteLinks(session, userId, ['confirm', 'reset']);
-    // A thief who changed the address twice holds an undo too. The earlier one wins, whichever is used first.
+    // An attacker who changed the address twice also holds an undo link. The older link wins, whichever is used first.
     await deleteLinks(session, userId, ['undo'], undo);
     return (await createLink(session, random, { purpose: 'reset', userId, ttlMs: limits.resetLinkMs }))?.token;
   });

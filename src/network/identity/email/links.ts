@@ -11,24 +11,27 @@ import type { GatewayServices } from '../../../gateway/context.ts';
 import { hasValidIssuer } from '../accounts/issuers.ts';
 import type { Issuer } from '../accounts/issuers.ts';
 
-/** Also the page that the link opens. */
+/** Also the path of the page that the link opens. */
 export type Purpose = 'reset' | 'confirm' | 'undo';
 
-/** A secret that is good once, for one thing and one account. Only its hash is kept. */
+/** A single-use token for one purpose and one account. Only its hash is stored. */
 export interface Link {
   readonly hash: string;
-  /** Later links have higher ones. */
+  /** A sequence number that orders links by creation. */
   readonly number: string;
   readonly purpose: Purpose;
-  /** Of an undo: where the log ended when the address was changed. */
+  /** For an undo link, the log position at which the address was changed. */
   readonly place: string;
   readonly userId: UserId;
   readonly handle: Handle;
-  /** What it confirms or brings back; null for a reset. */
+  /** The address to confirm or restore. Null for a password reset. */
   readonly recipient: Recipient | null;
-  /** The mail server did not take the mail with it. */
+  /** True if the mail server rejected the recipient. */
   readonly refused: boolean;
-  /** What ends all sessions of a user ends the links too. Only an undo stays good: a thief would change the password. */
+  /**
+   * Revoking all of a user's sessions also invalidates their links. Undo links are exempt, or an attacker could invalidate them by changing
+   * the password.
+   */
   readonly outdated: boolean;
   /** Null unless a staff member or the command line issued it. */
   readonly issuerRole: Issuer['role'] | null;
@@ -57,9 +60,9 @@ export async function createLink(
   random: Random,
   { purpose, userId, ttlMs, recipient, place, issuer, endsOnPromotion = false }: NewLink,
 ): Promise<{ token: string; path: string; expiresAt: number } | undefined> {
-  // Mail programs would cut a dash off the end of a link, so no base64url.
+  // Hex rather than base64url, because email clients drop a trailing dash from links.
   const token = Buffer.from(random.bytes(20)).toString('hex');
-  const [made] = await session.query<{ expiresAt: number }>({
+  const [created] = await session.query<{ expiresAt: number }>({
     text: `insert into starling.links
         (token_hash, purpose, user_id, place, address, language, expires_at, issuer_id, issuer_role, issuer_term, ends_on_promotion)
       select $1, $2, id, coalesce($7::bigint, sessions_from), $4, $5, ${inMs('$6')}, $8, $9, $10, $11
@@ -79,8 +82,8 @@ export async function createLink(
       endsOnPromotion,
     ],
   });
-  // What stands behind the # reaches no proxy and no log.
-  return made && { token, path: `${purpose}#${token}`, ...made };
+  // The token is in the URL fragment, so it never reaches proxies or their logs.
+  return created && { token, path: `${purpose}#${token}`, ...created };
 }
 
 /** Someone other than the owner may hold an undo link or a link issued by staff, and must not gain the owner's new role. */
@@ -109,12 +112,12 @@ export async function findOpenLinks({ database, operators }: Ports, userId: User
   return links.filter(({ outdated }) => !outdated);
 }
 
-/** Uses a link up. True for one caller alone. */
+/** Deletes the link atomically. Only one concurrent caller gets true. */
 export async function consumeLink(session: Session, { hash }: Link): Promise<boolean> {
   return (await session.query({ text: 'delete from starling.links where token_hash = $1 returning 1', values: [hash] })).length > 0;
 }
 
-/** `after`: only those that were made later than this one. */
+/** If `after` is set, deletes only links created after it. */
 export async function deleteLinks(session: Session, userId: UserId, purposes: readonly Purpose[], after?: Link): Promise<void> {
   await session.query({
     text: 'delete from starling.links where user_id = $1 and purpose = any($2) and number > $3',

@@ -9,13 +9,13 @@ import type { Recipient } from '../../instance/mail/recipient.ts';
 export interface OwnedAddress extends Recipient {
   readonly userId: UserId;
   readonly handle: Handle;
-  /** The mail server has refused the last mail to it. */
+  /** True if the mail server rejected the last email to this address. */
   readonly refused: boolean;
-  /** It has belonged to the account long enough to get an undo link when it is replaced. */
+  /** True if the address has belonged to the account long enough to get an undo link when it is replaced. */
   readonly isEstablished: boolean;
 }
 
-/** A class may share the address of its teacher. */
+/** Many accounts can share one address. For example, a school class may use its teacher's. */
 const ownersMax = 100;
 
 const owned = `select user_id as "userId", handle, address, language, refused,
@@ -31,12 +31,12 @@ export async function findAddress(session: Session, userId: UserId): Promise<Own
   return (await findAddresses(session, [userId]))[0];
 }
 
-/** In upper or lower case. */
+/** Matches case-insensitively. */
 export function findOwners(session: Session, address: string): Promise<OwnedAddress[]> {
   return session.query({ text: `${owned} and lower(address) = lower($1) order by handle limit ${ownersMax}`, values: [address] });
 }
 
-/** Until the transaction ends, nobody else changes the address of this user or makes links for it. */
+/** Blocks other changes to the user's address, and new links for it, until the transaction ends. */
 export async function lockAddress(session: Session, userId: UserId): Promise<void> {
   await session.query({ text: 'select pg_advisory_xact_lock(hashtextextended($1, 0))', values: [`address ${userId}`] });
 }

@@ -48,8 +48,8 @@ export async function changeEmail(context: Context, input: ChangeEmailInput): Pr
   const recipient = parseRecipient(input.address, input.language);
   if (viewer === null) return fail('account-suspended');
   if (!services.mail.enabled) return fail('no-mail');
-  const refusal = await requireReauthentication(context, input.password);
-  if (refusal) return refusal;
+  const failure = await requireReauthentication(context, input.password);
+  if (failure) return failure;
   enforceAttemptLimit(await countMail(services, 'requests of client', networkOf(clientInfo.address)));
   await proposeAddress(services, viewer, recipient);
   return done;
@@ -69,8 +69,8 @@ export async function confirmEmail({ services }: Context, input: { readonly toke
 
 export async function removeEmail(context: Context, input: Pick<ChangeEmailInput, 'password'>): Promise<Result> {
   const viewerId = viewerOf(context);
-  const refusal = await requireReauthentication(context, input.password);
-  if (refusal) return refusal;
+  const failure = await requireReauthentication(context, input.password);
+  if (failure) return failure;
   await replaceAddress(context.services, viewerId, null);
   return done;
 }
@@ -84,11 +84,12 @@ export async function undoEmailChange(
   const link = await findLink(services, input.token);
   if (link?.purpose !== 'undo') return linkInvalid;
   const older = await findSignInMethodsUpTo(services.database, link.userId, link.place);
-  // First, so that the link is still good if this fails. The password ends too, or a thief would come back before the new one is chosen.
-  const ended = await sendCommand(context, { type: 'ResetWaysIn', passwordHash: noPassword, ...older }, null, link.userId);
-  if (!ended.accepted) return fail(ended.rejection);
-  await services.sessions.endAll(link.userId, ended.position);
-  await waitForPosition(services, ['network'], ended.position);
+  // Do this first, so that the link remains valid if it fails. The password is removed too, or an attacker could log in again before a new
+  // one is set.
+  const reset = await sendCommand(context, { type: 'ResetWaysIn', passwordHash: noPassword, ...older }, null, link.userId);
+  if (!reset.accepted) return fail(reset.rejection);
+  await services.sessions.endAll(link.userId, reset.position);
+  await waitForPosition(services, ['network'], reset.position);
   const resetToken = await restoreAddress(services, link);
   return resetToken === undefined ? linkInvalid : { ...done, resetToken };
 }

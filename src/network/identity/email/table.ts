@@ -1,6 +1,9 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
 
-/** Confirmed e-mail addresses. They are no events, since the log forgets nothing. Accounts may share one, so nobody learns that it is taken. */
+/**
+ * Confirmed email addresses. They are not events, because nothing can be erased from the log. Addresses need not be unique, so no error can
+ * reveal that one is in use.
+ */
 export const addressesTable: StateTableSql = {
   name: 'e-mail addresses',
   schema: 'starling',

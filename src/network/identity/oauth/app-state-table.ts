@@ -1,6 +1,9 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
 
-/** What only apps know of: where home was left, dismissed notifications, defaults for posting, titles of filters. It is nothing that happened. */
+/**
+ * State that only Mastodon apps use, stored outside the event log: the home timeline's read marker, dismissed notifications, posting
+ * defaults and filter titles.
+ */
 export const appNotesTable: StateTableSql = {
   name: 'notes of apps',
   schema: 'starling',

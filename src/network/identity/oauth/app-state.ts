@@ -1,7 +1,7 @@
 import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
 
-/** The viewer's rows of one kind in `app_notes`, by name. */
+/** A per-viewer key-value store for one `kind` of row in `app_notes`. */
 export function appStateOf<Value>(kind: string) {
   const query = (context: Context, name: string, text: string, ...values: unknown[]) =>
     context.services.database.query<{ name: string; value: Value }>({ name, text, values: [viewerOf(context), kind, ...values] });
@@ -18,7 +18,7 @@ export function appStateOf<Value>(kind: string) {
       await query(context, 'set-app-note', upsert, name, JSON.stringify(value));
     },
 
-    /** Without a name, all. */
+    /** Removes all entries if `name` is omitted. */
     async remove(context: Context, name: string | null = null): Promise<void> {
       await query(context, 'remove-app-notes', `delete from ${own} and name = coalesce($3, name)`, name);
     },

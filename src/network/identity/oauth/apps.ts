@@ -5,9 +5,9 @@ import { newSecret } from '../accounts/challenges.ts';
 import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import { recordUse } from './idle-apps.ts';
 
-/** As it describes itself. Anybody may register one, under any name. */
+/** An OAuth client. Its details are unverified: anyone can register an app under any name. */
 export interface App {
-  /** Its `client_id`: 18 digits, since some clients read every id as a number. */
+  /** The `client_id`. It has 18 digits, because some clients parse every id as a number. */
   readonly id: string;
   readonly name: string;
   readonly website: string | null;
@@ -30,7 +30,7 @@ export async function registerApp(context: GatewayContext, app: Omit<App, 'id'>)
   return { ...app, id, secret };
 }
 
-/** With a `secret`, only if that is right. */
+/** If `secret` is given, it must match. */
 export async function findApp({ services }: GatewayContext, id: string, secret?: string): Promise<App | undefined> {
   if (!/^\d{18}$/.test(id)) return undefined;
   const [app] = await services.database.query<App>({
@@ -42,7 +42,7 @@ export async function findApp({ services }: GatewayContext, id: string, secret?:
   return app;
 }
 
-/** A token without a user. @throws RATE_LIMITED */
+/** Creates a client credentials token, which has no user. @throws RATE_LIMITED */
 export async function createAppToken(context: GatewayContext, { id, scopes }: AppGrant): Promise<string> {
   const { attempts, database } = context.services;
   enforceAttemptLimit(await attempts.app(context.clientInfo.address));

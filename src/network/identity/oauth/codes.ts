@@ -24,7 +24,7 @@ interface Claim {
   readonly verifier: string | undefined;
 }
 
-/** The viewer allows what the app has asked for. */
+/** Issues an authorization code for a request that the viewer has approved. */
 export async function createCode(context: Context, { app, redirectUri, challenge }: AppRequest): Promise<string> {
   const { userId, sessionId } = context.session!;
   await makeAppPermanent(context.services.database, app.id);
@@ -49,17 +49,18 @@ export async function redeemCode(context: Context, claim: Claim): Promise<Grante
   return granted;
 }
 
-/** Uses the code up, also when the claim is wrong. */
+/** Consumes the code even if the rest of the claim is invalid. */
 async function grant(context: Context, { code, appId, redirectUri, verifier }: Claim): Promise<Granted | undefined> {
   const { services } = context;
-  const allowed = await codes.consume(context, code);
-  if (allowed?.app.id !== appId || allowed.redirectUri !== redirectUri) return undefined;
-  // A verifier without a challenge means that somebody has taken the challenge out (RFC 9700, 4.8).
-  if (allowed.challenge !== (verifier === undefined ? null : hash('sha256', verifier, 'base64url'))) return undefined;
-  // In this order: what ends sessions either has ended the one that made the code, or comes after this place.
-  const credentials = await findCredentials(services.database, allowed.userId, 'id');
-  const sessions = await services.sessions.list(allowed.userId);
-  if (credentials === null || !sessions.some(({ sessionId }) => sessionId === allowed.sessionId)) return undefined;
-  const { token } = await signIn(context, allowed.userId, credentials.sessionsFrom, allowed.app).session;
-  return { token: token!, scopes: allowed.app.scopes };
+  const authorization = await codes.consume(context, code);
+  if (authorization?.app.id !== appId || authorization.redirectUri !== redirectUri) return undefined;
+  // A verifier without a challenge indicates a PKCE downgrade attack (RFC 9700, 4.8).
+  if (authorization.challenge !== (verifier === undefined ? null : hash('sha256', verifier, 'base64url'))) return undefined;
+  // The order of these reads matters. A concurrent revocation either has already ended the authorizing session, or comes after
+  // `sessionsFrom` and so ends the new one.
+  const credentials = await findCredentials(services.database, authorization.userId, 'id');
+  const sessions = await services.sessions.list(authorization.userId);
+  if (credentials === null || !sessions.some(({ sessionId }) => sessionId === authorization.sessionId)) return undefined;
+  const { token } = await signIn(context, authorization.userId, credentials.sessionsFrom, authorization.app).session;
+  return { token: token!, scopes: authorization.app.scopes };
 }

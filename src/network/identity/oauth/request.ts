@@ -6,19 +6,19 @@ import { parseUrl } from '../../../text/parse-url.ts';
 import { findApp } from './apps.ts';
 import { parseScopes } from './scopes.ts';
 
-/** What an app asks a person for (RFC 6749, 4.1.1). */
+/** An OAuth authorization request (RFC 6749, 4.1.1). */
 export interface AppRequest {
   readonly app: AppGrant;
   readonly redirectUri: string;
   readonly state: string | null;
-  /** Of PKCE (RFC 7636). */
+  /** The PKCE code challenge (RFC 7636). */
   readonly challenge: string | null;
 }
 
-/** In place of an address: the person copies the code. */
+/** With this redirect URI, the user copies the code by hand. */
 const outOfBand = 'urn:ietf:wg:oauth:2.0:oob';
 
-/** No mistake leads back to the app: anybody can register one, and would have an open redirect. @throws BAD_USER_INPUT */
+/** Errors never redirect to the app. Anyone can register one, so that would be an open redirect. @throws BAD_USER_INPUT */
 export async function parseRequest(context: GatewayContext, query: string): Promise<AppRequest> {
   const params = new URLSearchParams(query);
   const app = await findApp(context, params.get('client_id') ?? '');
@@ -42,13 +42,13 @@ function matchesRedirectUri(registered: string, requested: string): boolean {
   return withoutPort(registered) === withoutPort(requested) && isRedirectUri(requested);
 }
 
-/** Where the browser goes with the answer. The address stays as it was written: apps compare it as text. */
+/** Builds the redirect URL for the authorization response. The URI is not normalized, because apps compare it as a string. */
 export function redirectUrlOf({ redirectUri, state }: AppRequest, parameter: `code=${string}` | `error=${string}`): string | null {
   if (redirectUri === outOfBand) return null;
   return `${redirectUri}${redirectUri.includes('?') ? '&' : '?'}${parameter}${state === null ? '' : `&state=${encodeURIComponent(state)}`}`;
 }
 
-/** The site goes there by script, so it must be nothing that a browser would run or show as ours. */
+/** The web client navigates to this URI from JavaScript, so it must not be able to run code or display content in our origin. */
 export function isRedirectUri(text: string): boolean {
   const isAbsolute = /^[a-z][a-z\d+.-]*:[^\s\p{Cc}#]*$/iu.test(text) && parseUrl(text) !== undefined;
   return isAbsolute && !/^(?:(?:javascript|vbscript|data|blob|file|filesystem|about):|https?:(?!\/\/))/i.test(text);

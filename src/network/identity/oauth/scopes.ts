@@ -10,10 +10,10 @@ export const knownScopes = [
   ...[...subjects, 'conversations', 'media', 'reports'].map((subject) => `write:${subject}`),
 ];
 
-/** Mastodon has these, and some apps always ask for them. They are left out of what is granted. */
+/** Mastodon scopes that some apps always request. They are accepted but not granted. */
 const unsupportedScopes = /^(?:admin:.*|crypto|\w+:collections)$/;
 
-/** Undefined if one is unknown, or goes beyond `allowed`. Some apps encode the spaces twice. */
+/** Returns undefined if a scope is unknown or exceeds `allowed`. `+` is also a separator, because some apps double-encode spaces. */
 export function parseScopes(text: string | null | undefined, allowed: readonly string[] = knownScopes): string[] | undefined {
   const scopes = [...new Set(text?.match(/[^\s+]+/g) ?? ['read'])].filter((scope) => !unsupportedScopes.test(scope));
   return scopes.length > 0 && scopes.every((scope) => knownScopes.includes(scope) && covers(allowed, scope)) ? scopes : undefined;

@@ -17,9 +17,9 @@ export async function allowApp(
   context: Context,
   input: { readonly query: string },
 ): Promise<Result<{ readonly code: string; readonly url: string | null }>> {
-  // Otherwise a stolen token could be made into one that never expires.
-  const refusal = await requireReauthentication(context);
-  if (refusal) return refusal;
+  // Otherwise, a stolen token could be exchanged for one that never expires.
+  const failure = await requireReauthentication(context);
+  if (failure) return failure;
   const request = await parseRequest(context, input.query);
   const code = await createCode(context, request);
   await sendSecurityNotice(context.services, context.session!.userId, { kind: 'app-authorized', app: request.app.name });

@@ -13,7 +13,7 @@ export const oauthTables: StateTableSql = {
     redirect_uris jsonb not null,
     scopes jsonb not null
   );
-  -- Tokens that stand for an app, and for no user.
+  -- Client credentials tokens, which have no user.
   create table if not exists starling.app_tokens (
     token_hash bytea primary key,
     app_id text not null references starling.apps,

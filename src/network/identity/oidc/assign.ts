@@ -10,7 +10,7 @@ import { signUp } from '../registration/sign-up.ts';
 import type { SignUpResult, SignUpRequest } from '../registration/sign-up.ts';
 import { withIdentity } from './ownership.ts';
 
-/** Opens an account for an identity, or files its application. An identity has at most one of either. */
+/** Creates an account for an identity, or submits its application. An identity has at most one of either. */
 export function signUpWithIdentity(
   context: Context,
   identity: string,
@@ -20,7 +20,7 @@ export function signUpWithIdentity(
   return withIdentity(services, identity, async (owner) => {
     if (owner) return fail('identity-taken');
     const state = await findApplicationState(services, identity);
-    const joined = await signUp(context, {
+    const result = await signUp(context, {
       handle,
       name,
       invitation,
@@ -28,10 +28,10 @@ export function signUpWithIdentity(
       admitted: services.provider?.admitsAll ?? false,
       hasPendingApplication: state !== undefined && state !== 'refused',
       command: async () => ({ type: 'RegisterUser', handle, name, passwordHash: noPassword, identity }),
-      hasSent: async ({ command }) => command.identity === identity,
+      ownsApplication: async ({ command }) => command.identity === identity,
     });
-    if (state !== undefined && joined.ok) await removeApplicationsOf(services, identity);
-    return joined;
+    if (state !== undefined && result.ok) await removeApplicationsOf(services, identity);
+    return result;
   });
 }
 

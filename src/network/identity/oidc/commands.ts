@@ -1,10 +1,10 @@
 import { accept, parsed } from '../../../actors/decider.ts';
 import type { Changes } from '../../../actors/decider.ts';
 import { parseDigest } from '../accounts/commands.ts';
-import { unlessLast } from '../accounts/sign-in-methods.ts';
+import { removeUnlessLast } from '../accounts/sign-in-methods.ts';
 import type { SignInMethodEntry, SignInMethodsState } from '../accounts/sign-in-methods.ts';
 
-/** That nobody else has the identity was looked up by the gateway. */
+/** The gateway must first check that no other account has this identity. */
 const linkIdentity: SignInMethodEntry<{ readonly type: 'LinkIdentity'; readonly identity: string }> = {
   type: 'LinkIdentity',
   format: 6,
@@ -24,7 +24,7 @@ const unlinkIdentity: SignInMethodEntry<{ readonly type: 'UnlinkIdentity' }> = {
   parse: () => ({ type: 'UnlinkIdentity' }),
   fingerprintFields: () => [],
   conflictKey: () => undefined,
-  decide: (_, state) => (state.hasIdentity ? unlessLast(state, { type: 'IdentityUnlinked' }) : accept()),
+  decide: (_, state) => (state.hasIdentity ? removeUnlessLast(state, { type: 'IdentityUnlinked' }) : accept()),
 };
 
 const changes: Changes<SignInMethodsState> = {

@@ -1,6 +1,6 @@
 import { bareEvent, defineEvent, isText } from '../../../events/event-types.ts';
 
-/** `identity`: a hash of the provider's issuer and its `sub`. It replaces the one that the user had. */
+/** `identity` is a hash of the `iss` and `sub` claims. It replaces any previously linked identity. */
 export type IdentityLinked = { readonly type: 'IdentityLinked'; readonly identity: string };
 export type IdentityUnlinked = { readonly type: 'IdentityUnlinked' };
 

@@ -8,7 +8,7 @@ import { fail } from '../../model/result.ts';
 import type { Failure, Result } from '../../model/result.ts';
 import { createChallengeStore, newSecret } from '../accounts/challenges.ts';
 import { currentOwner } from './ownership.ts';
-import type { Flow, Person } from './provider.ts';
+import type { Flow, ProviderUser } from './provider.ts';
 
 // A flow begins with a ticket, which stays in the browser and appears in no URL. The provider's response is valid only together with it, so a leaked
 // response cannot log anyone in or be planted on someone else.
@@ -41,22 +41,22 @@ export async function beginFlow(purpose: Purpose, input: BeginInput, context: Co
     verifier: newSecret(context),
     ...(purpose === 'proof' && { maxAge: limits.providerAuthenticationAgeMs / 1_000 }),
   };
-  return { ok: true, url: await provider.urlOf(flow, purpose !== 'login'), ticket: await flows.create(context, flow) };
+  return { ok: true, url: await provider.authorizationUrl(flow, purpose !== 'login'), ticket: await flows.create(context, flow) };
 }
 
 export async function finishFlow(
   purpose: Purpose,
   input: ProviderResponse,
   context: Context,
-): Promise<Failure | (Person & { readonly owner: UserId | undefined })> {
-  // First, since a provider that sees a code twice takes back what it gave for it.
+): Promise<Failure | (ProviderUser & { readonly owner: UserId | undefined })> {
+  // Consume the ticket first, because a provider that receives a code twice revokes the tokens that it issued for it.
   const flow = await flowsOf(purpose, context).consume(context, input.ticket);
   if (flow === undefined) return fail('login-expired');
-  const person = await context.services.provider?.personOf(flow, input.answer);
-  return person ? { ...person, owner: await currentOwner(context.services, person.identity) } : fail('provider-refused');
+  const providerUser = await context.services.provider?.authenticate(flow, input.answer);
+  return providerUser ? { ...providerUser, owner: await currentOwner(context.services, providerUser.identity) } : fail('provider-refused');
 }
 
-/** What a session has begun, no other can finish. @throws UNAUTHENTICATED */
+/** Linking and reauthentication flows are bound to the session that started them. @throws UNAUTHENTICATED */
 function flowsOf(purpose: Purpose, context: Context) {
   return createChallengeStore<Flow>(
     purpose === 'login' ? 'provider' : `provider-${purpose}-${viewerOf(context)}-${context.session!.sessionId}`,

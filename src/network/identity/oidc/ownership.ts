@@ -39,7 +39,7 @@ export async function currentOwner(services: NetworkServices, identity: string):
   return findOwner(services.database, identity);
 }
 
-/** Call before removing a sign-in method: the actor would count a duplicate link as a remaining method, although it cannot log in. */
+/** Call before removing a login method: the actor would count a duplicate link as a remaining method, although it cannot log in. */
 export async function unlinkDuplicateIdentity(context: Context): Promise<void> {
   await waitForLogTail(context.services);
   if ((await findLinkState(context.services.database, viewerOf(context))) === 'duplicate')

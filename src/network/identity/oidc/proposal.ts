@@ -7,23 +7,26 @@ import { live } from '../../model/live-schema.ts';
 
 type Claims = Readonly<Record<string, unknown>>;
 
-/** One that was never given. */
+/** Suggests a handle that is neither registered nor reserved. */
 export async function proposeHandle({ database, operators, namespace }: NetworkServices, claims: Claims): Promise<Handle | undefined> {
   const handles = handlesFor(claims) as Handle[];
-  const given = await database.query<{ handle: Handle }>({
+  const taken = await database.query<{ handle: Handle }>({
     text: `select handle from ${live}.users where handle = any($1)`,
     values: [handles],
   });
-  return handles.find((handle) => !given.some((user) => user.handle === handle) && !operators.isReserved(userIdOf(handle, namespace)));
+  return handles.find((handle) => !taken.some((user) => user.handle === handle) && !operators.isReserved(userIdOf(handle, namespace)));
 }
 
-/** Handles that may suit, the best first: `maría.jo@uni` gives `maria_jo`, `maria_jo2` and so on. None where no Latin letter or digit is known. */
+/**
+ * Returns candidate handles, best first: `maría.jo@uni` gives `maria_jo`, `maria_jo2` and so on. Empty if the claims contain no Latin
+ * letters or digits.
+ */
 export function handlesFor(claims: Claims): string[] {
   const stem = ['preferred_username', 'nickname', 'email', 'name'].map((claim) => stemOf(claims[claim])).find(Boolean);
-  return stem ? ['', ...'23456789'].map((ending) => stem.slice(0, limits.handleLengthMax - ending.length) + ending) : [];
+  return stem ? ['', ...'23456789'].map((suffix) => stem.slice(0, limits.handleLengthMax - suffix.length) + suffix) : [];
 }
 
-/** Undefined for a name that nobody could choose here. */
+/** Returns undefined if the claim is not a valid display name. */
 export function nameFor({ name }: Claims): string | undefined {
   try {
     return typeof name === 'string' ? parseName(name) : undefined;

@@ -7,7 +7,7 @@ import { serverMessage } from '../../../i18n/server-message.ts';
 import type { DependencyHealth, HealthReporter } from '../../instance/health/health.ts';
 import { isOutage, reasonOf } from './provider-failures.ts';
 
-/** What ties the provider's answer to one question. */
+/** The values that bind the provider's response to one authorization request. */
 export interface Flow {
   readonly redirectUri: string;
   readonly state: string;
@@ -17,13 +17,13 @@ export interface Flow {
   readonly maxAge?: number;
 }
 
-export interface Person {
-  /** Of issuer and `sub`. Never of an e-mail address: many providers let people claim any. */
+export interface ProviderUser {
+  /** A hash of `iss` and `sub`. It never uses the email address, because many providers let users claim any address. */
   readonly identity: string;
   /** The token's `auth_time` in milliseconds since the epoch. Providers may omit it unless `maxAge` is set. */
   readonly authenticatedAt: number | undefined;
   readonly logoutUrl: string | undefined;
-  /** Only good for proposals. It may cost a request. */
+  /** Use these only to suggest a handle and a name. May call the UserInfo endpoint. */
   claims(): Promise<Readonly<Record<string, unknown>>>;
 }
 
@@ -31,25 +31,28 @@ export type IdentityProvider = ReturnType<typeof createProvider>;
 
 const timeoutSeconds = 8;
 
-/** An OpenID provider. It is asked at first use, so a node starts without it. `origins`: of other front ends. */
+/**
+ * An OpenID Connect client. Discovery runs on first use, so a node can start while the provider is down. `origins` lists the other allowed
+ * front ends.
+ */
 export function createProvider(address: ProviderAddress, origins: readonly string[], logger: Logger, health: DependencyHealth) {
   // They recover separately: discovery still succeeds when the client secret has expired.
   const discovery = health.of('identity-provider', 'discovery');
   const tokenExchange = health.of('identity-provider', 'token exchange');
   let discovered: Promise<Configuration> | undefined;
 
-  async function away(step: HealthReporter, cause: unknown): Promise<never> {
+  async function reportOutage(step: HealthReporter, cause: unknown): Promise<never> {
     discovered = undefined;
     const reason = await reasonOf(cause);
     step.failed(reason);
-    logger.warn({ error: reason }, 'the identity provider cannot be used: bring it back, or correct STARLING_OIDC');
-    throw apiError('OVERLOADED', serverMessage('error.providerUnavailable'), {
+    logger.warn({ error: reason }, ' identity provider unavailable; check that it is running and that STARLING_OIDC is correct');
+    throw apiError('OVERLOADED', serverMessage( 'error.providerUnavailable'), {
       retryAfterMs: 5_000,
     });
   }
 
   async function loadConfiguration(): Promise<Configuration> {
-    const configuration = await discover(address).catch((cause: unknown) => away(discovery, cause));
+    const configuration = await discover(address).catch((cause: unknown) => reportOutage(discovery, cause));
     discovery.succeeded();
     return configuration;
   }
@@ -63,8 +66,8 @@ export function createProvider(address: ProviderAddress, origins: readonly strin
     admitsAll: address.admitsAll,
     origins,
 
-    /** Where to send the browser. `again`: a session at the provider is not enough. @throws OVERLOADED */
-    async urlOf({ redirectUri, state, nonce, verifier, maxAge }: Flow, again: boolean): Promise<string> {
+    /** `forceLogin` makes the user log in even if they have a session at the provider. @throws OVERLOADED */
+    async authorizationUrl({ redirectUri, state, nonce, verifier, maxAge }: Flow, forceLogin: boolean): Promise<string> {
       const { client, configuration } = await connect();
       const offered = configuration.serverMetadata().scopes_supported;
       return client.buildAuthorizationUrl(configuration, {
@@ -74,19 +77,19 @@ export function createProvider(address: ProviderAddress, origins: readonly strin
         nonce,
         code_challenge: await client.calculatePKCECodeChallenge(verifier),
         code_challenge_method: 'S256',
-        ...(again && { prompt: 'login' }),
+        ...(forceLogin && { prompt: 'login' }),
         ...(maxAge !== undefined && { max_age: String(maxAge) }),
       }).href;
     },
 
-    /** `callbackQuery`: the query with which the browser came back. Undefined where it proves nothing. @throws OVERLOADED */
-    async personOf({ redirectUri, state, nonce, verifier, maxAge }: Flow, callbackQuery: string): Promise<Person | undefined> {
+    /** Completes the flow with the callback's query string. Returns undefined if authentication failed. @throws OVERLOADED */
+    async authenticate({ redirectUri, state, nonce, verifier, maxAge }: Flow, callbackQuery: string): Promise<ProviderUser | undefined> {
       const { client, configuration } = await connect();
       const url = Object.assign(new URL(redirectUri), { search: callbackQuery });
       const checks = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: verifier, ...(maxAge !== undefined && { maxAge }) };
       const tokens = await client.authorizationCodeGrant(configuration, url, checks).catch(async (cause: unknown) => {
-        if (isOutage(cause)) await away(tokenExchange, cause);
-        logger.info({ error: await reasonOf(cause) }, 'a log-in by the identity provider was refused');
+        if (isOutage(cause)) await reportOutage(tokenExchange, cause);
+        logger.info({ error: await reasonOf(cause) }, 'identity provider login failed');
       });
       const claims = tokens?.claims();
       if (!tokens || !claims) return undefined;
@@ -111,12 +114,12 @@ export function createProvider(address: ProviderAddress, origins: readonly strin
 async function discover({ issuer, clientId, secret }: ProviderAddress): Promise<Configuration> {
   const client = await import('openid-client');
   const bySecret: ClientAuth = (server, ...request) => {
-    const takesPost = server.token_endpoint_auth_methods_supported?.includes('client_secret_post');
-    return (takesPost ? client.ClientSecretPost : client.ClientSecretBasic)(secret)(server, ...request);
+    const supportsPost = server.token_endpoint_auth_methods_supported?.includes('client_secret_post');
+    return (supportsPost ? client.ClientSecretPost : client.ClientSecretBasic)(secret)(server, ...request);
   };
   return client.discovery(new URL(issuer), clientId, undefined, secret === '' ? client.None() : bySecret, {
     timeout: timeoutSeconds,
-    // The setting allows it on loopback alone.
+    // The configuration allows plain HTTP only on loopback.
     execute: issuer.startsWith('http:') ? [client.allowInsecureRequests] : [],
   });
 }

@@ -39,7 +39,7 @@ interface SignUpOffer {
 
 type LoginResult = Result<Partial<OpenedSession> & { readonly newcomer?: SignUpOffer }> & { readonly logoutUrl?: string | undefined };
 
-const newcomers = createChallengeStore<{ identity: string }>('newcomer');
+const pendingSignUps = createChallengeStore<{ identity: string }>('newcomer');
 
 export function beginProviderLogin(context: Context, input: BeginInput): Promise<BeginResult> {
   return beginFlow('login', input, context);
@@ -47,16 +47,16 @@ export function beginProviderLogin(context: Context, input: BeginInput): Promise
 
 export async function loginByProvider(context: Context, input: ProviderResponse): Promise<LoginResult> {
   const { services } = context;
-  const person = await finishFlow('login', input, context);
-  if ('error' in person) return person;
-  const { owner, identity, logoutUrl } = person;
+  const providerUser = await finishFlow('login', input, context);
+  if ('error' in providerUser) return providerUser;
+  const { owner, identity, logoutUrl } = providerUser;
   const credentials = owner && (await findCredentials(services.database, owner, 'id'));
   // Otherwise logging in through an old session at the provider would get around reauthentication.
-  const authenticatedAt = person.authenticatedAt && Math.min(person.authenticatedAt, services.clock.now());
+  const authenticatedAt = providerUser.authenticatedAt && Math.min(providerUser.authenticatedAt, services.clock.now());
   if (credentials) return { ...(await completeSignIn(context, credentials, authenticatedAt)), logoutUrl };
   const application = await findApplicationState(services, identity);
-  const claims = await person.claims();
-  const [ticket, handle] = await Promise.all([newcomers.create(context, { identity }), proposeHandle(services, claims)]);
+  const claims = await providerUser.claims();
+  const [ticket, handle] = await Promise.all([pendingSignUps.create(context, { identity }), proposeHandle(services, claims)]);
   return {
     newcomer: { ticket, handle, name: nameFor(claims), admitted: services.provider!.admitsAll, application },
     logoutUrl,
@@ -65,15 +65,15 @@ export async function loginByProvider(context: Context, input: ProviderResponse)
 }
 
 export async function joinByProvider(context: Context, input: JoinInput): Promise<SessionResult> {
-  const identity = (await newcomers.peek(context, input.ticket))?.identity;
+  const identity = (await pendingSignUps.peek(context, input.ticket))?.identity;
   if (identity === undefined) return fail('login-expired');
   const handle = parseHandleInput(input.handle);
   if (handle === undefined) return fail('handle-invalid', 'handle');
   const name = parseName(input.name ?? '') ?? handle;
-  const joined = await signUpWithIdentity(context, identity, { ...input, handle, name });
-  if (!joined.ok) return joined;
-  await newcomers.consume(context, input.ticket);
-  return { ...joined, ...signIn(context, joined.userId, placeText(joined.position)) };
+  const result = await signUpWithIdentity(context, identity, { ...input, handle, name });
+  if (!result.ok) return result;
+  await pendingSignUps.consume(context, input.ticket);
+  return { ...result, ...signIn(context, result.userId, placeText(result.position)) };
 }
 
 export async function beginProviderLink(context: Context, input: BeginInput): Promise<BeginResult> {
@@ -81,13 +81,13 @@ export async function beginProviderLink(context: Context, input: BeginInput): Pr
 }
 
 export async function linkProvider(context: Context, input: ProviderResponse): Promise<Result> {
-  const person = await finishFlow('link', input, context);
-  return 'error' in person ? person : linkIdentity(context, person.identity);
+  const providerUser = await finishFlow('link', input, context);
+  return 'error' in providerUser ? providerUser : linkIdentity(context, providerUser.identity);
 }
 
 export async function unlinkProvider(context: Context): Promise<Result> {
-  const refusal = await requireReauthentication(context);
-  if (refusal) return refusal;
+  const failure = await requireReauthentication(context);
+  if (failure) return failure;
   await waitForLogTail(context.services);
   const wasLinked = await hasLinkedProvider(context);
   const result = await sendCommand(context, { type: 'UnlinkIdentity' }, null);
@@ -104,7 +104,7 @@ export function beginProviderReauthentication(context: Context, input: BeginInpu
 }
 
 export async function reauthenticateByProvider(context: Context, input: ProviderResponse): Promise<Result> {
-  const person = await finishFlow('proof', input, context);
-  if ('error' in person) return person;
-  return person.owner === context.viewerId ? recordReauthentication(context) : fail('provider-refused');
+  const providerUser = await finishFlow('proof', input, context);
+  if ('error' in providerUser) return providerUser;
+  return providerUser.owner === context.viewerId ? recordReauthentication(context) : fail('provider-refused');
 }

@@ -1,7 +1,7 @@
 import { readModelTable } from '../../model/table.ts';
 import { rowsOfUser } from '../accounts/table.ts';
 
-/** Who people are at the identity provider. */
+/** Links users to their identities at the identity provider. */
 export const identities = readModelTable({
   name: 'identities',
   columns: { user_id: 'uuid not null', place: 'bigint not null', identity: 'text collate "C" not null' },

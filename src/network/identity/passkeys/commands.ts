@@ -2,11 +2,11 @@ import { accept, parsed, reject, storableText } from '../../../actors/decider.ts
 import type { Changes } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import { parseDigest } from '../accounts/commands.ts';
-import { unlessLast } from '../accounts/sign-in-methods.ts';
+import { removeUnlessLast } from '../accounts/sign-in-methods.ts';
 import type { SignInMethodEntry, SignInMethodsState } from '../accounts/sign-in-methods.ts';
 import type { Passkey } from './events.ts';
 
-/** Characters of each part. A credential's id has at most 1,364, a key of RSA-4096 about 710. */
+/** The length limit for each field. A credential id has at most 1,364 characters, and an RSA-4096 key about 710. */
 const partLengthMax = 4_096;
 
 export const addPasskey: SignInMethodEntry<{ readonly type: 'AddPasskey' } & Passkey, 'too-many-passkeys'> = {
@@ -38,7 +38,7 @@ const removePasskey: SignInMethodEntry<{ readonly type: 'RemovePasskey'; readonl
   },
   fingerprintFields: ({ keyId }) => [keyId],
   conflictKey: () => undefined,
-  decide: ({ keyId }, state) => (state.passkeys.includes(keyId) ? unlessLast(state, { type: 'PasskeyRemoved', keyId }) : accept()),
+  decide: ({ keyId }, state) => (state.passkeys.includes(keyId) ? removeUnlessLast(state, { type: 'PasskeyRemoved', keyId }) : accept()),
 };
 
 const changes: Changes<SignInMethodsState> = {

@@ -3,10 +3,10 @@ import { defineEvent, isText, isId, eventAbout } from '../../../events/event-typ
 export interface Passkey {
   /** A hash of the credential's id, which may be long. */
   readonly keyId: string;
-  /** This and the next in base64url. */
+  /** `credentialId` and `publicKey` are base64url. */
   readonly credentialId: string;
   readonly publicKey: string;
-  /** It works there alone. */
+  /** The relying party id. The passkey works only on this domain. */
   readonly domain: string;
   readonly name: string;
 }

@@ -3,7 +3,7 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Passkey } from './events.ts';
 
-/** The oldest first. */
+/** Oldest first. */
 export function findPasskeys(session: Session, userId: UserId): Promise<(Passkey & { createdAt: number })[]> {
   return session.query<Passkey & { createdAt: number }>({
     text: `select key_id as "keyId", credential_id as "credentialId", public_key as "publicKey", domain, name,
@@ -12,7 +12,7 @@ export function findPasskeys(session: Session, userId: UserId): Promise<(Passkey
   });
 }
 
-/** A sentence for each domain with passkeys that `publicUrl` does not name. */
+/** Returns a warning for each domain that has passkeys but does not match `publicUrl`. */
 export async function passkeyDomainWarnings(session: Session, publicUrl: string): Promise<string[]> {
   const { hostname } = new URL(publicUrl);
   const others = await session.query<{ domain: string; count: string }>({
@@ -20,6 +20,6 @@ export async function passkeyDomainWarnings(session: Session, publicUrl: string)
     values: [hostname],
   });
   return others.map(
-    ({ domain, count }) => `Passkeys made for ${domain} (${count}) do not work at ${hostname}: their owners need another way in.`,
+    ({ domain, count }) => `Passkeys created for ${domain} (${count}) do not work on ${hostname}. Their owners need another login method.`,
   );
 }

@@ -29,7 +29,7 @@ interface CredentialInput {
   readonly name?: string | null;
 }
 
-/** What the browser needs for WebAuthn, as JSON. */
+/** WebAuthn options for the browser, as JSON. */
 type OptionsResult = Result<{ readonly options: string }>;
 
 const creations = createChallengeStore<{ sessionId: string }>('new passkey');
@@ -45,16 +45,16 @@ export function listPasskeys(context: Context): Promise<readonly Passkey[]> {
 }
 
 export async function beginPasskey(context: Context): Promise<OptionsResult> {
-  const refusal = await requireReauthentication(context);
-  if (refusal) return refusal;
+  const failure = await requireReauthentication(context);
+  if (failure) return failure;
   const { userId, sessionId } = context.session!;
-  const own = await currentKeys(context, userId);
-  // Before the device makes a key that would be of no use.
-  if (own.length >= limits.passkeysMax) return fail('too-many-passkeys');
+  const existing = await currentKeys(context, userId);
+  // Check early, so that the authenticator does not create a key that would be rejected.
+  if (existing.length >= limits.passkeysMax) return fail('too-many-passkeys');
   const viewer = await context.loaders.users.load(userId);
   if (viewer === null) return fail('user-not-found');
   return {
-    options: creationOptions(context.clientInfo.publicUrl, await creations.create(context, { sessionId }), viewer, own),
+    options: creationOptions(context.clientInfo.publicUrl, await creations.create(context, { sessionId }), viewer, existing),
     ok: true,
   };
 }
@@ -74,11 +74,11 @@ export async function registerPasskey(context: Context, input: CredentialInput):
 }
 
 export async function removePasskey(context: Context, input: { readonly id: string }): Promise<Result> {
-  const refusal = await requireReauthentication(context);
-  if (refusal) return refusal;
+  const failure = await requireReauthentication(context);
+  if (failure) return failure;
   const keyId = parseDigest(input.id);
-  const own = await currentKeys(context, viewerOf(context));
-  if (keyId === undefined || !own.some((key) => key.keyId === keyId)) return { ok: true };
+  const existing = await currentKeys(context, viewerOf(context));
+  if (keyId === undefined || !existing.some((key) => key.keyId === keyId)) return { ok: true };
   await unlinkDuplicateIdentity(context);
   const result = await sendCommand(context, { type: 'RemovePasskey', keyId }, null);
   if (result.accepted) await sendSecurityNotice(context.services, viewerOf(context), { kind: 'method-removed' });
@@ -86,7 +86,7 @@ export async function removePasskey(context: Context, input: { readonly id: stri
 }
 
 export function beginPasskeyLogin(context: Context): Promise<OptionsResult> {
-  return request(context, []);
+  return beginAssertion(context, []);
 }
 
 export async function loginByPasskey(context: Context, input: CredentialInput): Promise<SessionResult> {
@@ -99,7 +99,7 @@ export async function loginByPasskey(context: Context, input: CredentialInput): 
 }
 
 export async function beginPasskeyReauthentication(context: Context): Promise<OptionsResult> {
-  return request(context, await currentKeys(context, viewerOf(context)));
+  return beginAssertion(context, await currentKeys(context, viewerOf(context)));
 }
 
 export async function reauthenticateByPasskey(context: Context, input: CredentialInput): Promise<Result> {
@@ -108,7 +108,7 @@ export async function reauthenticateByPasskey(context: Context, input: Credentia
     : wrongPasskey;
 }
 
-async function request(context: Context, allowed: readonly Passkey[]): Promise<OptionsResult> {
+async function beginAssertion(context: Context, allowed: readonly Passkey[]): Promise<OptionsResult> {
   return { ok: true, options: requestOptions(context.clientInfo.publicUrl, await requests.create(context, {}), allowed) };
 }
 
@@ -117,7 +117,7 @@ async function verifyAssertion(context: Context, userId: UserId, parsed: ParsedC
   return hasValidSignature(context.clientInfo.publicUrl, parsed, await currentKeys(context, userId));
 }
 
-/** One that was removed a moment ago is not among them. */
+/** Waits for the read model, so that a passkey that was just removed cannot be used. */
 async function currentKeys({ services }: Context, userId: UserId): Promise<readonly Passkey[]> {
   await waitForLogTail(services);
   return findPasskeys(services.database, userId);

@@ -12,7 +12,7 @@ export const passkeys = readModelTable({
     domain: 'text not null',
     name: 'text not null',
   },
-  // With the user, since a client can claim any id: that of somebody else must not get in their way.
+  // The key includes the user because clients can submit any credential id, and must not be able to collide with another user's.
   key: ['user_id', 'key_id'],
   addedBy: {
     PasskeyAdded: ({ keyId, credentialId, publicKey, domain, name }, { user, time }) => ({

@@ -6,12 +6,12 @@ import { badUserInput } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
 import type { Passkey } from './events.ts';
 
-// `site` is the public address. The library says no by `false` or by an exception, and remembers no challenge.
+// `site` is the public URL. The library signals failure by returning false or by throwing. It does not track challenges, so callers must.
 
-/** Ed25519, ES256 and RS256, as COSE numbers them. */
+/** The COSE identifiers of Ed25519, ES256 and RS256. */
 const algorithms = [-8, -7, -257];
 
-/** What a browser has sent, and claims. */
+/** The browser's response, not yet verified. */
 export interface ParsedCredential {
   readonly response: AuthenticationResponseJSON & RegistrationResponseJSON;
   readonly challenge: string;
@@ -24,21 +24,21 @@ export function creationOptions(
   site: string,
   challenge: string,
   user: { readonly id: UserId; readonly handle: string; readonly name: string },
-  own: readonly Passkey[],
+  existing: readonly Passkey[],
 ): string {
   return JSON.stringify({
     challenge,
     rp: { id: domainOf(site), name: domainOf(site) },
     user: { id: Buffer.from(user.id).toString('base64url'), name: user.handle, displayName: user.name },
     pubKeyCredParams: algorithms.map((alg) => ({ type: 'public-key', alg })),
-    excludeCredentials: own.map(descriptorOf),
+    excludeCredentials: existing.map(descriptorOf),
     authenticatorSelection: { residentKey: 'required', requireResidentKey: true, userVerification: 'required' },
     attestation: 'none',
     timeout: limits.challengeMs,
   });
 }
 
-/** With none `allowed`, the browser offers all that it has for the site. */
+/** If `allowed` is empty, the browser offers all of its passkeys for the site. */
 export function requestOptions(site: string, challenge: string, allowed: readonly Passkey[]): string {
   const allowCredentials = allowed.map(descriptorOf);
   return JSON.stringify({ challenge, rpId: domainOf(site), allowCredentials, userVerification: 'required', timeout: limits.challengeMs });
@@ -51,17 +51,18 @@ export function parseCredential(text: string): ParsedCredential {
     const { challenge } = JSON.parse(decoded(response.response.clientDataJSON)) as { challenge: unknown };
     if (typeof challenge === 'string') return { response, challenge, userId: parseUserId(decoded(response.response.userHandle ?? '')) };
   } catch {
-    // The cure is the same, whatever is missing.
+    // All malformed input gets the same error.
   }
   throw badUserInput('"credential" must be the credential that navigator.credentials returned, serialized as JSON.');
 }
 
-/** The key that was made for this site, or undefined. */
+/** Verifies a registration response. Returns the new passkey, or undefined if it is invalid. */
 export async function verifyCreation(site: string, parsed: ParsedCredential): Promise<Omit<Passkey, 'name'> | undefined> {
   const { verifyRegistrationResponse } = await import('@simplewebauthn/server');
   const { decodeAttestationObject } = await import('@simplewebauthn/server/helpers');
   try {
-    // No certificates were asked for. To check some, the library would fetch revocation lists from addresses that they name.
+    // Reject attestation certificates, which we did not request. To verify them, the library would fetch revocation lists from
+    // client-supplied URLs.
     const attestation = decodeAttestationObject(bytesOf(parsed.response.response.attestationObject));
     if (!['none', 'packed'].includes(attestation.get('fmt')) || attestation.get('attStmt').get('x5c')) return undefined;
     const { registrationInfo } = await verifyRegistrationResponse({ ...expected(site, parsed), supportedAlgorithmIDs: algorithms });
@@ -78,12 +79,12 @@ export async function verifyCreation(site: string, parsed: ParsedCredential): Pr
   }
 }
 
-/** Has one of the keys signed the answer, on this site? */
+/** Whether one of `keys` signed this assertion for this site. */
 export async function hasValidSignature(site: string, parsed: ParsedCredential, keys: readonly Passkey[]): Promise<boolean> {
   const key = keys.find(({ credentialId, domain }) => credentialId === parsed.response.id && domain === domainOf(site));
   if (key === undefined) return false;
   const { verifyAuthenticationResponse } = await import('@simplewebauthn/server');
-  // The counters of synced passkeys may fall, so none is kept.
+  // Signature counters are not stored, because those of synced passkeys can decrease.
   const credential = { id: key.credentialId, publicKey: bytesOf(key.publicKey), counter: 0 };
   return verifyAuthenticationResponse({ ...expected(site, parsed), credential }).then(
     ({ verified }) => verified,
@@ -93,7 +94,7 @@ export async function hasValidSignature(site: string, parsed: ParsedCredential, 
 
 function expected(site: string, { response, challenge }: ParsedCredential) {
   const { origin, host } = new URL(site);
-  // Without a configured address, nobody knows whether a proxy ends TLS.
+  // Also accept HTTPS: without a configured public URL, we cannot tell whether a proxy terminates TLS.
   return { response, expectedChallenge: challenge, expectedOrigin: [origin, `https://${host}`], expectedRPID: domainOf(site) };
 }
 
@@ -101,7 +102,7 @@ const descriptorOf = ({ credentialId }: Passkey) => ({ type: 'public-key', id: c
 const decoded = (text: unknown) => Buffer.from(bytesOf(text)).toString();
 
 function bytesOf(text: unknown) {
-  // `Buffer.from` would take an object with any `length` too.
-  if (typeof text !== 'string') throw new TypeError('base64url is a text');
+  // `Buffer.from` would also accept an object with an arbitrarily large `length`.
+  if (typeof text !== 'string') throw new TypeError('expected a base64url string');
   return new Uint8Array(Buffer.from(text, 'base64url'));
 }

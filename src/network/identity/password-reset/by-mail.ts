@@ -5,7 +5,10 @@ import type { NetworkServices } from '../../model/context.ts';
 import { countMail } from '../../instance/mail/rate-limits.ts';
 import { createLink } from '../email/links.ts';
 
-/** One mail for each mailbox, with a link for each account. It goes to the address as it was confirmed, never as it was typed. */
+/**
+ * Sends one email per address, with a link for each of its accounts. It always goes to the stored, confirmed address, never to the one in
+ * the request.
+ */
 export async function mailResetLinks(services: NetworkServices, owners: readonly OwnedAddress[]): Promise<void> {
   const byMailbox = new Map<string, OwnedAddress[]>();
   for (const owner of owners) {
@@ -20,7 +23,7 @@ function mailTo({ mail, random }: NetworkServices, owners: readonly OwnedAddress
   return mail.transaction(async (session, send) => {
     const links: { handle: string; path: string }[] = [];
     for (const { userId, handle, address } of owners) {
-      // An address that was replaced a moment ago must get no link.
+      // Recheck under the lock, so that an address that was just replaced gets no link.
       await lockAddress(session, userId);
       if ((await findAddress(session, userId))?.address !== address) continue;
       const link = await createLink(session, random, { purpose: 'reset', userId, ttlMs });

@@ -6,8 +6,8 @@ import type { Issuer } from '../accounts/issuers.ts';
 import { createLink } from '../email/links.ts';
 
 /**
- * A link to pass on by hand. It opens the account, so the caller checks who may have it.
- * Undefined for a user who is unknown, suspended or deleted.
+ * Creates a reset link for staff to pass on. It grants access to the account, so the caller must check permissions. Returns undefined if
+ * the user is unknown, suspended or deleted.
  */
 export async function issueResetLink(
   { database, random }: Pick<GatewayServices, 'database' | 'random'>,

@@ -58,14 +58,17 @@ export async function resetPassword(
 }
 
 /**
- * The id of the command derives from the link, whose row goes afterwards. So it changes the password once, also on two gateways and across a crash.
- * Null unless `password` is the user's now: the actor says yes to a repeated id with any password.
+ * The command id is derived from the link, which is deleted only afterward. A link therefore changes the password once, even across
+ * gateways and crashes.
+ *
+ * Returns null unless `password` is now the user's password. This check is needed because the actor accepts a repeated command id with any
+ * password.
  */
 async function changeOnce(context: Context, link: Link, password: string): Promise<Credentials | null> {
   const { services } = context;
   const passwordHash = await services.passwords.hash(password);
   if (!link.outdated) {
-    // A moderator's link does not revoke them: they are the owner's remedy against that moderator.
+    // A moderator's link does not revoke undo links, because they are the owner's remedy against that moderator.
     if (link.issuerRole === 'OPERATOR') await revokeUndoLinks(services.database, link.userId);
     const result = await sendCommand(context, { type: 'ChangePassword', passwordHash }, `reset-${link.hash}`, link.userId);
     if (!result.accepted) return null;
@@ -73,8 +76,8 @@ async function changeOnce(context: Context, link: Link, password: string): Promi
     await waitForPosition(services, ['network'], result.position);
   }
   const credentials = await findCredentials(services.database, link.handle);
-  const isTaken = await consumeLink(services.database, link);
+  const wasConsumed = await consumeLink(services.database, link);
   if (credentials === null || credentials.passwordHash === passwordHash) return credentials;
-  // Who repeats a request that broke off gets in. A link is good for one such guess.
-  return isTaken && (await services.passwords.verify(password, credentials.passwordHash)) ? credentials : null;
+  // A retry of an interrupted request succeeds. Each link allows only one such password check, so it cannot be used for guessing.
+  return wasConsumed && (await services.passwords.verify(password, credentials.passwordHash)) ? credentials : null;
 }

@@ -5,7 +5,7 @@ import type { OperatorFlag } from '../../model/operator-flag.ts';
 import { isDefaultVisibility, privacyChoices } from './events.ts';
 import type { PrivacyChoice, VisibilityChoice } from './events.ts';
 
-/** What is left out stays as it is. */
+/** Omitted settings are unchanged. */
 type ChangePrivacy = { readonly type: 'ChangePrivacy' } & { readonly [Choice in PrivacyChoice]?: boolean };
 
 export function changePrivacyOf(input: Readonly<Record<string, unknown>>): ChangePrivacy {
@@ -16,7 +16,7 @@ export function changePrivacyOf(input: Readonly<Record<string, unknown>>): Chang
 const chosenIn = (command: ChangePrivacy) =>
   privacyChoices.flatMap((choice) => (command[choice] === undefined ? [] : { choice, on: command[choice] }));
 
-/** No decision depends on these choices, so one that changes nothing is recorded too. */
+/** The actor does not track these settings, so it records an event even if nothing changes. */
 const changePrivacy: CommandEntry<ChangePrivacy, object, never> = {
   type: 'ChangePrivacy',
   rateLimit: 'own-counter',

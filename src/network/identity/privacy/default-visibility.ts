@@ -28,7 +28,7 @@ const recordedChoice = `select visibility from ${live}.default_visibilities wher
 const isUpgraded = ({ cluster }: GatewayServices): boolean =>
   cluster.understands?.(privacyEvents.DefaultVisibilityChosen.generation) ?? false;
 
-/** The visibility of a post for which the viewer's app names none. `isLocked`: the viewer's account is private. */
+/** The visibility to use when an app does not specify one. `isLocked` means that the viewer's account is private. */
 export async function readDefaultVisibility(context: GatewayContext, isLocked: boolean): Promise<DefaultVisibility> {
   const rows = await context.services.database.query<{ visibility: DefaultVisibility }>({
     name: 'default-visibility',
@@ -41,7 +41,7 @@ export async function readDefaultVisibility(context: GatewayContext, isLocked: b
 export async function chooseDefaultVisibility(context: GatewayContext, { visibility, whileLocked }: VisibilityChoice): Promise<Result> {
   const { services } = context;
   const userId = viewerOf(context);
-  // The row comes first. Otherwise the migration could take a narrower row for the latest choice.
+  // Write the row first. Otherwise the migration could mistake an older, narrower row for the latest choice.
   await services.database.query({
     text: `insert into starling.app_notes values ($1, 'posting', $2, $3) on conflict (user_id, kind, name) do update set value = $3`,
     values: [
@@ -59,7 +59,7 @@ export async function chooseDefaultVisibility(context: GatewayContext, { visibil
 
 /** Records the choices that exist only as rows, as soon as every node can read the event. Returns a function that stops it. */
 export function startVisibilityMigration(services: GatewayServices): () => Promise<void> {
-  const failure = 'default post visibilities could not be migrated to the event log: retrying every minute';
+  const failure = 'could not migrate default post visibilities to the event log; retrying every minute';
   return repeat(services, { firstMs: 0, everyMs: migrateEveryMs, failure }, (signal) => migrateRows(services, signal));
 }
 

@@ -1,6 +1,6 @@
 import { defineEvent, isId } from '../../../events/event-types.ts';
 
-/** Each is off at first. */
+/** All are off by default. `strangersApart` filters notifications from strangers, and `hidesReadMarks` turns off read receipts. */
 export const privacyChoices = ['strangersApart', 'notSuggested', 'hidesReadMarks'] as const;
 export type PrivacyChoice = (typeof privacyChoices)[number];
 

@@ -3,7 +3,7 @@ import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PrivacyChoice } from './events.ts';
 
-/** The choices that are on. */
+/** One row for each enabled setting. */
 export const privacy = readModelTable({
   name: 'privacy',
   columns: { user_id: 'uuid not null', choice: 'text collate "C" not null', place: 'bigint not null' },
@@ -28,7 +28,7 @@ export const defaultVisibilities = readModelTable({
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
-/** SQL of a boolean. */
+/** SQL condition: the user has enabled this setting. */
 export function hasChosen(user: UserSql, choice: PrivacyChoice): string {
   return `exists (select from ${live}.privacy where privacy.user_id = ${user} and choice = '${choice}')`;
 }

@@ -7,12 +7,13 @@ import { live } from '../../model/live-schema.ts';
 import { findApplication } from './applications.ts';
 import type { Application } from './applications.ts';
 
-/** Why a log-in has failed. Applicants learn in this way how things stand, also where there is no mail. */
-export async function loginFailureCode({ services, clientInfo }: Context, typedHandle: string, password: string) {
-  const handle = parseHandleInput(typedHandle);
+/** Returns the error code for a failed login. This is how applicants learn their status, even on sites without email. */
+export async function loginFailureCode({ services, clientInfo }: Context, handleInput: string, password: string) {
+  const handle = parseHandleInput(handleInput);
   const application = handle && (await findApplication(services, handle));
   if (!application || !(await isPasswordOf(services, application, password))) return 'wrong-credentials';
-  // Who looks often is not locked out. The handle of a refused one may be somebody else's by now, whose count must stay.
+  // Refund the attempt, so that checking often causes no lockout. Do not reset the counter: a rejected applicant's handle may now belong to
+  // someone else.
   await services.attempts.refund(application.handle, clientInfo.address);
   return application.state === 'refused' ? 'application-refused' : 'application-pending';
 }

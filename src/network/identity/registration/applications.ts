@@ -9,16 +9,17 @@ import { limits } from '../../../config/limits.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Recipient } from '../../instance/mail/recipient.ts';
 
-// A handle is never given again, so spam would burn good names. An application is therefore a row that holds its handle for a while, and no event.
+// Handles are never reused, so spam sign-ups would use up good ones. An application is therefore not an event, but a row that reserves its
+// handle temporarily.
 //
-//   waiting → approved → (the account is open, and the row goes)
-//   waiting → refused: the handle is free, and whoever asks for it next is marked
+//   waiting → approved: the account is created, and the row is deleted
+//   waiting → refused: the handle is released, and the next application for it is flagged
 
 export interface Applicant {
   readonly handle: Handle;
   readonly name: string;
   readonly reason: string;
-  /** It is not confirmed. */
+  /** An unconfirmed email address. */
   readonly mailbox: Recipient | null;
   readonly command: RegisterUser;
 }
@@ -38,11 +39,14 @@ const columns = 'id, handle, name, reason, mailbox, command, state, refused_at::
 /** `$1`: the current time. */
 const isPending = `state <> 'refused' and expires_at > $1`;
 
-/** Room appears when a moderator decides, which cannot be predicted. */
+/** An estimate, because a slot frees up only when a moderator decides. */
 const retryAfterMs = 3_600_000;
 
-/** False when another application holds the handle. @throws RATE_LIMITED */
-export function apply({ services, clientInfo }: GatewayContext, { handle, name, reason, mailbox, command }: Applicant): Promise<boolean> {
+/** Returns false if another application has reserved the handle. @throws RATE_LIMITED */
+export function createApplication(
+  { services, clientInfo }: GatewayContext,
+  { handle, name, reason, mailbox, command }: Applicant,
+): Promise<boolean> {
   const { database, clock, random, namespace } = services;
   const now = clock.now();
   const network = hash('sha256', `${namespace} ${networkOf(clientInfo.address)}`, 'base64url');
@@ -72,7 +76,7 @@ export async function findApplication({ database, clock }: Ports, handle: Handle
   return (await database.query<Application>({ name: 'find-application', text, values: [handle, clock.now()] }))[0];
 }
 
-/** The oldest first. One whose approval broke off is among them, to be approved again. */
+/** Oldest first. Includes applications whose approval was interrupted, so that it can be retried. */
 export function listApplications({ database, clock }: Ports, count: number, after?: string | null): Promise<Application[]> {
   return database.query({
     text: `select ${columns} from starling.applications where ${isPending} and (created_at, id) > ($3, $4) order by created_at, id limit $2`,
@@ -101,13 +105,13 @@ export async function findApplicationState({ database, clock }: Ports, identity:
   return (await database.query<Pick<Application, 'state'>>({ text, values: [identity, clock.now()] }))[0]?.state;
 }
 
-/** Undefined when it has ended or was refused. From here on nobody can refuse it. */
+/** Returns undefined if the application has expired or was rejected. Once marked, it can no longer be rejected. */
 export async function markApproved({ database, clock }: Ports, id: string): Promise<Application | undefined> {
   const text = `update starling.applications set state = 'approved' where id = $1 and state <> 'refused' and expires_at > $2 returning ${columns}`;
   return (await database.query<Application>({ text, values: [id, clock.now()] }))[0];
 }
 
-/** Returns how many were waiting. The command stays, since the applicant learns of the refusal by the password in it. */
+/** Returns how many were pending. The command is retained, because its password hash lets the applicant see the rejection at login. */
 export async function markRefused({ database, clock }: Ports, ids: readonly string[]): Promise<number> {
   const marked = await database.query({
     text: `update starling.applications set state = 'refused', reason = '', mailbox = null, network = null, refused_at = $2, expires_at = $3
@@ -117,7 +121,7 @@ export async function markRefused({ database, clock }: Ports, ids: readonly stri
   return marked.length;
 }
 
-/** False when it was gone already. */
+/** Returns false if it was already removed. */
 export async function removeApplication({ database }: Ports, id: string): Promise<boolean> {
   return (await database.query({ text: 'delete from starling.applications where id = $1 returning 1', values: [id] })).length > 0;
 }

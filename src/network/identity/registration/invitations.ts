@@ -16,7 +16,7 @@ export interface Invitation {
   readonly issuerId: UserId | null;
 }
 
-export interface WantedInvitation {
+export interface InvitationOptions {
   readonly uses: number;
   readonly days: number;
   readonly note: string;
@@ -28,28 +28,28 @@ const columns = 'code, note, uses_max as uses, cardinality(used_by) as used, exp
 const isUsable = `code = $1 and expires_at > $2 and (cardinality(used_by) < uses_max or $3::uuid = any(used_by))
   and ${hasValidIssuer('invitations', '$4')}`;
 
-/** 32 signs without i, l, o and u, since a link may be copied from a blackboard. 16 of them are 80 bits. */
+/** Crockford's Base32 omits i, l, o and u, which makes codes easier to copy by hand. 16 characters give 80 bits. */
 const alphabet = '0123456789abcdefghjkmnpqrstvwxyz';
 
-/** Behind `#`, so that no proxy logs it. */
+/** The code is in the URL fragment, so proxies do not log it. */
 export const linkOf = ({ code }: Invitation, publicUrl: string): string => `${publicUrl}/join#${code}`;
 
 export async function createInvitation(
   { database, clock, random }: Ports,
-  { uses, days, note }: WantedInvitation,
+  { uses, days, note }: InvitationOptions,
   issuer: Issuer = commandLine,
   expiresAt: number = clock.now() + days * 86_400_000,
 ): Promise<Invitation> {
   const code = Array.from(random.bytes(16), (byte) => alphabet[byte % alphabet.length]).join('');
-  const [made] = await database.query<Invitation>({
+  const [created] = await database.query<Invitation>({
     text: `insert into starling.invitations (code, note, uses_max, created_at, expires_at, issuer_id, issuer_role, issuer_term)
       values ($1, $2, $3, $4, $5, $6, $7, $8) returning ${columns}`,
     values: [code, note, uses, clock.now(), expiresAt, issuer.id, issuer.role, issuer.term],
   });
-  return made!;
+  return created!;
 }
 
-/** Those that have not ended, the newest first. The command line does not know the `operators`. */
+/** Lists unexpired invitations, newest first. `operators` is not available on the command line. */
 export function listInvitations({
   database,
   clock,
@@ -64,10 +64,10 @@ export function listInvitations({
 /** Returns the invitation, or undefined if there is none. */
 export async function endInvitation({ database }: Ports, code: string): Promise<Invitation | undefined> {
   const text = `delete from starling.invitations where code = $1 returning ${columns}`;
-  return (await database.query<Invitation>({ text, values: [codeOf(code)] }))[0];
+  return (await database.query<Invitation>({ text, values: [normalizeCode(code)] }))[0];
 }
 
-/** Would it let this user in, or anybody? */
+/** Whether the code is valid for this user, or for any new user if `userId` is null. */
 export async function isInvited(services: NetworkServices, code: string, userId: UserId | null): Promise<boolean> {
   const { database, clock, operators } = services;
   if (code === '') return false;
@@ -75,23 +75,23 @@ export async function isInvited(services: NetworkServices, code: string, userId:
   await waitForLogTail(services);
   const found = await database.query({
     text: `select from starling.invitations where ${isUsable}`,
-    values: [codeOf(code), clock.now(), userId, operators.named],
+    values: [normalizeCode(code), clock.now(), userId, operators.named],
   });
   return found.length > 0;
 }
 
-/** One statement, so that of many at once no more get in than there are places. */
+/** Uses a single statement, so that concurrent sign-ups cannot exceed the usage limit. */
 export async function redeemInvitation({ database, clock, operators }: NetworkServices, code: string, userId: UserId): Promise<boolean> {
-  const taken = await database.query({
+  const redeemed = await database.query({
     text: `update starling.invitations set used_by = array_remove(used_by, $3::uuid) || $3::uuid where ${isUsable} returning 1`,
-    values: [codeOf(code), clock.now(), userId, operators.named],
+    values: [normalizeCode(code), clock.now(), userId, operators.named],
   });
-  return taken.length > 0;
+  return redeemed.length > 0;
 }
 
-/** As somebody typed it, or pasted the whole link with a full stop behind it. */
-function codeOf(typed: string): string {
-  const code = typed.slice(typed.lastIndexOf('#') + 1).toLowerCase();
+/** Normalizes a hand-typed code or a pasted link, ignoring punctuation. */
+function normalizeCode(input: string): string {
+  const code = input.slice(input.lastIndexOf('#') + 1).toLowerCase();
   return code
     .replaceAll(/[^a-z\d]/g, '')
     .replaceAll('o', '0')

@@ -8,7 +8,9 @@ import { staffOf } from '../roles/roles.ts';
 import { listApplications } from './applications.ts';
 import type { Applicant } from './applications.ts';
 
-/** Asks to confirm the address that a newcomer gave. The mail counts against `clientAddress`, which is null if a moderator caused it. */
+/**
+ * Sends a new user's confirmation email. It counts against the rate limit of `clientAddress`, which is null if a moderator triggered it.
+ */
 export async function requestEmailConfirmation(
   services: NetworkServices,
   id: UserId,
@@ -40,7 +42,7 @@ export async function notifyOfApproval(services: NetworkServices, id: UserId, ap
   await requestEmailConfirmation(services, id, applicant, null);
 }
 
-/** Only of the first that waits, so that a flood of applications is no flood of mails. */
+/** Notifies only for the first pending application, so that a flood of applications does not flood the staff's inboxes. */
 export function notifyStaffOfApplication(services: NetworkServices, { handle }: Applicant): Promise<void> {
   return bestEffort(services, async () => {
     const [oldest] = await listApplications(services, 1);
@@ -64,7 +66,7 @@ export function notifyStaffOfApplication(services: NetworkServices, { handle }: 
   });
 }
 
-/** What was done is done, also when nobody can be told. */
+/** A failed notification must not fail an action that has already happened. */
 async function bestEffort({ logger }: NetworkServices, send: () => Promise<unknown>): Promise<void> {
-  await send().catch((error: Error) => logger.warn({ error: error.message }, 'a message about joining was not sent'));
+  await send().catch((error: Error) => logger.warn({ error: error.message }, 'could not send a registration notification'));
 }

@@ -4,7 +4,7 @@ import type { Session } from '../../../projections/postgres/database.ts';
 // The row that caches the registration mode (`mode-store.ts`). Earlier versions take its presence to mean that registration is not open, and
 // its count to say who may register anyway.
 
-/** By the count of the row: the order stays. */
+/** The row's `count` is an index into this list, so do not reorder it. */
 const restrictedModes = ['CLOSED', 'INVITED', 'APPROVAL'] as const;
 
 export const registrationModes = ['OPEN', ...restrictedModes] as const;

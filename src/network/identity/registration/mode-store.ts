@@ -47,7 +47,7 @@ export function createRegistrationModeStore({ log, database, clock, cluster, pro
     if (mode !== cached) await writeCachedMode(session, mode);
     if (mode === (recorded.mode ?? 'OPEN')) return true;
     if (recorded.mode === undefined && !cluster.understands?.(registrationEvents.RegistrationModeChanged.generation)) return false;
-    // Appending to a log that has lost its end would hide the loss.
+    // Appending to a truncated log would hide the data loss.
     const lostEnd = await findLostEnd(session, log, projections);
     if (lostEnd) throw new LogUnavailable(lostEnd.message);
     await log.append(registrationStream, recorded.head, { time: clock.now(), events: [{ type: 'RegistrationModeChanged', mode }] });
@@ -69,6 +69,6 @@ export async function startRegistrationSync(
   const round = async (): Promise<number> => ((await mode.synchronize()) ? synchronizeEveryMs : retryMs);
   // A failure must not keep the gateway from starting. The next round logs it.
   const firstMs = await round().catch(() => retryMs);
-  const failure = 'the registration mode could not be synchronized with the event log: retrying every minute';
+  const failure = 'could not synchronize the registration mode with the event log; retrying every minute';
   return repeat(ports, { firstMs, everyMs: synchronizeEveryMs, failure }, round);
 }

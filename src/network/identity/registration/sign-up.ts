@@ -13,7 +13,7 @@ import type { Position } from '../../../events/position.ts';
 import type { Result } from '../../model/result.ts';
 import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import type { RegisterUser } from '../accounts/commands.ts';
-import { apply, findApplication, removeApplication } from './applications.ts';
+import { createApplication, findApplication, removeApplication } from './applications.ts';
 import type { Applicant, Application } from './applications.ts';
 import { isInvited, redeemInvitation } from './invitations.ts';
 import { notifyStaffOfApplication } from './mails.ts';
@@ -31,8 +31,8 @@ export interface SignUpRequest {
   readonly commandId?: string | null | undefined;
   /** Called as late as possible, because hashing a password is expensive. */
   command(): Promise<RegisterUser>;
-  /** Did the same person send this application? By default: if it has the same command. */
-  hasSent?(application: Application): Promise<boolean>;
+  /** Whether this person submitted the given application. By default, the commands are compared. */
+  ownsApplication?(application: Application): Promise<boolean>;
 }
 
 export type SignUpResult = Result<{ readonly userId: UserId; readonly position: Position; readonly repeated: boolean }>;
@@ -41,27 +41,27 @@ const handleTaken = () => fail('handle-taken', 'handle');
 const invitationInvalid = () => fail('invitation-invalid', 'invitation');
 
 /** Every self-service registration goes through this function. An application results in the error `application-pending`. @throws RATE_LIMITED */
-export async function signUp(context: Context, newcomer: SignUpRequest): Promise<SignUpResult> {
+export async function signUp(context: Context, request: SignUpRequest): Promise<SignUpResult> {
   const { services } = context;
-  const { handle, name, invitation, commandId, mailbox = null } = newcomer;
-  const reason = parseText(newcomer.reason ?? '', 'reason', limits.siteTextLengthMax);
+  const { handle, name, invitation, commandId, mailbox = null } = request;
+  const reason = parseText(request.reason ?? '', 'reason', limits.siteTextLengthMax);
   // Validated first, so that a malformed id does not use up an invitation.
   parseClientCommandId(commandId);
   const userId = userIdOf(handle, services.namespace);
   const [mode, application] = await Promise.all([
-    newcomer.admitted ? 'OPEN' : services.registrationMode.read(),
+    request.admitted ? 'OPEN' : services.registrationMode.read(),
     findApplication(services, handle),
   ]);
   const code = invitation && mode !== 'CLOSED' && (await isInvited(services, invitation, userId)) ? invitation : undefined;
   // Invitations have their own limit, and a whole school may share one IP address.
   const countAttempt = async () =>
-    code || newcomer.admitted || enforceAttemptLimit(await services.attempts.register(context.clientInfo.address));
+    code || request.admitted || enforceAttemptLimit(await services.attempts.register(context.clientInfo.address));
   const isReserved = services.operators.isReserved(userId);
 
   // The actor decides for an existing user, because a client may retry a command whose response was lost.
   if ((mode === 'OPEN' && !isReserved && !code && !application) || (await isRegistered(services, userId))) {
     await countAttempt();
-    return openAccount(context, userId, await newcomer.command(), commandId);
+    return createAccount(context, userId, await request.command(), commandId);
   }
 
   if (isReserved) return handleTaken();
@@ -69,21 +69,21 @@ export async function signUp(context: Context, newcomer: SignUpRequest): Promise
   const mustApply = mode !== 'OPEN' && !code;
   if (mustApply && invitation) return invitationInvalid();
   if (mustApply && mode === 'INVITED') return fail('invitation-needed', 'invitation');
-  if (mustApply && newcomer.hasPendingApplication) return fail('application-pending');
+  if (mustApply && request.hasPendingApplication) return fail('application-pending');
   if (mustApply && reason === '') return fail('reason-needed', 'reason');
   await countAttempt();
-  const command = await newcomer.command();
+  const command = await request.command();
   const isHeld = application !== undefined && application.state !== 'refused';
-  if (isHeld && !((await newcomer.hasSent?.(application)) ?? isDeepStrictEqual(application.command, command))) return handleTaken();
+  if (isHeld && !((await request.ownsApplication?.(application)) ?? isDeepStrictEqual(application.command, command))) return handleTaken();
   if (mustApply) return isHeld ? fail('application-pending') : submitApplication(context, { handle, name, reason, mailbox, command });
 
   if (code && !(await redeemInvitation(services, code, userId)) && mode !== 'OPEN') return invitationInvalid();
-  const joined = await openAccount(context, userId, command, commandId);
+  const result = await createAccount(context, userId, command, commandId);
   if (application) await removeApplication(services, application.id);
-  return joined;
+  return result;
 }
 
-export async function openAccount(
+export async function createAccount(
   context: Context,
   userId: UserId,
   command: RegisterUser,
@@ -95,7 +95,7 @@ export async function openAccount(
 }
 
 async function submitApplication(context: Context, applicant: Applicant): Promise<SignUpResult> {
-  if (!(await apply(context, applicant))) return handleTaken();
+  if (!(await createApplication(context, applicant))) return handleTaken();
   await notifyStaffOfApplication(context.services, applicant);
   return fail('application-pending');
 }

@@ -1,6 +1,6 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
 
-/** Times are milliseconds since the epoch. A row counts until `expires_at`. */
+/** Times are in epoch milliseconds. A row is valid until `expires_at`. */
 export const registrationTables: StateTableSql = {
   name: 'invitations and applications',
   schema: 'starling',
@@ -9,7 +9,7 @@ export const registrationTables: StateTableSql = {
       code text primary key,
       note text not null,
       uses_max integer not null,
-      -- Not a count: who tries again after a lost answer keeps the same place.
+      -- User ids rather than a count, so that a retry does not consume another use.
       used_by uuid[] not null default '{}',
       created_at bigint not null,
       expires_at bigint not null
@@ -19,11 +19,11 @@ export const registrationTables: StateTableSql = {
       id text not null unique,
       name text not null,
       reason text not null,
-      -- Where to write, and in which language; null without an address.
+      -- The email address and language, if given.
       mailbox jsonb,
-      -- What opens the account.
+      -- The RegisterUser command to send on approval.
       command jsonb not null,
-      -- waiting, refused, or approved while the account is being opened.
+      -- waiting, refused, or approved while the account is being created.
       state text not null,
       -- When this handle was last refused.
       refused_at bigint,

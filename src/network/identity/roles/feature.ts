@@ -2,7 +2,7 @@ import type { Feature } from '../../model/feature.ts';
 import { roleEvents } from './events.ts';
 import { moderators } from './table.ts';
 
-/** Who is a moderator or an operator. */
+/** The moderator and operator roles. */
 export const rolesFeature: Feature<'roles'> = {
   events: roleEvents,
   tables: [moderators],

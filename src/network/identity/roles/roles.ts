@@ -8,7 +8,7 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 
-/** Operators are named by `--operators`, where `*` names nobody. They choose the moderators. */
+/** Operators are listed in `--operators`, and appoint the moderators. `*` gives no one a role. */
 export type Role = 'OPERATOR' | 'MODERATOR';
 
 type Services = Pick<GatewayServices, 'operators'> & { readonly database: Session };
@@ -19,14 +19,14 @@ export async function roleOf({ operators, database }: Services, userId: UserId):
   return found.length > 0 ? 'MODERATOR' : null;
 }
 
-/** The viewer, who is a moderator or an operator by name. @throws UNAUTHENTICATED @throws FORBIDDEN */
+/** Returns the viewer's id if they are a moderator or a listed operator. @throws UNAUTHENTICATED @throws FORBIDDEN */
 export async function requireModerator(context: GatewayContext): Promise<UserId> {
   const viewerId = viewerOf(context);
   if ((await roleOf(context.services, viewerId)) !== null) return viewerId;
   throw apiError('FORBIDDEN', serverMessage('error.moderatorRequired'));
 }
 
-/** Operators and moderators who can sign in, in the order of their handles. */
+/** Returns the active operators and moderators, sorted by handle. */
 export async function staffOf({ operators, database }: Services): Promise<UserId[]> {
   const found = await database.query<{ id: UserId }>({
     text: `select id from ${live}.users

@@ -3,7 +3,7 @@ import type { Context } from '../../model/context.ts';
 import { roleOf } from './roles.ts';
 import type { Role } from './roles.ts';
 
-/** Null for ordinary users and for visitors who are not signed in. */
+/** Null for ordinary users and anonymous visitors. */
 export function getViewerRole({ services, viewerId }: Context): MaybePromise<Role | null> {
   return viewerId && roleOf(services, viewerId);
 }

@@ -7,12 +7,12 @@ export const mailTables: StateTableSql = {
   sql: `
 create table if not exists starling.mails (
   id uuid primary key default gen_random_uuid(),
-  -- Null for somebody without an account.
+  -- Null if the recipient has no account.
   user_id uuid,
   address text not null,
   message json not null,
   attempts integer not null default 0,
-  -- While a gateway sends the mail, the end of its lease.
+  -- While a gateway is sending the email, this is its lease expiry.
   due_at timestamptz not null default now(),
   expires_at timestamptz not null);
 create index if not exists mails_by_end on starling.mails (expires_at);
@@ -21,9 +21,9 @@ create table if not exists starling.links (
   number bigint generated always as identity,
   purpose text not null,
   user_id uuid not null,
-  -- What the user had as sessions_from when the link was made. Of an undo: where the log ended then.
+  -- users.sessions_from when the link was created. For an undo link, the end of the log at that time.
   place bigint not null,
-  -- What the link confirms or brings back.
+  -- The email address to confirm or restore.
   address text,
   language text,
   refused boolean not null default false,

@@ -20,18 +20,18 @@ export const uploadsTable: StateTableSql = {
     id text collate "C" primary key,
     owner uuid not null,
     purpose text not null,
-    -- 'new', 'claimed' once a command may have named it, or 'going' while its files are deleted.
+    -- 'new', 'claimed' once a command may refer to it, or 'going' while its files are deleted.
     state text not null,
     -- Null while the sweeper knows it to be in use.
     lease_ends timestamptz,
     -- As JSON; null in recreated rows until rebuild-uploads.ts completes them.
     picture text,
     files text,
-    -- Of both files.
+    -- The total size of both variants.
     bytes integer
   );
   create index if not exists uploads_leased on starling.uploads (owner) where lease_ends is not null;
-  -- A row for each restore. Nothing is swept for a week: time to find out that it was the wrong backup.
+  -- A row for each restore. The sweeper pauses for a week, in case the wrong backup was restored.
   create table if not exists starling.sweeper_rests (until timestamptz not null default now() + interval '7 days')`,
 };
 

@@ -19,14 +19,14 @@ export interface MessagesState {
 }
 
 /**
- * What the gateway found out about the conversation. While it is `unanswered`, the rates for strangers hold. If it is `closed`, only a command that is
- * a repeated one is accepted.
+ * The conversation's status, as determined by the gateway. While it is `unanswered`, the rate limits for contacting strangers apply. If it
+ * is `closed`, only a retry of an earlier command is accepted.
  */
-const standings = ['answered', 'unanswered', 'closed'] as const;
+const conversationStatuses = ['answered', 'unanswered', 'closed'] as const;
 
 export type SendMessage = Omit<MessageSent, 'type'> & {
   readonly type: 'SendMessage';
-  readonly standing: (typeof standings)[number];
+  readonly standing: (typeof conversationStatuses)[number];
   /** The recipients who have not written in the conversation. Only the gateway's rate limits use this. */
   readonly silentRecipients?: readonly UserId[];
 };
@@ -35,9 +35,9 @@ type LikeMessage = { readonly type: 'LikeMessage'; readonly messageId: MessageId
 type UnlikeMessage = { readonly type: 'UnlikeMessage'; readonly messageId: MessageId };
 
 const rejections = ['message-empty', 'message-too-long', 'message-not-found', 'conversation-closed'] as const;
-type Refusal = (typeof rejections)[number];
+type Rejection = (typeof rejections)[number];
 
-const sendMessage: CommandEntry<SendMessage, MessagesState, Refusal> = {
+const sendMessage: CommandEntry<SendMessage, MessagesState, Rejection> = {
   type: 'SendMessage',
   rateLimit: { charges: chargesOfMessage },
   format: 6,
@@ -45,8 +45,8 @@ const sendMessage: CommandEntry<SendMessage, MessagesState, Refusal> = {
   parse({ to, media = [], contentWarning, sensitive, inReplyTo, ...body }) {
     const messageId = parsed(body['messageId'], parseMessageId);
     const text = parsed(body['text'], storableText);
-    const standing = standings.find((each) => each === body['standing']);
-    if (!messageId || text === undefined || !standing || !areOthers(to)) return undefined;
+    const standing = conversationStatuses.find((each) => each === body['standing']);
+    if (!messageId || text === undefined || !standing || !areRecipients(to)) return undefined;
     if (!Array.isArray(media) || !media.every(isImage) || !isWithinMediaLimits(media)) return undefined;
     const details: unknown = { contentWarning, sensitive, inReplyTo };
     if (!areMessageDetails(details) || !areStorable(details)) return undefined;
@@ -70,7 +70,7 @@ const sendMessage: CommandEntry<SendMessage, MessagesState, Refusal> = {
   replyFields: ({ messageId }, recorded) => ({ messageId: recorded.find((event) => event.type === 'MessageSent')?.messageId ?? messageId }),
 };
 
-const deleteMessage: CommandEntry<DeleteMessage, MessagesState, Refusal> = {
+const deleteMessage: CommandEntry<DeleteMessage, MessagesState, Rejection> = {
   type: 'DeleteMessage',
   rateLimit: 'unlimited',
   format: 6,
@@ -125,7 +125,7 @@ function areStorable({ contentWarning = '', inReplyTo }: MessageDetails): boolea
   return contentWarning.length <= limits.postBytesMax && isStorable(contentWarning) && (inReplyTo === undefined || isTimedId(inReplyTo));
 }
 
-function areOthers(to: unknown): to is UserId[] {
+function areRecipients(to: unknown): to is UserId[] {
   return Array.isArray(to) && to.length > 0 && to.length < limits.conversationPeopleMax && to.every((id) => parsed(id, parseUserId));
 }
 

@@ -13,13 +13,13 @@ import type { PostId } from '../../model/post-id.ts';
 
 export type MessageDetails = {
   readonly contentWarning?: string;
-  /** Clients hide the pictures until the reader asks for them. */
+  /** Clients hide the images until the reader reveals them. */
   readonly sensitive?: true;
   /** The message or post that the sender replied to. */
   readonly inReplyTo?: MessageId | PostId;
 };
 
-/** `to`: all others of the conversation, also those who will not get it. */
+/** `to` lists all other members of the conversation, including those who will not receive the message. */
 export type MessageSent = {
   readonly type: 'MessageSent';
   readonly messageId: MessageId;
@@ -32,7 +32,7 @@ export type MessageLiked = { readonly type: 'MessageLiked'; readonly messageId: 
 export type MessageUnliked = { readonly type: 'MessageUnliked'; readonly messageId: MessageId };
 
 export const messageEvents = {
-  // Version 2 may have details after the pictures.
+  // Version 2 may have details after the images.
   MessageSent: defineEvent<MessageSent, [MessageId, readonly UserId[], string, ...(Image | MessageDetails)[]]>({
     version: 2,
     generation: 5,
@@ -88,17 +88,20 @@ export function parseMessageId(text: string): MessageId | undefined {
   return isTimedId(text) ? (text as MessageId) : undefined;
 }
 
-/** One that was imported keeps its date, as a post does. */
+/** Imported messages keep their original date, as posts do. */
 export const timeOfMessage = (id: MessageId, recorded: number): number => timeOfPost(id as string as PostId, recorded);
 
-/** Reports and decisions name a message in the field in which they name a post. */
+/** Reports and moderation decisions store a message id in their post id field. */
 export const asReported = (id: MessageId) => id as string as PostId;
 
 export type ConversationId = Branded<string, 'ConversationId'>;
 
-/** So two who begin at once begin the same conversation. Read marks are kept under it, so it never changes. */
-export function conversationIdOf(people: readonly UserId[]): ConversationId {
-  return hash('sha256', people.toSorted().join(' ')).replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5') as ConversationId;
+/**
+ * The id is derived from the members, so users who start a conversation concurrently get the same one. Read markers are stored under it, so
+ * the derivation must never change.
+ */
+export function conversationIdOf(members: readonly UserId[]): ConversationId {
+  return hash('sha256', members.toSorted().join(' ')).replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5') as ConversationId;
 }
 
 export function parseConversationId(text: string): ConversationId | undefined {

@@ -37,19 +37,22 @@ const select = `
     join ${live}.conversations mine on (mine.user_id, mine.id) = (got.user_id, got.conversation)
   where got.user_id = $1 and (got.sender = $1 or ${isReadable})`;
 
-/** Sent and received, with one's own pictures. Not in the outbox, from which an import would publish them. */
+/**
+ * Exports sent and received messages, with the user's own images. They are not in the ActivityPub outbox, because an import would publish
+ * them.
+ */
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
   async function* all(): AsyncGenerator<Message[]> {
     for await (const rows of batchesOf<Message>(source, select)) yield rows.map((row) => ({ ...row, at: timeOfMessage(row.id, row.at) }));
   }
   if ((await all().next()).done) return;
   const times = dateFormatOf(source);
-  const show = ({ from, to, at, text, media, contentWarning }: Message) =>
+  const render = ({ from, to, at, text, media, contentWarning }: Message) =>
     html`<p><bdi dir="ltr">@${from} → ${to.map((handle) => `@${handle}`).join(', ')}</bdi> · ${times.format(at)}</p>
       ${contentWarning ? html`<p dir="auto"><b>${contentWarning}</b></p>` : []}
       <p dir="auto">${linkedText(text, source.publicUrl)}</p>
-      ${media.map((picture) => imageTagOf(source, picture))}`;
-  yield* renderPages(source, 'messages', source.t('Messages'), all(), show);
+      ${media.map((image) => imageTagOf(source, image))}`;
+  yield* renderPages(source, 'messages', source.t('Messages'), all(), render);
   const lineOf = ({ conversation, at, from, to, text, media, contentWarning, sensitive, liked }: Message) =>
     JSON.stringify({
       conversation,
@@ -60,7 +63,7 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
       ...(contentWarning && { contentWarning }),
       ...(sensitive && { sensitive }),
       ...(liked && { liked }),
-      pictures: media.flatMap((picture) => imageOf(source, picture) ?? []),
+      pictures: media.flatMap((image) => imageOf(source, image) ?? []),
     });
   yield { name: 'messages.ndjson', content: linesOf(all(), lineOf) };
 }

@@ -3,7 +3,7 @@ import type { Position } from '../../../events/position.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { PushMessage } from '../../model/push-notifier.ts';
-import { notifiesOf } from './policy.ts';
+import { shouldNotify } from './policy.ts';
 import { findConversation } from './queries/conversations.ts';
 import { findMessage } from './queries/messages.ts';
 
@@ -16,7 +16,7 @@ export async function pushOfMessage(
 ): Promise<PushMessage | undefined> {
   const message = await findMessage({ database, logId: position.logId }, recipient, position);
   const conversation = message && (await findConversation(database, recipient, message.conversationId));
-  if (!message || !conversation?.unread || !notifiesOf(conversation, message.sender.id)) return undefined;
-  // The text is left out, because anybody can read a lock screen and nothing can be deleted from it.
+  if (!message || !conversation?.unread || !shouldNotify(conversation, message.sender.id)) return undefined;
+  // The text is omitted, because anyone can read a lock screen and a notification cannot be recalled.
   return { title: message.sender.name, body: t('New message'), path: `messages/${conversation.id}`, tag: conversation.id };
 }

@@ -5,7 +5,7 @@ import { toPayload } from '../../model/graphql/payload.ts';
 import type { Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import type { ConversationId, MessageId } from './events.ts';
-import { mayWrite } from './policy.ts';
+import { canWrite } from './policy.ts';
 import type { ConversationRow } from './queries/conversations.ts';
 import type { MessageRow } from './queries/messages.ts';
 import {
@@ -63,13 +63,13 @@ export const resolvers = {
     unavailableCount: async ({ otherIds }, _, context) => (await loadMembers(context, otherIds)).unavailableIds.length,
     messages: ({ id }, args, context) => listMessages(context, id, args),
     lastMessage: ({ id }, _, context) => loadLastMessage(context, id),
-    viewerMayWrite: mayWrite,
+    viewerMayWrite: canWrite,
     readMarks: (conversation, _, context) => listReadReceipts(context, conversation),
   },
 
   Message: {
     number: ({ position }) => numberOf(position),
-    media: ({ media }) => media.map((picture) => ({ ...picture, signed: true })),
+    media: ({ media }) => media.map((image) => ({ ...image, signed: true })),
     likeCount: ({ likerIds }) => likerIds.length,
     viewerLikes: ({ likerIds }, _, context) => likerIds.includes(viewerOf(context)),
     // Only members can read a message.

@@ -4,7 +4,7 @@ import { isInactive } from '../../../network/visibility/accounts-sql.ts';
 import { live } from '../../../network/model/live-schema.ts';
 import type { Image } from '../../../network/model/image.ts';
 import { conversationWith } from '../../../network/messaging/direct-messages/queries/conversations.ts';
-import { mayWrite } from '../../../network/messaging/direct-messages/policy.ts';
+import { canWrite } from '../../../network/messaging/direct-messages/policy.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { ImportContext } from '../context.ts';
@@ -47,7 +47,7 @@ async function findSkipReason(database: Session, from: UserId, to: readonly User
     values: [plainArray([from, ...to])],
   });
   if (to.length === 0 || present.length <= to.length) return 'messages from or to a user who has no account here or is suspended';
-  return mayWrite(await conversationWith(database, from, to)) ? undefined : 'messages prevented by a block';
+  return canWrite(await conversationWith(database, from, to)) ? undefined : 'messages prevented by a block';
 }
 
 async function storeImages({ folder, pictures }: ArchivedMessage, owner: UserId, intake: Intake | undefined, tally: Tally) {

@@ -22,7 +22,7 @@ afterAll(() => system.stop());
 const sql = (text: string) => system.database.query({ text });
 const passHours = (hours: number) => sql(`update starling.uploads set lease_ends = lease_ends - interval '${hours} hours'`);
 const filesOf = async (id: string) => (await system.filesIn('files')).filter((name) => name.includes(id)).length;
-const claim = (id: string) => system.services.pictures.uploads.claim(ada.id as UserId, id);
+const claim = (id: string) => system.services.images.uploads.claim(ada.id as UserId, id);
 async function sweepAfter(...hours: number[]): Promise<void> {
   for (const each of hours) await passHours(each).then(() => sweep(system.services));
 }
@@ -103,7 +103,7 @@ test('a claim renews the lease, but not of what is marked', async () => {
   await claim(id);
   await sweepAfter(0);
   expect(await filesOf(id)).toBe(2);
-  await system.services.pictures.uploads.discard(id);
+  await system.services.images.uploads.discard(id);
   expect(await claim(id)).toBeUndefined();
 });
 

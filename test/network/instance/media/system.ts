@@ -20,7 +20,7 @@ export async function startPictureSystem() {
   const { log, database } = system;
   const clock = createManualClock();
   const ports = { ...system.services, log, database, clock };
-  const services = { ...ports, pictures: await startImages(ports, { media: { folder: folder.path } }) };
+  const services = { ...ports, images: await startImages(ports, { media: { folder: folder.path } }) };
   const gateway = await createGateway(services, {
     schema: createSchema(networkApi),
     ready: async () => ({ ready: true, details: {} }),
@@ -50,7 +50,7 @@ export async function startPictureSystem() {
     },
     async stop() {
       await Promise.all([gateway.close(), clock.advance(20_000)]);
-      await services.pictures.close();
+      await services.images.close();
       await system.stop();
       await folder.remove();
     },

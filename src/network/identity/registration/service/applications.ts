@@ -15,11 +15,11 @@ import { markApproved, markRefused, removeApplication, countApplications, listAp
 import type { Application } from '../applications.ts';
 import { admissionEvents } from '../events.ts';
 import type { Admission } from '../events.ts';
-import { openAccount } from '../sign-up.ts';
+import { createAccount } from '../sign-up.ts';
 import type { SignUpResult } from '../sign-up.ts';
 import { notifyOfApproval } from '../mails.ts';
 
-// How staff let people in or keep them out. Each function checks the viewer's role and adds an entry to the moderation record.
+// Staff review of applications. Every function checks the viewer's role, and decisions are added to the moderation record.
 
 export async function listPendingApplications(
   context: Context,
@@ -41,12 +41,12 @@ export async function approveApplication(context: Context, id: string): Promise<
   checkStorable(id, 'id');
   const application = await markApproved(services, id);
   if (application === undefined) return fail('application-not-found', 'id');
-  const joined = await openApprovedAccount(context, application);
-  if ('userId' in joined)
-    await record(context, { kind: 'APPLICATION_APPROVED', by, count: null, until: null }, joined.userId, `approval-${id}`);
+  const result = await createApprovedAccount(context, application);
+  if ('userId' in result)
+    await record(context, { kind: 'APPLICATION_APPROVED', by, count: null, until: null }, result.userId, `approval-${id}`);
   const isFirst = await removeApplication(services, id);
-  if (!joined.ok) return joined;
-  if (isFirst) await notifyOfApproval(services, joined.userId, application);
+  if (!result.ok) return result;
+  if (isFirst) await notifyOfApproval(services, result.userId, application);
   return { ok: true };
 }
 
@@ -60,14 +60,14 @@ export async function refuseApplications(context: Context, ids: readonly string[
   return count;
 }
 
-async function openApprovedAccount(context: Context, { id, handle, command }: Application): Promise<SignUpResult> {
+async function createApprovedAccount(context: Context, { id, handle, command }: Application): Promise<SignUpResult> {
   const { services } = context;
   const userId = userIdOf(handle, services.namespace);
   // The handle may have been added to `--operators` since the application was filed.
   if (services.operators.isReserved(userId)) return fail('handle-taken');
-  const open = async (owner?: UserId): Promise<SignUpResult> =>
-    owner && owner !== userId ? fail('identity-taken') : openAccount(context, userId, command, id);
-  return command.identity === undefined ? open() : withIdentity(services, command.identity, open);
+  const create = async (owner?: UserId): Promise<SignUpResult> =>
+    owner && owner !== userId ? fail('identity-taken') : createAccount(context, userId, command, id);
+  return command.identity === undefined ? create() : withIdentity(services, command.identity, create);
 }
 
 export async function record(context: Context, admission: Admission, userId: UserId = admission.by, commandId?: string): Promise<void> {
@@ -78,9 +78,9 @@ export async function record(context: Context, admission: Admission, userId: Use
     throw apiError('FORBIDDEN', commonErrors[result.rejection === 'command-id-reused' ? result.rejection : 'account-suspended']);
 }
 
-/** Keeping people out must work even while the event log is unavailable. */
+/** Rejections and revocations must work even while the event log is unavailable. */
 export async function recordIfPossible(context: Context, admission: Admission): Promise<void> {
   await record(context, admission).catch((error: unknown) =>
-    context.services.logger.warn({ error: String(error), ...admission }, 'an entry could not be added to the moderation record'),
+    context.services.logger.warn({ error: String(error), ...admission }, 'could not add an entry to the moderation record'),
   );
 }

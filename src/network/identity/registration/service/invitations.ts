@@ -9,12 +9,12 @@ import { authorizeModerator, catchUp, isCommandLine } from '../../roles/caller.t
 import type { Caller, CommandLine } from '../../roles/caller.ts';
 import { record, recordIfPossible } from './applications.ts';
 import { createInvitation, endInvitation, listInvitations } from '../invitations.ts';
-import type { Invitation, WantedInvitation } from '../invitations.ts';
+import type { Invitation, InvitationOptions } from '../invitations.ts';
 
-// What signed-in staff do is added to the moderation record. The command line has no account to record it for.
+// Actions by logged-in staff are added to the moderation record. Command-line actions are not, because they have no account.
 
 /** @throws BAD_USER_INPUT */
-export async function invite(caller: Caller, { uses, days, note }: WantedInvitation): Promise<Invitation> {
+export async function invite(caller: Caller, { uses, days, note }: InvitationOptions): Promise<Invitation> {
   const issuer = await authorizeIssuer(caller);
   if (uses < 1 || uses > limits.invitationUsesMax)
     throw badUserInput(serverMessage('error.fieldOutOfRange', { field: 'uses', max: limits.invitationUsesMax }));
@@ -22,10 +22,10 @@ export async function invite(caller: Caller, { uses, days, note }: WantedInvitat
     throw badUserInput(serverMessage('error.fieldOutOfRange', { field: 'days', max: limits.invitationDaysMax }));
   const until = caller.services.clock.now() + days * 86_400_000;
   if (isCommandLine(caller)) return createInvitation(caller.services, { uses, days, note }, issuer, until);
-  const wanted = { uses, days, note: parseLine(note, 'note', limits.siteNameLengthMax) };
+  const options = { uses, days, note: parseLine(note, 'note', limits.siteNameLengthMax) };
   // The entry comes first, so that no invitation is missing from the record.
   await record(caller, { kind: 'INVITATION_CREATED', by: viewerOf(caller), count: uses, until });
-  return createInvitation(caller.services, wanted, issuer, until);
+  return createInvitation(caller.services, options, issuer, until);
 }
 
 /** Returns false if there is no such invitation. */

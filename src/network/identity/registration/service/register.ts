@@ -28,19 +28,19 @@ export interface RegisterInput {
   readonly commandId?: string | null;
 }
 
-/** Signing up with a password. `app`: gets the session. */
+/** Signs a user up with a password. If `app` is set, the new session belongs to that app. */
 export async function register(context: Context, input: RegisterInput, app?: AppGrant): Promise<SessionResult> {
   const { services } = context;
   const { password, invitation, reason, commandId } = input;
   checkStorable(password, 'password');
-  const typedName = parseName(input.name ?? '');
+  const enteredName = parseName(input.name ?? '');
   const handle = parseHandleInput(input.handle);
   if (handle === undefined) return fail('handle-invalid', 'handle');
   if (!isLongEnough(password)) return fail('password-too-short', 'password');
-  const name = typedName ?? handle;
+  const name = enteredName ?? handle;
   const mailbox = input.email && services.mail.enabled ? parseRecipient(input.email, input.language) : null;
 
-  const joined = await signUp(context, {
+  const result = await signUp(context, {
     handle,
     name,
     invitation,
@@ -48,16 +48,16 @@ export async function register(context: Context, input: RegisterInput, app?: App
     mailbox,
     commandId,
     command: async () => ({ type: 'RegisterUser', handle, name, passwordHash: await services.passwords.hash(password) }),
-    async hasSent(application) {
-      // It is a guess at a password like any other.
+    async ownsApplication(application) {
+      // This checks a password, so it counts as a login attempt.
       enforceAttemptLimit(await services.attempts.logIn(handle, context.clientInfo.address));
       return isPasswordOf(services, application, password);
     },
   });
-  if (!joined.ok) return joined;
-  const { userId, position, repeated } = joined;
-  // A client that repeats its command signs in again, but must know the password: others may know the command id.
-  // Without an id from the client, the command was only repeated on its way to the actor.
+  if (!result.ok) return result;
+  const { userId, position, repeated } = result;
+  // A retry gets a new session only with the correct password, because others may know the command id. If the client sent no id, `repeated`
+  // only means that the gateway resent the command.
   let place = placeText(position);
   if (repeated && typeof commandId === 'string') {
     const credentials = await checkPassword(context, handle, password, () => waitForPosition(services, ['network'], position));
@@ -66,7 +66,7 @@ export async function register(context: Context, input: RegisterInput, app?: App
     place = credentials.sessionsFrom;
   }
   await requestEmailConfirmation(services, userId, { handle, mailbox }, context.clientInfo.address);
-  return { ...joined, ...signIn(context, userId, place, app) };
+  return { ...result, ...signIn(context, userId, place, app) };
 }
 
 export async function isInvitationValid(context: Context, code: string): Promise<boolean> {

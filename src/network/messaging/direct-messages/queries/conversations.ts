@@ -20,7 +20,7 @@ export interface ConversationRow {
   readonly reachable: readonly UserId[];
   /** The members who have written in it and whose messages the viewer accepts (see `rules.ts`). */
   readonly acceptedSenderIds: readonly UserId[];
-  /** The place in the log of the latest accepted message. */
+  /** The log position of the latest accepted message. */
   readonly place: string | null;
   readonly hasBegun: boolean;
   readonly unread: number;
@@ -31,7 +31,10 @@ export interface ConversationRow {
 
 const unreadMax = 100;
 
-/** Sending a message marks all earlier ones as read. `source`: SQL of rows like those of `conversations`. */
+/**
+ * Sending a message marks all earlier ones as read. `source` is SQL for rows shaped like `conversations`. The result column `heard` lists
+ * the accepted senders, most recent first.
+ */
 const statesOf = (source: string) => `
   select mine.user_id, mine.id, mine.people, talk.*, marks.archived, coalesce(marks.muted, false) as muted, greatest(marks.read, talk.own, 0) as read
   from ${source} mine
@@ -52,7 +55,7 @@ const listed = (viewer: string, requests: boolean) => `
 
 const isReachable = `person.id <> mine.user_id and not ${isBlocked('mine.user_id', 'person.id')}`;
 
-/** Over a row `mine` of `conversationStates`. */
+/** Expects a `conversationStates` row aliased as `mine`. */
 const columns = `mine.id, mine.place, mine.muted, mine.is_request as "isRequest", mine.heard::text[] as "acceptedSenderIds",
   array_remove(mine.people, mine.user_id::text) as "otherIds",
   array(select person.id::text from unnest(mine.people::uuid[]) person (id) where ${isReachable}) as reachable,
@@ -90,7 +93,7 @@ export async function countUnread(database: Session, viewer: UserId, requests: b
   return found!.count;
 }
 
-/** Undefined unless the viewer is in it. */
+/** Returns undefined unless the viewer is a member. */
 export async function findConversation(database: Session, viewer: UserId, id: ConversationId): Promise<ConversationRow | undefined> {
   const [found] = await database.query<ConversationRow>({
     name: 'conversation',
@@ -102,11 +105,11 @@ export async function findConversation(database: Session, viewer: UserId, id: Co
 
 /** Also works before the first message has been sent. */
 export async function conversationWith(database: Session, viewer: UserId, others: readonly UserId[]): Promise<ConversationRow> {
-  const people = [viewer, ...others];
+  const members = [viewer, ...others];
   const [found] = await database.query<ConversationRow>({
     name: 'conversation with',
     text: `select ${columns} from (${statesOf('(select $1::uuid as user_id, $2::uuid as id, $3::text[] as people)')}) mine`,
-    values: [viewer, conversationIdOf(people), plainArray(people)],
+    values: [viewer, conversationIdOf(members), plainArray(members)],
   });
   return found!;
 }

@@ -5,7 +5,7 @@ import { hasChosen } from '../../../identity/privacy/table.ts';
 import type { ConversationRow } from './conversations.ts';
 import type { ConversationId } from '../events.ts';
 
-/** The last message that `$1` has in `$2`, up to the place `$3`: so nobody marks what is still to come. */
+/** The last message delivered to user `$1` in conversation `$2`, up to position `$3`. This prevents marking future messages. */
 const last = `(select max(place) as place from ${live}.deliveries where user_id = $1 and conversation = $2 and ($3::bigint is null or place <= $3)) last`;
 
 /** The marker never moves back. Returns the users who may learn of the change, or none if nothing changed. */
@@ -30,7 +30,7 @@ export async function archive(database: Session, user: UserId, id: ConversationI
   });
 }
 
-/** One that has come back from the archive does not vanish by being muted. */
+/** Also clears an outdated archive marker, so that muting does not hide a conversation that has had new messages since it was archived. */
 export async function setMuted(database: Session, user: UserId, { id, place }: ConversationRow, muted: boolean): Promise<void> {
   await database.query({
     text: `insert into starling.conversation_marks as marks (user_id, conversation, muted) values ($1, $2, $3)

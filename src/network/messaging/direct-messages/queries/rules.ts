@@ -9,14 +9,14 @@ import { live } from '../../../model/live-schema.ts';
 //   conversation, but do not put it in your list, count as unread or notify you.
 // - A conversation is a request until you, or someone you follow, have written in it. Requests are listed separately and do not notify you.
 
-const mayReadFrom = (user: UserSql, sender: UserSql): string =>
+const canReadFrom = (user: UserSql, sender: UserSql): string =>
   `not (${isInactive(sender)} or exists (select from ${live}.blocks where (blocker, blocked) = (${user}, ${sender})))`;
 
-export const isReadable = mayReadFrom('got.user_id', 'got.sender');
+export const isReadable = canReadFrom('got.user_id', 'got.sender');
 
 export function acceptsMessagesFrom(user: UserSql, sender: UserSql): string {
   const isMuted = `exists (select from ${live}.mutes where (muter, muted) = (${user}, ${sender}))`;
-  return `(${user} = ${sender} or ${mayReadFrom(user, sender)} and not ${isMuted} and (not ${isLimited(sender)} or ${doesFollow(user, sender)}))`;
+  return `(${user} = ${sender} or ${canReadFrom(user, sender)} and not ${isMuted} and (not ${isLimited(sender)} or ${doesFollow(user, sender)}))`;
 }
 
 export const ownDeliveries = `${live}.deliveries got where got.user_id = mine.user_id and got.conversation = mine.id`;

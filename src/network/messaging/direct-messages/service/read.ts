@@ -14,7 +14,7 @@ import { waitForAtLeast } from '../../../model/read-your-writes.ts';
 import type { AtLeast } from '../../../model/read-your-writes.ts';
 import { parseMessageId } from '../events.ts';
 import type { ConversationId, MessageId } from '../events.ts';
-import { notifiesOf } from '../policy.ts';
+import { shouldNotify } from '../policy.ts';
 import { conversationWith } from '../queries/conversations.ts';
 import type { ConversationRow } from '../queries/conversations.ts';
 import { readInbox } from '../queries/inbox.ts';
@@ -70,7 +70,7 @@ export async function loadNotifyingMessage(context: Context, wanted: MessageId |
   const message = await loadMessage(context, wanted);
   if (message === undefined || message.sender.id === context.viewerId) return undefined;
   const conversation = await loadConversation(context, message.conversationId);
-  return conversation && notifiesOf(conversation, message.sender.id) ? message : undefined;
+  return conversation && shouldNotify(conversation, message.sender.id) ? message : undefined;
 }
 
 /** Finds what a message replies to, if the viewer may read that. A message that names no parent replies to the previous one in its conversation. */

@@ -17,7 +17,7 @@ import { checkStorable } from '../../../model/storable.ts';
 import type { SendMessage } from '../commands.ts';
 import { messageEvents, parseMessageId } from '../events.ts';
 import type { MessageDetails, MessageId } from '../events.ts';
-import { mayWrite } from '../policy.ts';
+import { canWrite } from '../policy.ts';
 import type { ConversationRow } from '../queries/conversations.ts';
 import { findMessage } from '../queries/messages.ts';
 import type { MessageRow } from '../queries/messages.ts';
@@ -103,7 +103,7 @@ async function findDestination(context: Context, { conversationId, to }: SendMes
   const find = () => getConversation(context, { id: conversationId, with: to });
   const conversation = await find();
   // The block may have ended a moment ago.
-  return conversation && !mayWrite(conversation) ? waitForLogTail(context.services).then(find) : conversation;
+  return conversation && !canWrite(conversation) ? waitForLogTail(context.services).then(find) : conversation;
 }
 
 /** Content warnings follow the rules for posts. @throws BAD_USER_INPUT */
@@ -114,6 +114,6 @@ function parseDetails({ services }: Context, { contentWarning = null, sensitive 
 }
 
 function statusOf(conversation: ConversationRow, viewerId: UserId): SendMessage['standing'] {
-  if (!mayWrite(conversation)) return 'closed';
+  if (!canWrite(conversation)) return 'closed';
   return conversation.acceptedSenderIds.some((user) => user !== viewerId) ? 'answered' : 'unanswered';
 }

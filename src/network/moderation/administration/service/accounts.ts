@@ -5,7 +5,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import { clearLockouts } from '../../../../gateway/sessions/operator-locks.ts';
 import { hashPassword } from '../../../../gateway/sessions/passwords.ts';
 import { parseName } from '../../../identity/accounts/names.ts';
-import { forgetAddress, revokeUndoLinks } from '../../../identity/email/confirm.ts';
+import { purgeAddress, revokeUndoLinks } from '../../../identity/email/confirm.ts';
 import type { CommandLine } from '../../../identity/roles/caller.ts';
 import { resultOf } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
@@ -74,7 +74,7 @@ export async function setAccountPassword(
     return send(caller, handle, { type: 'ChangePassword', ...change });
   }
   const result = await send(caller, handle, { type: 'ResetWaysIn', kept: [], keepsIdentity: false, ...change });
-  if (result.ok) await forgetAddress(database, result.userId, (await about.read()).name);
+  if (result.ok) await purgeAddress(database, result.userId, (await about.read()).name);
   return result;
 }
 
