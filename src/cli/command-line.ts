@@ -8,7 +8,7 @@ import type { CommandContext, CommandGroup, CommandModule } from './command.ts';
 import { watchInterrupts } from './terminal/interrupts.ts';
 import type { Terminal } from './terminal/terminal.ts';
 import { openTerminal } from './terminal/terminal.ts';
-import { lineByLine } from '../text/control-characters.ts';
+import { sanitizeLines } from '../text/control-characters.ts';
 
 export const commands: Readonly<Record<string, { readonly summary: string; load(): Promise<CommandModule | CommandGroup> }>> = {
   start: { summary: 'start a complete server, or one node of a cluster', load: () => import('./commands/start.ts') },
@@ -87,7 +87,7 @@ export async function runCommandLine(argv: readonly string[]): Promise<number> {
     }
   } catch (error) {
     const usage = error instanceof UsageError || error instanceof ConfigError;
-    terminal.say(`${terminal.red('starling:')} ${lineByLine(describeError(error))}`);
+    terminal.say(`${terminal.red('starling:')} ${sanitizeLines(describeError(error))}`);
     if (usage) terminal.say(`See: starling ${first !== undefined && first in commands ? `${first} ` : ''}--help`);
     return usage ? 2 : 1;
   }

@@ -6,7 +6,7 @@ import { limits } from './limits.ts';
 import { logLevels } from '../platform/logger.ts';
 import { parseDatabaseAddress } from './addresses/database.ts';
 import { logEngines, roles } from './settings.ts';
-import { handleMeantBy } from '../text/handles.ts';
+import { normalizeHandle } from '../text/handles.ts';
 import { parseUrl } from '../text/parse-url.ts';
 
 // Parsers for setting values. The caller prefixes each error message with the setting's name. No message repeats a server URL, because it
@@ -102,7 +102,7 @@ export function parseHandles(text: string): Handle[] | 'everybody' {
 
 export function parseNamedHandles(text: string): Handle[] {
   return parseList(text).map((entry) => {
-    const handle = handleMeantBy(entry);
+    const handle = normalizeHandle(entry);
     if (handle === undefined) throw new Error(`"${entry}" is not a handle: use a comma-separated list, such as ada,ben`);
     return handle as Handle;
   });

@@ -10,7 +10,7 @@ import { decider } from '../network/commands.ts';
 import { startEndingPolls } from '../network/content/polls/expiry.ts';
 import { ThreadWatchers } from '../network/content/threads/watchers.ts';
 import { createReadMarkers } from '../network/feeds/notifications/read-markers.ts';
-import { Popular } from '../network/feeds/search/popular.ts';
+import { PopularityCache } from '../network/feeds/search/popular.ts';
 import { createTimelineReads } from '../network/feeds/timelines/reads.ts';
 import { startTimelines } from '../network/feeds/timelines/start.ts';
 import { startWebPush } from '../network/feeds/web-push/web-push.ts';
@@ -104,7 +104,7 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
     gate: rates.gate,
     limitUpload: rates.limitUpload,
     suggested: config.suggested,
-    popular: new Popular(database, ports.clock),
+    popular: new PopularityCache(database, ports.clock),
     dashboard,
     evidenceLog: ports.log,
     readMarkers,
@@ -115,7 +115,7 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
     provider: config.oidc && createProvider(config.oidc, config.origins, ports.logger, health),
     trackerSources: createSources(config.sources, ports),
   };
-  const readingAhead = services.popular.readAhead();
+  const readingAhead = services.popular.preload();
   stack.push('popular users and hashtags', () => readingAhead);
   if (siblings.isFirst) {
     await applyOperatorChanges(services);

@@ -1,3 +1,3 @@
-/** Where the contact of a site leads, if it is just an e-mail address. */
+/** Returns a mailto URL if the site's contact details are just an email address. */
 export const mailtoOf = (contact: string): string | undefined =>
   /^[\w.+-]+@[\w-]+(?:\.[\w-]+)+$/.test(contact) ? `mailto:${contact}` : undefined;

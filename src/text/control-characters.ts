@@ -1,23 +1,23 @@
-// Text of users may hold what moves the cursor, changes colors or turns the direction of the text beside it. None of that reaches a terminal.
+// Sanitizes user text for terminals. It may contain control characters that move the cursor, change colors or reverse the text direction.
 
-const breaks = /[\p{Cc}\p{Zl}\p{Zp}]+/gu;
-const directions = /[\u061C\u200E\u200F\u202A-\u202E\u2066-\u2069]/gu;
-/** What `JSON.stringify` leaves as it is. */
-const notInJson = /[\u007F-\u009F\u061C\u200E\u200F\u2028-\u202E\u2066-\u2069]/gu;
+const controls = /[\p{Cc}\p{Zl}\p{Zp}]+/gu;
+const bidiControls = /[\u061C\u200E\u200F\u202A-\u202E\u2066-\u2069]/gu;
+/** The control characters that `JSON.stringify` does not escape. */
+const unescapedInJson = /[\u007F-\u009F\u061C\u200E\u200F\u2028-\u202E\u2066-\u2069]/gu;
 
-export function onOneLine(text: string): string {
-  return text.replaceAll(breaks, ' ').replaceAll(directions, '');
+export function sanitizeLine(text: string): string {
+  return text.replaceAll(controls, ' ').replaceAll(bidiControls, '');
 }
 
-/** The same for several lines, such as an error that quotes a file. */
-export function lineByLine(text: string): string {
-  return text.split('\n').map(onOneLine).join('\n');
+/** Like `sanitizeLine`, but preserves line breaks, for example in an error that quotes a file. */
+export function sanitizeLines(text: string): string {
+  return text.split('\n').map(sanitizeLine).join('\n');
 }
 
-/** One JSON document for programs, which is safe to look at as well. `indent`: 0 for one line. */
+/** Serializes JSON that is also safe to print to a terminal. Pass an `indent` of 0 for a single line. */
 export function jsonDocument(value: unknown, indent = 2): string {
   return JSON.stringify(value, null, indent).replaceAll(
-    notInJson,
+    unescapedInJson,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
 }

@@ -1,22 +1,22 @@
 import { fold } from './fold.ts';
 import { hashtagLengthMax, tagOf, textParts } from './text-parts.ts';
 
-// Hashtags and mentions, taken from the text of a post. They are never stored in events, so posts of any age have them.
+// Extracts hashtags and mentions from a post's text. They are derived rather than stored in events, so this also works for old posts.
 
-/** Hashtags and mentions of one post that count, each: more is a list, not a text. */
+/** The most hashtags, and the most mentions, that are recognized in one post. */
 const entitiesMax = 50;
 
-/** However it is written, it is one: `#Straße`, `#STRASSE` and `#strasse` have the same key. */
+/** All spellings of a hashtag have the same `key`, for example `#Straße`, `#STRASSE` and `#strasse`. */
 export interface Hashtag {
   readonly key: string;
-  /** As somebody wrote it, in lower case and without "#". */
+  /** The author's spelling, in lower case and without "#". */
   readonly name: string;
 }
 
 export interface TextEntities {
-  /** Each once, in the order of the text. */
+  /** Deduplicated, in text order. */
   readonly hashtags: readonly Hashtag[];
-  /** Handles in lower case, without "@", each once, in the order of the text. Whether they name somebody is not known here. */
+  /** In lower case and without "@", deduplicated, in text order. The accounts may not exist. */
   readonly handles: readonly string[];
 }
 
@@ -35,30 +35,30 @@ export function entitiesOf(text: string): TextEntities {
   return { hashtags: [...hashtags.values()], handles: [...handles] };
 }
 
-/** A tag as somebody types it, with or without "#" in front; undefined for what is none. */
-export function parseHashtag(typed: string): Hashtag | undefined {
-  const name = tagOf(withoutSign(typed));
+/** Parses user input, with or without a leading "#". Returns undefined if it is not a valid hashtag. */
+export function parseHashtag(input: string): Hashtag | undefined {
+  const name = tagOf(withoutHash(input));
   return name === undefined ? undefined : hashtagOf(name);
 }
 
-const wholeKey = /^[\p{L}\p{M}\p{N}_]+$/u;
+const validKey = /^[\p{L}\p{M}\p{N}_]+$/u;
 
 function hashtagOf(name: string): Hashtag | undefined {
   const key = keyOf(name);
-  return wholeKey.test(key) ? { key, name } : undefined;
+  return validKey.test(key) ? { key, name } : undefined;
 }
 
-/** What the key of a tag may begin with. */
-export function parseHashtagPrefix(typed: string): string | undefined {
-  const prefix = keyOf(withoutSign(typed));
-  return prefix.length <= hashtagLengthMax && wholeKey.test(prefix) ? prefix : undefined;
+/** Normalizes a partial hashtag to a prefix of its key. */
+export function parseHashtagPrefix(input: string): string | undefined {
+  const prefix = keyOf(withoutHash(input));
+  return prefix.length <= hashtagLengthMax && validKey.test(prefix) ? prefix : undefined;
 }
 
-function withoutSign(typed: string): string {
-  return typed.replace(/^[#\uff03]/u, '');
+function withoutHash(input: string): string {
+  return input.replace(/^[#\uff03]/u, '');
 }
 
-/** The points between letters count as little as accents. */
+/** Word-internal punctuation, such as the middle dot, is ignored in the same way as accents. */
 function keyOf(name: string): string {
   return fold(name).replace(/[\u00b7\u05f3\u05f4\u0f0b\u30a0\u30fb]/gu, '');
 }

@@ -1,14 +1,14 @@
 import { cyrillicApostrophe } from './apostrophe.ts';
 
-// What looks or sounds the same to people who search becomes the same text. It is made here and not by the database, so that its locale does not matter
-// and a replay gives the same rows on every machine.
+// Folds text for searching, so that spellings which users consider equal become identical. This is not left to PostgreSQL, so that the
+// database's locale does not matter and a replay produces the same rows on every machine.
 
-/** Letters that Unicode does not take apart, each with what people type for it. */
+/** Letters that Unicode does not decompose, each followed by its usual replacement. */
 const plainLetters = new Map(
   [
     'ß ss ø o đ d ð d ħ h ł l ŧ t ŋ n þ th æ ae œ oe ə e ɛ e ɔ o ɓ b ɗ d ƙ k ƴ y ɖ d ƒ f ʋ v',
     'ς σ ґ г ғ г қ к ң н ө о ү у ұ у ә а',
-    // Keyboards for Arabic, Persian and Urdu have other letters of the same look.
+    // Arabic, Persian and Urdu keyboards produce different code points for letters that look alike.
     'ٱ ا ى ي ی ي ک ك ہ ه ة ه',
     'ँ ं',
     // Armenian և has two spellings in capitals, and the final letters of Malayalam have two encodings.
@@ -18,10 +18,11 @@ const plainLetters = new Map(
 const plainLetter = new RegExp(`[${[...plainLetters.keys()].join('')}]`, 'gu');
 
 /**
- * Marks that people leave out: accents, points of Hebrew, Arabic and Syriac, the dots of Hindi, Punjabi and Catalan, the stroke that makes Arabic words longer, and what
- * nobody sees. Marks of other scripts are part of their words, and so are the short i of Russian and the voice marks of Japanese.
+ * Marks that users omit when typing: accents, the vowel points of Hebrew, Arabic and Syriac, the dots of Hindi, Punjabi and Catalan, the
+ * Arabic tatweel, and invisible characters. Marks in other scripts are significant, as are the breve of Russian й and Japanese voicing
+ * marks.
  */
-const leftOut = new RegExp(
+const ignoredMarks = new RegExp(
   [
     String.raw`[^\P{M}\u0306\u3099\u309a](?<=[\p{Script=Inherited}\p{Script=Hebrew}\p{Script=Arabic}\p{Script=Syriac}])`,
     String.raw`(?<![Ии])\u0306`,
@@ -30,23 +31,23 @@ const leftOut = new RegExp(
     cyrillicApostrophe,
     String.raw`\p{Default_Ignorable_Code_Point}(?<=\p{L})`,
   ].join('|'),
-  // The site uses this too, and Safari 16 lacks the `v` flag with its set operations.
+  // The web client uses this too, and Safari 16 lacks the `v` flag with its set operations.
   'gu',
 );
 
-/** Japanese keyboards give hiragana first. Unicode has both in the same order. */
+/** Folded to hiragana, which Japanese keyboards produce first. Both Unicode blocks have the same order. */
 const katakana = /[\u30a1-\u30f6\u30fd]/gu;
 
 const plainAscii = /^[\0-\x7f]*$/;
 
-/** Without case, accents and other differences that people do not type. */
+/** Removes case, accents and other distinctions that users do not type. */
 export function fold(text: string): string {
   if (plainAscii.test(text)) return text.toLowerCase();
   return (
     text
       .normalize('NFKD')
-      .replace(leftOut, '')
-      // So ı is the same as I.
+      .replace(ignoredMarks, '')
+      // Converting to upper case first makes the dotless ı equal to i.
       .toUpperCase()
       .toLowerCase()
       .replace(plainLetter, (letter) => plainLetters.get(letter)!)
@@ -56,7 +57,7 @@ export function fold(text: string): string {
   );
 }
 
-/** Each script has its digits in a row. */
+/** Converts a digit to ASCII. Unicode encodes each script's digits consecutively. */
 function digitOf(digit: string): string {
   const code = digit.codePointAt(0)!;
   let value = 0;

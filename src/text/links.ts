@@ -1,41 +1,44 @@
-// Where an address begins and ends inside of a text. Lists of domains are no part of it: an address begins with `https://`, `http://` or `www.`.
+// Patterns that find URLs in text. A URL must start with `https://`, `http://` or `www.`, so no list of top-level domains is needed.
 
 /**
- * Scripts without spaces between words, and Hangul, whose words end in particles. There a sentence goes on right behind a name or an address. For a
- * class of characters.
+ * The contents of a character class for scripts without spaces between words, plus Hangul, which attaches particles to words. In these
+ * scripts, a sentence can continue directly after a handle or a URL.
  */
 export const unspaced = String.raw`\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\u3099\u309a\u30fc\p{Script=Hangul}\p{Script=Thai}\p{Script=Lao}\p{Script=Khmer}\p{Script=Myanmar}`;
 
 const letter = String.raw`[\p{L}\p{M}\p{N}_]`;
 const spacedLetter = String.raw`(?:(?![${unspaced}])${letter})`;
-// The domain name system has a limit for each part of a name. With one, a hostile text takes no time that grows with its square.
+// DNS limits a label to 63 characters. The bounds also prevent quadratic backtracking on hostile input.
 const labels = String.raw`(?:[\p{L}\p{M}\p{N}_-]{1,63}\.){1,9}`;
 const lastLabel = `${spacedLetter}(?:-*${spacedLetter}){0,62}`;
 
-/** The name of a server, with a dot in it. */
+/** A host name with at least one dot. */
 export const domain = `${labels}${lastLabel}`;
-// What stands before an @ is a name to log in with. Such an address leads elsewhere than it reads, and is no link.
+// A URL with credentials before an @ is not linked, because it leads to a different host than it appears to.
 const host = String.raw`(?:${domain}|${labels}[${unspaced}]{1,63}|${lastLabel}|\[[\da-fA-F:.]+\])(?!\.?-*${spacedLetter}|(?::[^\s/?#@]*)?@)(?::\d{1,5})?`;
 
 const inPath = String.raw`[!#$%&'*+,./:;=?@|~\u00b7\u2013-]|[\u200c\u200d]?${spacedLetter}`;
 const inBrackets = String.raw`\((?:${inPath}|\((?:${inPath})*\))*\)|\[(?:${inPath})*\]`;
-/** Browsers copy letters of other scripts as `%E6%9D…`. They may also stand as they read where no address ends. */
+/** Browsers copy unspaced scripts percent-encoded, as in `%E6%9D…`. They are accepted unencoded only where a URL is unlikely to end. */
 const value = String.raw`(?<=[=#]|/wiki/)${letter}+(?:\u30fb${letter}+)*(?:\(${letter}+\))?`;
 const path = `(?:${inPath}|${inBrackets}|${value})*`;
 
 const scheme = '[Hh][Tt][Tt][Pp][Ss]?://';
 const www = String.raw`[Ww][Ww][Ww]\.(?=${letter})`;
-/** An address, perhaps with punctuation behind it: see `withoutPunctuation`. No flag `i`: with `u`, that takes a long s for an s. */
+/**
+ * Matches a URL, possibly with trailing punctuation: see `withoutPunctuation`. Do not add the `i` flag: with `u`, it matches a long s (ſ)
+ * as an s.
+ */
 export const link = String.raw`(?:${scheme}|${www}(?<!(?![${unspaced}])[\p{L}\p{M}\p{N}_.@-]....))${host}(?:[/?#]${path})?`;
 
-/** Few texts have links, and to look for whole ones takes longest. */
+/** A cheap precheck. Few texts contain links, and the full pattern is slow. */
 export const mayHaveLink = /:\/\/|www\./i;
 
 const punctuation = ".,;:!?'*|";
 
-/** The end of a sentence is no part of an address. */
-export function withoutPunctuation(address: string): string {
-  let { length } = address;
-  while (punctuation.includes(address[length - 1]!)) length -= 1;
-  return address.slice(0, length);
+/** Removes trailing punctuation, which belongs to the sentence and not to the URL. */
+export function withoutPunctuation(url: string): string {
+  let { length } = url;
+  while (punctuation.includes(url[length - 1]!)) length -= 1;
+  return url.slice(0, length);
 }

@@ -1,6 +1,6 @@
 /**
- * The address, or undefined for what is none. `URL.canParse` says it four times as fast as an exception. But after some thousand calls, Node 20 says no to
- * every text whose only letters beyond ASCII are such as ü.
+ * Returns undefined for an invalid URL. `URL.canParse` is four times as fast as catching the exception, but it is not trusted for Latin-1
+ * text: after a few thousand calls, Node 20 rejects every URL whose only non-ASCII characters are in that range, such as ü.
  */
 export function parseUrl(text: string): URL | undefined {
   // Safari 16 lacks `canParse`.

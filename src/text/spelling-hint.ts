@@ -1,19 +1,19 @@
-/** `; did you mean …?` where a known name is at most two typing errors away. */
+/** Returns `; did you mean …?` if a known name is within an edit distance of two, and otherwise an empty string. */
 export function hint(name: string, known: readonly string[], prefix = ''): string {
   const near = nearest(name, known);
   return near === undefined ? '' : `; did you mean ${prefix}${near}?`;
 }
 
-/** `form`: what is compared of a name. */
-export function nearest(name: string, known: readonly string[], form = (text: string) => text): string | undefined {
-  const wanted = form(name);
+/** Names are compared after applying `normalize`. */
+export function nearest(name: string, known: readonly string[], normalize = (text: string) => text): string | undefined {
+  const target = normalize(name);
   const near = known
-    .map((candidate) => ({ candidate, distance: editDistance(wanted, form(candidate)) }))
+    .map((candidate) => ({ candidate, distance: editDistance(target, normalize(candidate)) }))
     .sort((a, b) => a.distance - b.distance)[0];
-  return near && near.distance <= 2 && near.distance < wanted.length ? near.candidate : undefined;
+  return near && near.distance <= 2 && near.distance < target.length ? near.candidate : undefined;
 }
 
-/** Levenshtein's distance: insertions, deletions and replacements that turn one word into the other. */
+/** The Levenshtein distance. */
 function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, index) => index);
   for (let i = 1; i <= a.length; i++) {

@@ -1,6 +1,6 @@
 import { textParts } from './text-parts.ts';
 
-// The length of a post or direct message. The server and the site's counter both use this file, so they cannot disagree.
+// The length of a post or direct message. The server and the web client's counter both use this file, so they cannot disagree.
 
 /** A longer link counts as this many characters. Mastodon clients assume the same number. */
 export const linkLengthMax = 23;

@@ -5,45 +5,47 @@ import { parseUrl } from './parse-url.ts';
 export type TextPart =
   | { readonly type: 'text'; readonly text: string }
   | { readonly type: 'link'; readonly text: string; readonly href: string }
-  /** `handle`: as it is stored. Whether it names somebody is not known here. */
+  /** `handle` is normalized. The account may not exist. */
   | { readonly type: 'mention'; readonly text: string; readonly handle: string }
-  /** `tag`: without its sign, in lower case. */
+  /** `tag` is in lower case and without "#". */
   | { readonly type: 'hashtag'; readonly text: string; readonly tag: string };
 
-/** UTF-16 units of a hashtag. A longer one is no tag: it would not fit an index. */
+/** In UTF-16 code units. Longer text is not treated as a hashtag, because it might not fit in an index key. */
 export const hashtagLengthMax = 100;
 
 const tagLetter = String.raw`[\p{L}\p{M}\p{N}_]`;
-/** Between letters: joiners, soft hyphens, and the points of Catalan, Hebrew, Tibetan and Japanese. */
-const tagPoint = String.raw`(?:[\u00ad\u00b7\u05f3\u05f4\u0f0b\u200c\u200d\u30a0\u30fb]|${cyrillicApostrophe})`;
-const tag = `${tagLetter}(?:${tagPoint}?${tagLetter})`;
+/** Allowed between letters: joiners, soft hyphens, and the word-internal punctuation of Catalan, Hebrew, Tibetan and Japanese. */
+const tagJoiner = String.raw`(?:[\u00ad\u00b7\u05f3\u05f4\u0f0b\u200c\u200d\u30a0\u30fb]|${cyrillicApostrophe})`;
+const tag = `${tagLetter}(?:${tagJoiner}?${tagLetter})`;
 
-/** Letters of Japanese keyboards are wide. Not `i`: with `u`, that takes the Kelvin sign for a k. */
+/**
+ * Includes the full-width characters of Japanese keyboards. The `i` flag is avoided, because with `u` it matches the Kelvin sign as a k.
+ */
 const handleLetter = String.raw`[A-Za-z0-9_\uff21-\uff3a\uff41-\uff5a\uff10-\uff19\uff3f]`;
-/** Where these go on, it is another name: José is not "jos". Scripts without capitals may stand beside a name, as in "ל@ada" and "@adaさん". */
+/** A mention cannot touch these characters: "@José" does not mention "jos". Caseless scripts may touch one, as in "ל@ada" and "@adaさん". */
 const nameLetter = String.raw`\p{Cased}\u0300-\u036f0-9_\uff10-\uff19\uff3f`;
-/** Comes with copied text, and does not end a name. */
-const unseen = String.raw`[\u00ad\u200c\u200d\u2060]`;
+/** Invisible characters from pasted text, which do not end a name. */
+const invisible = String.raw`[\u00ad\u200c\u200d\u2060]`;
 
-/** One of `sign`, and not behind `before`. Behind a slash stand parts of addresses, and in "#rock/#pop" another tag. */
-function signNotBehind(before: string, sign: string): string {
+/** Matches `sign` unless it follows `before`. A preceding slash usually indicates a URL path, but "#rock/#pop" is still two hashtags. */
+function signNotAfter(before: string, sign: string): string {
   return String.raw`${sign}(?:(?<!${before}${sign})|(?<=[#\uff03@\uff20]${tagLetter}{1,${hashtagLengthMax}}/${sign}))`;
 }
 
 const at = String.raw`[@\uff20]`;
 const hash = String.raw`[#\uff03]`;
 const patterns = [
-  // Addresses of e-mail, also "a+@b.org", and names on other servers.
+  // Skips email addresses, including "a+@b.org", and accounts on other servers.
   String.raw`${at}(?<=[\p{L}\p{M}\p{N}_][$%&*+=^~-]{0,8}${at})${domain}`,
-  String.raw`${signNotBehind(`[${nameLetter}/@\uff20]`, at)}(?<handle>${handleLetter}{1,30})(?!${unseen}?[${nameLetter}]|${at}|(?:\.[\w-]+){2})`,
-  // "&#39;" is a character of HTML, not a tag.
-  String.raw`${signNotBehind(String.raw`(?![${unspaced}])[\p{L}\p{M}\p{N}_/&#\uff03]`, hash)}(?!\p{M})(?<tag>${tag}{0,${hashtagLengthMax - 1}})(?!${tagPoint}?${tagLetter})`,
+  String.raw`${signNotAfter(`[${nameLetter}/@\uff20]`, at)}(?<handle>${handleLetter}{1,30})(?!${invisible}?[${nameLetter}]|${at}|(?:\.[\w-]+){2})`,
+  // "&#39;" is an HTML entity, not a hashtag.
+  String.raw`${signNotAfter(String.raw`(?![${unspaced}])[\p{L}\p{M}\p{N}_/&#\uff03]`, hash)}(?!\p{M})(?<tag>${tag}{0,${hashtagLengthMax - 1}})(?!${tagJoiner}?${tagLetter})`,
 ];
 const withoutLinks = new RegExp(patterns.join('|'), 'gu');
-// Links come first, so that nothing inside of one is found.
+// Links come first, so that mentions and hashtags inside a URL are ignored.
 const withLinks = new RegExp([`(?<link>${link})`, ...patterns].join('|'), 'gu');
 
-/** Finds links, mentions and hashtags. All other text stays text. */
+/** Splits a text into links, mentions, hashtags and plain text. */
 export function textParts(text: string): TextPart[] {
   const parts: TextPart[] = [];
   let end = 0;
@@ -58,28 +60,27 @@ export function textParts(text: string): TextPart[] {
   return parts;
 }
 
-function partOf(
-  found: string,
-  { link: address, handle, tag: typedTag }: Readonly<Record<string, string | undefined>>,
-): TextPart | undefined {
+function partOf(found: string, { link: url, handle, tag: rawTag }: Readonly<Record<string, string | undefined>>): TextPart | undefined {
   if (handle !== undefined) return { type: 'mention', text: found, handle: handle.normalize('NFKC').toLowerCase() };
-  if (typedTag !== undefined) {
-    const known = tagOf(typedTag);
-    return known === undefined ? undefined : { type: 'hashtag', text: found, tag: known };
+  if (rawTag !== undefined) {
+    const normalized = tagOf(rawTag);
+    return normalized === undefined ? undefined : { type: 'hashtag', text: found, tag: normalized };
   }
-  if (address === undefined) return undefined;
-  const text = withoutPunctuation(address);
+  if (url === undefined) return undefined;
+  const text = withoutPunctuation(url);
   const href = /^[Hh]/.test(text) ? text : `https://${text}`;
   return parseUrl(href) ? { type: 'link', text, href } : undefined;
 }
 
-/** Some letters are seen by nobody. */
-const seenLetter = /(?!\p{Default_Ignorable_Code_Point})\p{L}/u;
+/** Some code points are classified as letters but are invisible. */
+const visibleLetter = /(?!\p{Default_Ignorable_Code_Point})\p{L}/u;
 
-/** A hashtag as it is shown, or undefined for what is none: it has a letter. One character can become eighteen. */
-export function tagOf(typed: string): string | undefined {
+/**
+ * Returns a hashtag's display form, or undefined if it has no visible letter or is too long. Normalizing can expand one character to 18.
+ */
+export function tagOf(input: string): string | undefined {
   // Normalizing takes quadratic time in a run of combining marks, and joins at most four characters into one.
-  if (typed.length > 4 * hashtagLengthMax) return undefined;
-  const shown = typed.normalize('NFKC').toLowerCase();
-  return shown.length <= hashtagLengthMax && seenLetter.test(shown) ? shown : undefined;
+  if (input.length > 4 * hashtagLengthMax) return undefined;
+  const normalized = input.normalize('NFKC').toLowerCase();
+  return normalized.length <= hashtagLengthMax && visibleLetter.test(normalized) ? normalized : undefined;
 }

@@ -1,14 +1,14 @@
 const segmenter = new Intl.Segmenter('und', { granularity: 'grapheme' });
 
-/** Anything that leaves a mark. White space, controls, joiners, fillers and the blank of Braille leave none. */
-const mark = /[^\p{White_Space}\p{Cc}\p{Default_Ignorable_Code_Point}\u2800]/u;
+/** Any character except white space, control characters, joiners, fillers and the blank Braille pattern. */
+const visibleCharacter = /[^\p{White_Space}\p{Cc}\p{Default_Ignorable_Code_Point}\u2800]/u;
 
-/** Does a reader see anything of this text? */
+/** Whether the text has at least one visible character. */
 export function isVisible(text: string): boolean {
-  return mark.test(text);
+  return visibleCharacter.test(text);
 }
 
-/** Does a reader count more than `max` characters? Looks no further than it must. */
+/** Stops counting as soon as `max` is exceeded. */
 export function hasMoreGraphemes(text: string, max: number): boolean {
   let count = 0;
   for (const _ of segmenter.segment(text)) if (++count > max) return true;

@@ -139,13 +139,13 @@ describe('network', () => {
   it('says with posts, also with none that is there, the position they were read at', async () => {
     const writer = createWriter();
     const { readModel, reach } = await postgres.project(writer.log, [networkProjection]);
-    expect(await readModel.postsAsOf([postIdOf(1)])).toEqual({ position: null, posts: [null] });
+    expect(await readModel.postsToDeliver([postIdOf(1)])).toEqual({ position: null, posts: [null] });
     await writer.register(1);
     const position = await writer.post(1, 1);
     await reach(position);
     const post = expect.objectContaining({ id: postIdOf(1), position });
-    expect(await readModel.postsAsOf([postIdOf(2)])).toEqual({ position, posts: [null] });
-    expect(await readModel.postsAsOf([postIdOf(2), postIdOf(1), postIdOf(3)])).toEqual({
+    expect(await readModel.postsToDeliver([postIdOf(2)])).toEqual({ position, posts: [null] });
+    expect(await readModel.postsToDeliver([postIdOf(2), postIdOf(1), postIdOf(3)])).toEqual({
       position,
       posts: [null, { row: post, mentionedIds: [] }, null],
     });

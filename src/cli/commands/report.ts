@@ -2,7 +2,7 @@ import type { ListedReport } from '../../network/moderation/reports/service/revi
 import { printResult, jsonOption, adminJobTarget, systemSettings } from '../command.ts';
 import type { CommandGroup, CommandModule } from '../command.ts';
 import { counted } from '../../text/counted.ts';
-import { jsonDocument, onOneLine } from '../../text/control-characters.ts';
+import { jsonDocument, sanitizeLine } from '../../text/control-characters.ts';
 import { minuteOf } from '../../text/minute.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { countDefault, countMax, listReportsJob, closeReportJob } from '../../operations/admin/moderation.ts';
@@ -68,12 +68,12 @@ function describe(report: ListedReport): string[] {
   const account = `${user ?? 'a deleted user'}${userDeleted ? ' (account deleted)' : ''}`;
   const kind = report.isMessage ? 'message' : 'post';
   const subject = postId === null ? account : `a ${kind} by ${account}`;
-  const text = postText === null ? `(deleted) ${onOneLine(deletedText ?? '')}`.trim() : onOneLine(postText).trim() || '(none)';
+  const text = postText === null ? `(deleted) ${sanitizeLine(deletedText ?? '')}`.trim() : sanitizeLine(postText).trim() || '(none)';
   const post = postId === null ? [] : [`  ${kind.padEnd(8)} ${postId}`, `  text     ${text}`];
   return [
     `${id}  ${closedAt === null ? 'open' : `closed ${minuteOf(closedAt)} UTC`}`,
     `  ${minuteOf(reportedAt)} UTC: ${reporter ?? 'a deleted user'} reported ${subject}`,
-    `  reason   ${onOneLine(report.reason)}`,
+    `  reason   ${sanitizeLine(report.reason)}`,
     ...post,
     ...describeImages(report),
     '',

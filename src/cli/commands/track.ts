@@ -8,7 +8,7 @@ import { parseGatewayUrl } from '../terminal/gateway-url.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import type { Terminal } from '../terminal/terminal.ts';
-import { onOneLine } from '../../text/control-characters.ts';
+import { sanitizeLine } from '../../text/control-characters.ts';
 import { openTrackFile } from '../output/track-file.ts';
 import { publicPosts } from '../../operations/track/public-posts.ts';
 import { RateLine } from '../output/rate-line.ts';
@@ -43,7 +43,7 @@ export async function run(given: Arguments, { terminal, clock, interrupts }: Com
   const finished = new AbortController();
   const showing = showRate(rate, terminal, { clock, signal: AbortSignal.any([signal, finished.signal]) });
   const onFailure = (message: string) =>
-    terminal.say(`${clearLine(terminal)}The stream was interrupted, reconnecting: ${onOneLine(message)}`);
+    terminal.say(`${clearLine(terminal)}The stream was interrupted, reconnecting: ${sanitizeLine(message)}`);
   try {
     for await (const batch of followSource(source, onFailure, { clock, signal })) {
       const matches = batch.messages.filter((message) => matcher.match(message).size > 0);
@@ -87,7 +87,7 @@ async function showRate(rate: RateLine, terminal: Terminal, { clock, signal }: R
 
 function lineOf({ createdAt, authorName, text }: Message, terminal: Terminal): string {
   const time = terminal.dim(new Date(createdAt).toISOString().slice(11, 19));
-  return `${clearLine(terminal)}${time} ${onOneLine(`${authorName}: ${text}`)}`;
+  return `${clearLine(terminal)}${time} ${sanitizeLine(`${authorName}: ${text}`)}`;
 }
 
 /** Returns the escape sequence that erases the rate display on the last line. */

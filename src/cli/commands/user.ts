@@ -3,7 +3,7 @@ import type { CommandContext, CommandGroup, CommandModule } from '../command.ts'
 import type { Arguments } from '../terminal/arguments.ts';
 import { passwordNotes, passwordOption, readNewPassword } from '../terminal/new-password.ts';
 import { askOnTerminal, isInteractive } from '../terminal/prompts.ts';
-import { jsonDocument, onOneLine } from '../../text/control-characters.ts';
+import { jsonDocument, sanitizeLine } from '../../text/control-characters.ts';
 import { minuteOf } from '../../text/minute.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { exportUser } from './user-export.ts';
@@ -49,7 +49,9 @@ const list: CommandModule = {
       `${handle.padEnd(30)}  ${since.padEnd(16)}  ${posts.padStart(9)}  ${followers.padStart(9)}  ${name}`;
     if (page.users.length > 0) terminal.print(terminal.bold(row('HANDLE', 'SINCE (UTC)', 'POSTS', 'FOLLOWERS', 'NAME')));
     for (const { handle, createdAt, posts, followers, name, suspended } of page.users)
-      terminal.print(row(handle, minuteOf(createdAt), `${posts}`, `${followers}`, `${suspended ? '(suspended) ' : ''}${onOneLine(name)}`));
+      terminal.print(
+        row(handle, minuteOf(createdAt), `${posts}`, `${followers}`, `${suspended ? '(suspended) ' : ''}${sanitizeLine(name)}`),
+      );
     terminal.say(`${page.users.length} of ${page.total} users${page.next === null ? '' : `; next page: --after ${page.next}`}`);
     return 0;
   },

@@ -1,6 +1,6 @@
 import type { Handle } from '../../platform/handle.ts';
 import type { UserId } from '../../events/ids.ts';
-import { handleMeantBy } from '../../text/handles.ts';
+import { normalizeHandle } from '../../text/handles.ts';
 import { parsePostId } from './post-id.ts';
 import { userIdOf } from '../../events/ids.ts';
 import type { PostRow } from './post-row.ts';
@@ -9,7 +9,7 @@ import { loadOrWait } from './read-your-writes.ts';
 
 /** Parses a handle leniently, in the forms that users type or paste. */
 export function parseHandleInput(input: string): Handle | undefined {
-  return handleMeantBy(input) as Handle | undefined;
+  return normalizeHandle(input) as Handle | undefined;
 }
 
 // An actor has no data about other users, so the gateway looks up a command's target before sending the command.

@@ -11,7 +11,7 @@ import {
 } from '../../network/identity/registration/service/invitations.ts';
 import { asOperator } from './as-operator.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
-import { onOneLine } from '../../text/control-characters.ts';
+import { sanitizeLine } from '../../text/control-characters.ts';
 
 export const createInvitationJob = job(
   'create-invitation',
@@ -25,7 +25,7 @@ export const createInvitationJob = job(
     if (publicUrl === undefined)
       throw new JobFailed('URL_UNKNOWN', 'this node has no gateway, so the URL of the site is unknown: pass it with --public-url');
     const caller = asOperator(node, context);
-    const invitation = await invite(caller, { uses, days, note: onOneLine(note) });
+    const invitation = await invite(caller, { uses, days, note: sanitizeLine(note) });
     return { code: invitation.code, url: linkOf(invitation, publicUrl), isClosed: (await getRegistrationMode(caller)) === 'CLOSED' };
   },
 );

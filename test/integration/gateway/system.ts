@@ -16,7 +16,7 @@ import { Dashboard } from '../../../src/network/reporting/dashboard/dashboard.ts
 import { Operators } from '../../../src/gateway/operators.ts';
 import { createRegistrationModeStore } from '../../../src/network/identity/registration/mode-store.ts';
 import { createAbout } from '../../../src/network/instance/about/about.ts';
-import { Popular } from '../../../src/network/feeds/search/popular.ts';
+import { PopularityCache } from '../../../src/network/feeds/search/popular.ts';
 import { MutedWords } from '../../../src/network/graph/filters/muted-words.ts';
 import { createReadMarkers } from '../../../src/network/feeds/notifications/read-markers.ts';
 import { Loaders } from '../../../src/network/model/loaders.ts';
@@ -120,7 +120,7 @@ export async function startSystem(
     caughtUp: options.caughtUp?.(caughtUp) ?? caughtUp,
     maskError: createErrorMask(ports),
     mutedWords,
-    popular: new Popular(database, systemClock),
+    popular: new PopularityCache(database, systemClock),
     timelinePages: timelines.timelinePages,
     // Nobody subscribes here.
     liveFeed: {} as LiveFeed,

@@ -56,7 +56,7 @@ export async function startPushingSystem(postgres: TestPostgres) {
   const readModel = createQueries(database, log.id);
   const caughtUp = createCaughtUp({ readModel, clock: systemClock });
   const projection = await startProjection({ nodeId: newNodeId(), ...ports, projection: networkProjection, log, database, caughtUp });
-  const counts = { subscribes: 0, reads: 0, catchUps: 0, catchUpsAtOnce: 0, catchUpsAtOnceMax: 0, postsAsOf: 0 };
+  const counts = { subscribes: 0, reads: 0, catchUps: 0, catchUpsAtOnce: 0, catchUpsAtOnceMax: 0, postsToDeliver: 0 };
 
   const watchedLog: EventLog = {
     ...log,
@@ -84,9 +84,9 @@ export async function startPushingSystem(postgres: TestPostgres) {
     publicCatchUp: (...args: Parameters<typeof readModel.publicCatchUp>) => catchUp(() => readModel.publicCatchUp(...args)),
     homeChangesCatchUp: (...args: Parameters<typeof readModel.homeChangesCatchUp>) => catchUp(() => readModel.homeChangesCatchUp(...args)),
     notifications: (...args: Parameters<typeof readModel.notifications>) => catchUp(() => readModel.notifications(...args)),
-    postsAsOf: (ids: readonly PostId[]) => {
-      counts.postsAsOf += 1;
-      return readModel.postsAsOf(ids);
+    postsToDeliver: (ids: readonly PostId[]) => {
+      counts.postsToDeliver += 1;
+      return readModel.postsToDeliver(ids);
     },
   };
 

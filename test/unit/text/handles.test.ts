@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { limits } from '../../../src/config/limits.ts';
-import { handleMeantBy } from '../../../src/text/handles.ts';
+import { normalizeHandle } from '../../../src/text/handles.ts';
 
 it.for([
   ['Ada', 'ada'],
@@ -15,5 +15,5 @@ it.for([
   ['', undefined],
   [`${' '.repeat(100_000)}ada`, undefined],
 ] as const)('%j means %s', ([typed, handle]) => {
-  expect(handleMeantBy(typed)).toBe(handle);
+  expect(normalizeHandle(typed)).toBe(handle);
 });

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { handleMeantBy } from '../../../src/text/handles.ts';
+import { normalizeHandle } from '../../../src/text/handles.ts';
 import { t } from '../../base/texts.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { viewer } from '../model/viewer.ts';
@@ -74,7 +74,7 @@ export function viewOf(path: string): ComponentChildren {
         <Empty title={t('There is nothing here')} text={t('The address may be mistyped.')} />
       </>
     );
-  const handle = handleMeantBy(first) ?? first.slice(1);
+  const handle = normalizeHandle(first) ?? first.slice(1);
   if (second === undefined) return <Profile key={handle} handle={handle} />;
   if (second === 'followers' || second === 'following') return <FollowsPage key={path} handle={handle} list={second} />;
   return <Thread key={path} path={path} />;

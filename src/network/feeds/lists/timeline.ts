@@ -8,7 +8,7 @@ import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { entryRows } from '../../model/entry-row.ts';
 import { afterCursor, idsOf, readCatchUp } from '../timelines/subscriptions/queries.ts';
-import { entriesOfOwners, homeWith, viewerAndFollowees } from '../timelines/home.ts';
+import { entriesOfOwners, homeCtes, viewerAndFollowees } from '../timelines/home.ts';
 import { defaultReplyPolicy } from './events.ts';
 import type { ListId, ReplyPolicy } from './events.ts';
 import { membersOf } from './queries.ts';
@@ -23,7 +23,7 @@ const replyTargets = (viewer: UserSql): string => `
   select id from known where ${replyPolicyOf(viewer)} = 'list'
   union all select id from (${viewerAndFollowees(viewer)}) followed where ${replyPolicyOf(viewer)} = 'followed'`;
 
-const listWith = (viewer: UserSql) => homeWith(viewer, `select member_id as id ${membersOf(viewer, '$4')}`, replyTargets(viewer));
+const listWith = (viewer: UserSql) => homeCtes(viewer, `select member_id as id ${membersOf(viewer, '$4')}`, replyTargets(viewer));
 
 const timeline: List = {
   name: 'list-timeline',

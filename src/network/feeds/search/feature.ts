@@ -1,5 +1,5 @@
 import type { Feature } from '../../model/feature.ts';
-import type { Popular } from './popular.ts';
+import type { PopularityCache } from './popular.ts';
 import { postWords, historyWords, userWords } from './tables.ts';
 
 export const searchFeature: Feature = {
@@ -10,6 +10,6 @@ export const searchFeature: Feature = {
 
 declare module '../../model/context.ts' {
   interface NetworkServices {
-    readonly popular: Popular;
+    readonly popular: PopularityCache;
   }
 }

@@ -5,13 +5,13 @@ import { live } from '../../model/live-schema.ts';
 import { countedTags } from './search-hashtags.ts';
 import type { CountedTag } from './search-hashtags.ts';
 
-/** A search for what one in a hundred is called finds a hundred among so many. */
+/** With this many cached, a search that matches 1% of all names still finds a full 100 results. */
 const cachedMax = 10_000;
 
-/** Reading them looks at every row. An index of the counts would slow each follow and post instead. */
-const cachedMs = 10 * 60_000;
+/** A refresh scans the whole table. The alternative, an index on the counts, would slow down every follow and post. */
+const cacheTtlMs = 10 * 60_000;
 
-/** Each word stands behind a space. */
+/** Each word is preceded by a space, so that a prefix match is a substring search. */
 const mostFollowed = `
   select id, coalesce((select ' ' || array_to_string(handle_words || name_words, ' ') from ${live}.user_words where user_id = most.id), '') as words
   from (select id, handle, follower_count from ${live}.users order by follower_count desc, handle limit ${cachedMax}) most
@@ -19,8 +19,8 @@ const mostFollowed = `
 
 const mostUsed = `${countedTags('true')} order by post_count desc, tag limit ${cachedMax}`;
 
-/** The most followed users and the most used hashtags, for searches that too many fit to rank them all. */
-export class Popular {
+/** Caches the most followed users and the most used hashtags, for searches with too many matches to rank them all. */
+export class PopularityCache {
   readonly #users: CachedRows<{ readonly id: UserId; readonly words: string }>;
   readonly #hashtags: CachedRows<CountedTag>;
 
@@ -29,29 +29,29 @@ export class Popular {
     this.#hashtags = new CachedRows(() => session.query({ text: mostUsed }), clock);
   }
 
-  /** So that the first search need not wait. Never rejects. */
-  async readAhead(): Promise<void> {
-    await this.#users.readAhead();
-    await this.#hashtags.readAhead();
+  /** Fills the cache so that the first search does not have to wait. Never rejects. */
+  async preload(): Promise<void> {
+    await this.#users.preload();
+    await this.#hashtags.preload();
   }
 
-  /** Those with a word that begins like each of `words`, the most followed first. */
+  /** The users who have a prefix match for each of `words`, most followed first. */
   async users(words: readonly string[]): Promise<UserId[]> {
-    const starts = words.map((word) => ` ${word}`);
-    return (await this.#users.get()).filter((user) => starts.every((start) => user.words.includes(start))).map(({ id }) => id);
+    const prefixes = words.map((word) => ` ${word}`);
+    return (await this.#users.get()).filter((user) => prefixes.every((prefix) => user.words.includes(prefix))).map(({ id }) => id);
   }
 
-  /** The most used first. */
+  /** Most used first. */
   async hashtags(prefix: string): Promise<CountedTag[]> {
     return (await this.#hashtags.get()).filter(({ tag }) => tag.startsWith(prefix));
   }
 }
 
-/** Read when they are first needed, and later renewed behind a search. */
+/** Loads rows on first use. Once they expire, it serves the stale rows while refreshing them in the background. */
 class CachedRows<Row> {
   readonly #read: () => Promise<readonly Row[]>;
   readonly #clock: Clock;
-  #known: readonly Row[] | undefined;
+  #rows: readonly Row[] | undefined;
   #reading: Promise<readonly Row[]> | undefined;
   #readAt = -Infinity;
 
@@ -61,17 +61,17 @@ class CachedRows<Row> {
   }
 
   async get(): Promise<readonly Row[]> {
-    if (this.#clock.monotonicMs() - this.#readAt >= cachedMs) {
+    if (this.#clock.monotonicMs() - this.#readAt >= cacheTtlMs) {
       this.#readAt = this.#clock.monotonicMs();
-      this.#reading = this.#read().then((rows) => (this.#known = rows));
+      this.#reading = this.#read().then((rows) => (this.#rows = rows));
       this.#reading.catch(() => (this.#readAt = -Infinity));
     }
-    return this.#known ?? this.#reading!;
+    return this.#rows ?? this.#reading!;
   }
 
-  async readAhead(): Promise<void> {
+  async preload(): Promise<void> {
     const rows = await this.get().catch(() => []);
-    // A small network is soon read again, and may be about to be imported.
-    if (rows.length < cachedMax) [this.#known, this.#readAt] = [undefined, -Infinity];
+    // Discard the rows of a small site. They are cheap to reload, and an import may be about to make them stale.
+    if (rows.length < cachedMax) [this.#rows, this.#readAt] = [undefined, -Infinity];
   }
 }

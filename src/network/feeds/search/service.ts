@@ -37,18 +37,18 @@ export const searchCursorKind = (type: SearchType, text: string): CursorKind => 
 export async function searchForPosts(context: Context, input: SearchInput): Promise<Connection<PostRow>> {
   const { text, kind, range } = await prepare(context, 'POSTS', input);
   const { database, logId, clock } = context.services;
-  const { excluded, ...wanted } = parsePostSearch(text, (typed) => authorOf(typed, context), clock.now());
-  const viewer = wanted.inLibrary ? viewerOf(context) : context.viewerId;
+  const { excluded, ...search } = parsePostSearch(text, (handleInput) => authorOf(handleInput, context), clock.now());
+  const viewer = search.inLibrary ? viewerOf(context) : context.viewerId;
   const read = async (part: PageRange) =>
-    connectionOf(await searchPosts(database, logId, viewer, wanted, part), logId, (row) => postEdge(kind, row));
+    connectionOf(await searchPosts(database, logId, viewer, search, part), logId, (row) => postEdge(kind, row));
   return withoutMutedWords(context, 'public', range, read, excluded.length > 0 ? (post) => !hasAnyTerm(post, excluded) : undefined);
 }
 
 export async function searchForUsers(context: Context, input: SearchInput): Promise<Connection<UserRow>> {
   const { text, kind, range } = await prepare(context, 'USERS', input);
   const { database, logId, popular } = context.services;
-  const wanted = { words: searchWordsOf(text), handle: parseHandleInput(text) ?? null, isLookup: text.trim().startsWith('@') };
-  return rankedConnection(await searchUsers(database, logId, context.viewerId, wanted, popular), kind, range, logId);
+  const search = { words: searchWordsOf(text), handle: parseHandleInput(text) ?? null, isLookup: text.trim().startsWith('@') };
+  return rankedConnection(await searchUsers(database, logId, context.viewerId, search, popular), kind, range, logId);
 }
 
 export async function searchForHashtags(context: Context, input: SearchInput): Promise<Connection<HashtagRow>> {
@@ -56,7 +56,7 @@ export async function searchForHashtags(context: Context, input: SearchInput): P
   const { database, logId, mutedWords, popular, clock } = context.services;
   const { rows, position } = await searchHashtags(database, logId, parseHashtagPrefix(text.replaceAll(/\s/g, '')) ?? null, popular);
   const rules = await mutedWords.rulesFor(context.viewerId, position ?? undefined);
-  const isMuted = (written: string) => hidesIn('public', matchRules(rules, written, clock.now()));
+  const isMuted = (pattern: string) => hidesIn('public', matchRules(rules, pattern, clock.now()));
   return rankedConnection({ rows: rows.filter(({ tag }) => !isMuted(patternOf(`#${tag}`))), position }, kind, range, logId);
 }
 
@@ -70,21 +70,25 @@ async function prepare(context: Context, type: SearchType, args: SearchInput) {
   return { text, kind, range };
 }
 
-/** `from:me` is the viewer, and `from:@me` the user of that handle. Null for what cannot be a handle. */
-function authorOf(typed: string, context: Context): UserId | null {
-  if (typed.toLowerCase() === 'me') return viewerOf(context);
-  const handle = parseHandleInput(typed);
+/** `from:me` is the viewer, and `from:@me` is the user with the handle "me". Returns null for an invalid handle. */
+function authorOf(handleInput: string, context: Context): UserId | null {
+  if (handleInput.toLowerCase() === 'me') return viewerOf(context);
+  const handle = parseHandleInput(handleInput);
   return handle === undefined ? null : userIdOf(handle, context.services.namespace);
 }
 
 /** Ranked results have no log position, so a cursor holds the rank. */
-function rankedConnection<Row>(best: RankedResults<Row>, kind: CursorKind, range: PageRange, logId: LogId): Connection<Row> {
-  return connectionOf(pageOfBest(best, range), logId, ({ rank, row }) => new Edge(kind, { logId, commit: rank, index: 0 }, noId, row));
+function rankedConnection<Row>(results: RankedResults<Row>, kind: CursorKind, range: PageRange, logId: LogId): Connection<Row> {
+  return connectionOf(
+    pageOfResults(results, range),
+    logId,
+    ({ rank, row }) => new Edge(kind, { logId, commit: rank, index: 0 }, noId, row),
+  );
 }
 
 const noId = '00000000-0000-0000-0000-000000000000';
 
-function pageOfBest<Row>(
+function pageOfResults<Row>(
   { rows, position }: RankedResults<Row>,
   { after, count }: PageRange,
 ): Page<{ readonly rank: number; readonly row: Row }> {

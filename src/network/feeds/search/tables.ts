@@ -7,29 +7,34 @@ import type { PostContent, PostCreated } from '../../content/posts/events.ts';
 import { wordsOf } from '../../../text/search-words.ts';
 import { authorWord, dateTerms, propertyTerms } from './terms.ts';
 
-// The words by which posts and people are found. All of one post stand in one row: a row for each word took three times as long to write, and four times
-// the space.
+// The search index for posts and users. Each post has one row with all its words. One row per word would take three times as long to write,
+// and four times the space.
 
-/** New words wait in a list of this many kilobytes, which each search reads to its end. */
-const pendingWords = 'with (gin_pending_list_limit = 256)';
+/** Limits the GIN pending list, in kilobytes, because every search scans all of it. */
+const pendingListLimit = 'with (gin_pending_list_limit = 256)';
 
-/** The log is cut into spans of 16,384 commits, and into long ones of 32 of those: so many low bits of a place do not count. */
+/**
+ * The log is divided into short spans of 16,384 commits, and long spans of 32 short ones. Shifting a position by these bits gives its span.
+ */
 export const spanBits = { short: 24, long: 29 } as const;
 
-/** SQL of the two spans of a post, by which the index gives the posts of one time alone. The number of the long one is inverted. */
+/**
+ * A post's two span numbers, indexed so that a search can read one period at a time. The long span's bits are inverted to keep the two
+ * distinct.
+ */
 export const spansOfPost = `(array[place >> ${spanBits.short}, ~(place >> ${spanBits.long})])`;
 
 const termColumns = {
   words: 'text[] collate "C" not null',
   poll_words: 'text[] collate "C" not null',
-  // What no edit changes, such as the date.
+  // Terms that edits cannot change, such as the date.
   fixed_terms: 'text[] collate "C" not null',
 } as const;
 
-/** SQL of everything by which a post is found. */
+/** An SQL expression for all of a post's search terms. */
 export const termsOfPost = '(words || poll_words || fixed_terms)';
 
-/** Public posts. An unlisted one is not found. */
+/** Only public posts are searchable. */
 export const postWords = readModelTable({
   name: 'post_words',
   columns: {
@@ -38,7 +43,7 @@ export const postWords = readModelTable({
     ...termColumns,
   },
   key: ['post_id'],
-  indexes: { post_words_by_word: `using gin (${termsOfPost}, ${spansOfPost}) ${pendingWords}` },
+  indexes: { post_words_by_word: `using gin (${termsOfPost}, ${spansOfPost}) ${pendingListLimit}` },
   addedBy: { PostCreated: (post, about) => (post.history ? [] : wordsOfPost(post, about)) },
   changedBy: { PostEdited: editableWords },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
@@ -46,12 +51,12 @@ export const postWords = readModelTable({
   onAccountDeletion: 'in-batches',
 });
 
-/** The same for imported history, which is found after all other posts and ordered by the time it was written. */
+/** Like `postWords`, for imported history. It is listed after all other results, ordered by its original date. */
 export const historyWords = readModelTable({
   name: 'history_words',
   columns: { post_id: 'uuid not null', place: 'bigint not null', created_at: 'bigint not null', ...termColumns },
   key: ['post_id'],
-  indexes: { history_words_by_word: `using gin (${termsOfPost}) ${pendingWords}`, history_words_by_date: '(created_at, place)' },
+  indexes: { history_words_by_word: `using gin (${termsOfPost}) ${pendingListLimit}`, history_words_by_date: '(created_at, place)' },
   addedBy: {
     PostCreated(post, about) {
       const rows = post.history ? wordsOfPost(post, about) : [];
@@ -64,10 +69,10 @@ export const historyWords = readModelTable({
   onAccountDeletion: 'in-batches',
 });
 
-/** SQL of what to match with the beginnings of words. PostgreSQL adds nothing of a language to it. */
+/** The tsvector for prefix matches. `array_to_tsvector` applies no language rules, such as stemming. */
 export const wordsOfUser = 'array_to_tsvector(handle_words || name_words)';
 
-/** SQL of the first one and two letters of each word. Too many words begin so to read them all. */
+/** The one- and two-letter prefixes of each word. They are indexed separately, because a prefix scan for them would read too many words. */
 export const initialsOfUser = '((handle_words || name_words)::varchar(1)[]::text[] || (handle_words || name_words)::varchar(2)[]::text[])';
 
 export const userWords = readModelTable({
@@ -79,7 +84,7 @@ export const userWords = readModelTable({
     name_words: 'text[] collate "C" not null',
   },
   key: ['user_id'],
-  indexes: { user_words_by_word: `using gin (${wordsOfUser}, ${initialsOfUser}) ${pendingWords}` },
+  indexes: { user_words_by_word: `using gin (${wordsOfUser}, ${initialsOfUser}) ${pendingListLimit}` },
   addedBy: {
     UserRegistered: ({ handle, name }, { user }) => ({
       user_id: user,
@@ -95,7 +100,7 @@ export const userWords = readModelTable({
   onAccountDeletion: 'by-feature',
 });
 
-/** The columns that an edit changes. It has the poll only if that has changed. */
+/** The columns that an edit changes. An edit only includes the poll if it changed. */
 function editableWords({ postId, text, details }: PostContent, { user }: EventAbout) {
   if (!isPublic(details)) return [];
   const words = [authorWord(user), ...wordsOf(visibleText(text, details)), ...propertyTerms({ ...details, text })].join(' ');
@@ -114,7 +119,7 @@ function visibleText(text: string, details: { readonly contentWarning?: string }
   return details?.contentWarning === undefined ? text : `${details.contentWarning} ${text}`;
 }
 
-/** "june_moves" is found by "june_m", and by "moves" too. */
+/** Splits at underscores too, so that both "june_m" and "moves" match "june_moves". */
 export function partsOfName(name: string): string[] {
   return wordsOf(`${name} ${name.replaceAll('_', ' ')}`);
 }

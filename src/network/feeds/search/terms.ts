@@ -2,7 +2,8 @@ import type { UserId } from '../../../events/ids.ts';
 import { mayHaveLink } from '../../../text/links.ts';
 import { textParts } from '../../../text/text-parts.ts';
 
-// Search operators use the same index as words: a post has a term for its author, for each of its properties and for its date. No word looks like one of these.
+// Search operators use the same index as words: a post has terms for its author, its properties and its date. These cannot collide with
+// words.
 
 export function authorWord(author: UserId | null): string {
   return `@${author}`;

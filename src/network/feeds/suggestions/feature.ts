@@ -8,7 +8,7 @@ export const suggestionsFeature: Feature = {
 
 declare module '../../model/context.ts' {
   interface NetworkServices {
-    /** Whom the operators suggest to follow. */
+    /** The accounts that the operators recommend following. */
     readonly suggested?: readonly Handle[] | undefined;
   }
 }

@@ -10,29 +10,29 @@ import { hasChosen } from '../../identity/privacy/table.ts';
 import { userColumns, userRow } from '../../model/user-row.ts';
 import type { UserColumns, UserRow } from '../../model/user-row.ts';
 
-// Each source looks at a bounded number of rows, however large the network is. In all SQL `$1` is the viewer, or null.
+// Each source reads a bounded number of rows, however large the site is. In all queries, `$1` is the viewer or null.
 
 export interface Suggestion {
   readonly user: UserRow;
   readonly reason: keyof typeof sources;
-  /** Some whom the viewer follows, and who follow this one. */
+  /** Up to three of the viewer's followees who follow the suggested user. */
   readonly through: readonly UserId[];
 }
 
-/** The latest follows of the viewer, and of each of those. */
+/** How many recent follows are read for the viewer, and for each of those followees. */
 const followsMax = 100;
-/** The newest posts say who is read and answered. */
+/** How many recent posts are read to measure popularity. */
 const postsMax = 2_000;
 const candidatesMax = 500;
-const sanctionCountsMs = 30 * 86_400_000;
+const moderationWindowMs = 30 * 86_400_000;
 
 const latestFollows = (user: string) =>
   `select followee from ${live}.follows where follower = ${user} order by place desc limit ${followsMax}`;
 const followersOf = (user: string) => `(select follower_count from ${live}.users where users.id = ${user})`;
 
-/** Rows (id, score, through), in the order in which they are asked. */
+/** Each source selects rows of (id, score, through). Sources are queried in this order until there are enough suggestions. */
 const sources = {
-  // Several ways there come before a single one. Large accounts are weighed down: a way leads to them from everywhere.
+  // Users followed by several followees rank first. Large accounts are weighted down, because almost everyone has a path to them.
   FRIENDS: `
     select id, (ways > 1)::int + ways / ln(10 + ${followersOf('found.id')}) as score, through from (
       select next.followee as id, count(*) as ways, (array_agg(friend.followee))[1:3]::text[] as through
@@ -45,7 +45,8 @@ const sources = {
     select id, -number as score, '{}'::text[] as through
     from unnest($4::text[]) with ordinality as chosen (handle, number) join ${live}.users on users.handle = chosen.handle`,
 
-  // People count, not posts: to write much, or to answer oneself, brings nothing. Nor does an answer or a mention that nobody likes: it may be an insult.
+  // The score counts distinct users, so posting often or replying to oneself does not raise it. Replies and mentions without a like or
+  // repost are ignored, because they may be abusive.
   POPULAR: `
     with newest as materialized (
       select id as post_id, author_id, parent_author_id, like_count + repost_count as marks from ${live}.posts where not unlisted and not history order by place desc limit ${postsMax})
@@ -60,13 +61,13 @@ const sources = {
 const hasNotified = (actor: string, recipient: string, kinds: string) =>
   `exists (select from ${live}.notifications where recipient = ${recipient} and kind in (${kinds}) and actor = ${actor} and not undone)`;
 
-/** Who has written to the viewer, and got neither an answer nor a like, may be somebody whom the viewer avoids. */
+/** The candidate replied to or mentioned the viewer, who never responded and may be avoiding them. */
 const isIgnored = `((${hasNotified('candidate.id', '$1', "'REPLY'")} or candidate.id in (
     select (select author_id from ${live}.posts where posts.id = post_id) from ${live}.mentions
     where handle = (select handle from ${live}.users where id = $1) order by place desc limit ${postsMax}))
   and not ${hasNotified('$1', 'candidate.id', "'REPLY', 'LIKE', 'REPOST'")})`;
 
-/** `$2`: since when a sanction counts. */
+/** Moderation actions after the time `$2` exclude a candidate. */
 const exclusions = [
   'candidate.id = $1',
   doesFollow('$1', 'candidate.id'),
@@ -79,7 +80,7 @@ const exclusions = [
   isIgnored,
 ].join(' or ');
 
-/** `chosen`: by the operators. `now`: milliseconds since the epoch. */
+/** `chosen` has the operators' recommendations. `now` is in milliseconds since the epoch. */
 export async function findSuggestions(
   session: Session,
   viewer: UserId | null,
@@ -93,7 +94,7 @@ export async function findSuggestions(
       text: `select through, ${userColumns} from (
           select * from (${sources[reason]} order by score desc, id offset 0) candidate where (${exclusions}) is not true limit $3
         ) best join ${live}.users using (id) order by score desc, id`,
-      values: [viewer, Math.round(now - sanctionCountsMs), count, ...(reason === 'CHOSEN' ? [textArray(chosen)] : [])],
+      values: [viewer, Math.round(now - moderationWindowMs), count, ...(reason === 'CHOSEN' ? [textArray(chosen)] : [])],
     });
     for (const row of rows) if (!found.has(row.user_id)) found.set(row.user_id, { user: userRow(row), reason, through: row.through });
   }

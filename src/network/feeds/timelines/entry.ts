@@ -66,5 +66,5 @@ export class Entry implements ResolvedPost {
   }
 }
 
-/** The part of an entry that its event contains. */
-export type Posted = Pick<Entry, 'postId' | 'ownerId' | 'position' | 'repost'>;
+/** The fields of an entry that are known from its event alone. */
+export type EntryRef = Pick<Entry, 'postId' | 'ownerId' | 'position' | 'repost'>;

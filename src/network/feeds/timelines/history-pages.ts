@@ -62,7 +62,7 @@ async function readRegular(sections: Sections, range: PageRange, cursors: Histor
   return sections.regular(cursors.before ? toTheEnd : range);
 }
 
-/** Clients add or subtract 1 from an id to include or exclude that post, so the adjacent places count too. */
+/** Clients add or subtract 1 from an id to include or exclude that post, so the adjacent positions count too. */
 const writtenAt = (place: string): string =>
   `(select created_at from ${live}.history_dates where place between ${place}::bigint - 1 and ${place}::bigint + 1 limit 1)`;
 
@@ -95,7 +95,7 @@ function historyRange({ take, count }: PageRange, { after = newerThanAll, before
     within: `(created_at, place) < (${bound(1)}, ${bound(2)}) and (created_at, place) > (${bound(3)}, ${bound(4)})`,
     orderBy: `created_at ${order}, place ${order}`,
     limit: '$2::int',
-    // One more than the page holds shows whether there are more.
+    // One extra row shows whether there is another page.
     values: [plainArray([...after, ...before]), count + 1],
   };
 }

@@ -15,35 +15,39 @@ import { live } from '../../model/live-schema.ts';
 // Timelines are merged on read: the query takes each followee's newest entries from an index, picks the newest of those, and only then
 // reads their rows. Its cost depends only on the number of followees.
 
-/** A repost is left out if the same timeline showed the original less than this long before. */
-export const freshMs = 24 * 3_600_000;
+/** A repost is omitted if the original is in the same timeline and is less than this much older. */
+export const repostDedupWindowMs = 24 * 3_600_000;
 
 export const viewerAndFollowees = (viewer: string): string =>
   `select ${viewer}::uuid as id union all select followee from ${live}.follows where follower = ${viewer}`;
 
 /**
- * Common table expressions for `homeEntries`. `viewer`: SQL of a user's id. `known`: SQL of the ids of all whose entries count.
- * `replyTargets`: SQL of the ids of the users whom a reply may address.
+ * The common table expressions that `homeEntries` needs. All arguments are SQL: `viewer` is a user id, `owners` selects the users whose
+ * entries the timeline shows (the CTE `owners`), and `replyTargets` selects the users that a reply may address.
  */
-export function homeWith(viewer: string, known = viewerAndFollowees(viewer), replyTargets = 'select id from known'): string {
-  return `known as materialized (${known}),
+export function homeCtes(viewer: string, owners = viewerAndFollowees(viewer), replyTargets = 'select id from known'): string {
+  return `known as materialized (${owners}),
     reply_targets as not materialized (${replyTargets}),
     present as materialized (select id from known where not ${isInactive('known.id')}),
     ${hiddenFrom(viewer)}`;
 }
 
-/** History never shows. Otherwise one's own posts always do. Those of others show if they reply to nobody, to their own author, or to a reply target. */
+/**
+ * Imported history never appears, and the viewer's other posts always do. Someone else's reply appears only if it addresses its own author
+ * or a reply target.
+ */
 const postShows = (viewer: string): string => `
   not posts.history and (posts.author_id = ${viewer} or (
     (posts.parent_author_id is null or posts.parent_author_id = posts.author_id or posts.parent_author_id in (select id from reply_targets))
     and ${passesMutesAndBlocks(viewer)}))`;
 
 /**
- * Entries (place, post_id, reposted_by) of each user in `from`. `condition`: on `place`; it may end with an order and a limit.
+ * Selects the entries (place, post_id, reposted_by) of each user in `from`. `condition` filters on `place`, and may end with ORDER BY and
+ * LIMIT.
  */
 export function entriesOfOwners(viewer: string, condition: string, from = 'present'): string {
   const repostShows = `${passesFeedRules(viewer)} and not ${isWithheld(viewer, 'posts.author_id')} and not (
-    reacted_at - posts.created_at < ${freshMs} and posts.author_id in (select id from known) and ${postShows(viewer)})`;
+    reacted_at - posts.created_at < ${repostDedupWindowMs} and posts.author_id in (select id from known) and ${postShows(viewer)})`;
   return `
     select newest.* from ${from} owner cross join lateral (
       (select place, id as post_id, null::uuid as reposted_by from ${live}.posts
@@ -55,7 +59,7 @@ export function entriesOfOwners(viewer: string, condition: string, from = 'prese
     ) newest`;
 }
 
-/** The same, and the public posts that only a followed hashtag brings. */
+/** `entriesOfOwners`, plus the public posts that appear only because of a followed hashtag. */
 export function homeEntries(viewer: string, condition: string, from?: string): string {
   const shows = `${isListedFor(viewer)} and not (posts.author_id in (select id from known) and ${postShows(viewer)})`;
   return `${entriesOfOwners(viewer, condition, from)}
@@ -70,7 +74,7 @@ function homeList(name: string, from?: string): List {
   return {
     name,
     schema: live,
-    with: `${homeWith('$3')},`,
+    with: `${homeCtes('$3')},`,
     entries: (condition) => homeEntries('$3', condition, from),
     page: ({ condition, order, limit }) => `${homeEntries('$3', condition, from)} order by place ${order} limit ${limit}`,
   };

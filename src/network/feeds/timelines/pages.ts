@@ -27,10 +27,10 @@ import type { TimelineReads } from './reads.ts';
  * How long a page waits for the index to catch up with the read model, which usually takes milliseconds. The limit is generous because
  * pages from PostgreSQL cost several times as much, which would keep a busy gateway's index behind.
  */
-export const indexBehindMs = 1_000;
+export const indexWaitMs = 1_000;
 
 /** When the projection runs on another node, its announcements may be in transit. The checkpoint is then queried at this interval. */
-const resendMs = 20;
+const checkpointPollMs = 20;
 
 /** Pass false if stale counts are acceptable. Passing a request's loaders asks for current counts, and also attaches the cache to them. */
 export type Counts = boolean | CacheConsumer;
@@ -47,17 +47,17 @@ interface FromMemory {
 /** Serves timeline pages from memory, and falls back to PostgreSQL. A page is never older than the read model's last announced position. */
 export class TimelinePages implements Hydration {
   readonly #ports: TimelinePorts;
-  readonly #memory: IndexUpdater;
+  readonly #updater: IndexUpdater;
   readonly #counts: FreshCounts;
   readonly #checkpoint: SharedRead<Checkpoint | undefined>;
   /** A position that the index failed to reach in time. Pages do not wait again until it has. */
   #overdue: Position | undefined;
-  /** The last check that PostgreSQL has everything in this index. It stays valid while `told` is the same map. */
+  /** The last check that PostgreSQL has everything in this index. It stays valid until the map of announced checkpoints is replaced. */
   #checked: { readonly index: TimelineIndex; readonly told: unknown; readonly position: Position; readonly at: number } | undefined;
 
-  constructor(ports: TimelinePorts, memory: IndexUpdater) {
+  constructor(ports: TimelinePorts, updater: IndexUpdater) {
     this.#ports = ports;
-    this.#memory = memory;
+    this.#updater = updater;
     this.#counts = new FreshCounts(ports.readModel);
     this.#checkpoint = new SharedRead(() => findCheckpoint(ports.database, live));
   }
@@ -133,19 +133,19 @@ export class TimelinePages implements Hydration {
 
   /** The index, if it has caught up with the read model. It keeps changing, so read it before your next `await`. */
   async #currentIndex(): Promise<TimelineIndex | undefined> {
-    const memory = this.#memory;
-    const { index } = memory;
+    const updater = this.#updater;
+    const { index } = updater;
     if (!index?.position) return undefined;
     const position = this.#announcedPosition(index) ?? (await this.#queryPosition(index));
     if (position === undefined) return undefined;
     if (!index.hasReached(position)) {
       if (this.#overdue !== undefined && !index.hasReached(this.#overdue)) return undefined;
-      if (!(await memory.waitFor(position, indexBehindMs))) {
+      if (!(await updater.waitFor(position, indexWaitMs))) {
         this.#overdue = position;
         return undefined;
       }
     }
-    return memory.index === index ? index : undefined;
+    return updater.index === index ? index : undefined;
   }
 
   #announcedPosition(index: TimelineIndex): Position | undefined {
@@ -153,7 +153,7 @@ export class TimelinePages implements Hydration {
     const { told } = caughtUp;
     const checked = this.#checked;
     if (told === undefined || checked?.told !== told || checked.index !== index) return undefined;
-    if (this.#memory.isWaiting && !caughtUp.runsHere('network') && clock.monotonicMs() - checked.at > resendMs) return undefined;
+    if (this.#updater.isWaiting && !caughtUp.runsHere('network') && clock.monotonicMs() - checked.at > checkpointPollMs) return undefined;
     const position = told.get('network');
     return position && comparePositions(position, checked.position) > 0 ? position : checked.position;
   }
@@ -164,23 +164,23 @@ export class TimelinePages implements Hydration {
       caughtUp: { told },
       clock,
     } = this.#ports;
-    const [memory, before] = [this.#memory, index.position!];
-    const checkpoint = await this.#checkpoint.ask();
-    if (checkpoint?.generation !== index.generation) memory.reload(index);
+    const [updater, before] = [this.#updater, index.position!];
+    const checkpoint = await this.#checkpoint.read();
+    if (checkpoint?.generation !== index.generation) updater.reload(index);
     const position = positionOrNull(before.logId, checkpoint?.place ?? null);
-    const holds = memory.index === index && position !== null && comparePositions(position, before) >= 0;
-    if (this.#checked?.told !== told) memory.cache = undefined;
-    this.#checked = holds ? { index, told, position, at: clock.monotonicMs() } : undefined;
+    const isValid = updater.index === index && position !== null && comparePositions(position, before) >= 0;
+    if (this.#checked?.told !== told) updater.cache = undefined;
+    this.#checked = isValid ? { index, told, position, at: clock.monotonicMs() } : undefined;
     return this.#checked?.position;
   }
 
   /** Undefined if the cache could miss an invalidation. */
   async #cacheOf(index: TimelineIndex): Promise<IndexedHydrationCache | undefined> {
     const { database, log, clock } = this.#ports;
-    const memory = this.#memory;
-    if (this.#checked?.told === undefined || memory.index !== index) return undefined;
-    const cache = (memory.cache ??= new IndexedHydrationCache(database, log.id, index, clock));
-    await cache.deletions.look();
+    const updater = this.#updater;
+    if (this.#checked?.told === undefined || updater.index !== index) return undefined;
+    const cache = (updater.cache ??= new IndexedHydrationCache(database, log.id, index, clock));
+    await cache.deletions.poll();
     return cache;
   }
 
@@ -200,10 +200,10 @@ export class TimelinePages implements Hydration {
     viewer: UserId,
     after: Position | undefined,
     limit: number,
-    knows: (index: TimelineIndex) => boolean = () => true,
+    canServe: (index: TimelineIndex) => boolean = () => true,
   ): Promise<CatchUp | undefined> {
     const index = await this.#currentIndex();
-    if (index === undefined || after === undefined || !knows(index)) return undefined;
+    if (index === undefined || after === undefined || !canServe(index)) return undefined;
     const { position } = index;
     const found = homePage(index, viewer, true, { count: limit, before: after });
     if (found === undefined || found.hasNextPage) return undefined;

@@ -11,17 +11,17 @@ import { isMeantFor, canViewPost, isListedFor } from '../../visibility/sql.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import { readPagesWithHistory } from './history-pages.ts';
 
-// Lists of entries: (place, post_id, reposted_by). A post stands at its own place, a repost, like or bookmark at that of its event.
+// Each list selects entries of (place, post_id, reposted_by). `place` is the log position of the post, or of the repost, like or bookmark.
 
-/** What of a profile to read besides its plain posts. */
+/** The entries that a profile timeline includes besides top-level posts. */
 export interface ProfileFilter {
   /** `to-self`: only replies to the user's own posts. */
   readonly replies: boolean | 'to-self';
   readonly reposts: boolean;
 }
 
-/** `$3` is who looks; null when nobody is signed in. */
-const everybody: List = {
+/** `$3` is the viewer, or null for an anonymous one. */
+const publicTimeline: List = {
   name: 'public-timeline',
   schema: live,
   with: `${hiddenFrom('$3::uuid')},`,
@@ -30,11 +30,11 @@ const everybody: List = {
 };
 
 export function readPublicTimeline(session: Session, logId: LogId, viewer: UserId | null, range: PageRange): Promise<Page<PostRow>> {
-  return readPage(session, logId, everybody, entryRows, range, [viewer]);
+  return readPage(session, logId, publicTimeline, entryRows, range, [viewer]);
 }
 
 /** `$4` is the tag. */
-const withHashtag: List = {
+const hashtagTimeline: List = {
   name: 'hashtag-timeline',
   schema: live,
   with: `${hiddenFrom('$3::uuid')},`,
@@ -50,17 +50,17 @@ export function readHashtagTimeline(
   tag: string,
   range: PageRange,
 ): Promise<Page<PostRow>> {
-  return readPage(session, logId, withHashtag, entryRows, range, [viewer, tag]);
+  return readPage(session, logId, hashtagTimeline, entryRows, range, [viewer, tag]);
 }
 
-/** SQL of a boolean over a row of `posts`: does `$4` see it on the profile of `owner`? */
+/** An SQL condition on a row of `posts`: the viewer `$4` sees it on the profile of `owner`. */
 function isOnProfile(replies: ProfileFilter['replies']): string {
   const isTopLevel = 'in_reply_to is null and not parent_unavailable';
   const isWanted = replies === 'to-self' ? `(${isTopLevel} or parent_author_id = author_id)` : replies ? 'true' : isTopLevel;
   return `author_id = owner.id and ${isMeantFor('$4::uuid')} and ${isWanted}`;
 }
 
-/** What `owner` posts and reposts, as `$4` sees it. */
+/** The posts and reposts of `owner` that the viewer `$4` may see. */
 const profile = ({ replies, reposts }: ProfileFilter): List => ({
   name: `user-timelines ${replies}${reposts ? ' reposts' : ''}`,
   schema: live,

@@ -1,7 +1,13 @@
 import type { LogId } from '../../../events/ids.ts';
 import { readListCatchUp } from '../lists/timeline.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
-import { findGoneEntries, readHomeChangesCatchUp, readHomeCatchUp, readPublicCatchUp, readUserCatchUp } from './subscriptions/queries.ts';
+import {
+  findRemovedEntries,
+  readHomeChangesCatchUp,
+  readHomeCatchUp,
+  readPublicCatchUp,
+  readUserCatchUp,
+} from './subscriptions/queries.ts';
 import { readHomeTimeline } from './home.ts';
 import { findNotifications, readNotifications } from '../notifications/queries.ts';
 import { findReposts } from '../../content/reactions/queries.ts';
@@ -14,7 +20,7 @@ import { comparePositions } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import { findPostsToDeliver, findPostsToIndex } from './log/queries.ts';
 
-/** The queries behind timeline pages and the live feed. Tests replace them to control when and what the database responds. */
+/** The queries behind timeline pages and the live feed. Tests replace them to control their results and timing. */
 export type TimelineReads = ReturnType<typeof bindQueries>;
 
 /** Each method reads one snapshot, and may throw `DatabaseUnavailable`. */
@@ -29,21 +35,21 @@ function bindQueries(database: Database, logId: LogId) {
     publicTimeline: readPublicTimeline.bind(null, database, logId),
     userTimelines: readUserTimelines.bind(null, database, logId),
     countsOfPosts: findPostCounts.bind(null, database),
-    // What a new subscriber has missed.
+    // Catch-up queries for new subscribers.
     homeCatchUp: readHomeCatchUp.bind(null, database, logId),
     homeChangesCatchUp: readHomeChangesCatchUp.bind(null, database, logId),
     listCatchUp: readListCatchUp.bind(null, database, logId),
     userCatchUp: readUserCatchUp.bind(null, database, logId),
     publicCatchUp: readPublicCatchUp.bind(null, database, logId),
     notifications: readNotifications.bind(null, database, logId),
-    // What events do not contain.
-    postsAsOf: findPostsToDeliver.bind(null, database, logId),
-    postsOfAllAsOf: findPostsToIndex.bind(null, database, logId),
+    // Data that events do not contain.
+    postsToDeliver: findPostsToDeliver.bind(null, database, logId),
+    postsToIndex: findPostsToIndex.bind(null, database, logId),
     repostsAsOf: findReposts.bind(null, database, logId),
-    followsBegun: findNewFollowers.bind(null, database, logId),
-    goneEntries: findGoneEntries.bind(null, database, logId),
+    newFollowers: findNewFollowers.bind(null, database, logId),
+    removedEntries: findRemovedEntries.bind(null, database, logId),
     notificationsAt: findNotifications.bind(null, database, logId),
-    toldOfPost: findPostUpdateRecipients.bind(null, database),
+    postUpdateRecipients: findPostUpdateRecipients.bind(null, database),
     lastEdited: findLastEdited.bind(null, database),
     homesWith: findHomesWith.bind(null, database),
   };
@@ -55,5 +61,5 @@ function bindQueries(database: Database, logId: LogId) {
  */
 export function checkNotBehind(position: Position | null, items: readonly { readonly position: Position }[]): void {
   const behind = items.some((item) => position === null || comparePositions(position, item.position) < 0);
-  if (behind) throw new Error('the read model has lost what it had shown');
+  if (behind) throw new Error('the read model has lost events that it had already applied');
 }

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { ReplyPolicy } from '../lists/events.ts';
 import type { Entry } from './entry.ts';
-import { freshMs } from './home.ts';
+import { repostDedupWindowMs } from './home.ts';
 import { isBlocked, isMutedOrBlocked } from '../../visibility/accounts-policy.ts';
 import type { AccountState, Viewer } from '../../visibility/accounts-policy.ts';
 import { canViewPost, isListedFor, isWithheld, passesFeedRules } from '../../visibility/policy.ts';
@@ -22,7 +22,7 @@ export function showsInHome(view: TimelineView, entry: Entry, authorState: Accou
   if (!passesFeedRules(view, entry, authorState) || isWithheld(view, row.author.id, authorState)) return false;
   if (repost === null) return belongsInHome(view, entry);
   if (isMutedOrBlocked(view, repost.by)) return false;
-  const wasJustShown = repost.at - row.createdAt < freshMs && belongsInHome(view, entry) && view.owners.has(row.author.id);
+  const wasJustShown = repost.at - row.createdAt < repostDedupWindowMs && belongsInHome(view, entry) && view.owners.has(row.author.id);
   return !wasJustShown;
 }
 

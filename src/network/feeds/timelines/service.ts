@@ -137,8 +137,8 @@ export function watchHashtagTimeline(
   return services.liveFeed.publicTimeline(viewerId, key, resumePosition(input, `tag/${name}`, services), counts);
 }
 
-function readTag(typed: string): Hashtag {
-  const tag = parseHashtag(typed);
+function readTag(input: string): Hashtag {
+  const tag = parseHashtag(input);
   if (tag === undefined) throw badUserInput(serverMessage('error.tagInvalid'));
   return tag;
 }

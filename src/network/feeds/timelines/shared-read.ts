@@ -8,15 +8,15 @@ export class SharedRead<Value> {
     this.#read = read;
   }
 
-  ask(): Promise<Value> {
-    if (this.#running === undefined) return this.#begin();
+  read(): Promise<Value> {
+    if (this.#running === undefined) return this.#start();
     return (this.#next ??= this.#running.then(
-      () => this.#begin(),
-      () => this.#begin(),
+      () => this.#start(),
+      () => this.#start(),
     ));
   }
 
-  #begin(): Promise<Value> {
+  #start(): Promise<Value> {
     this.#next = undefined;
     const running = this.#read();
     this.#running = running;

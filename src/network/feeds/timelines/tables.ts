@@ -1,17 +1,17 @@
 import { readModelTable } from '../../model/table.ts';
 
-// What clients that resume have missed besides new entries. The other tables forget what has ended.
+// These tables record removals, which the other tables do not retain. A client that resumes a subscription needs them to catch up.
 
-/** Every entry that has ever stood in timelines: a post, or a repost. It has no text, and stays when it has ended. */
+/** Every post and repost that has ever existed. Rows contain no text, and remain after the entry is removed. */
 export const entries = readModelTable({
   name: 'entries',
   columns: {
     post_id: 'uuid not null',
-    // Who posted or reposted it.
+    // The author, or the user who reposted it.
     owner_id: 'uuid not null',
     reposted: 'boolean not null',
     place: 'bigint not null',
-    // The place of the event that ended it.
+    // The log position of the event that removed the entry.
     ended: 'bigint',
   },
   key: ['post_id', 'place'],
@@ -32,7 +32,10 @@ export const entries = readModelTable({
   onAccountDeletion: 'in-batches',
 });
 
-/** Where a user has ended a follow, block or mute, was unblocked, accepted or removed, or has changed muted words. The beginnings stand in the tables of each. */
+/**
+ * The positions at which a user unfollowed, unblocked or unmuted someone, was unblocked, was accepted or removed as a follower, or changed
+ * their filters. The positions of new follows, blocks and mutes are in their own tables.
+ */
 export const endedRelations = readModelTable({
   name: 'ended_relations',
   columns: {
@@ -58,7 +61,7 @@ export const endedRelations = readModelTable({
   onAccountDeletion: { keepBecause: 'it holds only log positions' },
 });
 
-/** Where accounts went, came back or were limited. Then what everybody sees may be another. */
+/** The positions at which an account's status changed. Such a change can affect every timeline. */
 export const accountChanges = readModelTable({
   name: 'account_changes',
   columns: {

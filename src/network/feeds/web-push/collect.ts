@@ -12,7 +12,7 @@ import type { AppPushPorts } from './apps/recipients.ts';
 import { timeOfMessage } from '../../messaging/direct-messages/events.ts';
 import { timeOfPost } from '../../model/post-id.ts';
 import { addresseesOf } from '../timelines/subscriptions/delivery-event.ts';
-import { pushLifeSeconds } from './queue.ts';
+import { pushTtlSeconds } from './queue.ts';
 
 interface Ports extends AppPushPorts {
   readonly log: EventLog;
@@ -20,7 +20,7 @@ interface Ports extends AppPushPorts {
   readonly clock: Clock;
 }
 
-/** Nobody reads the log while there is no subscription, so the first one begins at its end. */
+/** The checkpoint does not advance while there are no subscriptions, so the first subscription moves it to the end of the log. */
 export async function beginCollecting(database: Session, tail: Position | undefined): Promise<void> {
   if (tail === undefined) return;
   await database.query({
@@ -30,7 +30,7 @@ export async function beginCollecting(database: Session, tail: Position | undefi
   });
 }
 
-/** Queues a push for each device that a new post, message or follow request may concern. Returns whether there are subscriptions at all. */
+/** Queues a notification for each device that a new event may concern. Returns false if there are no subscriptions at all. */
 export async function collect(ports: Ports, signal: AbortSignal): Promise<boolean> {
   const { log, database } = ports;
   const [found] = await database.query<{ place: string | null }>({
@@ -46,7 +46,7 @@ export async function collect(ports: Ports, signal: AbortSignal): Promise<boolea
 }
 
 async function collectBetween(ports: Ports, checkpoint: Position, tail: Position, signal: AbortSignal): Promise<void> {
-  // The log has lost its end, or an older one was restored.
+  // The log has lost its latest commits, or was restored from an older backup.
   if (comparePositions(checkpoint, tail) > 0) await advance(ports, checkpoint, tail, []);
   if (comparePositions(checkpoint, tail) >= 0) return;
   let from = checkpoint;
@@ -57,10 +57,10 @@ async function collectBetween(ports: Ports, checkpoint: Position, tail: Position
   }
 }
 
-/** Rows and checkpoint in one statement. False when another gateway was faster: so each post is queued once. */
+/** Queues the rows and moves the checkpoint atomically, so each event is queued once. Returns false if another gateway moved it first. */
 async function advance(ports: Ports, from: Position, to: Position, commits: readonly RecordedCommit[]): Promise<boolean> {
   const { log, database, clock } = ports;
-  const recent = commits.filter(({ time }) => time > clock.now() - pushLifeSeconds * 1_000);
+  const recent = commits.filter(({ time }) => time > clock.now() - pushTtlSeconds * 1_000);
   const recipients = recent.flatMap(({ commit, time, events }) =>
     events.flatMap((event, index) =>
       recipientsOf(event, time, log.namespace).map((user) => ({ user, place: placeText({ logId: log.id, commit, index }) })),
@@ -84,11 +84,11 @@ async function advance(ports: Ports, from: Position, to: Position, commits: read
   return moved.length > 0;
 }
 
-/** What was written long before it was `recorded` comes from an import, and is no news. */
-function recipientsOf(event: DomainEvent, recorded: number, namespace: string): readonly UserId[] {
-  if (event.type === 'MessageSent') return timeOfMessage(event.messageId, recorded) === recorded ? event.to : [];
+/** A post or message that was written long before its commit is imported, and notifies nobody. */
+function recipientsOf(event: DomainEvent, committedAt: number, namespace: string): readonly UserId[] {
+  if (event.type === 'MessageSent') return timeOfMessage(event.messageId, committedAt) === committedAt ? event.to : [];
   // Only the read model knows whether it is a request.
   if (event.type === 'UserFollowed') return [event.followeeId];
   if (event.type === 'PostEdited') return newlyMentioned(event, namespace);
-  return event.type === 'PostCreated' && timeOfPost(event.postId, recorded) === recorded ? addresseesOf(event, namespace) : [];
+  return event.type === 'PostCreated' && timeOfPost(event.postId, committedAt) === committedAt ? addresseesOf(event, namespace) : [];
 }

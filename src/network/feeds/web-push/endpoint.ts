@@ -1,11 +1,12 @@
 import { BlockList, isIP } from 'node:net';
 import { parseUrl } from '../../../text/parse-url.ts';
 
-// Anybody may name an endpoint, and the gateway then calls it. That must never lead into the operator's own network.
+// Protects against server-side request forgery. Any user can register an endpoint, so it must never lead into the operator's private
+// network.
 
 const endpointLengthMax = 2_000;
 
-/** Undefined unless it is https at a host with a name, or at one of the operator's own push services. */
+/** Accepts only an HTTPS URL with a domain name, or a URL at one of the push services that the operator has allowed. */
 export function parseEndpoint(text: string, ownServices: readonly string[]): URL | undefined {
   const url = parseUrl(text);
   if (!url || url.href.length > endpointLengthMax || url.username !== '' || url.password !== '') return undefined;
@@ -22,11 +23,11 @@ function rangesOf(list: string): BlockList {
 
 const familyOf = (address: string) => (isIP(address) === 6 ? 'ipv6' : 'ipv4');
 
-const special = rangesOf(`0.0.0.0/8 10.0.0.0/8 100.64.0.0/10 127.0.0.0/8 169.254.0.0/16 172.16.0.0/12 192.0.0.0/24 192.0.2.0/24
+const reservedRanges = rangesOf(`0.0.0.0/8 10.0.0.0/8 100.64.0.0/10 127.0.0.0/8 169.254.0.0/16 172.16.0.0/12 192.0.0.0/24 192.0.2.0/24
   192.88.99.0/24 192.168.0.0/16 198.18.0.0/15 198.51.100.0/24 203.0.113.0/24 224.0.0.0/3 2001::/23 2001:db8::/32 2002::/16 3fff::/20`);
-/** This leaves out the forms of IPv6 that map or translate to an address of IPv4. */
+/** Excludes the IPv6 ranges that map or translate to IPv4 addresses. */
 const globalUnicast = rangesOf('2000::/3');
 
 export function isPublicAddress(address: string): boolean {
-  return (isIP(address) === 4 || globalUnicast.check(address, 'ipv6')) && !special.check(address, familyOf(address));
+  return (isIP(address) === 4 || globalUnicast.check(address, 'ipv6')) && !reservedRanges.check(address, familyOf(address));
 }

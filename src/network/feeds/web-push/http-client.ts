@@ -6,24 +6,24 @@ import { isIP } from 'node:net';
 import type { LookupFunction } from 'node:net';
 import { isPublicAddress } from './endpoint.ts';
 
-/** Not `dns.lookup`: a stranger's slow name server would hold the threads that hash passwords and write files. */
+/** Avoids `dns.lookup`, with which a slow name server could block the thread pool that also hashes passwords and writes files. */
 export type NameResolver = Record<'resolve4' | 'resolve6', (name: string) => Promise<string[]>>;
 
 export interface PostResponse {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
-  /** Only its beginning. */
+  /** Truncated to `responseLengthMax`. */
   readonly body: string;
 }
 
 /** Posts to URLs that `parseEndpoint` has accepted, over persistent connections. Redirects are not followed. */
 export interface PostClient {
-  /** @throws {NotPublic}, or a network error. */
+  /** @throws {NonPublicAddress}, or a network error. */
   post(url: URL, headers: OutgoingHttpHeaders, body: Buffer, signal: AbortSignal): Promise<PostResponse>;
   close(): void;
 }
 
-export class NotPublic extends Error {}
+export class NonPublicAddress extends Error {}
 
 /** Enough for an error message. */
 const responseLengthMax = 2_000;
@@ -33,7 +33,7 @@ export function createPostClient(
   ownServices: readonly string[],
   resolver: NameResolver = new Resolver({ timeout: 2_000, tries: 2 }),
 ): PostClient {
-  // No socket is shared with other clients of this process, whose addresses nobody has checked.
+  // Dedicated agents never reuse a socket that another client in this process opened to an unchecked IP address.
   const plain = new PlainAgent({ keepAlive: true, timeout: idleConnectionMs });
   const secure = new SecureAgent({ keepAlive: true, timeout: idleConnectionMs });
 
@@ -47,7 +47,7 @@ export function createPostClient(
         request.on('close', () => reject(new Error('the connection closed without a response')));
         request.end(body);
       });
-      return { status: response.statusCode ?? 0, headers: response.headers, body: await readBeginning(response) };
+      return { status: response.statusCode ?? 0, headers: response.headers, body: await readTruncatedBody(response) };
     },
     close() {
       plain.destroy();
@@ -56,7 +56,7 @@ export function createPostClient(
   };
 }
 
-async function readBeginning(response: IncomingMessage): Promise<string> {
+async function readTruncatedBody(response: IncomingMessage): Promise<string> {
   let text = '';
   try {
     for await (const chunk of response.setEncoding('utf8')) {
@@ -69,7 +69,7 @@ async function readBeginning(response: IncomingMessage): Promise<string> {
   return text.slice(0, responseLengthMax);
 }
 
-/** The socket gets the very addresses that were checked: a second look-up might give others. */
+/** Gives the socket exactly the IP addresses that were checked, because a second lookup could return different ones (DNS rebinding). */
 function publicLookup(resolver: NameResolver): LookupFunction {
   return (name, { all }, done) =>
     void Promise.allSettled([resolver.resolve4(name), resolver.resolve6(name)]).then((results) => {
@@ -77,6 +77,10 @@ function publicLookup(resolver: NameResolver): LookupFunction {
       const addresses = found.filter(isPublicAddress).map((address) => ({ address, family: isIP(address) }));
       const [first] = addresses;
       if (first) done(null, all ? addresses : first.address, first.family);
-      else done(found.length > 0 ? new NotPublic('its address is not public') : new Error('its name has no address'), []);
+      else
+        done(
+          found.length > 0 ? new NonPublicAddress('the host has no public IP address') : new Error('the host name could not be resolved'),
+          [],
+        );
     });
 }

@@ -20,18 +20,21 @@ export interface Reads {
 }
 
 const unreadMax = 100;
-/** JSON makes at most 6 bytes of each, and services take 4,096 in all. */
+/** A code point takes at most 6 bytes in JSON, and push services accept payloads of up to 4,096 bytes. */
 const [titleCodePointsMax, bodyCodePointsMax] = [120, 300];
 
-/** Undefined unless the recipient's notifications show that post or follow request now, and the device wants its kind. Requests go with mentions. */
-export async function messageAbout(
+/**
+ * Returns undefined if the notification is no longer visible, or the device has opted out of its kind. Follow requests use the `mentions`
+ * setting.
+ */
+export async function buildPushMessage(
   { database, readMarkers }: Reads,
-  wanted: { readonly recipient: UserId; readonly position: Position },
+  key: { readonly recipient: UserId; readonly position: Position },
   { mentions, answers }: Subscription,
   t: Translate,
 ): Promise<PushMessage | undefined> {
-  const { recipient, position } = wanted;
-  const [notification] = (await findNotifications(database, wanted.position.logId, [wanted])).notifications;
+  const { recipient, position } = key;
+  const [notification] = (await findNotifications(database, key.position.logId, [key])).notifications;
   const countUnread = async () =>
     countNotifications(database, recipient, positionOrNull(position.logId, await readMarkers.find(recipient)), unreadMax);
   if (notification?.kind === 'FOLLOW_REQUEST' && mentions) {
@@ -40,7 +43,7 @@ export async function messageAbout(
     return { title, body: `@${actor.handle}`, path: 'notifications', tag: actor.id, unread: await countUnread() };
   }
   if (!notification?.postId || !(notification.kind === 'MENTION' || notification.kind === 'QUOTE' ? mentions : answers)) return undefined;
-  const [post] = await findPosts(database, wanted.position.logId, [{ id: notification.postId, viewer: recipient }]);
+  const [post] = await findPosts(database, key.position.logId, [{ id: notification.postId, viewer: recipient }]);
   if (!post) return undefined;
   const { name, handle } = post.author;
   const [thread = post.id] = await findThreadIds(database, [post.id]);
@@ -56,22 +59,22 @@ export async function messageAbout(
   };
 }
 
-/** A locked screen shows nothing that stands behind a warning. */
+/** Text behind a content warning or a filter must not appear on the lock screen. */
 export function bodyOf(post: PostRow, filterTitle: string | undefined, t: Translate): string {
   if (filterTitle !== undefined) return t('Filtered: {title}', { title: filterTitle });
   return post.contentWarning || post.text || t('A picture|{count} pictures', { count: post.media?.length ?? 1 });
 }
 
-/** What `web/public/service-worker.js` reads. */
+/** The payload that `web/public/service-worker.js` reads. */
 export function payloadOf(message: PushMessage, lang: Language): string {
-  return JSON.stringify({ ...message, ...fitted(message), lang, dir: directionOf(lang) });
+  return JSON.stringify({ ...message, ...truncateMessage(message), lang, dir: directionOf(lang) });
 }
 
-export function fitted({ title, body }: Pick<PushMessage, 'title' | 'body'>) {
-  return { title: cut(title, titleCodePointsMax), body: cut(body, bodyCodePointsMax) };
+export function truncateMessage({ title, body }: Pick<PushMessage, 'title' | 'body'>) {
+  return { title: truncate(title, titleCodePointsMax), body: truncate(body, bodyCodePointsMax) };
 }
 
-function cut(text: string, max: number): string {
+function truncate(text: string, max: number): string {
   const codePoints = Array.from(text);
   return codePoints.length > max ? `${codePoints.slice(0, max).join('')}…` : text;
 }

@@ -21,14 +21,14 @@ export function createOutcomeHandler(ports: OutcomePorts): (push: QueuedPush & L
   const { database, clock, logger, metrics, health } = ports;
   /** For each host, the users for whom it has failed since its last success on this gateway. */
   const affectedUsers = new LRUCache<string, Set<UserId>>({ max: hostsTrackedMax });
-  const rarely = createLogLimiter(clock);
+  const logThrottled = createLogLimiter(clock);
   for (const outcome of ['sent', 'deferred', 'rejected', 'gone', 'expired']) metrics.webPushes.inc({ outcome }, 0);
 
   function reportFailure(host: string, userId: UserId, { outcome, reason }: Delivery): void {
     const users = affectedUsers.get(host) ?? new Set();
     if (users.size < limits.pushOutageUsersMin) affectedUsers.set(host, users.add(userId));
     health.of('push', host).failed(reason, users.size < limits.pushOutageUsersMin ? 'warning' : 'problem');
-    rarely((skipped) => logger.warn({ host, outcome, reason, skipped }, 'a push service did not accept a notification'));
+    logThrottled((skipped) => logger.warn({ host, outcome, reason, skipped }, 'a push service did not accept a notification'));
   }
 
   async function isDead({ failures, failingForMs }: Lease, host: string, { outcome }: Delivery): Promise<boolean> {

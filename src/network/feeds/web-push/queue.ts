@@ -8,8 +8,8 @@ import type { QueueDefinition } from '../../instance/delivery/queue.ts';
 import type { PushMessage } from '../../model/push-notifier.ts';
 import type { Subscription } from './subscriptions.ts';
 
-/** After a day it is no news. */
-export const pushLifeSeconds = 24 * 3_600;
+/** Undelivered notifications are dropped after a day. */
+export const pushTtlSeconds = 24 * 3_600;
 
 export interface QueuedPush {
   readonly tokenHash: Buffer;
@@ -19,15 +19,15 @@ export interface QueuedPush {
   readonly messages: Readonly<Record<Language, PushMessage>> | null;
 }
 
-const isOver = `(${isRevoked} or sessions.expires_at <= extract(epoch from now()) * 1000)`;
-const isExpired = `job.created_at < now() - interval '${pushLifeSeconds} seconds'`;
+const hasSessionEnded = `(${isRevoked} or sessions.expires_at <= extract(epoch from now()) * 1000)`;
+const isExpired = `job.created_at < now() - interval '${pushTtlSeconds} seconds'`;
 
 export const pushQueue: QueueDefinition = {
   name: 'push',
   table: 'starling.pushes',
   joins: 'join starling.push_subscriptions using (token_hash) join starling.sessions using (token_hash)',
   columns: 'token_hash as "tokenHash", user_id as "userId", subscription, job.place, messages',
-  deliverable: `not ${isExpired} and not ${isOver}`,
+  deliverable: `not ${isExpired} and not ${hasSessionEnded}`,
   // The subscription, not its host: services throttle single devices, and one user must not be able to pause a service for everyone.
   destination: `encode(sha256(token_hash || convert_to(subscription->>'endpoint', 'UTF8')), 'hex')`,
   lane: 'user_id::text',
@@ -44,7 +44,7 @@ export async function enqueue(database: Session, users: readonly UserId[], messa
   });
 }
 
-/** Unless the session has another one by now. */
+/** Does nothing if the session has replaced the subscription since. */
 export async function endSubscriptionOf(database: Session, { subscription }: QueuedPush): Promise<void> {
   await database.query({
     text: `delete from starling.push_subscriptions where subscription->>'auth' = $1 and subscription->>'endpoint' = $2`,
@@ -52,11 +52,11 @@ export async function endSubscriptionOf(database: Session, { subscription }: Que
   });
 }
 
-/** Deletes old pushes, and subscriptions whose session only the log has ended. Returns the number of expired pushes. */
+/** Deletes expired notifications, and the subscriptions of revoked or expired sessions. Returns the number of expired notifications. */
 export async function cleanUp(database: Session): Promise<number> {
   const expired = await database.query({ text: `delete from starling.pushes job where ${isExpired} returning 1` });
   await database.query({
-    text: `delete from starling.push_subscriptions mine using starling.sessions where sessions.token_hash = mine.token_hash and ${isOver}`,
+    text: `delete from starling.push_subscriptions mine using starling.sessions where sessions.token_hash = mine.token_hash and ${hasSessionEnded}`,
   });
   return expired.length;
 }

@@ -6,13 +6,13 @@ import { parseUrl } from '../../../text/parse-url.ts';
 import { parseRetryAfter } from '../../instance/delivery/retry-after.ts';
 import { printableReason } from '../../instance/health/describe.ts';
 import { parseEndpoint } from './endpoint.ts';
-import { createPostClient, NotPublic } from './http-client.ts';
+import { createPostClient, NonPublicAddress } from './http-client.ts';
 import type { NameResolver } from './http-client.ts';
-import { pushLifeSeconds } from './queue.ts';
+import { pushTtlSeconds } from './queue.ts';
 import type { PushKeys } from './keys.ts';
 import type { Subscription } from './subscriptions.ts';
 
-export { generateVAPIDKeys as makeKeys } from 'web-push';
+export { generateVAPIDKeys as generateKeys } from 'web-push';
 
 export interface Delivery {
   /** `gone` means that the subscription no longer exists, and `rejected` that retrying this notification is pointless. */
@@ -21,16 +21,16 @@ export interface Delivery {
   readonly retryAfterMs?: number;
 }
 
-export interface Sending {
+export interface SendOptions {
   readonly keys: PushKeys;
-  /** Of the site, as its operator wrote it. */
+  /** The site's contact details, as free text. */
   readonly contact: string;
   readonly signal: AbortSignal;
 }
 
 export interface PushSender {
   /** Encrypts a payload for one device, and hands it to its push service (RFC 8030). */
-  send(subscription: Subscription, payload: string, sending: Sending): Promise<Delivery>;
+  send(subscription: Subscription, payload: string, options: SendOptions): Promise<Delivery>;
   close(): void;
 }
 
@@ -62,7 +62,7 @@ export function createPushSender(clock: Clock, ownServices: readonly string[], r
       if (url === undefined) return { outcome: 'gone', reason: 'the service is no longer allowed' };
       const contentEncoding = app?.standard === false ? 'aesgcm' : 'aes128gcm';
       const { headers, body } = generateRequestDetails({ endpoint, keys: { p256dh, auth } }, payload, {
-        TTL: pushLifeSeconds,
+        TTL: pushTtlSeconds,
         contentEncoding,
       });
       headers['Authorization'] = authorizationFor(url.origin, subjectOf(contact, site), keys, contentEncoding);
@@ -77,7 +77,7 @@ export function createPushSender(clock: Clock, ownServices: readonly string[], r
       } catch (error) {
         // When all addresses of a host fail, Node's error has a code but no message.
         const { message, code } = (signal.aborted ? signal.reason : error) as NodeJS.ErrnoException;
-        return { outcome: error instanceof NotPublic ? 'gone' : 'deferred', reason: message || `${code}` };
+        return { outcome: error instanceof NonPublicAddress ? 'gone' : 'deferred', reason: message || `${code}` };
       }
     },
     close: () => client.close(),
@@ -95,7 +95,7 @@ function withoutSecrets(body: string, { pathname, search }: URL): string {
   return body.replace(/[\w-]{12,}/g, (word) => (word.length >= 40 || `${pathname}${search}`.includes(word) ? '…' : word));
 }
 
-/** Whom a push service tells of trouble. Apple's refuses what is no real address. */
+/** The VAPID subject, which a push service contacts about problems. Apple's service rejects an invalid email address. */
 function subjectOf(contact: string, site: string): string {
   const [address] = /[\w.+-]+@[\w-]+(?:\.[\w-]+)+/.exec(contact) ?? [];
   return `mailto:${address ?? `postmaster@${parseUrl(site)?.hostname ?? 'localhost'}`}`;

@@ -9,23 +9,26 @@ export interface Subscription {
   readonly answers: boolean;
   readonly messages: boolean;
   readonly language: Language;
-  /** Our address, as that device knows it. */
+  /** The site's public URL, as the device sees it. */
   readonly site: string;
-  /** Of a Mastodon app, in place of the three choices above. */
+  /** Set for a Mastodon app. It replaces `mentions`, `answers` (replies) and `messages`. */
   readonly app?: AppAlerts;
 }
 
 export interface AppAlerts {
-  /** Mastodon's types of notifications. */
+  /** Mastodon notification types. */
   readonly types: readonly string[];
   readonly policy: 'all' | 'followed' | 'follower' | 'none';
-  /** Encrypted as RFC 8291 says. Otherwise as its draft did, which most apps still expect. */
+  /** True for RFC 8291 encryption. False for the earlier draft, which most apps still expect. */
   readonly standard: boolean;
   /** The app's access token, encrypted with the site key. */
   readonly sealedToken?: string | undefined;
 }
 
-/** A browser is told for one session: who had it before is told no more. An app may have the same keys for several accounts. */
+/**
+ * A browser's subscription belongs to one session, so it is removed from any earlier session. An app may use the same keys for several
+ * accounts.
+ */
 export async function saveSubscription(database: Session, sessionId: string, subscription: Subscription): Promise<void> {
   await database.query({
     text: `with former as (delete from starling.push_subscriptions where subscription->>'auth' = $3 and token_hash <> $1 and not subscription ? 'app')

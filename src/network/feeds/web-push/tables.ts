@@ -1,6 +1,9 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
 
-/** A backup has the keys, and the subscriptions of apps: it must not push again, and a page renews its subscription whenever it starts. */
+/**
+ * Backups contain only the keys and the subscriptions of apps. A restore must not resend notifications, and the web client resubscribes on
+ * load.
+ */
 export const webPushTables: StateTableSql = {
   name: 'Web Push',
   schema: 'starling',

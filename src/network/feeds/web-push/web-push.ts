@@ -13,7 +13,7 @@ import { openAccessToken } from './apps/access-token.ts';
 import { payloadForApp } from './apps/payload.ts';
 import { pushOfMessage } from '../../messaging/direct-messages/push.ts';
 import { collect } from './collect.ts';
-import { messageAbout, payloadOf } from './message.ts';
+import { buildPushMessage, payloadOf } from './message.ts';
 import type { Reads } from './message.ts';
 import { createOutcomeHandler } from './outcomes.ts';
 import type { OutcomePorts } from './outcomes.ts';
@@ -23,12 +23,13 @@ import type { PushSender } from './send.ts';
 import { readKeys } from './keys.ts';
 import type { PushNotifier } from '../../model/push-notifier.ts';
 
-// Each gateway turns new posts into rows of one queue (collect.ts), and sends the rows that it leases. What a row says is read only when it is
-// sent (message.ts), so a block or a deletion holds for pushes that wait. One that a crash repeats replaces itself on the device, by its tag.
+// Every gateway turns new events into rows of a shared queue (collect.ts), and sends the rows that it leases. The content is read at send
+// time (message.ts), so blocks and deletions also apply to queued notifications. If a crash causes a duplicate, it has the same tag and
+// replaces the original on the device.
 
 export interface WebPush extends PushNotifier {
   publicKey(): Promise<string>;
-  /** Origins that need be neither https nor public. */
+  /** Origins that are exempt from the HTTPS and public address checks. */
   readonly ownServices: readonly string[];
   wake(): void;
   close(): Promise<void>;
@@ -43,12 +44,12 @@ interface Ports extends Pick<Reads, 'readMarkers'>, OutcomePorts, Pick<GatewaySe
 const readModelWaitMs = 1_000;
 const cleanUpEveryMs = 60_000;
 const timeoutMs = 10_000;
-/** Each user has one push on its way at most, so somebody's silent service holds up nobody else. */
-const usersAtOnceMax = 32;
+/** Each user has at most one notification in flight, so one user's unresponsive push service cannot delay the others. */
+const concurrentUsersMax = 32;
 
 export function startWebPush(ports: Ports, ownServices: readonly string[]): WebPush {
   const { database, clock, metrics, log, caughtUp, about } = ports;
-  const keys = () => readKeys(database, async () => (await import('./send.ts')).makeKeys());
+  const keys = () => readKeys(database, async () => (await import('./send.ts')).generateKeys());
   const handleOutcome = createOutcomeHandler(ports);
   let sender: PushSender | undefined;
   let cleanedAt = -Infinity;
@@ -69,10 +70,10 @@ export function startWebPush(ports: Ports, ownServices: readonly string[]): WebP
     if (payload === undefined) return { type: 'discard' };
     const { createPushSender } = await import('./send.ts');
     sender ??= createPushSender(clock, ownServices);
-    const sending = { keys: await keys(), contact: (await about.read()).contact, signal };
+    const options = { keys: await keys(), contact: (await about.read()).contact, signal };
     // A slow database is not the push service's fault.
     if (signal.aborted) return { type: 'retry' };
-    const delivery = await sender.send(push.subscription, payload, sending);
+    const delivery = await sender.send(push.subscription, payload, options);
     if (delivery.outcome === 'deferred' && signal.reason instanceof WorkerStopping) return { type: 'retry' };
     return handleOutcome(push, delivery);
   }
@@ -87,13 +88,13 @@ export function startWebPush(ports: Ports, ownServices: readonly string[]): WebP
       const accessToken = openAccessToken(ports.siteKey, tokenHash.toString('base64url'), subscription.app.sealedToken);
       return payloadForApp(ports, { recipient, position }, subscription, t, accessToken);
     }
-    let message = await messageAbout(ports, { recipient, position }, subscription, t);
+    let message = await buildPushMessage(ports, { recipient, position }, subscription, t);
     if (subscription.messages) message ??= await pushOfMessage(database, recipient, position, t);
     return message && payloadOf(message, language);
   }
 
   const queue = createDeliveryQueue<QueuedPush>(database, pushQueue);
-  const worker = startDeliveryWorker(ports, { queue, concurrency: usersAtOnceMax, timeoutMs, prepare, attempt });
+  const worker = startDeliveryWorker(ports, { queue, concurrency: concurrentUsersMax, timeoutMs, prepare, attempt });
   const { wake } = worker;
   return {
     async push(users, messageOf) {

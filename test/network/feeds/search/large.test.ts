@@ -3,7 +3,7 @@ import { userStreamOf } from '../../../../src/events/ids.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import type { Position } from '../../../../src/events/position.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
-import { Popular } from '../../../../src/network/feeds/search/popular.ts';
+import { PopularityCache } from '../../../../src/network/feeds/search/popular.ts';
 import { searchPosts } from '../../../../src/network/feeds/search/queries.ts';
 import { writeNetwork } from '../../../../bench/written-network.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';
@@ -61,8 +61,8 @@ test('hashtags that are used very often are counted ahead, and still come and go
       union all select 'other' || n, md5('')::uuid, 0 from generate_series(1, 10000) n`,
   });
   const clock = createManualClock();
-  const popular = new Popular(database, clock);
-  await popular.readAhead();
+  const popular = new PopularityCache(database, clock);
+  await popular.preload();
   await writer.remove(1, 2);
   await reach(await writer.post(0, 4, '#bird'));
   const find = async () => (await readModel.searchHashtags('bird', popular)).rows.map(({ tag, postCount }) => `${tag} ${postCount}`);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DomainEvent } from '../../../../src/events/event-types.ts';
 import { userStreamOf } from '../../../../src/events/ids.ts';
-import { Popular } from '../../../../src/network/feeds/search/popular.ts';
+import { PopularityCache } from '../../../../src/network/feeds/search/popular.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';
 import { usePostgres } from '../../../integration/projections/setup.ts';
 import { handleOf, createWriter } from '../../../integration/projections/writer.ts';
@@ -16,7 +16,7 @@ test('where very many fit, the best are found among the followed and the most fo
   const { database, readModel, reach } = await postgres.project(log);
 
   const clock = createManualClock();
-  const popular = new Popular(database, clock);
+  const popular = new PopularityCache(database, clock);
   const firstFor = async (viewer: number | null) => {
     await reach((await log.tail())!.position);
     const search = { words: ['user'], handle: handleOf(777) };

@@ -23,7 +23,7 @@ it.each(sized([1], { soak: [1, 2, 3] }))(
     const { readModel, reach, database } = await postgres.project(writer.log);
     await reach(last);
     const ids = [...posts.keys()].map(postIdOf);
-    const rows = new Map((await readModel.postsAsOf(ids)).posts.map((post) => [post!.row.id, post!]));
+    const rows = new Map((await readModel.postsToDeliver(ids)).posts.map((post) => [post!.row.id, post!]));
     expect(rows.size).toBe(posts.size);
     const entries: { post: Entry; owner: UserId; position: Position }[] = [
       ...[...rows.values()].map(({ row, mentionedIds }) => ({

@@ -10,7 +10,7 @@ import { live } from '../../../../src/network/model/live-schema.ts';
 import { newPostId } from '../../../../src/network/model/post-id.ts';
 import type { PostCreated } from '../../../../src/network/content/posts/events.ts';
 import type { PostId } from '../../../../src/network/model/post-id.ts';
-import { isDeletionInProgress, newestMarksMax } from '../../../../src/network/feeds/timelines/hydration/queries.ts';
+import { isDeletionInProgress, recentReactionsMax } from '../../../../src/network/feeds/timelines/hydration/queries.ts';
 import { IndexedHydrationCache } from '../../../../src/network/feeds/timelines/hydration/cache.ts';
 import type { TimelineIndex } from '../../../../src/network/feeds/timelines/memory/timeline-index.ts';
 import { loadNetworkApiModule } from '../../../../src/node/network-api.ts';
@@ -244,7 +244,7 @@ test('a post counts once, also if its author was read when the read model had it
   const position = await append(cleo, event);
   await readSide!.caughtUp.waitFor(['network'], position, 5_000);
   const { postCount } = (await facts.user(cleo))!;
-  facts.take(event, cleo, position, clock.now());
+  facts.apply(event, cleo, position, clock.now());
   expect((await facts.user(cleo))!.postCount).toBe(postCount);
 });
 
@@ -270,7 +270,7 @@ test('a like shows also behind more likes than are kept', async () => {
   const liked = await post(cleo);
   const others = await system.node.readSide!.database.query<typeof liked>({
     text: `select id as "postId", author_id as "authorId" from ${live}.posts
-      where not exists (select from ${live}.likes where post_id = id and user_id = $1) order by place limit ${newestMarksMax}`,
+      where not exists (select from ${live}.likes where post_id = id and user_id = $1) order by place limit ${recentReactionsMax}`,
     values: [ada],
   });
   for (const each of [liked, ...others]) await append(ada, { type: 'PostLiked', ...each });

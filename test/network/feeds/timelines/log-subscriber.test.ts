@@ -6,7 +6,7 @@ import { silentLogger } from '../../../../src/platform/logger.ts';
 import { createMetrics } from '../../../../src/platform/metrics.ts';
 import type { DomainEvent } from '../../../../src/events/event-types.ts';
 import type { PostRow } from '../../../../src/network/model/post-row.ts';
-import { indexBehindMs } from '../../../../src/network/feeds/timelines/pages.ts';
+import { indexWaitMs } from '../../../../src/network/feeds/timelines/pages.ts';
 import { lateMs } from '../../../../src/network/feeds/timelines/subscriptions/item-loader.ts';
 import { startTimelines } from '../../../../src/network/feeds/timelines/start.ts';
 import { eventually } from '../../../support/wait-for.ts';
@@ -41,13 +41,13 @@ async function start({ bytesMax = 2 ** 26, counts = false, isLoading = false, is
   const gates = { load: createGate(), log: createGate(), counts: createGate(), client: createGate() };
   if (isLoading) gates.load.shut();
   const reads = {
-    postsAsOf: vi.fn<typeof readModel.postsAsOf>(readModel.postsAsOf),
-    postsOfAllAsOf: vi.fn<typeof readModel.postsAsOf>(readModel.postsOfAllAsOf),
+    postsToDeliver: vi.fn<typeof readModel.postsToDeliver>(readModel.postsToDeliver),
+    postsToIndex: vi.fn<typeof readModel.postsToDeliver>(readModel.postsToIndex),
   };
   const seen = { subscriptions: 0, sqlPages: 0, now: startTime };
   const timeOuts: (() => void)[] = [];
   const later: typeof systemClock.after = (ms, work) => {
-    if (!isPatient || ms !== indexBehindMs) return systemClock.after(ms, work);
+    if (!isPatient || ms !== indexWaitMs) return systemClock.after(ms, work);
     timeOuts.push(work);
     return () => void timeOuts.splice(timeOuts.indexOf(work), 1);
   };
@@ -139,7 +139,7 @@ test('who asks for counts is pushed the row that PostgreSQL has', async () => {
   await does(1, { type: 'ProfileChanged', name: 'Another' });
   await writer.post(1, 2);
   await settled();
-  expect(pushed).toEqual((await readModel.postsAsOf([postIdOf(2)])).posts.map((post) => post?.row));
+  expect(pushed).toEqual((await readModel.postsToDeliver([postIdOf(2)])).posts.map((post) => post?.row));
   expect(rowsRead()).toEqual([]);
 });
 

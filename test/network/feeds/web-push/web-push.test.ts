@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { systemClock } from '../../../../src/platform/clock.ts';
 import { placeText } from '../../../../src/events/position.ts';
-import { createPushSender, makeKeys } from '../../../../src/network/feeds/web-push/send.ts';
+import { createPushSender, generateKeys } from '../../../../src/network/feeds/web-push/send.ts';
 import { gql, gqlAnswer, register } from '../../../support/graphql-client.ts';
 import { startPushService } from '../../../support/push-service.ts';
 import type { Device, PushService } from '../../../support/push-service.ts';
@@ -152,7 +152,7 @@ describe.concurrent('Web Push', () => {
   });
 
   test('a service is told the contact of the site, and is not called if its name leads to loopback', async () => {
-    const keys = makeKeys();
+    const keys = generateKeys();
     const device = service.newDevice(keys.publicKey);
     const subscription = {
       ...device.subscription,
@@ -170,7 +170,7 @@ describe.concurrent('Web Push', () => {
     const endpoint = `https://push.localhost:${new URL(service.url).port}/`;
     expect(await sender.send({ ...subscription, endpoint }, '{}', sending)).toEqual({
       outcome: 'gone',
-      reason: 'its address is not public',
+      reason: 'the host has no public IP address',
     });
     sender.close();
   });

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { handleMeantBy } from '../../../../src/text/handles.ts';
+import { normalizeHandle } from '../../../../src/text/handles.ts';
 import { to } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Avatar } from '../../../ui/avatar.tsx';
@@ -27,7 +27,7 @@ export function Login() {
   return (
     <div class="enter">
       <div>
-        <Avatar handle={handleMeantBy(handle) ?? ''} size="l" />
+        <Avatar handle={normalizeHandle(handle) ?? ''} size="l" />
         <h1>{t('Welcome back')}</h1>
         <Form submit={t('Log in')} onSubmit={submit}>
           <label class="field">

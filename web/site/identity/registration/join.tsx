@@ -1,5 +1,5 @@
 import { useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { handleMeantBy } from '../../../../src/text/handles.ts';
+import { normalizeHandle } from '../../../../src/text/handles.ts';
 import { to } from '../../../base/urls.ts';
 import { ApiError, token } from '../../../base/api.ts';
 import { language, rich, t } from '../../../base/texts.ts';
@@ -40,7 +40,7 @@ export function Join() {
   return (
     <div class="enter joining">
       <div>
-        <Avatar handle={handleMeantBy(handle) ?? ''} size="l" />
+        <Avatar handle={normalizeHandle(handle) ?? ''} size="l" />
         <h1>{rich('Join {site}', { site: <bdi>{site.name}</bdi> })}</h1>
         <Query key={key} query={signUpQuery} variables={{ code }}>
           {(data) => <Registration {...data} code={code} handle={handle} onHandle={setHandle} />}

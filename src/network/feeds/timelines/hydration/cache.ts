@@ -13,8 +13,8 @@ import { rowWithCounts } from '../../../model/post-row.ts';
 import type { PostCounts, PostRow } from '../../../model/post-row.ts';
 import type { UserRow } from '../../../model/user-row.ts';
 import { rowOfNewPost } from '../../../content/posts/new-row.ts';
-import { isDeletionInProgress, readCounts, readNewestMarks, readUsers, readPosts } from './queries.ts';
-import type { CachedUser, NewestMarks } from './queries.ts';
+import { isDeletionInProgress, readCounts, readRecentReactions, readUsers, readPosts } from './queries.ts';
+import type { CachedUser, RecentReactions } from './queries.ts';
 import type { CachedPost, HydrationCache } from '../../../model/hydration.ts';
 import { placeOf } from '../memory/entry-lists.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
@@ -38,7 +38,7 @@ export class IndexedHydrationCache implements HydrationCache {
   readonly #counts: RowCache<PostId, PostCounts>;
   readonly #posts: RowCache<PostId, CachedPost>;
   readonly #users: RowCache<UserId, CachedUser>;
-  readonly #marks: RowCache<UserId, NewestMarks>;
+  readonly #reactions: RowCache<UserId, RecentReactions>;
 
   constructor(database: Session, logId: LogId, index: TimelineIndex, clock: Clock) {
     this.deletions = new AccountDeletions(() => isDeletionInProgress(database), clock);
@@ -46,34 +46,34 @@ export class IndexedHydrationCache implements HydrationCache {
     this.#counts = new RowCache((ids) => readCounts(database, ids), this.deletions);
     this.#posts = new RowCache((ids) => readPosts(database, logId, ids), this.deletions);
     this.#users = new RowCache((ids) => readUsers(database, ids), this.deletions);
-    this.#marks = new RowCache((ids) => readNewestMarks(database, ids), this.deletions);
+    this.#reactions = new RowCache((ids) => readRecentReactions(database, ids), this.deletions);
   }
 
   /**
    * Invalidates what the event changes. Call it after the read model has applied the event, and before the index does. Returns false for an
    * unknown event, after which the whole cache must be discarded.
    */
-  take(event: DomainEvent, user: UserId, position: Position, time: number): boolean {
+  apply(event: DomainEvent, user: UserId, position: Position, time: number): boolean {
     // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- a new event is safe without a case
     switch (event.type) {
       case 'PostCreated':
-        if (event.inReplyTo) this.#counts.forget(event.inReplyTo.postId);
-        this.#takePost(event, user, position, time);
+        if (event.inReplyTo) this.#counts.invalidate(event.inReplyTo.postId);
+        this.#applyNewPost(event, user, position, time);
         return true;
       case 'PostDeleted': {
         const entry = this.#index.entries.find(event.postId);
         // The event does not name the parent whose reply count changes.
-        if (entry === undefined) this.#counts.forgetAll();
-        else if (entry.row.inReplyTo) this.#counts.forget(entry.row.inReplyTo);
-        this.#posts.forget(event.postId);
-        this.#users.forget(user);
+        if (entry === undefined) this.#counts.invalidateAll();
+        else if (entry.row.inReplyTo) this.#counts.invalidate(entry.row.inReplyTo);
+        this.#posts.invalidate(event.postId);
+        this.#users.invalidate(user);
         return true;
       }
       case 'PostEdited':
       case 'QuoteRevoked':
       case 'AnswerHidden':
       case 'AnswerUnhidden':
-        this.#posts.forget(event.postId);
+        this.#posts.invalidate(event.postId);
         return true;
       case 'PostLiked':
       case 'PostUnliked':
@@ -81,27 +81,27 @@ export class IndexedHydrationCache implements HydrationCache {
       case 'RepostUndone':
       case 'PostBookmarked':
       case 'BookmarkRemoved':
-        this.#counts.forget(event.postId);
-        this.#marks.forget(user);
+        this.#counts.invalidate(event.postId);
+        this.#reactions.invalidate(user);
         return true;
       case 'UserRegistered':
       case 'ProfileChanged':
       case 'AccountLocked':
-        this.#users.forget(user);
+        this.#users.invalidate(user);
         return true;
       case 'UserFollowed':
       case 'UserUnfollowed':
-        this.#users.forget(user, event.followeeId);
+        this.#users.invalidate(user, event.followeeId);
         return true;
       case 'FollowerAccepted':
       case 'FollowerRemoved':
-        this.#users.forget(user, event.followerId);
+        this.#users.invalidate(user, event.followerId);
         return true;
       case 'UserBlocked':
-        this.#users.forget(user, event.blockedId);
+        this.#users.invalidate(user, event.blockedId);
         return true;
       case 'AccountDeleted':
-        this.#users.forget(user);
+        this.#users.invalidate(user);
         this.deletions.begin();
         return true;
       default:
@@ -110,19 +110,19 @@ export class IndexedHydrationCache implements HydrationCache {
   }
 
   /** Pages will soon show the new post. If its author is cached, they need no query for it. */
-  #takePost(post: PostCreated, user: UserId, position: Position, time: number): void {
+  #applyNewPost(post: PostCreated, user: UserId, position: Position, time: number): void {
     const { postId, text, details } = post;
     const [author, place] = [this.#users.peek(user), placeOf(position)];
     // An import may add a post after its replies.
     if (!author || author.upTo >= place || post.history || !isJustWritten(postId, time)) {
-      this.#counts.forget(postId);
-      this.#posts.forget(postId);
-      return this.#users.forget(user);
+      this.#counts.invalidate(postId);
+      this.#posts.invalidate(postId);
+      return this.#users.invalidate(user);
     }
     this.#users.replace(user, { ...author, row: { ...author.row, postCount: author.row.postCount + 1 }, upTo: place });
     this.#counts.prime(postId, noCounts);
     // Only the read model can resolve mentions and quotes.
-    if (details?.quote || entitiesOf(text).handles.length > 0) return this.#posts.forget(postId);
+    if (details?.quote || entitiesOf(text).handles.length > 0) return this.#posts.invalidate(postId);
     const row = rowOfNewPost(post, author.row, position, time);
     this.#posts.prime(postId, { row, mentionedIds: noMentions, isHiddenReply: false, quotedAuthorId: null });
   }
@@ -150,7 +150,7 @@ export class IndexedHydrationCache implements HydrationCache {
     );
   }
 
-  /** Mirrors `aboveSql`. */
+  /** Mirrors `ancestorsSql`. */
   showsAsAncestor(viewerId: UserId | null, post: CachedPost): boolean {
     const { relations } = this.#index;
     const viewer = relations.viewer(viewerId);
@@ -164,8 +164,8 @@ export class IndexedHydrationCache implements HydrationCache {
     return when(this.uncheckedPost(id), (post): QuoteState => {
       if (!post?.quotedAuthorId) return 'REVOKED';
       const state = relations.stateOf(post.quotedAuthorId);
-      const isCutOff = isBlocked(relations.viewer(post.row.author.id), post.quotedAuthorId, state);
-      return isCutOff || isHidden(relations.viewer(viewerId), post.quotedAuthorId, state) ? 'UNAVAILABLE' : 'SHOWN';
+      const isQuoteBlocked = isBlocked(relations.viewer(post.row.author.id), post.quotedAuthorId, state);
+      return isQuoteBlocked || isHidden(relations.viewer(viewerId), post.quotedAuthorId, state) ? 'UNAVAILABLE' : 'SHOWN';
     });
   }
 
@@ -175,8 +175,8 @@ export class IndexedHydrationCache implements HydrationCache {
 
   /** Undefined if the post is older than the viewer's cached reactions. */
   reaction(viewer: UserId, { id, position }: PostRow, name: keyof ViewerReactions): MaybePromise<boolean | undefined> {
-    return when(this.#marks.get(viewer), (marks) => {
-      const { posts, since } = marks![name];
+    return when(this.#reactions.get(viewer), (reactions) => {
+      const { posts, since } = reactions![name];
       return posts.includes(id) || (placeOf(position) >= since ? false : undefined);
     });
   }

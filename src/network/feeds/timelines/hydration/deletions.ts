@@ -3,10 +3,10 @@ import type { Clock } from '../../../../platform/clock.ts';
 import { sharedByRequests } from '../../../model/shared-statement.ts';
 
 /** Every request checks during the first `shortMs` of a deletion. After that, checks are throttled. */
-const polling = { shortMs: 1_000, lookEveryMs: 200, roundMs: 30_000 };
+const polling = { shortMs: 1_000, intervalMs: 200, roundMs: 30_000 };
 
-/** More than a quiet gateway needs, and a few percent of a busy gateway's work. */
-export const renewalsPerSecond = 1_000;
+/** The reload rate limit. It is more than a quiet gateway needs, and a few percent of a busy gateway's work. */
+export const reloadsPerSecond = 1_000;
 
 /**
  * Expires cached rows during an account deletion, which changes counts without events and can take minutes. A new round starts when the
@@ -18,40 +18,40 @@ export class AccountDeletions {
   readonly #clock: Pick<Clock, 'monotonicMs'>;
   readonly #isInProgress: DataLoader<true, boolean>;
   /** Undefined while no deletion is running. */
-  #times: { readonly begun: number; round: number; look: number } | undefined;
-  #renewals = { left: 0, since: -Infinity };
+  #times: { readonly startedAt: number; round: number; polledAt: number } | undefined;
+  #reloads = { left: 0, since: -Infinity };
 
   constructor(isInProgress: () => Promise<boolean>, clock: Pick<Clock, 'monotonicMs'>) {
     this.#clock = clock;
-    this.#isInProgress = new DataLoader((askers) => isInProgress().then((is) => askers.map(() => is)), sharedByRequests);
+    this.#isInProgress = new DataLoader((keys) => isInProgress().then((result) => keys.map(() => result)), sharedByRequests);
     // A deletion may already be running.
     this.begin();
   }
 
   begin(): void {
     const now = this.#clock.monotonicMs();
-    this.#times = { begun: now, round: now, look: now };
+    this.#times = { startedAt: now, round: now, polledAt: now };
     this.round += 1;
   }
 
   /** Call this before a request uses the cache. @throws {DatabaseUnavailable} */
-  async look(): Promise<void> {
+  async poll(): Promise<void> {
     const times = this.#times;
     if (times === undefined) return;
     const now = this.#clock.monotonicMs();
-    if (now - times.begun > polling.shortMs && now - times.look < polling.lookEveryMs) return;
-    times.look = now;
-    const goesOn = await this.#isInProgress.load(true);
-    if (this.#times !== times || (goesOn && now - times.round < polling.roundMs)) return;
+    if (now - times.startedAt > polling.shortMs && now - times.polledAt < polling.intervalMs) return;
+    times.polledAt = now;
+    const inProgress = await this.#isInProgress.load(true);
+    if (this.#times !== times || (inProgress && now - times.round < polling.roundMs)) return;
     this.round += 1;
     times.round = now;
-    if (!goesOn) this.#times = undefined;
+    if (!inProgress) this.#times = undefined;
   }
 
   /** Whether the rate limit allows reloading one more row from an earlier round. */
-  mayRenew(): boolean {
+  tryReload(): boolean {
     const now = this.#clock.monotonicMs();
-    if (now - this.#renewals.since >= 1_000) this.#renewals = { left: renewalsPerSecond, since: now };
-    return this.#renewals.left-- > 0;
+    if (now - this.#reloads.since >= 1_000) this.#reloads = { left: reloadsPerSecond, since: now };
+    return this.#reloads.left-- > 0;
   }
 }

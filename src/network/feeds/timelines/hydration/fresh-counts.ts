@@ -9,12 +9,12 @@ import type { TimelineReads } from '../reads.ts';
 export class FreshCounts {
   readonly #read: SharedRead<ReadonlyMap<PostId, CountsOfPost>>;
   /** The posts that the next statement will read. */
-  #wanted = new Set<PostId>();
+  #pendingIds = new Set<PostId>();
 
   constructor({ countsOfPosts }: Pick<TimelineReads, 'countsOfPosts'>) {
     this.#read = new SharedRead(() => {
-      const posts = [...this.#wanted];
-      this.#wanted = new Set();
+      const posts = [...this.#pendingIds];
+      this.#pendingIds = new Set();
       return countsOfPosts(posts);
     });
   }
@@ -22,8 +22,8 @@ export class FreshCounts {
   /** The entries' posts with current counts. Undefined if any of them was deleted. */
   async rowsOf(entries: readonly Entry[]): Promise<readonly PostRow[] | undefined> {
     if (entries.length === 0) return [];
-    for (const { postId } of entries) this.#wanted.add(postId);
-    const counts = await this.#read.ask();
+    for (const { postId } of entries) this.#pendingIds.add(postId);
+    const counts = await this.#read.read();
     const rows: PostRow[] = [];
     for (const { postId, row } of entries) {
       const found = counts.get(postId);

@@ -12,7 +12,7 @@ import type { CachedPost } from '../../../model/hydration.ts';
 import { mentionsColumn, resolvedPost } from '../../../model/resolved-post.ts';
 import type { MentionsColumn, ResolvedPost } from '../../../model/resolved-post.ts';
 
-// For each column that is read here, `IndexedHydrationCache.take` must know the events that change it.
+// For each column that is read here, `IndexedHydrationCache.apply` must handle the events that change it.
 
 export async function readCounts(session: Session, ids: readonly PostId[]): Promise<Map<PostId, PostCounts>> {
   const found = await session.query<PostCountColumns & { id: PostId }>({
@@ -44,7 +44,7 @@ export interface CachedUser {
   readonly row: UserRow;
   readonly locked: boolean;
   readonly hasFollowRequests: boolean;
-  /** The row reflects all events up to this place in the log. */
+  /** The row reflects all events up to this log position. */
   readonly upTo: number;
 }
 
@@ -66,24 +66,27 @@ export async function readUsers(session: Session, ids: readonly UserId[]): Promi
 }
 
 /** How many reactions of each kind are cached per viewer. */
-export const newestMarksMax = 50;
+export const recentReactionsMax = 50;
 
-/** `posts` contains the ids in one string. A reaction is newer than its post, so the list is complete for posts from the place `since` onwards. */
-export type NewestMarks = Readonly<Record<keyof ViewerReactions, { readonly posts: string; readonly since: number }>>;
+/**
+ * `posts` contains the ids in one string. A reaction is newer than its post, so the list is complete for posts from the position `since`
+ * onward.
+ */
+export type RecentReactions = Readonly<Record<keyof ViewerReactions, { readonly posts: string; readonly since: number }>>;
 
 const newest = (table: string) => `(
   select json_build_object('posts', coalesce(string_agg(post_id::text, ' '), ''),
-    'since', case when count(*) = ${newestMarksMax} then min(place) else 0 end)
-  from (select post_id, place from ${live}.${table} where user_id = viewer.id order by place desc limit ${newestMarksMax}) newest)`;
+    'since', case when count(*) = ${recentReactionsMax} then min(place) else 0 end)
+  from (select post_id, place from ${live}.${table} where user_id = viewer.id order by place desc limit ${recentReactionsMax}) newest)`;
 
-export async function readNewestMarks(session: Session, ids: readonly UserId[]): Promise<Map<UserId, NewestMarks>> {
-  const found = await session.query<NewestMarks & { id: UserId }>({
+export async function readRecentReactions(session: Session, ids: readonly UserId[]): Promise<Map<UserId, RecentReactions>> {
+  const found = await session.query<RecentReactions & { id: UserId }>({
     name: 'known-marks',
     text: `select id, ${newest('likes')} as liked, ${newest('reposts')} as reposted, ${newest('bookmarks')} as bookmarked
       from unnest($1::uuid[]) as viewer (id)`,
     values: [plainArray(ids)],
   });
-  return new Map(found.map(({ id, ...marks }) => [id, marks]));
+  return new Map(found.map(({ id, ...reactions }) => [id, reactions]));
 }
 
 /** A deleted account's rows are removed in batches, without events. */

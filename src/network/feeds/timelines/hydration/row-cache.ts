@@ -12,66 +12,66 @@ const bytesPerRow = 200;
 
 /** A read-through LRU cache. All misses in one turn of the event loop share a query. A missing row is cached as null. */
 export class RowCache<Id extends string, Row extends object> {
-  readonly #known: LRUCache<Id, { readonly row: Row | null; readonly round: number }>;
-  readonly #reading = new Map<Id, Promise<Row | null>>();
+  readonly #cache: LRUCache<Id, { readonly row: Row | null; readonly round: number }>;
+  readonly #inFlight = new Map<Id, Promise<Row | null>>();
   readonly #loader: DataLoader<Id, Row | null>;
-  readonly #rounds: Pick<AccountDeletions, 'round' | 'mayRenew'>;
+  readonly #rounds: Pick<AccountDeletions, 'round' | 'tryReload'>;
 
   constructor(
     read: (ids: readonly Id[]) => Promise<ReadonlyMap<Id, Row>>,
-    rounds: Pick<AccountDeletions, 'round' | 'mayRenew'>,
+    rounds: Pick<AccountDeletions, 'round' | 'tryReload'>,
     bytesMax = kindBytesMax,
   ) {
-    this.#known = new LRUCache({ maxSize: bytesMax, sizeCalculation: ({ row }) => bytesPerRow + 2 * JSON.stringify(row).length });
+    this.#cache = new LRUCache({ maxSize: bytesMax, sizeCalculation: ({ row }) => bytesPerRow + 2 * JSON.stringify(row).length });
     this.#loader = new DataLoader((ids) => read(ids).then((found) => ids.map((id) => found.get(id) ?? null)), sharedByRequests);
     this.#rounds = rounds;
   }
 
   get(id: Id): MaybePromise<Row | null> {
-    const known = this.#known.get(id);
-    if (known === undefined) return this.#reading.get(id) ?? this.#read(id);
-    if (known.round === this.#rounds.round || !this.#rounds.mayRenew()) return known.row;
-    this.#known.delete(id);
+    const cached = this.#cache.get(id);
+    if (cached === undefined) return this.#inFlight.get(id) ?? this.#read(id);
+    if (cached.round === this.#rounds.round || !this.#rounds.tryReload()) return cached.row;
+    this.#cache.delete(id);
     return this.#read(id);
   }
 
   /** Never queries the database. */
   peek(id: Id): Row | null | undefined {
-    return this.#known.peek(id)?.row;
+    return this.#cache.peek(id)?.row;
   }
 
   /** Updates a row only if it is cached, and keeps its round. */
   replace(id: Id, row: Row): void {
-    const known = this.#known.peek(id);
-    if (known) this.#known.set(id, { row, round: known.round });
+    const cached = this.#cache.peek(id);
+    if (cached) this.#cache.set(id, { row, round: cached.round });
   }
 
   /** Caches the initial value of a new row. If the row has already been read, that value may be newer, so both are dropped. */
   prime(id: Id, row: Row): void {
-    if (this.#known.has(id) || this.#reading.has(id)) this.forget(id);
-    else this.#known.set(id, { row, round: this.#rounds.round });
+    if (this.#cache.has(id) || this.#inFlight.has(id)) this.invalidate(id);
+    else this.#cache.set(id, { row, round: this.#rounds.round });
   }
 
-  forget(...ids: readonly Id[]): void {
+  invalidate(...ids: readonly Id[]): void {
     for (const id of ids) {
-      this.#known.delete(id);
-      this.#reading.delete(id);
+      this.#cache.delete(id);
+      this.#inFlight.delete(id);
     }
   }
 
-  forgetAll(): void {
+  invalidateAll(): void {
     // Clearing is slow even when the cache is empty, and deletions arrive in thousands.
-    if (this.#known.size > 0) this.#known.clear();
-    this.#reading.clear();
+    if (this.#cache.size > 0) this.#cache.clear();
+    this.#inFlight.clear();
   }
 
   #read(id: Id): Promise<Row | null> {
     const { round } = this.#rounds;
     const reading = this.#loader.load(id);
-    this.#reading.set(id, reading);
+    this.#inFlight.set(id, reading);
     // A row that was invalidated during its query may be stale, so it is not cached.
-    const end = () => this.#reading.get(id) === reading && this.#reading.delete(id);
-    reading.then((row) => end() && this.#known.set(id, { row, round }), end);
+    const end = () => this.#inFlight.get(id) === reading && this.#inFlight.delete(id);
+    reading.then((row) => end() && this.#cache.set(id, { row, round }), end);
     return reading;
   }
 }

@@ -7,7 +7,7 @@ import { changesMutedWords } from '../../../graph/filters/events.ts';
 import { changesTags } from '../../../graph/followed-tags/events.ts';
 import { changesPost } from '../../../content/edits/events.ts';
 import type { Entry } from '../entry.ts';
-import type { Posted } from '../entry.ts';
+import type { EntryRef } from '../entry.ts';
 import type { UserFollowed } from '../../../graph/follows/events.ts';
 import { changesListTimeline } from '../../lists/events.ts';
 import { followerChangeEvents } from '../../../graph/follow-requests/effective-follows.ts';
@@ -17,7 +17,7 @@ import type { FeedEvent } from '../../../model/live/watchers.ts';
 export interface EnrichedEvent extends FeedEvent {
   readonly time: number;
   /** Set for a new post or repost. */
-  readonly posted: Posted | undefined;
+  readonly posted: EntryRef | undefined;
   /** The entry that the index built for it, if the author is neither inactive nor limited. */
   entry: Entry | undefined;
   /** The deleted post, if the index had it. This is the only remaining source of its hashtags. */
@@ -35,21 +35,26 @@ export interface Batch {
   readonly projectedAt: number;
 }
 
-export const changesTimelines: ReadonlySet<EventType> = new Set([
+export const timelineEvents: ReadonlySet<EventType> = new Set([
   ...changesMutedWords,
   ...(['PostCreated', 'PostEdited', 'PostDeleted', 'PostReposted', 'RepostUndone', 'ProfileChanged'] as const),
   ...(['UserFollowed', 'UserUnfollowed', 'UserBlocked', 'UserUnblocked', 'UserMuted', 'UserUnmuted'] as const),
   ...changesTags,
   ...(['AccountSuspended', 'AccountRestored', 'AccountDeleted', 'AccountLimited', 'AccountUnlimited'] as const),
 ]);
-export const endsSessions: ReadonlySet<EventType> = new Set(['PasswordChanged', 'SessionsEnded', 'AccountSuspended', 'AccountDeleted']);
-const changesThreads: readonly EventType[] = ['AnswerRuleChanged', 'AnswerHidden', 'AnswerUnhidden'];
+export const sessionRevokingEvents: ReadonlySet<EventType> = new Set([
+  'PasswordChanged',
+  'SessionsEnded',
+  'AccountSuspended',
+  'AccountDeleted',
+]);
+const threadChangeEvents: readonly EventType[] = ['AnswerRuleChanged', 'AnswerHidden', 'AnswerUnhidden'];
 const relevantEvents: ReadonlySet<EventType> = new Set([
-  ...changesTimelines,
-  ...changesThreads,
+  ...timelineEvents,
+  ...threadChangeEvents,
   ...followerChangeEvents,
   ...changesListTimeline,
-  ...endsSessions,
+  ...sessionRevokingEvents,
   ...changesPost,
   'PostLiked',
   'PostUnliked',

@@ -7,7 +7,7 @@ import { rowOfNewPost } from '../../../content/posts/new-row.ts';
 import type { IndexedHydrationCache } from '../hydration/cache.ts';
 import { loadTimelineIndex } from '../memory/load.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
-import { changesTimelines } from './events.ts';
+import { timelineEvents } from './events.ts';
 import type { EnrichedEvent } from './events.ts';
 import { checkNotBehind } from '../reads.ts';
 import type { TimelinePorts } from './ports.ts';
@@ -15,13 +15,13 @@ import type { RetryingReader } from './retrying-reader.ts';
 import { noMentions } from '../../../model/resolved-post.ts';
 import type { ResolvedPost } from '../../../model/resolved-post.ts';
 import { entitiesOf } from '../../../../text/entities.ts';
-import type { Posted } from '../entry.ts';
+import type { EntryRef } from '../entry.ts';
 
 /** The most events that are buffered while the index loads. If more arrive, loading restarts. */
-const missedEventsMax = 500_000;
+const bufferedEventsMax = 500_000;
 
 /** How many buffered events are applied before yielding to requests. */
-const missedEventsPerTurn = 2_000;
+const bufferedEventsPerTurn = 2_000;
 
 /** Keeps the index up to date. It loads a snapshot of the tables, applies the events that arrived meanwhile, and then applies each new batch. */
 export class IndexUpdater {
@@ -36,7 +36,7 @@ export class IndexUpdater {
   readonly #logPosition: () => Position;
   readonly #waiters = new Set<{ readonly position: Position; readonly settle: (reached: boolean) => void }>();
   /** Events that arrived while the index loads. Undefined at other times. */
-  #missed: EnrichedEvent[] | undefined;
+  #buffered: EnrichedEvent[] | undefined;
   #onDropped: (() => void) | undefined;
   #isPaused = false;
 
@@ -50,7 +50,7 @@ export class IndexUpdater {
   async keepLoaded(): Promise<void> {
     while (this.#ports.bytesMax > 0 && !this.#reader.isClosed) {
       if (this.index !== undefined) await new Promise<void>((resolve) => (this.#onDropped = resolve));
-      else await this.#reader.retry('load the index of timelines', () => this.#load().finally(() => (this.#missed = undefined)));
+      else await this.#reader.retry('load the timeline index', () => this.#load().finally(() => (this.#buffered = undefined)));
     }
   }
 
@@ -91,23 +91,23 @@ export class IndexUpdater {
     const logId = this.#ports.log.id;
     for (const { commit, stream, time, events } of commits) {
       const user = userOfStream(stream);
-      const hold = user && events.every((event, index) => cache.take(event, user, { logId, commit, index }, time));
-      if (!hold) this.cache = undefined;
+      const isValid = user && events.every((event, index) => cache.apply(event, user, { logId, commit, index }, time));
+      if (!isValid) this.cache = undefined;
     }
   }
 
   /** Never rejects, because subscriptions work without an index. */
-  async take(events: readonly EnrichedEvent[], end: Position): Promise<void> {
+  async apply(events: readonly EnrichedEvent[], end: Position): Promise<void> {
     const { index } = this;
     if (index === undefined) {
-      for (const each of events) this.#missed?.push(each);
-      if (this.#missed && this.#missed.length > missedEventsMax) this.#missed = undefined;
+      for (const each of events) this.#buffered?.push(each);
+      if (this.#buffered && this.#buffered.length > bufferedEventsMax) this.#buffered = undefined;
       return;
     }
     try {
-      await this.#apply(index, events, end);
+      await this.#applyTo(index, events, end);
     } catch (error) {
-      this.#ports.logger.warn({ err: error }, 'the index of timelines could not take a batch; it is loaded again');
+      this.#ports.logger.warn({ err: error }, 'could not apply a batch to the timeline index; reloading it');
       this.reload(index);
     }
     for (const waiter of this.#waiters) if (index.hasReached(waiter.position)) waiter.settle(true);
@@ -117,7 +117,7 @@ export class IndexUpdater {
     const { log, database, bytesMax, postsBytesMax } = this.#ports;
     const reader = this.#reader;
     const from = this.#logPosition();
-    const missed: EnrichedEvent[] = (this.#missed = []);
+    const buffered: EnrichedEvent[] = (this.#buffered = []);
     await reader.waitForReadModel(from);
     if (reader.isClosed) return;
     const snapshot = { isolation: 'repeatable read', readOnly: true, unlimited: true } as const;
@@ -125,24 +125,24 @@ export class IndexUpdater {
       loadTimelineIndex(reader.whileOpen(session), log, bytesMax, { postsBytesMax }),
     );
     if (from.commit > 0) checkNotBehind(index.position, [{ position: from }]);
-    while (missed.length > 0 && !reader.isClosed) {
+    while (buffered.length > 0 && !reader.isClosed) {
       await nextTurn();
-      const events = missed.splice(0, missedEventsPerTurn);
+      const events = buffered.splice(0, bufferedEventsPerTurn);
       // Unlocking an account starts several follows at one position. They must be applied together.
-      while (missed[0]?.position === events.at(-1)!.position) events.push(missed.shift()!);
-      await this.#apply(index, events, events.at(-1)!.position);
+      while (buffered[0]?.position === events.at(-1)!.position) events.push(buffered.shift()!);
+      await this.#applyTo(index, events, events.at(-1)!.position);
     }
     if (reader.isClosed) return;
-    if (this.#missed === undefined) throw new Error(`more than ${missedEventsMax} events came meanwhile`);
+    if (this.#buffered === undefined) throw new Error(`more than ${bufferedEventsMax} events arrived while the timeline index was loading`);
     if (this.#logPosition().commit > 0 && !index.hasReached(this.#logPosition())) index.position = this.#logPosition();
     this.index = index;
     this.#logLoaded(index);
   }
 
-  async #apply(index: TimelineIndex, all: readonly EnrichedEvent[], end: Position): Promise<void> {
+  async #applyTo(index: TimelineIndex, all: readonly EnrichedEvent[], end: Position): Promise<void> {
     // The tables may have been ahead of the subscriber.
     if (index.hasReached(end)) return;
-    const events = all.filter(({ event, position }) => changesTimelines.has(event.type) && !index.hasReached(position));
+    const events = all.filter(({ event, position }) => timelineEvents.has(event.type) && !index.hasReached(position));
     const posts = await this.#postsOf(events, index);
     for (const [at, enriched] of events.entries()) {
       const { event, user, position, posted } = enriched;
@@ -157,19 +157,19 @@ export class IndexUpdater {
       index.addPublic(entry);
       if (index.relations.stateOf(row.author.id) === 'active') enriched.entry = entry;
     }
-    index.shrinkTo(index.roomWithin(this.#ports.bytesMax, this.#ports.postsBytesMax));
+    index.shrinkTo(index.memoryLimit(this.#ports.bytesMax, this.#ports.postsBytesMax));
     index.position = end;
   }
 
   /** For each event, the post that the index needs to apply it. Posts of suspended authors are included, because they may be restored. */
   async #postsOf(events: readonly EnrichedEvent[], index: TimelineIndex): Promise<(ResolvedPost | undefined)[]> {
     const built = events.map((each) => buildPost(each, index));
-    const wanted = events.map((each, at) => (built[at] ? undefined : postToRead(each)));
+    const toRead = events.map((each, at) => (built[at] ? undefined : postToRead(each)));
     const read = await this.#reader.readRows(
-      wanted.filter((each) => each !== undefined),
-      'postsOfAllAsOf',
+      toRead.filter((each) => each !== undefined),
+      'postsToIndex',
     );
-    return wanted.map((each, at) => (each ? read.get(each) : built[at]));
+    return toRead.map((each, at) => (each ? read.get(each) : built[at]));
   }
 
   #logLoaded({ relations, entries, bytes: used }: TimelineIndex): void {
@@ -180,7 +180,7 @@ export class IndexUpdater {
     else
       logger.warn(
         { ...relations.size, neededMb, givenMb },
-        'who follows whom takes all memory for timelines, so PostgreSQL gives home timelines: set --timeline-memory above what is needed',
+        'the follow graph fills the timeline memory, so home timelines are read from PostgreSQL; set --timeline-memory above neededMb',
       );
   }
 }
@@ -192,7 +192,7 @@ function buildPost({ event, user, position, time, posted }: EnrichedEvent, index
   return author && { row: rowOfNewPost(event, author, position, time), mentionedIds: noMentions };
 }
 
-function postToRead({ event, user, position, posted }: EnrichedEvent): Posted | undefined {
+function postToRead({ event, user, position, posted }: EnrichedEvent): EntryRef | undefined {
   return event.type === 'PostEdited' && hasHandles(event.text) ? { postId: event.postId, ownerId: user, position, repost: null } : posted;
 }
 

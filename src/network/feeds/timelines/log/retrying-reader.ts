@@ -1,17 +1,17 @@
 import type { Position } from '../../../../events/position.ts';
 import { limits } from '../../../../config/limits.ts';
 import { asEntry } from '../../../model/entry-row.ts';
-import type { Posted } from '../entry.ts';
+import type { EntryRef } from '../entry.ts';
 import type { Session } from '../../../../projections/postgres/database.ts';
 import { checkNotBehind } from '../reads.ts';
 import type { TimelinePorts } from './ports.ts';
 import type { ResolvedPost } from '../../../model/resolved-post.ts';
 
 /** The bounds of the exponential backoff. */
-const firstPauseMs = 50;
-const longestPauseMs = 2_000;
+const backoffMsMin = 50;
+const backoffMsMax = 2_000;
 
-/** Reads for the background work of timelines. They outlast outages of the log and the database, and only give up when the gateway closes. */
+/** Runs the background reads for timelines. It retries through outages of the log and the database, until the gateway closes. */
 export class RetryingReader {
   readonly #ports: TimelinePorts;
   readonly #closing: AbortSignal;
@@ -32,24 +32,24 @@ export class RetryingReader {
 
   /** A session that fails once the gateway closes, so that shutdown does not wait for a long load. */
   whileOpen(session: Session): Session {
-    return { query: (statement) => (this.isClosed ? Promise.reject(new Error('the follower has closed')) : session.query(statement)) };
+    return { query: (statement) => (this.isClosed ? Promise.reject(new Error('the log subscriber is closed')) : session.query(statement)) };
   }
 
   /** Reads the posts of entries. Deleted posts and undone reposts are omitted. */
-  async readRows(wanted: readonly Posted[], query: 'postsAsOf' | 'postsOfAllAsOf'): Promise<ReadonlyMap<Posted, ResolvedPost>> {
+  async readRows(entries: readonly EntryRef[], query: 'postsToDeliver' | 'postsToIndex'): Promise<ReadonlyMap<EntryRef, ResolvedPost>> {
     const { readModel } = this.#ports;
-    const rows = new Map<Posted, ResolvedPost>();
-    if (wanted.length === 0) return rows;
+    const rows = new Map<EntryRef, ResolvedPost>();
+    if (entries.length === 0) return rows;
     await this.retry('read the posts of a batch', async () => {
-      const reposts = wanted.filter(({ repost }) => repost !== null);
+      const reposts = entries.filter(({ repost }) => repost !== null);
       // In parallel, because pages are waiting.
       const [repostStates, found] = await Promise.all([
         reposts.length > 0 ? readModel.repostsAsOf(reposts.map(({ position }) => position)) : undefined,
-        readModel[query](wanted.map(({ postId }) => postId)),
+        readModel[query](entries.map(({ postId }) => postId)),
       ]);
       checkNotBehind(repostStates?.position ?? null, reposts);
-      checkNotBehind(found.position, wanted);
-      for (const [at, posted] of wanted.entries()) {
+      checkNotBehind(found.position, entries);
+      for (const [at, posted] of entries.entries()) {
         const [post, { position, repost }] = [found.posts[at], posted];
         if (post) rows.set(posted, repost ? { ...post, row: asEntry(post.row, position, repost.by) } : post);
       }
@@ -60,22 +60,22 @@ export class RetryingReader {
   }
 
   /** Retries `work` until it succeeds or the gateway closes. Never rejects. */
-  async retry(what: string, work: () => Promise<void>): Promise<void> {
+  async retry(action: string, work: () => Promise<void>): Promise<void> {
     const { clock, logger } = this.#ports;
     const signal = this.#closing;
-    let pauseMs: number = firstPauseMs;
+    let backoffMs: number = backoffMsMin;
     while (!signal.aborted) {
-      const began = clock.monotonicMs();
+      const startedAt = clock.monotonicMs();
       try {
         return await work();
       } catch (error) {
         if (signal.aborted) return;
-        logger.warn({ err: error, waitMs: pauseMs }, `the live feed could not ${what}; it tries again`);
+        logger.warn({ err: error, waitMs: backoffMs }, `the live feed could not ${action}; retrying`);
       }
       // Reset the backoff if the work ran for a while before it failed.
-      if (clock.monotonicMs() - began > longestPauseMs) pauseMs = firstPauseMs;
-      await clock.sleep(pauseMs, signal);
-      pauseMs = Math.min(pauseMs * 2, longestPauseMs);
+      if (clock.monotonicMs() - startedAt > backoffMsMax) backoffMs = backoffMsMin;
+      await clock.sleep(backoffMs, signal);
+      backoffMs = Math.min(backoffMs * 2, backoffMsMax);
     }
   }
 }

@@ -5,7 +5,7 @@ import { lastPositionOf } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { startOfLog } from '../../../../gateway/connections.ts';
 import { toEffectiveFollows, followerChangeEvents, followStartEvents } from '../../../graph/follow-requests/effective-follows.ts';
-import { endsSessions, eventsOf } from './events.ts';
+import { sessionRevokingEvents, eventsOf } from './events.ts';
 import type { EnrichedEvent, Batch } from './events.ts';
 import { checkNotBehind } from '../reads.ts';
 import type { TimelinePorts } from './ports.ts';
@@ -28,7 +28,7 @@ interface Feed {
   /** Called once, with the position at which the log subscription starts. */
   begin(position: Position): void;
   /** Sends the batches to subscribed clients. Never called concurrently. */
-  push(batches: readonly Batch[]): Promise<void>;
+  publish(batches: readonly Batch[]): Promise<void>;
   /** Called if the log is corrupt. No more batches follow. */
   fail(error: LogCorrupt): void;
 }
@@ -125,14 +125,14 @@ export class LogSubscriber {
     const projectedAt = clock.now();
 
     // 2. Revalidate the sessions that these events may have revoked.
-    const revocations = events.filter(({ event }) => endsSessions.has(event.type));
+    const revocations = events.filter(({ event }) => sessionRevokingEvents.has(event.type));
     if (revocations.length > 0) sessions?.revalidate(new Set(revocations.map(({ user }) => user)));
 
     // 3. Update the in-memory state: muted words, the hydration cache (counts, authors and reactions) and the timeline index.
     this.#position = end;
     this.#ports.mutedWords?.apply(events, end);
     this.indexUpdater.updateCache(commits);
-    await this.indexUpdater.take(events, end);
+    await this.indexUpdater.apply(events, end);
 
     // 4. Queue the batch for the live feed. Publishing runs in the background, so a large fan-out does not delay timeline queries.
     this.#queue.push({ commits, events, end, committedAt, projectedAt });
@@ -150,7 +150,7 @@ export class LogSubscriber {
     const newFollowers = new Map<EnrichedEvent, readonly UserId[]>();
     if (candidates.length > 0)
       await this.reader.retry('read the follows of a batch', async () => {
-        const { position, followers } = await this.#ports.readModel.followsBegun(candidates);
+        const { position, followers } = await this.#ports.readModel.newFollowers(candidates);
         checkNotBehind(position, candidates);
         for (const [index, event] of candidates.entries()) newFollowers.set(event, followers[index]!);
       });
@@ -159,6 +159,6 @@ export class LogSubscriber {
 
   #publishQueued(feed: Feed): Promise<void> {
     const batches = this.#queue.splice(0);
-    return this.reader.retry('publish a batch', () => feed.push(batches));
+    return this.reader.retry('publish a batch', () => feed.publish(batches));
   }
 }

@@ -5,18 +5,18 @@ import { LinkedLists } from '../../../../platform/collections/linked-lists.ts';
 import { NumberArray, none } from '../../../../platform/collections/number-array.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import type { EntryStore } from './entry-store.ts';
-import { OwnersByPlace } from './owner-heap.ts';
+import { OwnerHeap } from './owner-heap.ts';
 
-/** What an entry takes besides its record: ten figures in arrays that have just grown, and its key among the posts. */
+/** An entry's overhead beyond its record: ten array slots, measured just after the arrays grew, and its key in `#byPost`. */
 const bytesPerEntry = 140;
 
-/** With the record of the shortest text. */
+/** The overhead plus the record of the shortest possible post. */
 export const bytesPerEntryMin = bytesPerEntry + 148;
 
-/** So that nobody crowds out all others. */
+/** Prevents one user from evicting everyone else's entries. */
 export const entriesPerOwnerMax = 1_000;
 
-/** Lists are walked from their newest entry, and other requests wait meanwhile: some milliseconds for so many. */
+/** The most entries that are skipped to reach a cursor. Skipping this many blocks the event loop for a few milliseconds. */
 export const skippedMax = 20_000;
 
 export function placeOf({ commit, index }: Position): number {
@@ -28,31 +28,33 @@ export function placeOfEntry({ position }: Entry): number {
 }
 
 /**
- * The newest entries of all, by the numbers of their owners. The oldest make room, whoever wrote them.
- * If each owner kept equally many, most pages would lack posts of those who write most.
+ * The site's newest entries, in one linked list per owner. Owners are identified by user number (see `user-numbers.ts`).
+ *
+ * The oldest entries are evicted first, regardless of owner. With an equal quota per owner, most pages would lack posts of the most active
+ * users.
  */
 export class EntryLists {
   readonly #store: EntryStore;
   readonly #isInactive: (owner: number) => boolean;
   readonly #byOwner = new LinkedLists();
-  /** A post and its reposts, by a hash of its id. */
+  /** Groups a post with its reposts, keyed by a hash of the post id. */
   readonly #byPost = new LinkedLists();
   readonly #byAge = new LinkedLists();
-  // By record.
+  // Indexed by record number.
   readonly #places = new NumberArray(-1);
   readonly #owners = new NumberArray(none);
   readonly #hashes = new NumberArray(0);
-  // By owner. Most owners are passed over by a look at the place of their newest entry.
+  // Indexed by owner. A merge skips most owners after reading only the position of their newest entry.
   readonly #newest = new NumberArray(-1);
-  readonly #dropped = new NumberArray(-1);
+  readonly #evicted = new NumberArray(-1);
   readonly #counts = new NumberArray(0);
-  /** Of all owners. */
-  #newestDropped = -1;
-  #newestUnread = -1;
+  /** The position of the newest evicted entry of any owner. */
+  #newestEvicted = -1;
+  #newestNotLoaded = -1;
   #count = 0;
   #bytes = 0;
 
-  /** `isInactive`: none of this owner's entries shows. So pages neither pass them one by one, nor miss those that were dropped. */
+  /** Entries of an inactive owner never appear, so a merge skips that owner entirely and ignores their evicted entries. */
   constructor(store: EntryStore, isInactive = (_owner: number) => false) {
     this.#store = store;
     this.#isInactive = isInactive;
@@ -62,18 +64,18 @@ export class EntryLists {
     return this.#count;
   }
 
-  /** Without their authors. */
+  /** Excludes the authors' rows. */
   get bytes(): number {
     return this.#bytes;
   }
 
-  /** The post, or else a repost of it. */
+  /** Returns an entry for the post, which may be a repost. */
   find(id: PostId): Entry | undefined {
     for (const record of this.#recordsOf(id)) return this.#store.get(record);
     return undefined;
   }
 
-  /** `end`: what it is among all that are here. */
+  /** `end` says whether the entry is newer or older than all stored entries. */
   add(owner: number, entry: Entry, end: 'newest' | 'oldest' = 'newest'): void {
     const record = this.#store.add(entry, end === 'newest');
     const hash = hashOf(entry.postId);
@@ -83,22 +85,22 @@ export class EntryLists {
     this.#byOwner.add(owner, record, end);
     this.#byPost.add(hash, record, end);
     this.#byAge.add(0, record, end);
-    this.#noteNewest(owner);
+    this.#updateNewest(owner);
     this.#count += 1;
     this.#bytes += bytesPerEntry + this.#store.bytesOf(record);
-    if (this.#counts.add(owner, 1) > entriesPerOwnerMax) this.#drop(this.#byOwner.oldest(owner));
+    if (this.#counts.add(owner, 1) > entriesPerOwnerMax) this.#evict(this.#byOwner.oldest(owner));
   }
 
-  /** The post and its reposts. */
-  change(id: PostId, changed: (entry: Entry) => Entry): void {
+  /** Updates the post and its reposts. */
+  change(id: PostId, update: (entry: Entry) => Entry): void {
     for (const record of this.#recordsOf(id)) {
       this.#bytes -= this.#store.bytesOf(record);
-      this.#store.replace(record, changed(this.#store.get(record)));
+      this.#store.replace(record, update(this.#store.get(record)));
       this.#bytes += this.#store.bytesOf(record);
     }
   }
 
-  /** With its reposts. */
+  /** Also removes its reposts. */
   removePost(id: PostId): void {
     for (const record of Array.from(this.#recordsOf(id))) this.#remove(record);
   }
@@ -107,31 +109,32 @@ export class EntryLists {
     for (const record of Array.from(this.#recordsOf(id, owner))) if (this.#store.get(record).repost !== null) this.#remove(record);
   }
 
-  /** There must be one. */
-  dropOldest(): void {
-    this.#drop(this.#byAge.oldest(0));
+  /** The lists must not be empty. */
+  evictOldest(): void {
+    this.#evict(this.#byAge.oldest(0));
   }
 
-  /** Anybody may have entries up to this place that were never here. */
-  lackUpTo(place: number): void {
-    this.#newestUnread = place;
+  /** Records that entries up to this position were never loaded. */
+  markNotLoadedUpTo(place: number): void {
+    this.#newestNotLoaded = place;
   }
 
-  /** May one of the owners have had an entry after this place that is not here? */
-  lacksAnyAfter(place: number, owners: Int32Array): boolean {
-    if (place < this.#newestUnread) return true;
-    if (place >= this.#newestDropped) return false;
-    const dropped = this.#dropped.all;
-    for (const owner of owners) if (dropped[owner]! > place && !this.#isInactive(owner)) return true;
+  /** Whether any of the owners may have an entry after this position that was evicted or never loaded. */
+  isIncompleteAfter(place: number, owners: Int32Array): boolean {
+    if (place < this.#newestNotLoaded) return true;
+    if (place >= this.#newestEvicted) return false;
+    const evicted = this.#evicted.all;
+    for (const owner of owners) if (evicted[owner]! > place && !this.#isInactive(owner)) return true;
     return false;
   }
 
   /**
-   * The newest `count` entries of some owners between two places, the newest first. Among a million people each look at an entry waits for the memory, so
-   * owners stand in a heap by the place of their next entry, and only those who come to its top are looked at.
-   * Undefined if too many are newer than the stretch.
+   * Returns the owners' newest `count` entries between two positions, newest first. Returns undefined if too many would have to be skipped.
+   *
+   * This is a k-way merge. With a million users, reading an entry is usually a CPU cache miss, so the owners are kept in a heap ordered by
+   * the position of their next entry, and only the entry at the top is read.
    */
-  newestOf(owners: Int32Array, shows: Shows, { below, end, count }: Stretch): Entry[] | undefined {
+  newestOf(owners: Int32Array, shows: EntryFilter, { below, end, count }: MergeRange): Entry[] | undefined {
     const found: Entry[] = [];
     const places = this.#places;
     let skipped = 0;
@@ -142,14 +145,14 @@ export class EntryLists {
         const entry = this.#store.get(record);
         if (shows(entry)) found.push(entry);
         else if (this.#isInactive(heap.owner)) {
-          heap.lower(none, -1);
+          heap.advanceTop(none, -1);
           continue;
         }
       }
       record = this.#byOwner.older(record);
       for (; record !== none && places.get(record) >= below; skipped += 1) record = this.#byOwner.older(record);
       if (skipped > skippedMax) return undefined;
-      heap.lower(record, record === none ? -1 : places.get(record));
+      heap.advanceTop(record, record === none ? -1 : places.get(record));
     }
     return found;
   }
@@ -159,11 +162,11 @@ export class EntryLists {
       if ((owner === undefined || this.#owners.get(record) === owner) && this.#store.get(record).postId === id) yield record;
   }
 
-  #drop(record: number): void {
+  #evict(record: number): void {
     const owner = this.#owners.get(record);
-    const place = Math.max(this.#dropped.get(owner), this.#places.get(record));
-    this.#dropped.set(owner, place);
-    this.#newestDropped = Math.max(this.#newestDropped, place);
+    const place = Math.max(this.#evicted.get(owner), this.#places.get(record));
+    this.#evicted.set(owner, place);
+    this.#newestEvicted = Math.max(this.#newestEvicted, place);
     this.#remove(record);
   }
 
@@ -172,33 +175,33 @@ export class EntryLists {
     this.#byOwner.remove(owner, record);
     this.#byPost.remove(this.#hashes.get(record), record);
     this.#byAge.remove(0, record);
-    this.#noteNewest(owner);
+    this.#updateNewest(owner);
     this.#counts.add(owner, -1);
     this.#count -= 1;
     this.#bytes -= bytesPerEntry + this.#store.bytesOf(record);
     this.#store.delete(record);
   }
 
-  #noteNewest(owner: number): void {
+  #updateNewest(owner: number): void {
     const newest = this.#byOwner.newest(owner);
     this.#newest.set(owner, newest === none ? -1 : this.#places.get(newest));
   }
 }
 
-export type Shows = (entry: Entry) => boolean;
+export type EntryFilter = (entry: Entry) => boolean;
 
-interface Stretch {
+interface MergeRange {
   readonly below: number;
   readonly end: number;
   readonly count: number;
 }
 
-/** FNV-1a, in so few bits that it is no object on the heap. */
+/** FNV-1a, truncated to 30 bits so that V8 stores it as a small integer without allocating. */
 function hashOf(id: PostId): number {
   let hash = 0x811c9dc5;
   for (let at = 0; at < id.length; at += 1) hash = Math.imul(hash ^ id.charCodeAt(at), 0x01000193);
   return hash >>> 2;
 }
 
-/** A merge never waits, so all share one. */
-const heap = new OwnersByPlace();
+/** Merges are synchronous, so they can all reuse one heap. */
+const heap = new OwnerHeap();

@@ -6,36 +6,39 @@ import { NumberArray, none } from '../../../../platform/collections/number-array
 import { Records } from '../../../../platform/collections/records.ts';
 import { noMentions } from '../../../model/resolved-post.ts';
 
-/** Entries and authors that are objects at one time: some 25 MB. Then all go at once, and those that are still read are soon back. Tests lower it. */
-export const unpacked = { most: 30_000 };
+/**
+ * The most entries and authors that are cached as objects, about 25 MB. At the limit the whole cache is cleared, and entries that are still
+ * in use are soon unpacked again. Mutable so that tests can lower it.
+ */
+export const unpackedCache = { sizeMax: 30_000 };
 
-/** Entries by the numbers of their records. Only new ones, and those that pages have asked for lately, are objects. */
+/** Stores entries as packed records, addressed by record number. Only new and recently read entries are also cached as objects. */
 export class EntryStore {
   readonly authors = new Authors();
   readonly #numberOf: (user: UserId) => number;
   readonly #records = new Records<Packed>();
   readonly #authorOf = new NumberArray(none);
   readonly #unpacked = new Map<number, Entry>();
-  /** All have the same. */
+  /** The same for all entries, so it is stored once. */
   #logId: LogId | undefined;
 
   constructor(numberOf: (user: UserId) => number) {
     this.#numberOf = numberOf;
   }
 
-  /** `isNew`: pages will soon ask for it, so it stays the object that pushes have. */
+  /** If `isNew`, pages will soon read the entry, so the object is cached and shared with subscriptions. */
   add(entry: Entry, isNew: boolean): number {
-    this.#makeRoom();
+    this.#clearIfFull();
     const record = this.#records.add(pack(entry));
     const author = this.#numberOf(entry.row.author.id);
     this.#logId = entry.position.logId;
     this.#authorOf.set(record, author);
-    this.authors.hold(author, entry.row.author, isNew);
+    this.authors.retain(author, entry.row.author, isNew);
     if (isNew && this.authors.get(author) === entry.row.author) this.#unpacked.set(record, entry);
     return record;
   }
 
-  /** With the same author. */
+  /** The author must not change. */
   replace(record: number, entry: Entry): void {
     this.#records.replace(record, pack(entry));
     this.#unpacked.delete(record);
@@ -50,27 +53,27 @@ export class EntryStore {
   get(record: number): Entry {
     let entry = this.#unpacked.get(record);
     if (entry !== undefined) return entry;
-    this.#makeRoom();
+    this.#clearIfFull();
     entry = unpack(this.#records.get(record), this.authors.get(this.#authorOf.get(record))!, this.#logId!);
     this.#unpacked.set(record, entry);
     return entry;
   }
 
-  /** Without its author. */
+  /** Excludes the author's row. */
   bytesOf(record: number): number {
     return this.#records.bytesOf(record);
   }
 
-  #makeRoom(): void {
-    if (this.#unpacked.size + this.authors.unpacked < unpacked.most) return;
+  #clearIfFull(): void {
+    if (this.#unpacked.size + this.authors.unpacked < unpackedCache.sizeMax) return;
     this.#unpacked.clear();
-    this.authors.forgetUnpacked();
+    this.authors.clearUnpacked();
   }
 }
 
 type Packed = ReturnType<typeof pack>;
 
-/** What all rows have stands without its name. Any other field is kept with its name, so a new one needs nothing here. */
+/** Common fields are stored by position. All others are stored by name, so a new field of `PostRow` needs no change here. */
 function pack({ row, repost, mentionedIds }: Entry) {
   const {
     author: _,
@@ -99,8 +102,8 @@ function pack({ row, repost, mentionedIds }: Entry) {
 }
 
 function unpack(packed: Packed, author: PostRow['author'], logId: LogId): Entry {
-  const [usual, [replyCount, repostCount, likeCount], rare, repost, ...mentionedIds] = packed;
-  const [id, text, createdAt, commit, index, inReplyTo, parentAuthorId, contentWarning, sensitive, language, unlisted] = usual;
+  const [common, [replyCount, repostCount, likeCount], rare, repost, ...mentionedIds] = packed;
+  const [id, text, createdAt, commit, index, inReplyTo, parentAuthorId, contentWarning, sensitive, language, unlisted] = common;
   const position = { logId, commit, index };
   const row = {
     id,
@@ -122,14 +125,14 @@ function unpack(packed: Packed, author: PostRow['author'], logId: LogId): Entry 
   return new Entry(row, repost, mentionedIds.length > 0 ? mentionedIds : noMentions);
 }
 
-/** Its place among the lists of entries. */
+/** An author's overhead in the entry lists. */
 const bytesPerAuthor = 40;
 
-/** Those who have entries, by their numbers. All entries of a person share one object, so that a new name stands at all of them. It goes with the last. */
+/** Reference-counted author rows, by user number. All entries of an author share one object, so a profile change applies to all of them. */
 class Authors {
   readonly #records = new Records<UserRow>();
   readonly #recordOf = new NumberArray(none);
-  readonly #entries = new NumberArray(0);
+  readonly #refCounts = new NumberArray(0);
   readonly #unpacked = new Map<number, UserRow>();
   readonly #released: number[] = [];
   #bytes = 0;
@@ -138,7 +141,7 @@ class Authors {
     return this.#bytes;
   }
 
-  /** How many are objects now. */
+  /** The number of rows that are cached as objects. */
   get unpacked(): number {
     return this.#unpacked.size;
   }
@@ -156,36 +159,39 @@ class Authors {
     if (row === undefined) return;
     const before = this.#bytesOf(user);
     this.#records.replace(this.#recordOf.get(user), Object.assign(row, changes));
-    if (this.#entries.get(user) > 0) this.#bytes += this.#bytesOf(user) - before;
+    if (this.#refCounts.get(user) > 0) this.#bytes += this.#bytesOf(user) - before;
   }
 
-  /** `shares`: the row of somebody unknown becomes the object that all entries share. */
-  hold(user: number, row: UserRow, shares: boolean): void {
+  /** With `shareRow`, a new author's `row` itself becomes the object that their entries share. */
+  retain(user: number, row: UserRow, shareRow: boolean): void {
     if (this.#recordOf.get(user) === none) {
       this.#recordOf.set(user, this.#records.add(row));
-      if (shares) this.#unpacked.set(user, row);
+      if (shareRow) this.#unpacked.set(user, row);
     }
-    if (this.#entries.add(user, 1) === 1) this.#bytes += this.#bytesOf(user);
+    if (this.#refCounts.add(user, 1) === 1) this.#bytes += this.#bytesOf(user);
   }
 
   release(user: number): void {
-    if (this.#entries.add(user, -1) > 0) return;
+    if (this.#refCounts.add(user, -1) > 0) return;
     this.#bytes -= this.#bytesOf(user);
     this.#released.push(user);
   }
 
-  /** Only between batches: the rows of a batch are made at its beginning, and their authors have to hear of its changes. */
+  /**
+   * Frees authors without entries. Call it only between batches: a batch builds its rows first, and their authors must still receive its
+   * changes.
+   */
   sweep(): void {
     for (const user of this.#released.splice(0)) {
-      if (this.#entries.get(user) > 0 || this.#recordOf.get(user) === none) continue;
+      if (this.#refCounts.get(user) > 0 || this.#recordOf.get(user) === none) continue;
       this.#records.delete(this.#recordOf.get(user));
       this.#recordOf.set(user, none);
       this.#unpacked.delete(user);
     }
   }
 
-  /** The objects that were given hear of no more changes. */
-  forgetUnpacked(): void {
+  /** Objects that were returned earlier no longer receive changes. */
+  clearUnpacked(): void {
     this.#unpacked.clear();
   }
 

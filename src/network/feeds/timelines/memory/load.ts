@@ -11,14 +11,14 @@ import { live } from '../../../model/live-schema.ts';
 import { mentionsColumn, noMentions } from '../../../model/resolved-post.ts';
 import type { MentionsColumn } from '../../../model/resolved-post.ts';
 
-/** Few enough that requests hardly wait while they are taken in. */
+/** Small enough that processing one fetch barely delays requests. */
 const rowsPerFetch = 250;
 
-/** SQL of the rows that are loaded of a table. The newest public posts are loaded in any case. */
+/** Returns the SQL source to load in place of a table. The newest public posts are always loaded from the whole table. */
 export type RowsOf = (table: 'absences' | 'blocks' | 'mutes' | 'limitations' | 'followed_tags' | 'follows' | 'posts' | 'reposts') => string;
 const allRows: RowsOf = (table) => `${live}.${table}`;
 
-/** Makes an index of the tables. `session`: a transaction that sees one state. */
+/** Builds an index from the read model. `session` must be a transaction with a consistent snapshot. */
 export async function loadTimelineIndex(
   session: Session,
   log: { id: LogId },
@@ -30,14 +30,14 @@ export async function loadTimelineIndex(
   await loadRelations(session, index, rowsOf);
   for await (const rows of batches<{ author_id: UserId }>(session, `select distinct author_id from ${rowsOf('posts')} where history`))
     for (const row of rows) index.authorsWithHistory.add(row.author_id);
-  await loadEntries(session, log.id, index, index.roomWithin(bytesMax, postsBytesMax), rowsOf);
+  await loadEntries(session, log.id, index, index.memoryLimit(bytesMax, postsBytesMax), rowsOf);
   return index;
 }
 
 async function loadRelations(session: Session, { relations }: TimelineIndex, rowsOf: RowsOf): Promise<void> {
   type Absence = { user_id: UserId; state: 'suspended' | 'leaving' | 'gone' };
   for await (const rows of batches<Absence>(session, `select user_id, state from ${rowsOf('absences')}`))
-    for (const row of rows) relations.addAbsence(row.user_id, row.state);
+    for (const row of rows) relations.addInactive(row.user_id, row.state);
   for await (const rows of batches<{ blocker: UserId; blocked: UserId }>(session, `select blocker, blocked from ${rowsOf('blocks')}`))
     for (const row of rows) relations.addBlock(row.blocker, row.blocked);
   for await (const rows of batches<{ muter: UserId; muted: UserId }>(session, `select muter, muted from ${rowsOf('mutes')}`))
@@ -51,7 +51,7 @@ async function loadRelations(session: Session, { relations }: TimelineIndex, row
     for (const row of rows) relations.addFollowees(row.follower, row.followees);
 }
 
-/** The newest that there is room for. One public post too many shows whether there are older ones. */
+/** Loads the newest entries that fit in `bytesMax`. One extra public post is loaded, so that its eviction records that older ones exist. */
 async function loadEntries(session: Session, logId: LogId, index: TimelineIndex, bytesMax: number, rowsOf: RowsOf): Promise<void> {
   type Columns = EntryColumns & MentionsColumn & { readonly reacted_at: string | null };
   const entryOf = (found: Columns) => {
@@ -60,11 +60,11 @@ async function loadEntries(session: Session, logId: LogId, index: TimelineIndex,
   };
   for await (const rows of batches<Columns>(session, newestPublic(entriesPerOwnerMax + 1)))
     for (const row of rows) index.addPublic(entryOf(row));
-  // Entries that are not kept fill no room, so a few who write very much could make it read all there is.
+  // Entries over the per-owner limit use no memory, so without a row limit a few very active users could cause a full table scan.
   let rowsLeft = bytesMax / bytesPerEntryMin;
   for await (const rows of batches<Columns>(session, newestOfAll(rowsOf))) {
     if (index.bytes >= bytesMax || rowsLeft <= 0) {
-      index.entries.lackUpTo(Number(rows[0]!.place));
+      index.entries.markNotLoadedUpTo(Number(rows[0]!.place));
       break;
     }
     for (const row of rows) index.add(entryOf(row), 'oldest');
@@ -73,7 +73,7 @@ async function loadEntries(session: Session, logId: LogId, index: TimelineIndex,
   index.shrinkTo(bytesMax);
 }
 
-/** `offset 0` keeps the plan that gives its first rows at once. */
+/** `offset 0` forces a plan that returns its first rows immediately. */
 const newestOfAll = (rowsOf: RowsOf) => `
     select found.* from (
       select place, id as post_id, null::uuid as reposted_by, null::bigint as reacted_at from ${rowsOf('posts')} where not history
@@ -95,7 +95,7 @@ async function* batches<Row extends object>(session: Session, query: string): As
       const [fetched] = await next;
       if (fetched.status === 'rejected') throw fetched.reason;
       if (fetched.value.length === 0) break;
-      // PostgreSQL makes the next rows while these are taken in.
+      // Prefetch the next rows while the caller processes these.
       next = fetch();
       yield fetched.value;
     }

@@ -4,31 +4,33 @@ const noNumbers = new Int32Array();
 const numbersPerBuffer = 2 ** 16;
 
 /**
- * A set of whole numbers for each user, in shared buffers outside the heap: an object for each would take 300 bytes, and time of the garbage collector.
- * Made for sets of thousands, which are looked through. One that outgrows its block moves to the next power of two, and leaves the block to another.
+ * One set of integers per user, stored in shared off-heap buffers. An object per set would cost 300 bytes and garbage collection time.
+ *
+ * Lookups are linear scans, which suits sets of up to a few thousand items. A set that outgrows its block moves to a block of the next
+ * power of two, and the old block is reused.
  */
 export class NumberSets {
   readonly #buffers: Int32Array[] = [];
-  /** The number of the buffer times `numbersPerBuffer`, and where the block begins in it. */
+  /** A block's address is its buffer index times `numbersPerBuffer`, plus its offset in that buffer. */
   readonly #addresses = new NumberArray(0);
   readonly #sizes = new NumberArray(0);
   readonly #capacities = new NumberArray(0);
-  /** Addresses of blocks, by the power of two that fits in. */
+  /** Free lists of block addresses. The blocks at index n hold at least 2^n numbers. */
   readonly #free: number[][] = [];
   #usedOfLast = numbersPerBuffer;
-  #taken = 0;
+  #allocated = 0;
   #count = 0;
 
-  /** Of all sets. */
+  /** The total size of all sets. */
   get count(): number {
     return this.#count;
   }
 
   get bytes(): number {
-    return this.#taken * Int32Array.BYTES_PER_ELEMENT;
+    return this.#allocated * Int32Array.BYTES_PER_ELEMENT;
   }
 
-  /** In any order. Do not keep it: it shows the set as it is now. */
+  /** Returns an unordered view of the buffer, which is only valid until the next change. */
   of(user: number): Int32Array {
     const size = this.#sizes.get(user);
     if (size === 0) return noNumbers;
@@ -37,18 +39,18 @@ export class NumberSets {
     return this.#buffers[Math.floor(address / numbersPerBuffer)]!.subarray(begin, begin + size);
   }
 
-  /** The set of a user who has had noNumbers, for the caller to fill. */
+  /** Allocates a user's first set, for the caller to fill. */
   create(user: number, size: number): Int32Array {
-    this.#addresses.set(user, this.#take(size));
+    this.#addresses.set(user, this.#allocate(size));
     this.#capacities.set(user, size);
     this.#resize(user, size);
     return this.of(user);
   }
 
-  /** Adds what is certainly not there. */
+  /** The item must not be in the set yet. */
   append(user: number, item: number): void {
     const size = this.#sizes.get(user);
-    if (size === this.#capacities.get(user)) this.#move(user);
+    if (size === this.#capacities.get(user)) this.#grow(user);
     this.#resize(user, size + 1);
     this.of(user)[size] = item;
   }
@@ -66,23 +68,23 @@ export class NumberSets {
     this.#sizes.set(user, size);
   }
 
-  #move(user: number): void {
+  #grow(user: number): void {
     const items = this.of(user);
     const power = 32 - Math.clz32(items.length);
     if (power > 0) (this.#free[power - 1] ??= []).push(this.#addresses.get(user));
-    this.#addresses.set(user, this.#free[power]?.pop() ?? this.#take(2 ** power));
+    this.#addresses.set(user, this.#free[power]?.pop() ?? this.#allocate(2 ** power));
     this.#capacities.set(user, 2 ** power);
     this.of(user).set(items);
   }
 
-  #take(capacity: number): number {
+  #allocate(capacity: number): number {
     if (this.#usedOfLast + capacity > numbersPerBuffer) {
       this.#buffers.push(new Int32Array(Math.max(capacity, numbersPerBuffer)));
       this.#usedOfLast = 0;
     }
     const address = (this.#buffers.length - 1) * numbersPerBuffer + this.#usedOfLast;
     this.#usedOfLast += capacity;
-    this.#taken += capacity;
+    this.#allocated += capacity;
     return address;
   }
 }

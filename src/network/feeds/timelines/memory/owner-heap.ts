@@ -1,9 +1,9 @@
 import { none } from '../../../../platform/collections/number-array.ts';
 
-/** A binary heap with the latest place on top. */
-export class OwnersByPlace {
+/** A binary max-heap of owners, ordered by the log position of each owner's next entry. */
+export class OwnerHeap {
   #owners: Int32Array = new Int32Array();
-  /** Where each stands in `#owners` and `#records`. */
+  /** For each heap slot, the index into `#owners` and `#records`. */
   #order = new Int32Array();
   #places = new Float64Array();
   #records = new Int32Array();
@@ -13,12 +13,12 @@ export class OwnersByPlace {
     return this.#owners[this.#order[0]!]!;
   }
 
-  /** `none` while the owner stands at its newest. */
+  /** The top owner's next record, or `none` if that is still their newest one. */
   get record(): number {
     return this.#records[this.#order[0]!]!;
   }
 
-  /** -1 when nobody has more. */
+  /** The position of the top owner's next entry, or -1 when no entries remain. */
   get place(): number {
     return this.#size === 0 ? -1 : this.#places[0]!;
   }
@@ -35,20 +35,20 @@ export class OwnersByPlace {
       order[at] = at;
       places[at] = owners[at]! < newest.length ? newest[owners[at]!]! : -1;
     }
-    for (let at = (size >> 1) - 1; at >= 0; at -= 1) this.#sink(at);
+    for (let at = (size >> 1) - 1; at >= 0; at -= 1) this.#siftDown(at);
   }
 
-  /** Takes the owner on top to an older entry. */
-  lower(record: number, place: number): void {
+  /** Moves the top owner on to an older entry. */
+  advanceTop(record: number, place: number): void {
     this.#records[this.#order[0]!] = record;
     this.#places[0] = place;
-    this.#sink(0);
+    this.#siftDown(0);
   }
 
-  #sink(from: number): void {
+  #siftDown(from: number): void {
     const order = this.#order;
     const places = this.#places;
-    const which = order[from]!;
+    const ownerIndex = order[from]!;
     const place = places[from]!;
     let at = from;
     for (let child = 2 * at + 1; child < this.#size; child = 2 * at + 1) {
@@ -58,7 +58,7 @@ export class OwnersByPlace {
       places[at] = places[child]!;
       at = child;
     }
-    order[at] = which;
+    order[at] = ownerIndex;
     places[at] = place;
   }
 }

@@ -4,9 +4,9 @@ import type { PageRange } from '../../../../projections/pages.ts';
 import { showsByFollowedTag, showsInHome, showsOnProfile } from '../rules.ts';
 import type { Entry } from '../entry.ts';
 import type { TimelineView } from '../rules.ts';
-import { everybody } from './timeline-index.ts';
+import { publicOwner } from './timeline-index.ts';
 import { placeOf, placeOfEntry } from './entry-lists.ts';
-import type { EntryLists, Shows } from './entry-lists.ts';
+import type { EntryLists, EntryFilter } from './entry-lists.ts';
 import type { TimelineIndex } from './timeline-index.ts';
 import type { AccountState } from '../../../visibility/accounts-policy.ts';
 import { isListedFor } from '../../../visibility/policy.ts';
@@ -26,10 +26,10 @@ export function homePage(index: TimelineIndex, viewer: UserId, own: boolean, ran
   return withPublicPosts(page, index, isAdded, range);
 }
 
-function withPublicPosts(page: IndexedPage, index: TimelineIndex, shows: Shows, range: IndexedRange): IndexedPage | undefined {
+function withPublicPosts(page: IndexedPage, index: TimelineIndex, shows: EntryFilter, range: IndexedRange): IndexedPage | undefined {
   // A full page cannot gain entries that are older than its last one.
   const before = page.hasNextPage ? page.entries.at(-1)?.position : undefined;
-  const added = mergePage(index.publicEntries, Int32Array.of(everybody), shows, { ...range, ...(before && { before }) });
+  const added = mergePage(index.publicEntries, Int32Array.of(publicOwner), shows, { ...range, ...(before && { before }) });
   if (added === undefined) return undefined;
   const entries = [...page.entries, ...added.entries].toSorted((a, b) => placeOfEntry(b) - placeOfEntry(a));
   return {
@@ -59,7 +59,7 @@ export function profilePage(
 export function publicPage(index: TimelineIndex, viewer: UserId | null, range: IndexedRange): IndexedPage | undefined {
   const view = index.relations.viewer(viewer);
   const shows = (entry: Entry) => isListedFor(view, entry, authorState(index, entry));
-  return mergePage(index.publicEntries, Int32Array.of(everybody), shows, range);
+  return mergePage(index.publicEntries, Int32Array.of(publicOwner), shows, range);
 }
 
 function homeView({ relations }: TimelineIndex, viewerId: UserId): TimelineView {
@@ -84,7 +84,7 @@ function authorState({ relations }: TimelineIndex, { row }: Entry): AccountState
   return relations.stateOf(row.author.id);
 }
 
-/** Entries of a page, the newest first. */
+/** `entries` is ordered newest first. */
 export interface IndexedPage {
   readonly entries: readonly Entry[];
   readonly hasNextPage: boolean;
@@ -94,13 +94,18 @@ export interface IndexedPage {
 type IndexedRange = Omit<PageRange, 'take'>;
 
 /** Merges the owners' entries. Undefined if the page would need evicted entries, or lies too far back. */
-function mergePage(lists: EntryLists, owners: Int32Array, shows: Shows, { count, after, before }: IndexedRange): IndexedPage | undefined {
+function mergePage(
+  lists: EntryLists,
+  owners: Int32Array,
+  shows: EntryFilter,
+  { count, after, before }: IndexedRange,
+): IndexedPage | undefined {
   const below = after === undefined ? Infinity : placeOf(after);
   const end = before === undefined ? -1 : placeOf(before);
   const entries = lists.newestOf(owners, shows, { below, end, count: count + 1 });
   if (entries === undefined) return undefined;
   const oldest = entries.length > count ? placeOfEntry(entries.at(-1)!) : end;
-  if (lists.lacksAnyAfter(oldest, owners)) return undefined;
+  if (lists.isIncompleteAfter(oldest, owners)) return undefined;
   return {
     entries: entries.slice(0, count),
     hasNextPage: entries.length > count,

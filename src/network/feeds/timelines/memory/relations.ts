@@ -7,10 +7,10 @@ import { bytesPerId, UserNumbers } from './user-numbers.ts';
 import { anonymousViewer } from '../../../visibility/accounts-policy.ts';
 import type { AccountState, Viewer } from '../../../visibility/accounts-policy.ts';
 
-/** The id and eight figures, in arrays that have just grown. */
+/** The id and eight array slots, measured just after the arrays grew. */
 const bytesPerUser = 130;
 
-/** Who follows, blocks and mutes whom, and who is away, by the rules of their tables. */
+/** An in-memory copy of follows, blocks, mutes and account statuses. It applies events by the same rules as their tables. */
 export class Relations {
   readonly #numbers = new UserNumbers();
   readonly #followees = new NumberSets();
@@ -36,7 +36,7 @@ export class Relations {
     return this.#numbers.of(user);
   }
 
-  /** Their numbers. */
+  /** Returns user numbers, not ids. */
   followees(user: UserId): Int32Array {
     return this.#followees.of(this.numberOf(user));
   }
@@ -45,7 +45,6 @@ export class Relations {
     return !this.#deleted.has(other) && this.followees(user).includes(this.numberOf(other));
   }
 
-  /** How a user stands to all others. */
   relationsOf(user: UserId) {
     return {
       followees: Array.from(this.followees(user), (number) => this.#numbers.idOf(number)).filter((id) => !this.#deleted.has(id)),
@@ -90,16 +89,16 @@ export class Relations {
     else if (event.type === 'UserUnmuted') this.#unmute(user, event.mutedId);
     else if (event.type === 'TagFollowed') this.tags.add(user, keyOfTag(event.tag));
     else if (event.type === 'TagUnfollowed') this.tags.remove(user, keyOfTag(event.tag));
-    else if (event.type === 'AccountSuspended') this.addAbsence(user, 'suspended');
+    else if (event.type === 'AccountSuspended') this.addInactive(user, 'suspended');
     else if (event.type === 'AccountRestored') this.#inactive.delete(user);
     else if (event.type === 'AccountLimited') this.limited.add(user);
     else if (event.type === 'AccountUnlimited') this.limited.delete(user);
-    else if (event.type === 'AccountDeleted') this.#leave(user);
+    else if (event.type === 'AccountDeleted') this.#deleteAccount(user);
   }
 
-  // What the tables hold is taken over as it is.
+  // The `add…` methods load rows from the tables, and so apply no rules.
 
-  /** All whom somebody follows. `ids`: 16 bytes each. */
+  /** `ids` contains all of the user's followees, as 16-byte UUIDs. */
   addFollowees(follower: UserId, ids: Buffer): void {
     const followees = this.#followees.create(this.numberOf(follower), ids.length / bytesPerId);
     for (let at = 0; at < followees.length; at += 1) {
@@ -117,14 +116,14 @@ export class Relations {
     this.#mutedBy.add(muted, muter);
   }
 
-  addAbsence(user: UserId, state: 'suspended' | 'leaving' | 'gone'): void {
+  addInactive(user: UserId, state: 'suspended' | 'leaving' | 'gone'): void {
     this.#inactive.add(user);
     if (state !== 'suspended') this.#deleted.add(user);
   }
 
   #follow(user: UserId, other: UserId): void {
-    const isBarred = this.#deleted.has(other) || this.blocked.get(user).has(other) || this.blockedBy.get(user).has(other);
-    if (isBarred || this.follows(user, other)) return;
+    const isForbidden = this.#deleted.has(other) || this.blocked.get(user).has(other) || this.blockedBy.get(user).has(other);
+    if (isForbidden || this.follows(user, other)) return;
     this.#followees.append(this.numberOf(user), this.numberOf(other));
   }
 
@@ -150,8 +149,8 @@ export class Relations {
   }
 
   /** A deleted account neither blocks nor is blocked. */
-  #leave(user: UserId): void {
-    this.addAbsence(user, 'gone');
+  #deleteAccount(user: UserId): void {
+    this.addInactive(user, 'gone');
     for (const other of [...this.blocked.get(user)]) this.#unblock(user, other);
     for (const other of [...this.blockedBy.get(user)]) this.#unblock(other, user);
     for (const other of [...this.#mutedBy.get(user)]) this.#unmute(other, user);

@@ -15,7 +15,7 @@ import type { ResolvedPost } from '../../../model/resolved-post.ts';
 import { asEntry } from '../../../model/entry-row.ts';
 
 /** The owner under which all public posts are listed. */
-export const everybody = 0;
+export const publicOwner = 0;
 
 /** The recent entries and all relationships, as of one position in the log. Each gateway keeps one in memory. */
 export class TimelineIndex {
@@ -31,7 +31,7 @@ export class TimelineIndex {
   readonly generation: string | undefined;
   /** The last event applied, or null before the first. */
   position: Position | null;
-  /** The place of the last change other than a new post or repost. */
+  /** The position of the last change other than a new post or repost. */
   #changedAt: number;
 
   constructor(position: Position | null, generation: string | undefined) {
@@ -49,7 +49,7 @@ export class TimelineIndex {
     return this.position !== null && comparePositions(this.position, position) >= 0;
   }
 
-  /** Have only new posts and reposts come after this position? */
+  /** Whether the only changes after this position are new posts and reposts. */
   hasOnlyGrownSince(position: Position): boolean {
     return placeOf(position) >= this.#changedAt;
   }
@@ -58,9 +58,9 @@ export class TimelineIndex {
     this.entries.add(this.relations.numberOf(entry.ownerId), entry, end);
   }
 
-  /** In the order of the log. */
+  /** Entries must be added in log order. */
   addPublic(entry: Entry): void {
-    if (entry.repost === null && !entry.row.unlisted) this.publicEntries.add(everybody, entry);
+    if (entry.repost === null && !entry.row.unlisted) this.publicEntries.add(publicOwner, entry);
   }
 
   /**
@@ -76,7 +76,7 @@ export class TimelineIndex {
     this.publicEntries.change(event.postId, edited);
   }
 
-  /** Any other change than a new post or repost. */
+  /** Applies any change other than a new post or repost. */
   apply(event: DomainEvent, user: UserId, position: Position): void {
     this.#changedAt = placeOf(position);
     if (event.type === 'PostDeleted') {
@@ -96,20 +96,20 @@ export class TimelineIndex {
     return this.#authors.get(this.relations.numberOf(user));
   }
 
-  /** The row, with the author that all posts of that person share. */
+  /** Returns the row with the author object that all of that user's entries share. */
   withSharedAuthor(row: PostRow): PostRow {
-    const known = this.author(row.author.id);
-    return known === undefined || known === row.author ? row : { ...row, author: known };
+    const shared = this.author(row.author.id);
+    return shared === undefined || shared === row.author ? row : { ...row, author: shared };
   }
 
   /** The effective memory limit, given a separate limit for entries. */
-  roomWithin(bytesMax: number, postsBytesMax = Infinity): number {
+  memoryLimit(bytesMax: number, postsBytesMax = Infinity): number {
     return Math.min(bytesMax, this.relations.bytes + postsBytesMax);
   }
 
   /** Evicts the oldest entries. Relationships are never evicted. */
   shrinkTo(bytesMax: number): void {
-    while (this.entries.count > 0 && this.bytes > bytesMax) this.entries.dropOldest();
+    while (this.entries.count > 0 && this.bytes > bytesMax) this.entries.evictOldest();
     this.#authors.sweep();
   }
 }

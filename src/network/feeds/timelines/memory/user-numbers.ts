@@ -6,35 +6,38 @@ const none = -1;
 const hyphen = 45;
 const letterA = 97;
 
-/** Numbers for users, from 0 on. A `Map` of texts takes three times as long to fill with millions of follows, and more room. */
+/**
+ * Assigns consecutive integers, from 0, to user ids. A `Map` of strings would use more memory, and take three times as long to load
+ * millions of follows.
+ */
 export class UserNumbers {
-  /** Each as four whole numbers, in the order of their numbers. */
+  /** Four 32-bit words per id, indexed by user number. */
   #ids = new Uint32Array(wordsPerId * 512);
-  /** The number of a user stands in the slot that the id names, or in the next free one. Half of the slots at most are taken. */
+  /** A hash table of user numbers with linear probing. It is at most half full. */
   #slots = new Int32Array(1_024).fill(none);
   #size = 0;
-  readonly #wanted = new Uint32Array(wordsPerId);
+  readonly #key = new Uint32Array(wordsPerId);
 
   get size(): number {
     return this.#size;
   }
 
   of(id: UserId): number {
-    const wanted = this.#wanted;
+    const key = this.#key;
     let digits = 0;
     for (let at = 0; at < id.length; at += 1) {
       const code = id.charCodeAt(at);
       if (code === hyphen) continue;
-      // The lower half of a digit is its value, and that of `a` is 1.
-      wanted[digits >> 3] = (wanted[digits >> 3]! << 4) | (code < letterA ? code & 15 : (code & 15) + 9);
+      // The low four bits of the characters 0–9 are their value. Those of a–f are 1–6.
+      key[digits >> 3] = (key[digits >> 3]! << 4) | (code < letterA ? code & 15 : (code & 15) + 9);
       digits += 1;
     }
     return this.#find();
   }
 
-  /** `bytes`: 16 of them from `at` on are an id. */
+  /** Like `of`, for the 16-byte id at offset `at`. */
   ofBytes(bytes: Buffer, at: number): number {
-    for (let word = 0; word < wordsPerId; word += 1) this.#wanted[word] = bytes.readUInt32BE(at + 4 * word);
+    for (let word = 0; word < wordsPerId; word += 1) this.#key[word] = bytes.readUInt32BE(at + 4 * word);
     return this.#find();
   }
 
@@ -49,20 +52,20 @@ export class UserNumbers {
   }
 
   #find(): number {
-    const wanted = this.#wanted;
+    const key = this.#key;
     const ids = this.#ids;
     const mask = this.#slots.length - 1;
-    let slot = wanted[0]! & mask;
+    let slot = key[0]! & mask;
     for (let number = this.#slots[slot]!; number !== none; number = this.#slots[(slot = (slot + 1) & mask)]!) {
       const at = wordsPerId * number;
-      if (ids[at] === wanted[0] && ids[at + 1] === wanted[1] && ids[at + 2] === wanted[2] && ids[at + 3] === wanted[3]) return number;
+      if (ids[at] === key[0] && ids[at + 1] === key[1] && ids[at + 2] === key[2] && ids[at + 3] === key[3]) return number;
     }
     return this.#add(slot);
   }
 
   #add(slot: number): number {
     const number = this.#size++;
-    this.#ids.set(this.#wanted, wordsPerId * number);
+    this.#ids.set(this.#key, wordsPerId * number);
     this.#slots[slot] = number;
     if (this.#size * 2 === this.#slots.length) this.#grow();
     return number;

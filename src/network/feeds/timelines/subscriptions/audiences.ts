@@ -20,12 +20,12 @@ import { shows, stillShows, isHome, keyOf } from './timeline.ts';
 import type { Timeline, FeedStream, AudienceView, Audience } from './timeline.ts';
 import { isMutedOrBlocked } from '../../../visibility/accounts-policy.ts';
 
-interface OpenAudience extends Audience {
-  readonly view: OpenView;
+interface MutableAudience extends Audience {
+  readonly view: MutableView;
   readonly streams: Map<FeedStream, Position>;
 }
 
-interface OpenView extends AudienceView {
+interface MutableView extends AudienceView {
   readonly owners: Set<UserId>;
   readonly followees: Set<UserId>;
   tags?: Set<string>;
@@ -40,11 +40,11 @@ interface OpenView extends AudienceView {
  * may be disabled or ahead, and it cannot list a user's followers.
  */
 export class Audiences {
-  readonly #byTimeline = new Map<string, OpenAudience>();
-  readonly #byOwner = new SetsByKey<UserId, OpenAudience>();
-  readonly #byViewer = new SetsByKey<UserId, OpenAudience>();
-  readonly #public = new Set<OpenAudience>();
-  readonly #byTag = new SetsByKey<string, OpenAudience>();
+  readonly #byTimeline = new Map<string, MutableAudience>();
+  readonly #byOwner = new SetsByKey<UserId, MutableAudience>();
+  readonly #byViewer = new SetsByKey<UserId, MutableAudience>();
+  readonly #public = new Set<MutableAudience>();
+  readonly #byTag = new SetsByKey<string, MutableAudience>();
 
   /** The audiences that may show a post. The result can be a live set, which changes with subscriptions and follows. */
   of({ ownerId, repost }: Pick<PostItem, 'ownerId' | 'repost'>, tags: readonly string[] = []): ReadonlySet<Audience> {
@@ -55,7 +55,7 @@ export class Audiences {
 
   /** Applies the event to the viewers' relationships, and yields each item with each audience that receives it. */
   *deliveriesOf({ event, user, position, items, deleted }: DeliveryEvent, namespace: string): Generator<readonly [FeedItem, Audience]> {
-    const viewers = this.relate(event, user);
+    const viewers = this.applyRelationship(event, user);
     for (const viewerId of viewers) for (const audience of this.#byViewer.get(viewerId)) dropHidden(audience, position);
     for (const item of items) {
       if (item instanceof PostItem) {
@@ -64,15 +64,16 @@ export class Audiences {
         for (const audience of this.#watching('notifications', item.recipient)) yield [item, audience];
       } else if (item instanceof Removal) {
         const { ownerId } = item.entry;
-        const tagged = deleted?.ownerId === ownerId ? this.#broughtByTag(deleted) : [];
+        const tagged = deleted?.ownerId === ownerId ? this.#followingTagsOf(deleted) : [];
         const own = this.#byOwner.get(ownerId);
         for (const audience of tagged.length > 0 ? new Set([...own, ...tagged]) : own)
           if (audience.timeline.kind === 'changes' && !audience.view.muted.has(ownerId)) yield [item, audience];
       } else if (event.type === 'PostEdited') {
         // Adding or removing a mention of a muted or blocked user can hide or reveal the post. An unnecessary reset is harmless.
-        const named = changedHandles(event).map((handle) => userIdOf(handle as Handle, namespace));
+        const mentionedIds = changedHandles(event).map((handle) => userIdOf(handle as Handle, namespace));
         for (const audience of this.#byOwner.get(user))
-          if (audience.timeline.kind === 'changes' && named.some((id) => isMutedOrBlocked(audience.view, id))) yield [item, audience];
+          if (audience.timeline.kind === 'changes' && mentionedIds.some((id) => isMutedOrBlocked(audience.view, id)))
+            yield [item, audience];
       } else if (changesAccount(event)) {
         // Reposts can put any account into any timeline. These events are rare, so all timelines are reset.
         for (const audience of [...this.#byTimeline.values()]) if (audience.timeline.kind === 'changes') yield [item, audience];
@@ -83,15 +84,15 @@ export class Audiences {
   }
 
   /** Whether any subscriber may need the item, so that it is worth loading. */
-  want(item: FeedItem): boolean {
+  isNeeded(item: FeedItem): boolean {
     if (item instanceof NotificationItem) return this.#watching('notifications', item.recipient).length > 0;
     if (item instanceof PostItem && item.tags.some((tag) => this.#byTag.get(tag).size > 0)) return true;
     return item instanceof PostItem && (this.#byOwner.get(item.ownerId).size > 0 || (item.repost === null && this.#public.size > 0));
   }
 
   /**
-   * Adds a stream that has everything up to `from`. Only the first stream of a timeline supplies the view. The view may be ahead of the
-   * feed, which is safe because applying a relationship again changes nothing.
+   * Adds a stream that has already received everything up to `from`. Only the first stream of a timeline supplies the view. The view may be
+   * ahead of the feed, which is safe because applying a relationship change is idempotent.
    */
   join(timeline: Timeline, stream: FeedStream, from: Position, view: AudienceView): void {
     const key = keyOf(timeline);
@@ -127,13 +128,13 @@ export class Audiences {
     for (const ownerId of [...audience.view.owners]) this.#removeOwner(audience, ownerId);
   }
 
-  /** Undefined while nobody has joined the timeline. */
+  /** Undefined if the timeline has no subscribers. */
   find(timeline: Timeline): Audience | undefined {
     return this.#byTimeline.get(keyOf(timeline));
   }
 
   /** Applies an event of the user `from`, and returns the viewers whose timelines it changed. */
-  relate(event: DomainEvent, from: UserId): UserId[] {
+  applyRelationship(event: DomainEvent, from: UserId): UserId[] {
     if (changesPreferences(event) || 'listId' in event) {
       for (const audience of this.#byViewer.get(from)) this.#applyPreference(audience, event);
       return [from];
@@ -159,19 +160,19 @@ export class Audiences {
     return event.type === 'UserBlocked' || event.type === 'UserUnblocked' ? [from, to] : [from];
   }
 
-  #watching(kind: Timeline['kind'], viewerId: UserId): OpenAudience[] {
+  #watching(kind: Timeline['kind'], viewerId: UserId): MutableAudience[] {
     return [...this.#byViewer.get(viewerId)].filter(({ timeline }) => timeline.kind === kind);
   }
 
   /** A block also ends the follow. */
-  #block(audience: OpenAudience, blocks: Set<UserId>, otherId: UserId): void {
+  #block(audience: MutableAudience, blocks: Set<UserId>, otherId: UserId): void {
     blocks.add(otherId);
     audience.view.followees.delete(otherId);
     if (audience.timeline.kind !== 'user') this.#removeOwner(audience, otherId);
   }
 
-  /** The viewer has changed followed hashtags, or a list. */
-  #applyPreference(audience: OpenAudience, event: DomainEvent): void {
+  /** Applies a change to the viewer's followed hashtags or lists. */
+  #applyPreference(audience: MutableAudience, event: DomainEvent): void {
     const { timeline, view } = audience;
     if (event.type === 'TagFollowed') this.#addTag(audience, keyOfTag(event.tag));
     if (event.type === 'TagUnfollowed') this.#removeTag(audience, keyOfTag(event.tag));
@@ -183,29 +184,29 @@ export class Audiences {
     if (event.type === 'ListDeleted') for (const ownerId of view.owners) this.#removeOwner(audience, ownerId);
   }
 
-  #broughtByTag(post: Entry): OpenAudience[] {
+  #followingTagsOf(post: Entry): MutableAudience[] {
     return post.hashtags
       .flatMap(({ key }) => [...this.#byTag.get(key)])
       .filter(({ view }) => showsByFollowedTag(view, post, 'active', view.tags!));
   }
 
-  #addTag(audience: OpenAudience, tag: string): void {
+  #addTag(audience: MutableAudience, tag: string): void {
     if (!isHome(audience.timeline)) return;
     (audience.view.tags ??= new Set()).add(tag);
     this.#byTag.add(tag, audience);
   }
 
-  #removeTag(audience: OpenAudience, tag: string): void {
+  #removeTag(audience: MutableAudience, tag: string): void {
     audience.view.tags?.delete(tag);
     this.#byTag.remove(tag, audience);
   }
 
-  #addOwner(audience: OpenAudience, ownerId: UserId): void {
+  #addOwner(audience: MutableAudience, ownerId: UserId): void {
     audience.view.owners.add(ownerId);
     this.#byOwner.add(ownerId, audience);
   }
 
-  #removeOwner(audience: OpenAudience, ownerId: UserId): void {
+  #removeOwner(audience: MutableAudience, ownerId: UserId): void {
     audience.view.owners.delete(ownerId);
     this.#byOwner.remove(ownerId, audience);
   }

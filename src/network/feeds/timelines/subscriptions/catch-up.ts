@@ -21,17 +21,17 @@ import type { Snapshot } from './snapshot.ts';
 import type { TimelineReads } from '../reads.ts';
 import type { ResolvedPost } from '../../../model/resolved-post.ts';
 
-// Brings a new subscriber from its cursor into the running feed, without a gap and without a repeat.
+// Takes a new subscriber from its cursor to the live feed, without gaps or duplicates.
 //
 //   cursor ──── missed entries ────▶ R: the position of the read model's snapshot
-//                                    R ──── recent events ────▶ G: where the feed stands by then
-//                                                               G ──── pushed live ────▶
+//                                    R ──── recent events ────▶ G: the feed's position by then
+//                                                               G ──── live events ────▶
 //
-// 1. From now on the feed records what it delivers.
-// 2. One snapshot of the read model gives the followees, and the entries between the cursor and R.
-// 3. Events between R and G come from the recording. If R is ahead of G, the feed skips what lies between for this subscriber.
+// 1. The feed starts recording the events that it delivers.
+// 2. One snapshot of the read model supplies the followees, and the entries between the cursor and R.
+// 3. Events between R and G come from the recording. If R is ahead of G, the feed skips the events in between for this subscriber.
 //
-// Nothing here reads the log, so a thousand clients that resume at once cost it nothing.
+// Nothing here reads events from the log, so a thousand clients can resume at once without loading it.
 
 /** The limit on concurrent catch-ups, so that resuming clients leave database connections for other requests. */
 export const catchUpsMax = 8;
@@ -47,9 +47,9 @@ export interface CatchUpServices {
   readonly readModel: TimelineReads;
   readonly caughtUp: CaughtUp;
   readonly audiences: Audiences;
-  /** The feed adds what it delivers to each of them. */
+  /** The feed adds each delivered event to all of these recordings. */
   readonly recordings: Set<Recording>;
-  /** What the feed has delivered, or is delivering now. */
+  /** The last event that the feed has delivered, or is delivering. */
   position(): Position;
 }
 
@@ -72,12 +72,12 @@ export class CatchUps {
       if (stream.ended) return;
     }
     await this.#semaphore.run(async () => {
-      while (!stream.ended && !(await this.#try(timeline, stream, start)));
+      while (!stream.ended && !(await this.#attempt(timeline, stream, start)));
     });
   }
 
   /** Returns false if the catch-up must restart. */
-  async #try(timeline: Timeline, stream: LiveStream<FeedItem>, start: Position): Promise<boolean> {
+  async #attempt(timeline: Timeline, stream: LiveStream<FeedItem>, start: Position): Promise<boolean> {
     const { readModel, recordings, position } = this.#services;
     const from = position();
     const recording = new Recording();
@@ -108,17 +108,17 @@ export class CatchUps {
     if (delivered === undefined) return false;
     const joined = new Audiences();
     joined.join(timeline, stream, readAt, view);
-    let upToNow = [...missed];
+    let backlog = [...missed];
     for (const event of delivered) {
-      for (const [item] of joined.deliveriesOf(event, log.namespace)) upToNow.push(item);
+      for (const [item] of joined.deliveriesOf(event, log.namespace)) backlog.push(item);
       const other = otherUserOf(event.event);
       if (other === undefined || (event.user !== timeline.viewerId && other !== timeline.viewerId)) continue;
-      upToNow = upToNow.filter((item) => stillShows(joined.find(timeline)!, item));
+      backlog = backlog.filter((item) => stillShows(joined.find(timeline)!, item));
     }
     const invalidations = invalidationsOf(delivered);
-    if (invalidations !== undefined) for (const item of upToNow) item.invalidate?.(invalidations);
+    if (invalidations !== undefined) for (const item of backlog) item.invalidate?.(invalidations);
     audiences.join(timeline, stream, later(readAt, position()), joined.find(timeline)!.view);
-    stream.begin(upToNow);
+    stream.begin(backlog);
     return true;
   }
 
@@ -128,8 +128,8 @@ export class CatchUps {
     const shared = comparePositions(readAt, this.#newest.readAt) === 0 ? this.#newest.byPlace : undefined;
     const position = row.entry?.position ?? row.position;
     const place = placeOf(position);
-    const known = shared?.get(place);
-    if (known !== undefined) return known;
+    const cached = shared?.get(place);
+    if (cached !== undefined) return cached;
     const by = row.entry?.repostedBy;
     // The query has already selected this repost. `Infinity` keeps the rule about recent originals from dropping it.
     const entry = new Entry(row, by ? { by, at: Infinity } : null, mentionedIds);

@@ -32,16 +32,16 @@ export function deliveryEventOf({ event, user, position, posted, request, delete
 
 /** Candidate notifications. The read model decides which of them exist. */
 function notificationsOf(event: DomainEvent, userId: UserId, position: Position, namespace: string): NotificationItem[] {
-  const tell = (recipients: readonly UserId[], postId: PostId | null) =>
+  const notify = (recipients: readonly UserId[], postId: PostId | null) =>
     recipients.flatMap((recipient) => (recipient === userId ? [] : [new NotificationItem(recipient, userId, postId, position)]));
   switch (event.type) {
     case 'UserFollowed':
-      return tell([event.followeeId], null);
+      return notify([event.followeeId], null);
     case 'PostLiked':
     case 'PostReposted':
-      return tell([event.authorId], event.postId);
+      return notify([event.authorId], event.postId);
     case 'PostCreated':
-      return tell(addresseesOf(event, namespace), event.postId);
+      return notify(addresseesOf(event, namespace), event.postId);
     default:
       return [];
   }

@@ -11,12 +11,15 @@ import type { DeliveryEvent } from './delivery-event.ts';
 import { newlyMentioned } from '../../../content/edits/events.ts';
 import type { RetryingReader } from '../log/retrying-reader.ts';
 
-/** A post that arrives later than this may have been deleted or hidden by events that are still unread, so it is loaded from the read model. */
+/**
+ * A post that arrives later than this may have been deleted or hidden by events that are still unprocessed, so it is loaded from the read
+ * model.
+ */
 export const lateMs = 500;
 
 type Ports = Pick<TimelinePorts, 'log' | 'readModel' | 'clock'>;
 
-/** Completes the items of a batch with what their events do not contain. All subscribers share the result. */
+/** Loads the data that a batch's items need and their events do not contain. All subscribers share the result. */
 export class ItemLoader {
   readonly #ports: Ports;
   readonly #reader: RetryingReader;
@@ -32,12 +35,12 @@ export class ItemLoader {
     for (const { event, user, position, items } of events) {
       if (event.type !== 'PostEdited' && event.type !== 'PollEnded') continue;
       const mentioned = event.type === 'PostEdited' ? newlyMentioned(event, log.namespace) : [];
-      for (const told of new Set([...mentioned, ...(await readModel.toldOfPost(event.postId, position))]))
-        items.push(new NotificationItem(told, user, event.postId, position));
+      for (const recipient of new Set([...mentioned, ...(await readModel.postUpdateRecipients(event.postId, position))]))
+        items.push(new NotificationItem(recipient, user, event.postId, position));
     }
   }
 
-  /** Gives posts the entries that the index has built. `load` reads the others. */
+  /** Fills post items with the entries that the index has already built. `load` reads the others. */
   async reuseIndexEntries(
     items: readonly FeedItem[],
     enriched: readonly EnrichedEvent[],
@@ -46,15 +49,15 @@ export class ItemLoader {
   ): Promise<void> {
     const { clock, readModel } = this.#ports;
     const now = clock.now();
-    // An event and its items share the object of their position.
-    const made = new Map<Position, Entry>();
-    for (const { position, time, entry } of enriched) if (entry && Math.abs(now - time) <= lateMs) made.set(position, entry);
-    const posts = items.filter((item) => item instanceof PostItem).filter(({ position }) => made.has(position));
+    // An event and its items share the same `Position` object, so it works as a key.
+    const built = new Map<Position, Entry>();
+    for (const { position, time, entry } of enriched) if (entry && Math.abs(now - time) <= lateMs) built.set(position, entry);
+    const posts = items.filter((item) => item instanceof PostItem).filter(({ position }) => built.has(position));
     if (posts.length === 0) return;
     // If this fails, `load` retries until the database is available.
     const counts = needsCounts ? await readModel.countsOfPosts(posts.map(({ postId }) => postId)).catch(() => undefined) : undefined;
     for (const post of posts) {
-      const [entry, found] = [made.get(post.position)!, counts?.get(post.postId)];
+      const [entry, found] = [built.get(post.position)!, counts?.get(post.postId)];
       post.entry = needsCounts ? found && new Entry(withCounts(entry.row, found), entry.repost, entry.mentionedIds) : entry;
       if (invalidations !== undefined) post.invalidate(invalidations);
     }
@@ -63,7 +66,7 @@ export class ItemLoader {
   /** Loads the items that are not loaded yet. An item that was deleted or hidden becomes `gone`. */
   async load(items: readonly FeedItem[]): Promise<void> {
     const posts = items.filter((item) => item instanceof PostItem).filter(({ loaded }) => !loaded);
-    const rows = await this.#reader.readRows(posts, 'postsAsOf');
+    const rows = await this.#reader.readRows(posts, 'postsToDeliver');
     for (const post of posts) {
       const found = rows.get(post);
       // Do not overwrite a deletion that arrived during the query.
@@ -74,11 +77,11 @@ export class ItemLoader {
 
   async #loadNotifications(entries: readonly NotificationItem[]): Promise<void> {
     // An item can be invalidated during the query, and is then read again.
-    for (let unread = entries; unread.length > 0 && !this.#reader.isClosed; unread = unread.filter(({ loaded }) => !loaded)) {
+    for (let pending = entries; pending.length > 0 && !this.#reader.isClosed; pending = pending.filter(({ loaded }) => !loaded)) {
       await this.#reader.retry('read the notifications of a batch', async () => {
-        const fills = unread.map((entry) => entry.reading());
-        const { position, notifications } = await this.#ports.readModel.notificationsAt(unread);
-        checkNotBehind(position, unread);
+        const fills = pending.map((entry) => entry.startLoading());
+        const { position, notifications } = await this.#ports.readModel.notificationsAt(pending);
+        checkNotBehind(position, pending);
         for (const [index, fill] of fills.entries()) fill(notifications[index] ?? null);
       });
     }
@@ -90,8 +93,8 @@ export class ItemLoader {
       event.type === 'PostDeleted' || event.type === 'RepostUndone' ? { postId: event.postId, position, items } : [],
     );
     if (deletions.length === 0) return;
-    await this.#reader.retry('read what was deleted in a batch', async () => {
-      const { position, entries } = await this.#ports.readModel.goneEntries([...new Set(deletions.map(({ postId }) => postId))]);
+    await this.#reader.retry('read the deletions of a batch', async () => {
+      const { position, entries } = await this.#ports.readModel.removedEntries([...new Set(deletions.map(({ postId }) => postId))]);
       checkNotBehind(position, deletions);
       const itemsAt = new Map(deletions.map((each) => [placeOf(each.position), each.items]));
       for (const removal of removalsOf(entries)) itemsAt.get(placeOf(removal.position))?.push(removal);

@@ -4,7 +4,7 @@ import { placeOf, positionOf } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { formatCursor } from '../../../../gateway/cursors.ts';
 import { notificationEdge } from '../../notifications/notification.ts';
-import type { GoneEntry } from './queries.ts';
+import type { RemovedEntry } from './queries.ts';
 import type { NotificationRow } from '../../notifications/notification.ts';
 import { MemoizedEdge } from '../../../model/edges.ts';
 import type { FeedItem, Invalidations } from '../../../model/live/feed-item.ts';
@@ -45,7 +45,7 @@ export class NotificationItem implements FeedItem {
   }
 
   /** Call this before the query, and pass the row to the returned function. Null means that there is no notification. */
-  reading(): (row: NotificationRow | null) => void {
+  startLoading(): (row: NotificationRow | null) => void {
     const changes = this.#changes;
     return (row) => {
       if (changes === this.#changes) this.#row = row;
@@ -55,7 +55,7 @@ export class NotificationItem implements FeedItem {
   /** Reloads this queued notification if a later event may have changed its visibility. */
   invalidate(invalidations: Invalidations): void {
     const { position, recipient, actorId, postId } = this;
-    const isConcerned =
+    const isAffected =
       invalidations.since(position, actorId) ||
       invalidations.since(position, actorId, recipient) ||
       invalidations.since(position, recipient, actorId) ||
@@ -64,12 +64,12 @@ export class NotificationItem implements FeedItem {
         (invalidations.since(position, postId) ||
           invalidations.since(position, postId, actorId) ||
           invalidations.since(position, 'like', postId, actorId)));
-    if (!isConcerned) return;
+    if (!isAffected) return;
     this.#changes += 1;
     this.#row = undefined;
   }
 
-  /** Field of the Subscription type in schema.graphql. */
+  /** The value of the Subscription field with this name. */
   get notifications(): MemoizedEdge<NotificationRow> | null {
     return this.#row ? (this.#edge ??= new MemoizedEdge(notificationEdge(this.#row))) : null;
   }
@@ -80,10 +80,10 @@ export class Removal implements FeedItem {
   readonly loaded = true;
   readonly gone = false;
   readonly position: Position;
-  readonly entry: GoneEntry;
+  readonly entry: RemovedEntry;
   readonly #resumeSince: Position;
 
-  constructor(entry: GoneEntry, resumeSince: Position) {
+  constructor(entry: RemovedEntry, resumeSince: Position) {
     this.position = entry.endedAt;
     this.entry = entry;
     this.#resumeSince = resumeSince;
@@ -99,7 +99,7 @@ export class Removal implements FeedItem {
  * Sorted by the time of removal. Deleting a post also removes its reposts. Only the last of those removals carries the event's position,
  * so a client that disconnects in between receives all of them again.
  */
-export function removalsOf(entries: readonly GoneEntry[]): Removal[] {
+export function removalsOf(entries: readonly RemovedEntry[]): Removal[] {
   const sorted = entries.toSorted((a, b) => Number(placeOf(a.endedAt) - placeOf(b.endedAt) || placeOf(a.position) - placeOf(b.position)));
   return sorted.map((entry, index) => {
     const next = sorted[index + 1];

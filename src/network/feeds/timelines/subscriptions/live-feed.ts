@@ -53,15 +53,15 @@ export class LiveFeed implements LiveUpdates {
   /** All open subscriptions, including those that are still catching up. */
   readonly #streams = new Set<LiveStream<FeedItem>>();
   readonly #audiences = new Audiences();
-  /** With the number of their subscriptions. */
+  /** The number of open subscriptions of each feature. */
   readonly #watchers = new Map<Watchers, number>();
   readonly #catchUps: CatchUps;
   readonly #recordings = new Set<Recording>();
   /** Items that were loaded after being queued, for example after an edit. Every subscriber that shares one must check its visibility again. */
-  readonly #readLate = new WeakSet<FeedItem>();
+  readonly #loadedLate = new WeakSet<FeedItem>();
   #streamsWithCounts = 0;
   #position: Position;
-  #damage: LogCorrupt | undefined;
+  #corruption: LogCorrupt | undefined;
 
   /** Starts the log subscriber. */
   constructor(ports: LiveFeedPorts, subscriber: LogSubscriber) {
@@ -73,10 +73,10 @@ export class LiveFeed implements LiveUpdates {
     this.#catchUps = new CatchUps({ ...ports, audiences: this.#audiences, recordings: this.#recordings, position: () => this.#position });
     this.started = subscriber.start({
       begin: (position) => (this.#position = position),
-      push: (batches) => this.#push(batches),
-      fail: (damage) => {
-        this.#damage = damage;
-        for (const stream of [...this.#streams, ...this.posts.streams]) stream.fail(damage);
+      publish: (batches) => this.#publish(batches),
+      fail: (error) => {
+        this.#corruption = error;
+        for (const stream of [...this.#streams, ...this.posts.streams]) stream.fail(error);
       },
     });
   }
@@ -97,12 +97,12 @@ export class LiveFeed implements LiveUpdates {
     return this.#subscribe('listTimeline', { kind: 'list', listId, viewerId }, since, counts);
   }
 
-  /** What a user posts and reposts, as the viewer sees it. */
+  /** A user's posts and reposts that the viewer may see. */
   userTimeline(viewerId: UserId | null, ownerId: UserId, since: Position | undefined, counts = true): PostStream {
     return this.#subscribe('userTimeline', { kind: 'user', ownerId, viewerId }, since, counts);
   }
 
-  /** Public posts of everybody, as the viewer sees them; with a tag only those that have it. */
+  /** All public posts that the viewer may see, optionally filtered by hashtag. */
   publicTimeline(viewerId: UserId | null, tag: string | null, since: Position | undefined, counts = true): PostStream {
     return this.#subscribe(tag === null ? 'publicTimeline' : 'hashtagTimeline', { kind: 'public', tag, viewerId }, since, counts);
   }
@@ -119,7 +119,7 @@ export class LiveFeed implements LiveUpdates {
     await this.started;
     // Events from before the feed started are never delivered, so queries must already reflect them.
     await this.#subscriber.reader.waitForReadModel(this.#position);
-    if (this.#damage !== undefined) throw this.#damage;
+    if (this.#corruption !== undefined) throw this.#corruption;
     const { subscribers } = this.#ports.metrics;
     const stream = new LiveStream<FeedItem>({
       onEnd: () => {
@@ -136,8 +136,8 @@ export class LiveFeed implements LiveUpdates {
     return stream;
   }
 
-  #countWatch(watchers: Watchers, more: 1 | -1): void {
-    const count = (this.#watchers.get(watchers) ?? 0) + more;
+  #countWatch(watchers: Watchers, delta: 1 | -1): void {
+    const count = (this.#watchers.get(watchers) ?? 0) + delta;
     if (count > 0) this.#watchers.set(watchers, count);
     else this.#watchers.delete(watchers);
   }
@@ -149,7 +149,7 @@ export class LiveFeed implements LiveUpdates {
 
   /** The reason the feed stopped, or null while it is running. */
   get stoppedBy(): string | null {
-    return this.#damage?.message ?? null;
+    return this.#corruption?.message ?? null;
   }
 
   /** Ends all subscriptions, and closes the log subscriber. */
@@ -158,17 +158,17 @@ export class LiveFeed implements LiveUpdates {
     await this.#subscriber.close();
   }
 
-  /** A timeline decides which items come. */
+  /** `Item` must be the type of item that this kind of timeline delivers. */
   #subscribe<Item extends FeedItem>(field: string, timeline: Timeline, since: Position | undefined, counts: boolean): LiveStream<Item> {
     const { metrics, mutedWords } = this.#ports;
     const stream = new LiveStream<Item>({
       load: (items) => {
-        for (const item of items) this.#readLate.add(item);
+        for (const item of items) this.#loadedLate.add(item);
         return this.#items.load(items);
       },
       hides: (item) => {
         if (!(item instanceof PostItem)) return false;
-        const audience = this.#readLate.has(item) ? this.#audiences.find(timeline) : undefined;
+        const audience = this.#loadedLate.has(item) ? this.#audiences.find(timeline) : undefined;
         if (audience !== undefined && !shows(audience, item)) return true;
         return (
           timeline.kind !== 'user' && mutedWords?.hides(item.entry?.row, timeline.viewerId, timeline.kind === 'public' ? 'public' : 'home')
@@ -190,12 +190,12 @@ export class LiveFeed implements LiveUpdates {
 
   async #begin(timeline: Timeline, stream: LiveStream<FeedItem>, since: Position | undefined): Promise<void> {
     await this.started;
-    if (this.#damage !== undefined) throw this.#damage;
+    if (this.#corruption !== undefined) throw this.#corruption;
     await this.#ports.mutedWords?.prepare(timeline.viewerId);
     await this.#catchUps.run(timeline, stream, since);
   }
 
-  async #push(batches: readonly Batch[]): Promise<void> {
+  async #publish(batches: readonly Batch[]): Promise<void> {
     const { log, clock, metrics, posts } = this.#ports;
     const { end } = batches.at(-1)!;
     // An earlier attempt failed during delivery. Nothing may be delivered twice.
@@ -207,9 +207,9 @@ export class LiveFeed implements LiveUpdates {
     const invalidations = invalidationsOf(events);
     if (events.length > 0) {
       await this.#items.addPostNotifications(events);
-      const wanted = events.flatMap(({ items }) => items.filter((item) => this.#audiences.want(item)));
-      await this.#items.reuseIndexEntries(wanted, enriched, invalidations, this.#streamsWithCounts > 0);
-      await this.#items.load(wanted);
+      const needed = events.flatMap(({ items }) => items.filter((item) => this.#audiences.isNeeded(item)));
+      await this.#items.reuseIndexEntries(needed, enriched, invalidations, this.#streamsWithCounts > 0);
+      await this.#items.load(needed);
       await this.#items.addRemovals(events);
       for (const watchers of [...this.#watchers.keys()]) await watchers.onEvents(events);
       if (this.#subscriber.reader.isClosed) return;

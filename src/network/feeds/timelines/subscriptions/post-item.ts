@@ -5,7 +5,7 @@ import { parseHashtag } from '../../../../text/entities.ts';
 import { postEdge } from '../../../model/edges.ts';
 import type { Invalidations, FeedItem } from '../../../model/live/feed-item.ts';
 import type { Entry } from '../entry.ts';
-import type { Repost, Posted } from '../entry.ts';
+import type { Repost, EntryRef } from '../entry.ts';
 
 /**
  * An entry being delivered. It is separate from `Entry` because serialized messages live as long as this object, and the index must not
@@ -16,12 +16,12 @@ export class PostItem implements FeedItem {
   readonly ownerId: UserId;
   readonly position: Position;
   readonly repost: Repost | null;
-  /** Keys of the hashtags of a new public post. They are known before it is read. */
+  /** The hashtag keys of a new public post. They come from the event, so they are available before the post is loaded. */
   tags: readonly string[] = [];
-  /** Undefined: not read yet. Null: deleted before it could be delivered. */
+  /** Undefined until it is loaded. Null if it was deleted before it could be delivered. */
   entry: Entry | null | undefined;
 
-  constructor({ postId, ownerId, position, repost }: Posted, entry?: Entry) {
+  constructor({ postId, ownerId, position, repost }: EntryRef, entry?: Entry) {
     this.postId = postId;
     this.ownerId = ownerId;
     this.position = position;
@@ -68,7 +68,7 @@ export class PostItem implements FeedItem {
     return this.entry?.publicEdge;
   }
 
-  /** Each tag has cursors of its own. */
+  /** Cursors are specific to a hashtag, so this edge is not shared. */
   hashtagTimeline({ tag }: { readonly tag: string }) {
     return this.entry && postEdge(`tag/${parseHashtag(tag)!.name}`, this.entry.row);
   }

@@ -5,7 +5,7 @@ import type { Position } from '../../../../events/position.ts';
 import { plainArray } from '../../../../projections/postgres/database.ts';
 import type { Session } from '../../../../projections/postgres/database.ts';
 import { hiddenFrom, isMutedOrBlocked, isBlocked } from '../../../visibility/accounts-sql.ts';
-import { homeEntries, homeWith } from '../home.ts';
+import { homeEntries, homeCtes } from '../home.ts';
 import { entryRows } from '../../../model/entry-row.ts';
 import type { EntryColumns } from '../../../model/entry-row.ts';
 import { live } from '../../../model/live-schema.ts';
@@ -14,7 +14,7 @@ import { mentionsColumn, resolvedPost } from '../../../model/resolved-post.ts';
 import type { MentionsColumn, ResolvedPost } from '../../../model/resolved-post.ts';
 
 /** A deleted post or an undone repost. */
-export interface GoneEntry {
+export interface RemovedEntry {
   readonly postId: PostId;
   /** The author, or the user who reposted it. */
   readonly ownerId: UserId;
@@ -33,24 +33,24 @@ export interface CatchUp {
   readonly muted: readonly UserId[];
   /** Keys of the followed hashtags, if there are any. */
   readonly tags?: readonly string[];
-  /** Entries after the cursor up to R, oldest first; at most `limit + 1`, so that the caller sees when it is too many. */
+  /** The entries between the cursor and R, oldest first. At most `limit + 1`, so that the caller can detect an overflow. */
   readonly entries: readonly ResolvedPost[];
 }
 
 export interface ChangesCatchUp extends CatchUp {
   /** The entries removed between the cursor and R; at most `limit + 1`. */
-  readonly gone: readonly GoneEntry[];
+  readonly gone: readonly RemovedEntry[];
   /** Whether the viewer's relationships, or the state of any account, changed after the cursor. */
   readonly reset: boolean;
 }
 
-/** SQL in which `$1` is the viewer, `$2` the place of the cursor, null without one, and `$3` the most entries. */
+/** SQL fragments in which `$1` is the viewer, `$2` is the cursor's position or null, and `$3` is the row limit. */
 interface Timeline {
   readonly name: string;
   readonly with?: string;
   /** Entries after the cursor, oldest first. */
   readonly entries: string;
-  /** SQL of more columns, as texts. */
+  /** Additional columns for the SELECT list, starting with a comma. */
   readonly more?: string;
 }
 
@@ -58,7 +58,7 @@ export const afterCursor = 'place > $2 order by place limit $3';
 
 const home: Timeline = {
   name: 'home-hand-over',
-  with: homeWith('$1'),
+  with: homeCtes('$1'),
   entries: `select * from (${homeEntries('$1', afterCursor)}) entries order by place limit $3`,
 };
 
@@ -84,8 +84,8 @@ const homeChanges: Timeline = {
     ) as reset`,
 };
 
-/** `$4` is whose posts and reposts they are. */
-const ofUser: Timeline = {
+/** `$4` is the profile's owner. */
+const userTimeline: Timeline = {
   name: 'user-hand-over',
   entries: `
     select * from (
@@ -98,14 +98,14 @@ const ofUser: Timeline = {
     ) entries where not ${isBlocked('$1::uuid', '$4::uuid')} order by place limit $3`,
 };
 
-const everybody: Timeline = {
+const publicTimeline: Timeline = {
   name: 'public-hand-over',
   with: hiddenFrom('$1::uuid'),
   entries: `select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not history and ${isListedFor('$1::uuid')} and ${afterCursor}`,
 };
 
 /** `$4` is the tag. */
-const withHashtag: Timeline = {
+const hashtagTimeline: Timeline = {
   name: 'hashtag-hand-over',
   with: hiddenFrom('$1::uuid'),
   entries: `
@@ -131,7 +131,7 @@ export async function readHomeChangesCatchUp(
   limit: number,
 ): Promise<ChangesCatchUp> {
   const { catchUp, more } = await readCatchUp<ChangesColumns>(session, logId, homeChanges, [viewer, placeText(after), limit + 1]);
-  const gone = (more?.gone?.split(',') ?? []).map((text): GoneEntry => {
+  const gone = (more?.gone?.split(',') ?? []).map((text): RemovedEntry => {
     const [postId, ownerId, place, ended] = text.split(' ') as [PostId, UserId, string, string];
     return { postId, ownerId, position: positionOf(logId, place), endedAt: positionOf(logId, ended) };
   });
@@ -139,12 +139,12 @@ export async function readHomeChangesCatchUp(
 }
 
 /** The removed entries of these posts, with the read model's position. */
-export async function findGoneEntries(
+export async function findRemovedEntries(
   session: Session,
   logId: LogId,
   posts: readonly PostId[],
-): Promise<{ position: Position | null; entries: GoneEntry[] }> {
-  const found = await session.query<{ read_at: string | null } & (GoneColumns | { post_id: null })>({
+): Promise<{ position: Position | null; entries: RemovedEntry[] }> {
+  const found = await session.query<{ read_at: string | null } & (RemovedColumns | { post_id: null })>({
     name: 'gone-entries',
     text: `
       select always.read_at, entries.*
@@ -152,7 +152,7 @@ export async function findGoneEntries(
       left join (select post_id, owner_id, place, ended from ${live}.entries where post_id = any($1::uuid[]) and ended is not null) entries on true`,
     values: [plainArray(posts)],
   });
-  const entries = found.flatMap((columns): GoneEntry[] => {
+  const entries = found.flatMap((columns): RemovedEntry[] => {
     if (columns.post_id === null) return [];
     const { post_id: postId, owner_id: ownerId, place, ended } = columns;
     return [{ postId, ownerId, position: positionOf(logId, place), endedAt: positionOf(logId, ended) }];
@@ -160,7 +160,7 @@ export async function findGoneEntries(
   return { position: positionOrNull(logId, found[0]?.read_at ?? null), entries };
 }
 
-interface GoneColumns {
+interface RemovedColumns {
   readonly post_id: PostId;
   readonly owner_id: UserId;
   readonly place: string;
@@ -180,7 +180,7 @@ export async function readUserCatchUp(
   after: Position | undefined,
   limit: number,
 ): Promise<CatchUp> {
-  return (await readCatchUp(session, logId, ofUser, [viewer, placeOrNull(after), limit + 1, owner])).catchUp;
+  return (await readCatchUp(session, logId, userTimeline, [viewer, placeOrNull(after), limit + 1, owner])).catchUp;
 }
 
 export async function readPublicCatchUp(
@@ -192,7 +192,7 @@ export async function readPublicCatchUp(
   limit: number,
 ): Promise<CatchUp> {
   const values = [viewer, placeOrNull(after), limit + 1];
-  const [timeline, more] = tag === null ? [everybody, []] : [withHashtag, [tag]];
+  const [timeline, more] = tag === null ? [publicTimeline, []] : [hashtagTimeline, [tag]];
   return (await readCatchUp(session, logId, timeline, [...values, ...more])).catchUp;
 }
 
@@ -209,18 +209,21 @@ interface ViewerRelations {
   readonly tags: string | null;
 }
 
-/** One statement, so that relations, entries and position are of one snapshot. The first row alone has the relations, of which there may be thousands. */
+/**
+ * Uses one statement, so that the relationships, entries and position come from the same snapshot. Only the first row carries the
+ * relationships, because there may be thousands.
+ */
 export async function readCatchUp<More extends object>(
   session: Session,
   logId: LogId,
-  { name, with: before, entries, more = '' }: Timeline,
+  { name, with: ctes, entries, more = '' }: Timeline,
   values: readonly unknown[],
 ): Promise<{ readonly catchUp: CatchUp; readonly more: Partial<More> | undefined }> {
   const ids = (column: string, from: string) => `(select string_agg(${column}::text, ',') from ${live}.${from} = $1)`;
   const found = await session.query<EntryColumns & MentionsColumn & ViewerRelations & More>({
     name,
     text: `
-      ${before === undefined ? '' : `with ${before}`}
+      ${ctes === undefined ? '' : `with ${ctes}`}
       select relations.*, rows.*
       from (select 1::bigint as row_number,
           (select place from starling.checkpoints where projection = '${live}') as read_at,

@@ -10,12 +10,12 @@ import type { AudienceView, Timeline } from './timeline.ts';
 import type { TimelineReads } from '../reads.ts';
 import type { ResolvedPost } from '../../../model/resolved-post.ts';
 
-/** What a new subscriber starts from: one state of the read model. */
+/** A new subscriber's initial state, from one snapshot of the read model. */
 export interface Snapshot {
   /** Null before the first event. */
   readonly position: Position | null;
   readonly view: AudienceView;
-  /** What came after the cursor, oldest first. More than `resumeEntriesMax` of them means that there were too many. */
+  /** The items after the cursor, oldest first. More than `resumeEntriesMax` means that the cursor is too old. */
   readonly missed: readonly FeedItem[];
 }
 

@@ -8,14 +8,14 @@ import type { FeedItem } from '../../../model/live/feed-item.ts';
 import type { ListId } from '../../lists/events.ts';
 import { isListedFor, isMeantFor } from '../../../visibility/policy.ts';
 
-/** What a subscription shows. `viewerId` is null when nobody is signed in. */
+/** The timeline that a subscription watches. `viewerId` is null for an anonymous viewer. */
 export type Timeline =
   /** `changes` also receives removals and resets. */
   | { readonly kind: 'home' | 'changes'; readonly viewerId: UserId }
   | { readonly kind: 'list'; readonly listId: ListId; readonly viewerId: UserId }
   /** The profile of one user as a viewer sees it. */
   | { readonly kind: 'user'; readonly ownerId: UserId; readonly viewerId: UserId | null }
-  /** Public posts of everybody; with a tag only those that have it. */
+  /** All public posts, optionally filtered by hashtag. */
   | { readonly kind: 'public'; readonly tag: string | null; readonly viewerId: UserId | null }
   | { readonly kind: 'notifications'; readonly viewerId: UserId };
 
@@ -26,15 +26,15 @@ export interface AudienceView extends TimelineView {
   readonly owners: ReadonlySet<UserId>;
   /** Not loaded for public timelines and notifications, whose rules do not depend on follows. */
   readonly followees: ReadonlySet<UserId>;
-  /** Keys of the hashtags that the viewer of a home follows. */
+  /** The keys of the viewer's followed hashtags. Only for home timelines. */
   readonly tags?: ReadonlySet<string>;
 }
 
-/** All subscriptions of one timeline. They show the same entries, however many subscriptions there are. */
+/** All subscriptions to the same timeline by the same viewer. They receive the same entries. */
 export interface Audience {
   readonly timeline: Timeline;
   readonly view: AudienceView;
-  /** Each stream with the position up to which it has everything already. */
+  /** Maps each stream to the position up to which its catch-up has delivered everything. */
   readonly streams: ReadonlyMap<FeedStream, Position>;
 }
 
@@ -63,6 +63,6 @@ export function isHome({ kind }: Timeline): boolean {
 
 export function keyOf(timeline: Timeline): string {
   const { kind, viewerId } = timeline;
-  const about = kind === 'user' ? timeline.ownerId : kind === 'public' ? timeline.tag : kind === 'list' ? timeline.listId : null;
-  return `${kind}/${about ?? ''}/${viewerId ?? ''}`;
+  const subject = kind === 'user' ? timeline.ownerId : kind === 'public' ? timeline.tag : kind === 'list' ? timeline.listId : null;
+  return `${kind}/${subject ?? ''}/${viewerId ?? ''}`;
 }

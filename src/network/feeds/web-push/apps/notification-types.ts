@@ -1,4 +1,4 @@
-/** What apps call each kind of notification. */
+/** The Mastodon type for each kind of notification. */
 export const typeOfKind = {
   FOLLOW: 'follow',
   FOLLOW_REQUEST: 'follow_request',

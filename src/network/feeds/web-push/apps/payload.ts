@@ -9,7 +9,7 @@ import { findRelations } from '../../../graph/relationships/queries.ts';
 import { pushOfMessage } from '../../../messaging/direct-messages/push.ts';
 import { findMessage } from '../../../messaging/direct-messages/queries/messages.ts';
 import { findNotifications } from '../../notifications/queries.ts';
-import { bodyOf, fitted } from '../message.ts';
+import { bodyOf, truncateMessage } from '../message.ts';
 import type { AppAlerts, Subscription } from '../subscriptions.ts';
 import { typeOfKind } from './notification-types.ts';
 
@@ -17,7 +17,7 @@ interface Ports {
   readonly database: Session;
 }
 
-interface Wanted {
+interface NotificationKey {
   readonly recipient: UserId;
   readonly position: Position;
 }
@@ -35,49 +35,52 @@ const titles = {
   POLL: 'A poll of {name} has ended',
 } as const;
 
-/** A push as Mastodon's apps read it. Undefined unless the recipient is told of that event now, and the app wants it. */
+/**
+ * Builds a Web Push payload in Mastodon's format. Returns undefined if the notification is no longer visible, or the app has opted out of
+ * it.
+ */
 export async function payloadForApp(
   ports: Ports,
-  wanted: Wanted,
+  key: NotificationKey,
   { app, language, site }: Subscription,
   t: Translate,
   accessToken: string | undefined,
 ): Promise<string | undefined> {
-  const news = (await ofNotification(ports, wanted, t)) ?? (await ofMessage(ports, wanted, t));
-  if (!news || !app?.types.includes(news.type) || !(await fitsPolicy(ports, app, wanted.recipient, news.from))) return undefined;
+  const alert = (await notificationAlert(ports, key, t)) ?? (await directMessageAlert(ports, key, t));
+  if (!alert || !app?.types.includes(alert.type) || !(await matchesPolicy(ports, app, key.recipient, alert.from))) return undefined;
   const rest = {
     // Apps cannot parse a payload without this field.
     access_token: accessToken ?? '',
-    notification_type: news.type,
+    notification_type: alert.type,
     preferred_locale: language,
     icon: `${site}/icon-192.png`,
-    ...fitted(news),
+    ...truncateMessage(alert),
   };
-  // Apps for iOS need a number, and it has more digits than one of JavaScript.
-  return `{"notification_id":${numberOf(wanted.position)},${JSON.stringify(rest).slice(1)}`;
+  // iOS apps require a JSON number, and the id has too many digits for a JavaScript number.
+  return `{"notification_id":${numberOf(key.position)},${JSON.stringify(rest).slice(1)}`;
 }
 
-async function ofNotification({ database }: Ports, wanted: Wanted, t: Translate) {
-  const [notification] = (await findNotifications(database, wanted.position.logId, [wanted])).notifications;
+async function notificationAlert({ database }: Ports, key: NotificationKey, t: Translate) {
+  const [notification] = (await findNotifications(database, key.position.logId, [key])).notifications;
   if (!notification) return undefined;
   const { kind, actor, postId } = notification;
-  const [post] = postId === null ? [] : await findPosts(database, wanted.position.logId, [{ id: postId, viewer: wanted.recipient }]);
+  const [post] = postId === null ? [] : await findPosts(database, key.position.logId, [{ id: postId, viewer: key.recipient }]);
   if (post === null) return undefined;
   return {
     type: typeOfKind[kind],
     from: actor.id,
     title: t(titles[kind], { name: actor.name }),
-    body: post ? bodyOf(post, await findNotificationWarning(database, wanted.recipient, post), t) : `@${actor.handle}`,
+    body: post ? bodyOf(post, await findNotificationWarning(database, key.recipient, post), t) : `@${actor.handle}`,
   };
 }
 
-async function ofMessage({ database }: Ports, { recipient, position }: Wanted, t: Translate) {
+async function directMessageAlert({ database }: Ports, { recipient, position }: NotificationKey, t: Translate) {
   const push = await pushOfMessage(database, recipient, position, t);
   const message = push && (await findMessage({ database, logId: position.logId }, recipient, position));
   return message ? { ...push, type: 'mention', from: message.sender.id } : undefined;
 }
 
-async function fitsPolicy({ database }: Ports, { policy }: AppAlerts, recipient: UserId, from: UserId): Promise<boolean> {
+async function matchesPolicy({ database }: Ports, { policy }: AppAlerts, recipient: UserId, from: UserId): Promise<boolean> {
   if (policy === 'all' || policy === 'none') return policy === 'all';
   const [relation] = await (policy === 'followed'
     ? findRelations(database, recipient, [from])

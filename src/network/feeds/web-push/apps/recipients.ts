@@ -13,7 +13,7 @@ export interface AppPushPorts {
   readonly caughtUp: CaughtUp;
 }
 
-/** Apps are pushed more than the site: follows, likes, reposts, edits and ends of polls. Whom those among the commits may concern. */
+/** The possible recipients of notifications that only apps receive: follows, likes, reposts, edits and ended polls. */
 export async function appRecipients(ports: AppPushPorts, logId: LogId, commits: readonly RecordedCommit[]) {
   const recipients: { user: UserId; place: string }[] = [];
   for (const { commit, events } of commits) {

@@ -6,7 +6,7 @@ import type { PostRow } from '../../../../../src/network/model/post-row.ts';
 import type { UserRow } from '../../../../../src/network/model/user-row.ts';
 import { Entry } from '../../../../../src/network/feeds/timelines/entry.ts';
 import { rowOfNewPost } from '../../../../../src/network/content/posts/new-row.ts';
-import { unpacked } from '../../../../../src/network/feeds/timelines/memory/entry-store.ts';
+import { unpackedCache } from '../../../../../src/network/feeds/timelines/memory/entry-store.ts';
 import { TimelineIndex } from '../../../../../src/network/feeds/timelines/memory/timeline-index.ts';
 import { placeOf, placeOfEntry, skippedMax } from '../../../../../src/network/feeds/timelines/memory/entry-lists.ts';
 import { seededRandom } from '../../../../../src/platform/random.ts';
@@ -30,9 +30,9 @@ const rare: readonly Partial<PostRow>[] = [
 ];
 
 test.each([1, 2, 3])('packed entries are what a plain list of them is, whatever happens (seed %i)', (seed) => {
-  const { most } = unpacked;
-  onTestFinished(() => void (unpacked.most = most));
-  unpacked.most = 25;
+  const { sizeMax } = unpackedCache;
+  onTestFinished(() => void (unpackedCache.sizeMax = sizeMax));
+  unpackedCache.sizeMax = 25;
   const { float } = seededRandom(seed);
   const pick = <Item>(items: readonly Item[]) => items[Math.floor(items.length * float())]!;
   const text = () => pick(['a', '鳥', '🐦', '\ud800', '\u0000\n"']).repeat(1 + 400 * float() ** 4);
@@ -105,9 +105,9 @@ test('posts whose ids have the same hash are told apart', () => {
 });
 
 test('posts and authors are no objects on the heap, also after all were read, and take about as much as is counted', () => {
-  const { most } = unpacked;
-  onTestFinished(() => void (unpacked.most = most));
-  unpacked.most = 500;
+  const { sizeMax } = unpackedCache;
+  onTestFinished(() => void (unpackedCache.sizeMax = sizeMax));
+  unpackedCache.sizeMax = 500;
   const [posts, authors] = [50_000, Array.from({ length: 10_000 }, (_, user) => authorOf(user + 1))];
   const before = memoryAfterCollection();
   const index = new TimelineIndex(null, undefined);

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { RowCache } from '../../../../../src/network/feeds/timelines/hydration/row-cache.ts';
 
-const oneRound = { round: 0, mayRenew: () => true };
+const oneRound = { round: 0, tryReload: () => true };
 
 test('a fact that was forgotten while it was read is read again', async () => {
   let likes = 0;
   const counts: RowCache<string, { likes: number }> = new RowCache(async () => {
     const found = new Map([['post', { likes }]]);
-    if (likes++ === 0) counts.forget('post');
+    if (likes++ === 0) counts.invalidate('post');
     return found;
   }, oneRound);
   await counts.get('post');

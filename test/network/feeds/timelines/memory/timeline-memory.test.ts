@@ -9,7 +9,7 @@ import type { PostId } from '../../../../../src/network/model/post-id.ts';
 import { SlidingWindowCounters } from '../../../../../src/network/instance/rate-limits/sliding-window.ts';
 import { Entry } from '../../../../../src/network/feeds/timelines/entry.ts';
 import { rowOfNewPost } from '../../../../../src/network/content/posts/new-row.ts';
-import { unpacked } from '../../../../../src/network/feeds/timelines/memory/entry-store.ts';
+import { unpackedCache } from '../../../../../src/network/feeds/timelines/memory/entry-store.ts';
 import { NumberSets } from '../../../../../src/network/feeds/timelines/memory/number-sets.ts';
 import { entriesPerOwnerMax } from '../../../../../src/network/feeds/timelines/memory/entry-lists.ts';
 import { TimelineIndex } from '../../../../../src/network/feeds/timelines/memory/timeline-index.ts';
@@ -79,7 +79,7 @@ test('posts keep their own bound, however much follows take', () => {
     const { index, does, post } = createIndex();
     for (let user = 1; user <= follows; user += 1) does(user, { type: 'UserFollowed', followeeId: idOf(0) });
     for (let commit = 1; commit <= 900; commit += 1) post(0, commit);
-    index.shrinkTo(index.roomWithin(2 ** 30, 150_000));
+    index.shrinkTo(index.memoryLimit(2 ** 30, 150_000));
     return index.entries.count;
   });
   for (const count of kept) expect(count > 100 && count < 500, `${count} posts`).toBe(true);
@@ -107,9 +107,9 @@ test('sets that share buffers hold what plain ones do', () => {
 
 test('a gateway knows more people than fit into a Map or a Set', () => {
   const { keysMax } = part;
-  const { most } = unpacked;
-  onTestFinished(() => void ([part.keysMax, unpacked.most] = [keysMax, most]));
-  [part.keysMax, unpacked.most] = [10, 10];
+  const { sizeMax } = unpackedCache;
+  onTestFinished(() => void ([part.keysMax, unpackedCache.sizeMax] = [keysMax, sizeMax]));
+  [part.keysMax, unpackedCache.sizeMax] = [10, 10];
   const users = Array.from({ length: 50 }, (_, user) => user + 1);
   const { index, does, largest } = watchCollections(() => makeKnown(users));
   expect(largest).toBe(10);

@@ -23,9 +23,9 @@ test('an author whom nobody looks at any more leaves nothing behind', () => {
   const stream: PostStream = new LiveStream({ onEnd: () => undefined });
   const home = { kind: 'home', viewerId: ann! } as const;
   audiences.join(home, stream, { logId: 'log' as never, commit: 0, index: 0 }, viewOf([ann!, ben!]));
-  audiences.relate({ type: 'UserFollowed', followeeId: cat! }, ann!);
+  audiences.applyRelationship({ type: 'UserFollowed', followeeId: cat! }, ann!);
   expect([ann, ben, cat].map((author) => audiences.of(postOf(author!)).size)).toEqual([1, 1, 1]);
-  audiences.relate({ type: 'UserUnfollowed', followeeId: ben! }, ann!);
+  audiences.applyRelationship({ type: 'UserUnfollowed', followeeId: ben! }, ann!);
   // As of somebody whom nobody ever looked at: not even an empty set of their own.
   expect(audiences.of(postOf(ben!))).toBe(audiences.of(postOf(nobody!)));
   audiences.leave(home, stream);
@@ -36,12 +36,12 @@ test('a block ends the follow on both sides, and none begins while it lasts', ()
   const audiences = new Audiences();
   const stream: PostStream = new LiveStream({ onEnd: () => undefined });
   audiences.join({ kind: 'home', viewerId: ann! }, stream, { logId: 'log' as never, commit: 0, index: 0 }, viewOf([ann!, ben!, cat!]));
-  audiences.relate({ type: 'UserBlocked', blockedId: ben! }, ann!);
-  audiences.relate({ type: 'UserBlocked', blockedId: ann! }, cat!);
-  audiences.relate({ type: 'UserFollowed', followeeId: ben! }, ann!);
-  audiences.relate({ type: 'UserFollowed', followeeId: cat! }, ann!);
+  audiences.applyRelationship({ type: 'UserBlocked', blockedId: ben! }, ann!);
+  audiences.applyRelationship({ type: 'UserBlocked', blockedId: ann! }, cat!);
+  audiences.applyRelationship({ type: 'UserFollowed', followeeId: ben! }, ann!);
+  audiences.applyRelationship({ type: 'UserFollowed', followeeId: cat! }, ann!);
   expect([ann, ben, cat].map((author) => audiences.of(postOf(author!)).size)).toEqual([1, 0, 0]);
-  audiences.relate({ type: 'UserUnblocked', blockedId: ben! }, ann!);
-  audiences.relate({ type: 'UserFollowed', followeeId: ben! }, ann!);
+  audiences.applyRelationship({ type: 'UserUnblocked', blockedId: ben! }, ann!);
+  audiences.applyRelationship({ type: 'UserFollowed', followeeId: ben! }, ann!);
   expect([ann, ben, cat].map((author) => audiences.of(postOf(author!)).size)).toEqual([1, 1, 0]);
 });

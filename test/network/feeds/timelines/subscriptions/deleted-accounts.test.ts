@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { AccountDeletions, renewalsPerSecond } from '../../../../../src/network/feeds/timelines/hydration/deletions.ts';
+import { AccountDeletions, reloadsPerSecond } from '../../../../../src/network/feeds/timelines/hydration/deletions.ts';
 import { RowCache } from '../../../../../src/network/feeds/timelines/hydration/row-cache.ts';
 
 /** An account is deleted at 0, and its rows are gone at `endsAt`. Each fact is the time at which it was read. */
@@ -9,7 +9,7 @@ function leaveUntil(endsAt: number) {
   const facts = new RowCache(async (ids) => new Map(ids.map((id) => [id, { readAt: time.now }])), departures);
   async function readAt(now: number, ids = ['post']) {
     time.now = now;
-    await departures.look();
+    await departures.poll();
     return Promise.all(ids.map(async (id) => (await facts.get(id))!.readAt));
   }
   return { time, departures, readAt };
@@ -29,8 +29,8 @@ test.each([
 
 test('after a deletion only so many facts are read again in a second, and in the end all', async () => {
   const { departures, readAt } = leaveUntil(0);
-  const ids = Array.from({ length: 2.5 * renewalsPerSecond }, (_, at) => `post ${at}`);
-  const oldAt = async (now: number) => (await readAt(now, ids)).filter((at) => at === 0).length / renewalsPerSecond;
+  const ids = Array.from({ length: 2.5 * reloadsPerSecond }, (_, at) => `post ${at}`);
+  const oldAt = async (now: number) => (await readAt(now, ids)).filter((at) => at === 0).length / reloadsPerSecond;
   expect(await oldAt(0)).toBe(2.5);
   departures.begin();
   expect([await oldAt(10), await oldAt(20), await oldAt(1_010), await oldAt(2_010)]).toEqual([1.5, 1.5, 0.5, 0]);

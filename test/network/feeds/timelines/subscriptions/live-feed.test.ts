@@ -107,7 +107,7 @@ test('posts that nobody looks at are not read, and a batch is read in one statem
     world.deliverOne();
     await breathe();
   }
-  expect(world.counts.postsAsOf).toBeLessThanOrEqual(2);
+  expect(world.counts.postsToDeliver).toBeLessThanOrEqual(2);
   expect(comparePositions(world.feed.position, await world.tail())).toBe(0);
 });
 

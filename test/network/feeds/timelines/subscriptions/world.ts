@@ -15,7 +15,7 @@ import { silentLogger } from '../../../../../src/platform/logger.ts';
 import { createMetrics } from '../../../../../src/platform/metrics.ts';
 import type { CaughtUp } from '../../../../../src/projections/runner/caught-up.ts';
 import { DatabaseUnavailable } from '../../../../../src/projections/postgres/database.ts';
-import type { GoneEntry, CatchUp } from '../../../../../src/network/feeds/timelines/subscriptions/queries.ts';
+import type { RemovedEntry, CatchUp } from '../../../../../src/network/feeds/timelines/subscriptions/queries.ts';
 import type { PostRow } from '../../../../../src/network/model/post-row.ts';
 import type { TimelineReads } from '../../../../../src/network/feeds/timelines/reads.ts';
 import { seededRandom } from '../../../../../src/platform/random.ts';
@@ -49,7 +49,7 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
   const pending: Pending[] = [];
   const sleeping: (() => void)[] = [];
   const waiters = new Set<{ position: Position; resolve: (reached: boolean) => void }>();
-  const counts = { subscribes: 0, reads: 0, tails: 0, snapshots: 0, postsAsOf: 0, snapshotsAtOnce: 0, snapshotsAtOnceMax: 0 };
+  const counts = { subscribes: 0, reads: 0, tails: 0, snapshots: 0, postsToDeliver: 0, snapshotsAtOnce: 0, snapshotsAtOnceMax: 0 };
   let applied = 0;
   let breakSubscription: (() => void) | undefined;
   let postNumber = 0;
@@ -96,7 +96,7 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
     return posts;
   };
   /** What stood in timelines and was deleted. */
-  const goneNow = (): GoneEntry[] => {
+  const goneNow = (): RemovedEntry[] => {
     const created = new Map<PostId, Happened>();
     return seen().flatMap((happened) => {
       const { event, position: endedAt } = happened;
@@ -147,12 +147,12 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
 
   const readModel = {
     // Nobody is locked here.
-    followsBegun: async (events: readonly { user: UserId; position: Position }[]) => ({
+    newFollowers: async (events: readonly { user: UserId; position: Position }[]) => ({
       position: events.at(-1)!.position,
       followers: events.map(({ user }) => [user]),
     }),
-    postsAsOf: (ids: readonly PostId[]) => {
-      counts.postsAsOf += 1;
+    postsToDeliver: (ids: readonly PostId[]) => {
+      counts.postsToDeliver += 1;
       return ask(() => {
         const posts = postsNow();
         return {
@@ -186,7 +186,7 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
         );
         return { ...found, gone: gone.slice(0, limit + 1), reset };
       }),
-    goneEntries: (ids: readonly PostId[]) =>
+    removedEntries: (ids: readonly PostId[]) =>
       ask(() => ({ position: positionOfReadModel(), entries: goneNow().filter(({ postId }) => ids.includes(postId)) })),
     userCatchUp: (_viewer: UserId | null, author: UserId, after: Position | undefined, limit: number) =>
       counted(() =>
