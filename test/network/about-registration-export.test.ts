@@ -36,7 +36,7 @@ afterAll(async () => {
   await folder?.remove();
 });
 
-/** The code of the error or the refusal, or "ok". */
+/** Returns the code of the GraphQL error or user error, or "ok". */
 async function outcome(call: string, token?: string, at = url): Promise<string> {
   const { data, errors } = await gqlAnswer(at, `mutation { result: ${call} { userErrors { code } } }`, {}, token);
   return errors[0]?.extensions?.code ?? data.result.userErrors[0]?.code ?? 'ok';
@@ -51,7 +51,7 @@ const sql = (text: string) => system.node.readSide!.database.query({ text });
 const run = (job: JobName, given: Record<string, unknown>) =>
   system.runJob({ job, arguments: given }, { signal: new AbortController().signal, report: () => undefined });
 
-describe('what a site says of itself', () => {
+describe('the site description', () => {
   const texts = {
     name: 'Reeds',
     description: hostile,
@@ -64,9 +64,9 @@ describe('what a site says of itself', () => {
   const save = (more: object, token = ada, at = url) => outcome(`describeSite(${inputOf({ ...texts, ...more })})`, token, at);
   const read = async (at: string) => (await gql(at, '{ about { name description rules privacy version } }')).about;
 
-  test('is refused to others, with unfit text, and while an older node runs', async () => {
+  test('cannot be changed by a non-operator, with invalid text, or while an older node is running', async () => {
     expect(await save({}, ben)).toBe('FORBIDDEN');
-    const unfit = [
+    const invalid = [
       { name: '\u200B' },
       { name: 'a\r\nBcc: b' },
       { name: 'x'.repeat(61) },
@@ -75,7 +75,7 @@ describe('what a site says of itself', () => {
       { language: 'constructor' },
       { rules: [...'x'.repeat(31)] },
     ];
-    for (const more of unfit) expect(await save(more), JSON.stringify(more)).toBe('BAD_USER_INPUT');
+    for (const more of invalid) expect(await save(more), JSON.stringify(more)).toBe('BAD_USER_INPUT');
     const { membership } = system.node;
     const older = { ...membership.understood(), events: 3 };
     const understood = vi.spyOn(membership, 'understood').mockReturnValue(older);
@@ -83,9 +83,9 @@ describe('what a site says of itself', () => {
     expect(await read(otherUrl)).toMatchObject({ name: 'Starling', rules: [], version: 0 });
   });
 
-  test('reaches the other gateway, may be sent twice, and is not overwritten unseen', async () => {
+  test('reaches other gateways, is idempotent, and rejects a conflicting update', async () => {
     expect([await save({}), await save({})]).toEqual(['ok', 'ok']);
-    await eventually(async () => (await read(otherUrl)).version === 1, 'the other gateway knows it');
+    await eventually(async () => (await read(otherUrl)).version === 1, 'the other gateway has the new version');
     expect(await read(otherUrl)).toEqual({
       name: 'Reeds',
       description: hostile,
@@ -98,16 +98,16 @@ describe('what a site says of itself', () => {
   });
 });
 
-async function choose(way: string): Promise<void> {
-  expect(await outcome(`setJoining(way: ${way})`, ada)).toBe('ok');
+async function setRegistrationMode(mode: string): Promise<void> {
+  expect(await outcome(`setJoining(way: ${mode})`, ada)).toBe('ok');
   onTestFinished(async () => void (await run('registration', { open: true })));
-  expect(await gql(otherUrl, '{ registrationOpen about { joining } }')).toEqual({ registrationOpen: false, about: { joining: way } });
+  expect(await gql(otherUrl, '{ registrationOpen about { joining } }')).toEqual({ registrationOpen: false, about: { joining: mode } });
 }
 const invite = async (uses: number) => ({ invitation: ((await run('create-invitation', { uses })) as { url: string }).url });
-const waiting = async () => (await gql(url, '{ applications { id handle reason refusedAt } }', {}, ada)).applications;
+const pendingApplications = async () => (await gql(url, '{ applications { id handle reason refusedAt } }', {}, ada)).applications;
 
-describe('joining', () => {
-  test('is in the hands of staff alone', async () => {
+describe('registration', () => {
+  test('can only be managed by staff, and validates invitation options', async () => {
     for (const call of [
       'setJoining(way: CLOSED)',
       'createInvitation(input: {})',
@@ -122,11 +122,11 @@ describe('joining', () => {
       expect(await outcome(`createInvitation(input: { ${input} })`, ada)).toBe('BAD_USER_INPUT');
   });
 
-  test('of fifty at once, thirty get in by a link for thirty, also from an address that is at its limit', async () => {
+  test('accepts 30 of 50 concurrent sign-ups with a 30-use invitation, even from a rate-limited IP address', async () => {
     await signUp('early');
     await sql(`update starling.log_in_attempts set count = ${limits.registrationsPerAddressMax}`);
     expect(await signUp('late')).toBe('RATE_LIMITED');
-    await choose('INVITED');
+    await setRegistrationMode('INVITED');
     const link = await invite(30);
     const all = await Promise.all(Array.from({ length: 50 }, (_, number) => signUp(`pupil${number}`, link, system.urls[number % 2])));
     await run('unlock', {});
@@ -135,65 +135,67 @@ describe('joining', () => {
     expect(await signUp('late')).toBe('invitation-needed');
   });
 
-  test('mistakes and repetitions cost no place, and an invitation ends', async () => {
-    await choose('INVITED');
+  test('does not count failed or retried sign-ups against an invitation, and rejects used, revoked and expired ones', async () => {
+    await setRegistrationMode('INVITED');
     const [one, withdrawn, old] = [await invite(1), await invite(5), await invite(5)];
     expect([await signUp('ben', one), await signUp('boss', one)]).toEqual(['handle-taken', 'handle-taken']);
     const typed = { invitation: `${one.invitation.toUpperCase()}.`, commandId: 'once' };
     expect([await signUp('guest', typed), await signUp('guest', typed)]).toEqual(['ok', 'ok']);
     await run('end-invitation', { code: withdrawn.invitation });
     for (const link of [one, withdrawn, { invitation: `\0${hostile}` }]) expect(await signUp('next', link)).toBe('invitation-invalid');
-    await choose('CLOSED');
+    await setRegistrationMode('CLOSED');
     expect(await signUp('next', old)).toBe('registration-closed');
-    await choose('INVITED');
+    await setRegistrationMode('INVITED');
     await sql('update starling.invitations set expires_at = expires_at - 7 * 86400000');
     expect(await signUp('next', old)).toBe('invitation-invalid');
   });
 
-  test('an application holds its handle outside the log, until it is approved', async () => {
+  test('reserves the handle of a pending application without writing to the log until it is approved', async () => {
     await smtp.giveAddress(url, ada, 'ada@example.org');
-    await choose('APPROVAL');
+    await setRegistrationMode('APPROVAL');
     const before = await system.node.log.tail();
-    const asked = { reason: hostile, email: 'wren@example.org', language: 'de' };
+    const application = { reason: hostile, email: 'wren@example.org', language: 'de' };
     expect(await signUp('wren')).toBe('reason-needed');
-    expect([await signUp('wren', asked), await signUp('wren', asked), await logIn('wren')]).toEqual(Array(3).fill('application-pending'));
+    expect([await signUp('wren', application), await signUp('wren', application), await logIn('wren')]).toEqual(
+      Array(3).fill('application-pending'),
+    );
     expect(await signUp('wren', { ...(await invite(1)), password: 'somebody else' })).toBe('handle-taken');
     expect(await logIn('wren', { password: 'somebody else' })).toBe('wrong-credentials');
     expect(await system.node.log.tail()).toEqual(before);
     expect((await smtp.next('ada@example.org')).links).toEqual(['https://starling.example/settings/joining']);
 
-    const [{ id, reason }] = await waiting();
+    const [{ id, reason }] = await pendingApplications();
     expect(reason).toBe(hostile);
     expect(await Promise.all(system.urls.map((at) => outcome(`approveApplication(id: "${id}")`, ada, at)))).toContain('ok');
     expect(await outcome(`refuseApplication(id: "${id}")`, ada)).toBe('application-not-found');
     await system.caughtUp();
     expect(await logIn('wren')).toBe('ok');
-    const mails = [await smtp.next(asked.email), await smtp.next(asked.email)];
-    expect(mails.map(({ links }) => new URL(links[0]!).pathname).toSorted()).toEqual(['/confirm', '/login']);
+    const emails = [await smtp.next(application.email), await smtp.next(application.email)];
+    expect(emails.map(({ links }) => new URL(links[0]!).pathname).toSorted()).toEqual(['/confirm', '/login']);
     expect(await sql('select from starling.applications')).toEqual([]);
   });
 
-  test('a refusal frees the handle and is remembered, and a week frees it too', async () => {
-    await choose('APPROVAL');
+  test('releases the handle of a rejected or expired application, and shows the earlier rejection', async () => {
+    await setRegistrationMode('APPROVAL');
     await signUp('crow', { reason: 'spam' });
-    const [{ id }] = await waiting();
+    const [{ id }] = await pendingApplications();
     await outcome(`refuseApplication(id: "${id}")`, ada);
     expect(await logIn('crow')).toBe('application-refused');
     expect(await signUp('crow', { reason: 'again', password: 'somebody else' })).toBe('application-pending');
     expect(await outcome(`approveApplication(id: "${id}")`, ada)).toBe('application-not-found');
-    expect(await waiting()).toMatchObject([{ reason: 'again', refusedAt: expect.any(String) }]);
+    expect(await pendingApplications()).toMatchObject([{ reason: 'again', refusedAt: expect.any(String) }]);
     await sql(`update starling.applications set expires_at = expires_at - ${limits.applicationMs}`);
     expect(await signUp('crow', await invite(1))).toBe('ok');
   });
 
-  test('REST has the same door', async () => {
-    await choose('APPROVAL');
+  test('applies the same rules to the REST API', async () => {
+    await setRegistrationMode('APPROVAL');
     const post = (more: object) =>
       fetch(`${url}/rest/user`, { method: 'POST', body: new URLSearchParams({ name: 'rook', password, ...more }) });
     expect((await post({})).status).toBe(403);
     expect(await (await post({ reason: 'Birds' })).text()).toContain('application-pending');
     expect((await post(await invite(1))).ok).toBe(true);
-    expect(await waiting()).toEqual([]);
+    expect(await pendingApplications()).toEqual([]);
   });
 });
 
@@ -203,18 +205,18 @@ function unpack(name: string) {
   return { path, read: (file: string) => readFile(join(path, file), 'utf8') };
 }
 
-describe('an export', () => {
-  test('has what one wrote and marked, and the import reads it back', async () => {
+describe('an account export', () => {
+  test('contains posts, reactions and relationships, and can be imported again', async () => {
     const { token } = await register(url, 'mover');
     const write = async (input: object, as = token) =>
       (await gql(url, `mutation { createPost(${inputOf(input)}) { post { id url } } }`, {}, as)).createPost.post;
     const first = await write({ text: `${hostile}\n\n@ben #Vögel https://example.org/?a=1&b=2`, contentWarning: hostile, language: 'de' });
-    const picture = await upload(url, token);
-    await postPictures(url, token, [{ id: picture.id, description: hostile }], { inReplyTo: first.id, visibility: 'UNLISTED' });
+    const image = await upload(url, token);
+    await postPictures(url, token, [{ id: image.id, description: hostile }], { inReplyTo: first.id, visibility: 'UNLISTED' });
     const [regretted, others] = [await write({ text: 'regretted' }), await write({ text: 'of Ben' }, ben)];
-    const marks = ['like', 'bookmark', 'repost'].map((mark) => `${mark}(input: { id: "${others.id}" })`);
+    const reactions = ['like', 'bookmark', 'repost'].map((reaction) => `${reaction}(input: { id: "${others.id}" })`);
     for (const call of [
-      ...marks,
+      ...reactions,
       `deletePost(input: { id: "${regretted.id}" })`,
       'follow(input: { handle: "ben" })',
       'block(input: { handle: "cleo" })',
@@ -229,7 +231,7 @@ describe('an export', () => {
     await writeFile(join(folder.path, 'mover.zip'), (await fetchZip()).bytes);
     const { path, read } = unpack('mover');
     expect(await read('index.html')).toMatch(/dir="rtl"[^]*href="posts.html"/);
-    expect(await read('posts.html')).toContain(`src="media_attachments/${picture.id}.`);
+    expect(await read('posts.html')).toContain(`src="media_attachments/${image.id}.`);
     expect((await read('posts.html')) + (await read('likes.html'))).not.toMatch(/<script|regretted|of Ben/);
     expect(await read('following_accounts.csv')).toBe(
       'Account address,Show boosts,Notify on new posts,Languages\nben@starling.example,true,false,\n',
@@ -255,7 +257,7 @@ describe('an export', () => {
     expect(await unpack('moved').read('outbox.json')).toContain('"published":"2016');
   });
 
-  test('by an operator has all pages, also of the suspended, and replaces no file', async () => {
+  test('by an operator includes every page, works for suspended accounts, and never overwrites a file', async () => {
     const [posts, file] = [join(folder.path, 'posts.txt'), join(folder.path, 'busy.zip')];
     await writeFile(posts, Array.from({ length: batchSize + 1 }, (_, number) => `Post ${number}\n`).join(''));
     await run('import', { posts, author: 'busy' });

@@ -19,7 +19,7 @@ const postgres = usePostgres();
 
 const isClean = async ({ database }: Projected) => !(await networkProjection.cleanUp!.isNeeded(database, 'network5'));
 
-async function expectSound({ log }: Writer, projected: Projected) {
+async function expectConsistent({ log }: Writer, projected: Projected) {
   await eventually(() => isClean(projected), 'the rows of deleted accounts are gone', 60_000);
   const { database } = projected;
   expect(await compareWithModel(log, database, sized(50, { soak: Infinity }))).toEqual([]);
@@ -28,64 +28,70 @@ async function expectSound({ log }: Writer, projected: Projected) {
   expect(projections.map(({ outcome }) => outcome)).toEqual(['equal', 'equal']);
 }
 
-/** People who do everything to each other. Some are suspended and come back, and some go for good while others still react to them. */
+/**
+ * Writes a random history of interactions. Some users are suspended and restored, and some are deleted while others still react to them.
+ */
 async function writeHistory(writer: Writer, steps: number) {
   const random = seededRandom(seed);
   const pick = (count: number) => Math.floor(random.float() * count);
-  const people = 10;
-  const standing = Array.from({ length: people }, () => 'there');
+  const userCount = 10;
+  const statuses = Array.from({ length: userCount }, () => 'active');
   const following = new Set<string>();
   const blocking = new Set<string>();
   const posts: { id: number; author: number }[] = [];
-  for (let user = 0; user < people; user += 1) await writer.register(user);
+  for (let user = 0; user < userCount; user += 1) await writer.register(user);
   const act = (user: number, event: DomainEvent) => writer.append(userStreamOf(writer.userId(user)), [event]);
   for (let step = 0; step < steps; step += 1) {
-    const [user, other] = [pick(people), pick(people)];
+    const [user, other] = [pick(userCount), pick(userCount)];
     const post = posts[pick(posts.length)];
-    if (standing[user] === 'deleted') continue;
-    if (standing[user] === 'suspended') {
+    if (statuses[user] === 'deleted') continue;
+    if (statuses[user] === 'suspended') {
       if (pick(3) > 0) continue;
       await act(user, { type: 'AccountRestored' });
-      standing[user] = 'there';
+      statuses[user] = 'active';
       continue;
     }
-    const about = post && { postId: postIdOf(post.id), authorId: writer.userId(post.author) };
-    const what = pick(60);
-    if (what === 0 || (what === 1 && step > steps / 2)) {
-      await act(user, { type: what === 0 ? 'AccountSuspended' : 'AccountDeleted' });
-      standing[user] = what === 0 ? 'suspended' : 'deleted';
-    } else if (what < 20 || about === undefined) {
-      const inReplyTo = about && pick(2) === 0 ? { inReplyTo: about } : {};
+    const target = post && { postId: postIdOf(post.id), authorId: writer.userId(post.author) };
+    const roll = pick(60);
+    if (roll === 0 || (roll === 1 && step > steps / 2)) {
+      await act(user, { type: roll === 0 ? 'AccountSuspended' : 'AccountDeleted' });
+      statuses[user] = roll === 0 ? 'suspended' : 'deleted';
+    } else if (roll < 20 || target === undefined) {
+      const inReplyTo = target && pick(2) === 0 ? { inReplyTo: target } : {};
       await act(user, { type: 'PostCreated', postId: postIdOf(step), text: `to @${handleOf(other)} #sky`, ...inReplyTo });
       posts.push({ id: step, author: user });
-    } else if (what < 28) await act(user, { type: pick(4) === 0 ? 'PostUnliked' : 'PostLiked', ...about });
-    else if (what < 36) await act(user, { type: pick(4) === 0 ? 'RepostUndone' : 'PostReposted', ...about });
-    else if (what < 40) await act(user, { type: 'PostBookmarked', postId: about.postId });
+    } else if (roll < 28) await act(user, { type: pick(4) === 0 ? 'PostUnliked' : 'PostLiked', ...target });
+    else if (roll < 36) await act(user, { type: pick(4) === 0 ? 'RepostUndone' : 'PostReposted', ...target });
+    else if (roll < 40) await act(user, { type: 'PostBookmarked', postId: target.postId });
     else if (user === other) continue;
-    else if (what < 54) {
+    else if (roll < 54) {
       const pair = `${user} ${other}`;
       await act(user, { type: following.has(pair) ? 'UserUnfollowed' : 'UserFollowed', followeeId: writer.userId(other) });
       if (!following.delete(pair)) following.add(pair);
-    } else if (what < 57) await act(user, { type: 'UserMuted', mutedId: writer.userId(other) });
+    } else if (roll < 57) await act(user, { type: 'UserMuted', mutedId: writer.userId(other) });
     else {
-      // As actors decide: nobody is unblocked who is not blocked.
+      // An actor never records an unblock without a preceding block.
       const pair = `${user} ${other}`;
       await act(user, { type: blocking.has(pair) ? 'UserUnblocked' : 'UserBlocked', blockedId: writer.userId(other) });
       if (!blocking.delete(pair)) blocking.add(pair);
       following.delete(pair);
     }
   }
-  return writer.register(people);
+  return writer.register(userCount);
 }
 
-test(`whoever goes takes all rows and counts along, live and in a replay (STARLING_SEED=${seed})`, { timeout: 120_000 }, async () => {
-  const writer = createWriter();
-  const projected = await postgres.project(writer.log);
-  await projected.reach(await writeHistory(writer, 1_500));
-  await expectSound(writer, projected);
-});
+test(
+  `deleting an account removes all its rows and counts, both live and in a replay (STARLING_SEED=${seed})`,
+  { timeout: 120_000 },
+  async () => {
+    const writer = createWriter();
+    const projected = await postgres.project(writer.log);
+    await projected.reach(await writeHistory(writer, 1_500));
+    await expectConsistent(writer, projected);
+  },
+);
 
-test('what many did with one post goes in small steps', { timeout: 120_000 }, async () => {
+test('the reactions to a popular post are deleted in small batches', { timeout: 120_000 }, async () => {
   const writer = createWriter();
   const [count, famous] = [250, 0];
   await writer.register(famous);
@@ -101,7 +107,7 @@ test('what many did with one post goes in small steps', { timeout: 120_000 }, as
   }
   const { database, reach } = await postgres.project(writer.log);
   await reach(await writer.register(count + 1));
-  // The runner does not know of it, so that each step is taken here.
+  // Bypass the projection runner, so that the test can run each cleanup step itself.
   await database.query({
     text: `insert into network5.absences (user_id, place, state) values ($1, 1000000, 'leaving')`,
     values: [writer.userId(famous)],
@@ -121,7 +127,7 @@ test('what many did with one post goes in small steps', { timeout: 120_000 }, as
   expect(before).toBe(0);
 });
 
-test('a large account is hidden at once, and its rows hold nobody up', { timeout: 120_000 }, async () => {
+test('a large deleted account is hidden immediately, and its cleanup does not block other writes', { timeout: 120_000 }, async () => {
   const writer = createWriter();
   const [count, famous] = [3_000, 0];
   for (let user = 0; user <= count; user += 1) await writer.register(user);
@@ -138,8 +144,8 @@ test('a large account is hidden at once, and its rows hold nobody up', { timeout
   expect(await readModel.usersById([writer.userId(famous)])).toEqual([null]);
   expect(await readModel.credentials(handleOf(famous))).toBeNull();
   expect(await isClean(projected)).toBe(false);
-  // Others go on while the rows are being removed.
+  // Other users' posts are projected while the cleanup runs.
   for (let post = 2; post < 6; post += 1) await reach(await writer.post(1, count + post), 2_000);
   expect(await isClean(projected)).toBe(false);
-  await expectSound(writer, projected);
+  await expectConsistent(writer, projected);
 });

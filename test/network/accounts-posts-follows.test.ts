@@ -20,7 +20,7 @@ const loginDocument =
 const register = async (input: object) => (await system.gql(registerDocument, { input })).register;
 
 describe('register', () => {
-  test('opens an account and a session', async () => {
+  test('creates an account and a session', async () => {
     const payload = await register({ handle: 'Ada_1815', password: 'correct horse', name: ' Ada Lovelace ' });
     expect(payload).toEqual({
       token: expect.stringMatching(/^st_[A-Za-z0-9_-]{43}$/),
@@ -33,14 +33,14 @@ describe('register', () => {
     expect(viewer).toEqual({ handle: 'ada_1815', postCount: 0, followerCount: 0, followingCount: 0, bio: '' });
   });
 
-  test('names who has no name by the handle', async () => {
+  test('uses the handle as the default display name', async () => {
     expect((await register({ handle: 'nameless', password: 'correct horse' })).user).toEqual({ handle: 'nameless', name: 'nameless' });
     expect((await register({ handle: 'blank', password: 'correct horse', name: '  ' })).user.name).toBe('blank');
   });
 
   test.each([
     [
-      'a handle that is taken, in any case',
+      'a taken handle, ignoring case',
       { handle: 'ADA_1815', password: 'correct horse' },
       'handle-taken',
       'This username is already taken.',
@@ -75,7 +75,7 @@ describe('register', () => {
       'handle',
     ],
     [
-      'a handle of 31',
+      'a 31-character handle',
       { handle: 'a'.repeat(31), password: 'correct horse' },
       'handle-invalid',
       'A username can only contain letters (a to z), numbers and underscores, up to 30 characters.',
@@ -89,13 +89,13 @@ describe('register', () => {
       'handle',
     ],
     [
-      'a password of 7',
+      'a 7-character password',
       { handle: 'shorty', password: '1234567' },
       'password-too-short',
       'Your password must have at least 8 characters.',
       'password',
     ],
-  ])('refuses %s', async (_, input, code, message, field) => {
+  ])('rejects %s', async (_, input, code, message, field) => {
     expect(await register(input)).toEqual({
       token: null,
       expiresAt: null,
@@ -106,19 +106,19 @@ describe('register', () => {
   });
 
   test.each([
-    ['a password of 257', { handle: 'longy', password: 'x'.repeat(257) }, 'Your password can have at most 256 characters.'],
+    ['a 257-character password', { handle: 'longy', password: 'x'.repeat(257) }, 'Your password can have at most 256 characters.'],
     [
-      'a name of 51',
+      'a 51-character name',
       { handle: 'longy', password: 'correct horse', name: 'x'.repeat(51) },
       'The name can have at most 50 characters (1024 bytes).',
     ],
     [
-      'a name with half a surrogate pair',
+      'a name with an unpaired surrogate',
       { handle: 'longy', password: 'correct horse', name: '\ud83d' },
       '"name" contains an invalid character: NUL or an unpaired surrogate.',
     ],
     [
-      'a command id of 101',
+      'a 101-character command id',
       { handle: 'longy', password: 'correct horse', commandId: 'x'.repeat(101) },
       '"commandId" must have 1 to 100 printable characters.',
     ],
@@ -127,13 +127,13 @@ describe('register', () => {
       { handle: 'longy', password: 'correct horse', commandId: '' },
       '"commandId" must have 1 to 100 printable characters.',
     ],
-  ])('refuses %s', async (_, input, message) => {
-    const answer = await system.ask(registerDocument, { input });
-    expect(answer.errors.map((error) => [error.extensions?.code, error.message])).toEqual([['BAD_USER_INPUT', message]]);
+  ])('rejects %s', async (_, input, message) => {
+    const response = await system.ask(registerDocument, { input });
+    expect(response.errors.map((error) => [error.extensions?.code, error.message])).toEqual([['BAD_USER_INPUT', message]]);
     expect((await system.gql('{ user(handle: "longy") { id } }')).user).toBeNull();
   });
 
-  test('repeated gives a session only if the password fits', async () => {
+  test('returns a session for a retry only if the password matches', async () => {
     const input = { handle: 'grace', password: 'correct horse', commandId: 'once' };
     const first = await register(input);
     const again = await register(input);
@@ -153,7 +153,7 @@ describe('register', () => {
 });
 
 describe('login', () => {
-  test('opens a session whatever the case of the handle', async () => {
+  test('ignores the case of the handle', async () => {
     await system.register('linus');
     const { login } = await system.gql(loginDocument, { input: { handle: 'LINUS', password: 'correct horse' } });
     expect(login).toEqual({
@@ -164,7 +164,7 @@ describe('login', () => {
     });
   });
 
-  test('takes a handle with what phones and profiles put around it, and counts all spellings as one', async () => {
+  test('accepts a handle with padding or a leading @, and rate limits all spellings together', async () => {
     await system.register('phoned');
     const logIn = async (handle: string, password = 'correct horse') => system.ask(loginDocument, { input: { handle, password } });
     const spellings = ['phoned ', ' Phoned', '@phoned', '\u2068@phoned\u2069', '\u00a0phoned\u200b', 'phoned\n'];
@@ -174,17 +174,17 @@ describe('login', () => {
     expect((await logIn('phoned')).errors).toMatchObject([{ extensions: { code: 'RATE_LIMITED' } }]);
   });
 
-  test('lets 150 in at once from one address, and locks nobody out', { timeout: 120_000 }, async () => {
+  test('accepts 150 concurrent logins from one IP address without locking anyone out', { timeout: 120_000 }, async () => {
     await system.register('teacher');
     const logIn = () => system.ask(loginDocument, { input: { handle: 'teacher', password: 'correct horse' } });
-    const answers = await Promise.all(Array.from({ length: 150 }, logIn));
-    expect(answers.filter(({ data }) => data?.login.token === undefined)).toEqual([]);
+    const responses = await Promise.all(Array.from({ length: 150 }, logIn));
+    expect(responses.filter(({ data }) => data?.login.token === undefined)).toEqual([]);
     expect((await logIn()).data.login.token).toMatch(/^st_/);
     const counts = await system.database.query({ text: 'select count from starling.log_in_attempts where count > 100' });
     expect(counts).toEqual([]);
   });
 
-  test('does not tell a wrong password from a handle that does not exist', async () => {
+  test('returns the same error for a wrong password and an unknown handle', async () => {
     const wrong = {
       token: null,
       user: null,
@@ -202,15 +202,15 @@ describe('login', () => {
     }
   });
 
-  test('is refused after ten wrong passwords, also with the right one, and counts no right ones', async () => {
+  test('rejects even the correct password after ten failures, and does not count successful logins', async () => {
     await system.register('target');
     const input = { handle: 'target', password: 'correct horse' };
     for (let time = 0; time < 12; time++) expect((await system.gql(loginDocument, { input })).login.token).toMatch(/^st_/);
     const wrong = { ...input, password: 'wrong horse' };
     for (let time = 0; time < 10; time++)
       expect((await system.gql(loginDocument, { input: wrong })).login.userErrors[0].code).toBe('wrong-credentials');
-    const refused = await system.ask(loginDocument, { input });
-    expect(refused.errors).toEqual([
+    const rejected = await system.ask(loginDocument, { input });
+    expect(rejected.errors).toEqual([
       {
         message: 'Too many attempts. Try again later.',
         locations: [{ line: 1, column: 34 }],
@@ -218,7 +218,7 @@ describe('login', () => {
         extensions: { code: 'RATE_LIMITED', retryAfterMs: expect.any(Number) },
       },
     ]);
-    const { retryAfterMs } = refused.errors[0]!.extensions as { retryAfterMs: number };
+    const { retryAfterMs } = rejected.errors[0]!.extensions as { retryAfterMs: number };
     expect(retryAfterMs).toBeGreaterThan(800_000);
     expect(retryAfterMs).toBeLessThanOrEqual(900_000);
     const rows = await system.database.query<{ key: Buffer }>({ text: 'select key from starling.log_in_attempts' });
@@ -226,20 +226,20 @@ describe('login', () => {
   });
 });
 
-test('guessing a password by repeating how an account was opened is bounded as logging in is', async () => {
+test('guessing a password by retrying a registration counts toward the login rate limit', async () => {
   const input = { handle: 'guessed', password: 'correct horse', commandId: 'import:register:guessed' };
   for (let time = 0; time < limits.logInAttemptsPerHandleMax + 2; time++) expect((await register(input)).token).toMatch(/^st_/);
   const guess = { ...input, password: 'wrong horse' };
   for (let time = 0; time < limits.logInAttemptsPerHandleMax; time++)
     expect((await register(guess)).userErrors).toMatchObject([{ code: 'handle-taken' }]);
-  for (const [document, asked] of [
+  for (const [document, credentials] of [
     [registerDocument, input],
     [loginDocument, { handle: 'guessed', password: 'correct horse' }],
   ] as const)
-    expect((await system.ask(document, { input: asked })).errors).toMatchObject([{ extensions: { code: 'RATE_LIMITED' } }]);
+    expect((await system.ask(document, { input: credentials })).errors).toMatchObject([{ extensions: { code: 'RATE_LIMITED' } }]);
 });
 
-test('a log-in whose password nobody had time to look at is not counted', async () => {
+test('a login that fails because the server is overloaded does not count toward the rate limit', async () => {
   await system.register('patient');
   let busy = true;
   const { passwords } = system.services;
@@ -263,16 +263,16 @@ test('a log-in whose password nobody had time to look at is not counted', async 
 describe('behind a proxy', () => {
   const attempt = async (handle: string, headers: Record<string, string>) => {
     const body = JSON.stringify({ query: loginDocument, variables: { input: { handle, password: 'wrong horse' } } });
-    const answer = await system.post(body, { 'content-type': 'application/json', ...headers });
-    return (answer.body as { errors?: { extensions: { code: string } }[] }).errors?.[0]?.extensions.code ?? 'answered';
+    const response = await system.post(body, { 'content-type': 'application/json', ...headers });
+    return (response.body as { errors?: { extensions: { code: string } }[] }).errors?.[0]?.extensions.code ?? 'allowed';
   };
 
-  test('whom nobody trusts, a header changes nothing', async () => {
-    for (let time = 0; time < 10; time++) expect(await attempt('proxied', { 'x-forwarded-for': `198.51.100.${time}` })).toBe('answered');
+  test('ignores X-Forwarded-For from an untrusted proxy', async () => {
+    for (let time = 0; time < 10; time++) expect(await attempt('proxied', { 'x-forwarded-for': `198.51.100.${time}` })).toBe('allowed');
     expect(await attempt('proxied', { 'x-forwarded-for': '203.0.113.77' })).toBe('RATE_LIMITED');
   });
 
-  test('that is not trusted, the log names the setting, once', async () => {
+  test('logs one warning that names the setting if the proxy is untrusted', async () => {
     const warn = vi.fn<(fields: object, message: string) => void>();
     const logger = { ...system.services.logger, warn };
     const options = { schema: createSchema(networkApi), ready: async () => ({ ready: true, details: {} }) };
@@ -283,7 +283,7 @@ describe('behind a proxy', () => {
     await gateway.close();
   });
 
-  test('that is trusted, clients are counted, not the proxy and not what they write', async () => {
+  test('rate limits the client IP address that a trusted proxy reports, ignoring spoofed entries', async () => {
     const gateway = await createGateway(system.services, {
       schema: createSchema(networkApi),
       ready: async () => ({ ready: true, details: {} }),
@@ -297,17 +297,17 @@ describe('behind a proxy', () => {
         body: JSON.stringify({ query: loginDocument, variables: { input: { handle: 'behind_it', password: 'wrong horse' } } }),
       });
       const { errors } = (await response.json()) as { errors?: { extensions: { code: string } }[] };
-      return errors?.[0]?.extensions.code ?? 'answered';
+      return errors?.[0]?.extensions.code ?? 'allowed';
     };
-    for (let time = 0; time < 10; time++) expect(await through(`198.51.100.${time}, 192.0.2.1`)).toBe('answered');
+    for (let time = 0; time < 10; time++) expect(await through(`198.51.100.${time}, 192.0.2.1`)).toBe('allowed');
     expect(await through('198.51.100.99, 192.0.2.1')).toBe('RATE_LIMITED');
-    expect(await through('192.0.2.2')).toBe('answered');
+    expect(await through('192.0.2.2')).toBe('allowed');
     await gateway.close();
   });
 });
 
 describe('a session', () => {
-  test('ends with logout, at once', async () => {
+  test('ends immediately on logout', async () => {
     const { token } = await system.register('leaver');
     const other = (await system.gql(loginDocument, { input: { handle: 'leaver', password: 'correct horse' } })).login.token;
     expect((await system.gql('{ viewer { handle } }', {}, token)).viewer.handle).toBe('leaver');
@@ -322,7 +322,7 @@ describe('a session', () => {
     expect((await system.gql('{ viewer { handle } }', {}, other)).viewer.handle).toBe('leaver');
   });
 
-  test("that has ended stands in nobody's way who opens a new one", async () => {
+  test('that has ended does not prevent a new login, but fails every other request', async () => {
     const { token } = await system.register('returner');
     await system.gql('mutation { logout { userErrors { code } } }', {}, token);
     const { login } = await system.gql(loginDocument, { input: { handle: 'returner', password: 'correct horse' } }, token);
@@ -340,7 +340,7 @@ describe('a session', () => {
     }
   });
 
-  test('that ends in a batch is over for what follows', async () => {
+  test('that ends within a batch is invalid for the rest of the batch', async () => {
     const { token } = await system.register('batch_leaver');
     const batch = ['{ viewer { handle } }', 'mutation { logout { userErrors { code } } }', '{ viewer { handle } }'].map((query) => ({
       query,
@@ -353,10 +353,10 @@ describe('a session', () => {
     ]);
   });
 
-  test('is not opened by an altered, expired or made-up token', async () => {
+  test('rejects an altered, expired or forged token', async () => {
     const { token } = await system.register('careful');
     const last = token.at(-1) === 'A' ? 'E' : 'A';
-    for (const made of [
+    for (const invalidToken of [
       token.slice(0, -1) + last,
       token.slice(0, -1),
       `${token}A`,
@@ -366,7 +366,7 @@ describe('a session', () => {
       "' or 1=1 --",
       `${token} ${token}`,
     ]) {
-      expect((await system.ask('{ viewer { handle } }', {}, made)).errors.map((error) => error.extensions?.code)).toEqual([
+      expect((await system.ask('{ viewer { handle } }', {}, invalidToken)).errors.map((error) => error.extensions?.code)).toEqual([
         'UNAUTHENTICATED',
       ]);
     }
@@ -382,7 +382,7 @@ describe('a session', () => {
     expect(stored?.found).toBe('0');
   });
 
-  test('of a user that is gone opens nothing', async () => {
+  test('is rejected if its user does not exist', async () => {
     const { token } = await system.services.sessions.open('00000000-0000-5000-8000-000000000000' as never);
     for (const query of [
       '{ viewer { id } }',
@@ -404,13 +404,13 @@ describe('posting', () => {
   beforeAll(async () => ({ token } = await system.register('poster')));
   const create = async (input: object) => (await system.gql(createDocument, { input }, token)).createPost;
 
-  test('answers with the post, its author already counted', async () => {
+  test('returns the post with its author’s updated post count', async () => {
     const payload = await create({ text: 'Hello, wörld! 👩‍👩‍👧' });
     expect(payload).toMatchObject({ post: { text: 'Hello, wörld! 👩‍👩‍👧', author: { handle: 'poster', postCount: 1 } }, userErrors: [] });
     expect(payload.position).toEqual(expect.any(String));
   });
 
-  test('again with the same command id answers the same and posts nothing', async () => {
+  test('is idempotent for the same command id', async () => {
     const first = await create({ text: 'once', commandId: 'post-1' });
     const again = await create({ text: 'once', commandId: 'post-1' });
     expect(again).toEqual(first);
@@ -426,20 +426,20 @@ describe('posting', () => {
   });
 
   test.each([
-    ['nothing', '', 'post-empty'],
-    ['blanks', ' \n\t ', 'post-empty'],
+    ['an empty text', '', 'post-empty'],
+    ['only white space', ' \n\t ', 'post-empty'],
     ['501 graphemes', '👩‍👩‍👧'.repeat(501), 'post-too-long'],
-    ['a letter under ten thousand accents', `a${'\u0301'.repeat(10_000)}`, 'post-too-long'],
-  ])('refuses %s', async (_, text, code) => {
+    ['a letter with ten thousand combining accents', `a${'\u0301'.repeat(10_000)}`, 'post-too-long'],
+  ])('rejects %s', async (_, text, code) => {
     expect(await create({ text })).toMatchObject({ post: null, position: null, userErrors: [{ code, field: ['input', 'text'] }] });
   });
 
-  test('takes 500 graphemes as they are', async () => {
+  test('accepts 500 graphemes unchanged', async () => {
     const text = `${'é'.repeat(499)}👍🏽`;
     expect((await create({ text })).post.text).toBe(text);
   });
 
-  test('refuses NUL and half a surrogate pair', async () => {
+  test('rejects NUL and unpaired surrogates', async () => {
     for (const text of ['a\0b', 'a\ud800b']) {
       const { errors, data } = await system.ask(createDocument, { input: { text } }, token);
       expect(data).toBeNull();
@@ -447,9 +447,9 @@ describe('posting', () => {
     }
   });
 
-  test('refuses a megabyte before it is read', async () => {
-    const answer = await system.ask(createDocument, { input: { text: 'x'.repeat(1_000_000) } }, token);
-    expect(answer).toEqual({
+  test('rejects a one-megabyte request before parsing it', async () => {
+    const response = await system.ask(createDocument, { input: { text: 'x'.repeat(1_000_000) } }, token);
+    expect(response).toEqual({
       status: 413,
       data: null,
       extensions: {},
@@ -457,7 +457,7 @@ describe('posting', () => {
     });
   });
 
-  test('answers a post, and not one that does not exist', async () => {
+  test('accepts a reply only if its parent exists', async () => {
     const parent = await system.createPost(token, 'parent');
     expect((await create({ text: 'child', inReplyTo: parent.id })).userErrors).toEqual([]);
     for (const inReplyTo of ['01912d68-783e-7a03-8467-5661c1243ad4', 'nonsense']) {
@@ -467,24 +467,24 @@ describe('posting', () => {
     }
   });
 
-  test('an answer again with the same command id answers the same, also when the post that it answered is gone', async () => {
+  test('returns the original result for a retried reply, even after its parent was deleted', async () => {
     const other = await system.register('short_of_words');
     const parent = await system.createPost(other.token, 'soon gone');
-    const answer = { text: 'well said', inReplyTo: parent.id, commandId: 'answer-1' };
-    const first = await create(answer);
+    const reply = { text: 'well said', inReplyTo: parent.id, commandId: 'answer-1' };
+    const first = await create(reply);
     const { deletePost } = await system.gql(deleteDocument, { input: { id: parent.id } }, other.token);
     const find = 'query ($id: ID!, $atLeast: Position) { post(id: $id, atLeast: $atLeast) { id } }';
     expect((await system.gql(find, { id: parent.id, atLeast: deletePost.position })).post).toBeNull();
-    expect(await create(answer)).toEqual(first);
-    expect((await create({ ...answer, text: 'what?' })).userErrors).toMatchObject([{ code: 'command-id-reused' }]);
-    expect(await create({ ...answer, commandId: 'answer-2' })).toMatchObject({
+    expect(await create(reply)).toEqual(first);
+    expect((await create({ ...reply, text: 'what?' })).userErrors).toMatchObject([{ code: 'command-id-reused' }]);
+    expect(await create({ ...reply, commandId: 'answer-2' })).toMatchObject({
       post: null,
       position: null,
       userErrors: [{ code: 'post-not-found', field: ['input', 'inReplyTo'] }],
     });
   });
 
-  test('can be undone, more than once, and by nobody else', async () => {
+  test('lets only the author delete a post, and accepts a repeated deletion', async () => {
     const post = await system.createPost(token, 'short-lived');
     const other = await system.register('bystander');
     const remove = async (id: string, by: string) => (await system.gql(deleteDocument, { input: { id } }, by)).deletePost;
@@ -501,7 +501,7 @@ describe('posting', () => {
     expect((await remove('nonsense', token)).userErrors).toEqual([{ code: 'post-not-found', field: ['input', 'id'] }]);
   });
 
-  test('is for who is signed in', async () => {
+  test('requires a login', async () => {
     const { errors, status, data } = await system.ask(createDocument, { input: { text: 'anonymous' } });
     expect({ status, data, errors }).toEqual({
       status: 200,
@@ -522,7 +522,7 @@ describe('following', () => {
   const document = (field: string) =>
     `mutation ($handle: String!) { ${field}(input: { handle: $handle }) { user { handle followerCount viewerFollows } viewer { handle followingCount followsViewer } position userErrors { code field } } }`;
 
-  test('counts on both sides in its own payload, and undoes them', async () => {
+  test('returns updated counts for both users after a follow and an unfollow', async () => {
     const fan = await system.register('fan');
     await system.register('star');
     const { follow } = await system.gql(document('follow'), { handle: 'STAR' }, fan.token);
@@ -537,7 +537,7 @@ describe('following', () => {
     expect(unfollow.user).toEqual({ handle: 'star', followerCount: 0, viewerFollows: false });
   });
 
-  test('refuses oneself, nobody, and what is no handle', async () => {
+  test('rejects the viewer’s own handle, an unknown handle and an invalid handle', async () => {
     const { token } = await system.register('loner');
     for (const [handle, code] of [
       ['loner', 'cannot-follow-self'],
@@ -550,13 +550,13 @@ describe('following', () => {
     }
   });
 
-  test('several in one document, each seeing its own outcome', async () => {
+  test('returns each mutation’s own result when a document has several', async () => {
     const { token } = await system.register('busy');
     const both = `mutation { a: follow(input: { handle: "star" }) { viewer { followingCount } } b: follow(input: { handle: "fan" }) { viewer { followingCount } } }`;
     expect(await system.gql(both, {}, token)).toEqual({ a: { viewer: { followingCount: 1 } }, b: { viewer: { followingCount: 2 } } });
   });
 
-  test('several in one document are carried out in order, also when the document is compiled', async () => {
+  test('executes several mutations in order, even after the document is compiled', async () => {
     const { token } = await system.register('wavering');
     const threeSteps = `mutation {
       a: follow(input: { handle: "star" }) { viewer { followingCount } user { viewerFollows } }

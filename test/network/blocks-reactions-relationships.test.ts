@@ -9,29 +9,29 @@ afterAll(() => system?.stop());
 /** JSON of any shape. */
 type Data = Awaited<ReturnType<System['gql']>>;
 
-interface Person {
+interface TestUser {
   readonly token: string;
   readonly handle: string;
   act(mutation: string, input: object, fields?: string): Promise<Data>;
   read(query: string, variables?: object): Promise<Data>;
   post(text: string, more?: object): Promise<string>;
-  /** Texts of the home timeline, with who reposted them. */
+  /** The texts in the home timeline. A repost is prefixed with the reposter's handle. */
   home(): Promise<string[]>;
 }
 
-/** `names`: handles are unique in a system, so each test brings its own. */
-async function people<const Names extends readonly string[]>(...names: Names): Promise<{ [Index in keyof Names]: Person }> {
+/** The tests share one system, so each must use its own handles. */
+async function createUsers<const Names extends readonly string[]>(...names: Names): Promise<{ [Index in keyof Names]: TestUser }> {
   const all = await Promise.all(
-    names.map(async (handle): Promise<Person> => {
+    names.map(async (handle): Promise<TestUser> => {
       const { token } = await system.register(handle);
       const read = (query: string, variables: object = {}) => system.gql(query, variables, token);
       const act = async (mutation: string, input: object, fields = 'userErrors { code field }') => {
         const type = inputTypes[mutation] ?? `${mutation[0]!.toUpperCase()}${mutation.slice(1)}Input`;
         const document = `mutation ($input: ${type}!) { ${mutation}(input: $input) { position ${fields} } }`;
-        const { position, ...answer } = (await read(document, { input }))[mutation];
-        // What the test reads next includes it.
+        const { position, ...payload } = (await read(document, { input }))[mutation];
+        // Wait for the read model, so that the next read includes this change.
         if (position !== null) await read('query ($position: Position!) { viewer(atLeast: $position) { id } }', { position });
-        return answer;
+        return payload;
       };
       return {
         token,
@@ -46,7 +46,7 @@ async function people<const Names extends readonly string[]>(...names: Names): P
       };
     }),
   );
-  return all as { [Index in keyof Names]: Person };
+  return all as { [Index in keyof Names]: TestUser };
 }
 
 const inputTypes: Record<string, string> = {
@@ -59,30 +59,30 @@ const inputTypes: Record<string, string> = {
 };
 
 describe('a home timeline', () => {
-  test('shows answers to oneself, to their author and to people one follows, and none to strangers', async () => {
-    const [ada, ben, cat, dan] = await people('ada1', 'ben1', 'cat1', 'dan1');
+  test('shows replies to the viewer and to followed users, but not to strangers', async () => {
+    const [ada, ben, cat, dan] = await createUsers('ada1', 'ben1', 'cat1', 'dan1');
     for (const handle of ['ben1', 'cat1']) await ada.act('follow', { handle });
     const own = await ada.post('by ada');
-    const strange = await dan.post('by dan');
-    const known = await cat.post('by cat');
+    const byStranger = await dan.post('by dan');
+    const byFollowee = await cat.post('by cat');
     for (const [text, inReplyTo] of [
       ['ben to ada', own],
-      ['ben to dan', strange],
-      ['ben to cat', known],
+      ['ben to dan', byStranger],
+      ['ben to cat', byFollowee],
     ] as const)
       await ben.post(text, { inReplyTo });
-    await ada.post('ada to dan', { inReplyTo: strange });
+    await ada.post('ada to dan', { inReplyTo: byStranger });
     expect(await ada.home()).toEqual(['ada to dan', 'ben to cat', 'ben to ada', 'by cat', 'by ada']);
   });
 
-  test('shows reposts as entries of their own, but not of what was there a moment ago', async () => {
-    const [ada, ben, cat] = await people('ada2', 'ben2', 'cat2');
+  test('shows reposts as separate entries, unless the original appeared recently', async () => {
+    const [ada, ben, cat] = await createUsers('ada2', 'ben2', 'cat2');
     await ada.act('follow', { handle: 'ben2' });
-    const strange = await cat.post('by cat');
-    const known = await ben.post('by ben');
-    await ben.act('repost', { id: strange });
-    await ben.act('repost', { id: strange });
-    await ben.act('repost', { id: known });
+    const byStranger = await cat.post('by cat');
+    const byFollowee = await ben.post('by ben');
+    await ben.act('repost', { id: byStranger });
+    await ben.act('repost', { id: byStranger });
+    await ben.act('repost', { id: byFollowee });
     expect(await ada.home()).toEqual(['ben2: by cat', 'by ben']);
     expect(await ada.read(`{ user(handle: "ben2") { posts { edges { repostedBy { handle } node { repostCount } } } } }`)).toEqual({
       user: {
@@ -95,17 +95,17 @@ describe('a home timeline', () => {
         },
       },
     });
-    await ben.act('undoRepost', { id: strange });
+    await ben.act('undoRepost', { id: byStranger });
     expect(await ada.home()).toEqual(['by ben']);
   });
 
-  test('fills its pages after the rules, so that only its end gives a short one', async () => {
-    const [ada, ben, cat] = await people('ada3', 'ben3', 'cat3');
+  test('filters before paginating, so only the last page is short', async () => {
+    const [ada, ben, cat] = await createUsers('ada3', 'ben3', 'cat3');
     await ada.act('follow', { handle: 'ben3' });
-    const strange = await cat.post('by cat');
+    const byStranger = await cat.post('by cat');
     for (let number = 1; number <= 5; number += 1) {
       await ben.post(`ben ${number}`);
-      for (let answer = 0; answer < 4; answer += 1) await ben.post('to a stranger', { inReplyTo: strange });
+      for (let reply = 0; reply < 4; reply += 1) await ben.post('to a stranger', { inReplyTo: byStranger });
     }
     const page = (after: string | null) =>
       ada.read(
@@ -127,8 +127,8 @@ describe('a home timeline', () => {
 });
 
 describe('a block', () => {
-  test('leaves the bare profile: who follows, and who is followed, is not shown', async () => {
-    const [ada, ben, cat] = await people('ada12', 'ben12', 'cat12');
+  test('hides the follower and following lists, but not the profile', async () => {
+    const [ada, ben, cat] = await createUsers('ada12', 'ben12', 'cat12');
     await cat.act('follow', { handle: 'ada12' });
     await ada.act('follow', { handle: 'cat12' });
     const lists =
@@ -140,8 +140,8 @@ describe('a block', () => {
     expect(await ada.read(lists)).toEqual({ user: { followerCount: 1, followers: shown, following: shown } });
   });
 
-  test('ends the follows on both sides and hides each from the other everywhere, until it ends', async () => {
-    const [ada, ben] = await people('ada4', 'ben4');
+  test('removes follows in both directions and hides the users from each other until it is lifted', async () => {
+    const [ada, ben] = await createUsers('ada4', 'ben4');
     await ada.act('follow', { handle: 'ben4' });
     await ben.act('follow', { handle: 'ada4' });
     const post = await ben.post('by ben');
@@ -158,14 +158,14 @@ describe('a block', () => {
     expect(seen).toMatchObject({ post: null, user: { handle: 'ben4', posts: { edges: [] } }, notifications: { edges: [] } });
     expect(seen['publicTimeline'].edges.map((edge: Data) => edge.node.author.handle)).not.toContain('ben4');
     expect(seen['blockedUsers'].edges).toEqual([{ node: { handle: 'ben4' } }]);
-    // The other one is not told, and sees as little.
+    // The block applies in the other direction too.
     expect(await ben.home()).toEqual(['by ben']);
     expect(await ben.act('follow', { handle: 'ada4' })).toEqual({ userErrors: [{ code: 'blocked', field: ['input', 'handle'] }] });
     expect(await ada.act('like', { id: post })).toEqual({ userErrors: [{ code: 'post-not-found', field: ['input', 'id'] }] });
 
     await ada.act('unblock', { handle: 'ben4' });
     expect((await ada.read(everywhere, { post }))['post']).toEqual({ id: post });
-    // The follow that the block has ended can be made again, although Ben's actor was never told of its end.
+    // Ben can follow again, although his actor state still has the follow that the block removed.
     expect(await ben.act('follow', { handle: 'ada4' }, 'user { viewerFollows followerCount } userErrors { code }')).toEqual({
       user: { viewerFollows: true, followerCount: 1 },
       userErrors: [],
@@ -173,8 +173,8 @@ describe('a block', () => {
     expect(await ben.home()).toEqual(['by ada', 'by ben']);
   });
 
-  test('and a mute leave one’s own posts where they were, whomever they answer or mention', async () => {
-    const [ada, ben, cat] = await people('ada13', 'ben13', 'cat13');
+  test('or a mute never hides the viewer’s own replies and mentions', async () => {
+    const [ada, ben, cat] = await createUsers('ada13', 'ben13', 'cat13');
     const start = await ada.post('a start #mine13');
     await ada.post('to @ben13 #mine13', { inReplyTo: start });
     await ada.post('to @cat13 #mine13', { inReplyTo: start });
@@ -193,15 +193,15 @@ describe('a block', () => {
   test.each([
     ['block', 'cannot-block-self'],
     ['mute', 'cannot-mute-self'],
-  ])('%s: not oneself, nor nobody', async (mutation, code) => {
-    const [self] = await people(`self_${mutation}`);
+  ])('%s rejects the viewer’s own handle and an unknown handle', async (mutation, code) => {
+    const [self] = await createUsers(`self_${mutation}`);
     expect(await self.act(mutation, { handle: self.handle })).toMatchObject({ userErrors: [{ code }] });
     expect(await self.act(mutation, { handle: 'nobody_here' })).toMatchObject({ userErrors: [{ code: 'user-not-found' }] });
   });
 });
 
-test('a mute takes somebody out of timelines and notifications, but not off their own profile', async () => {
-  const [ada, ben, cat] = await people('ada5', 'ben5', 'cat5');
+test('a mute hides a user from timelines and notifications, but not on their profile', async () => {
+  const [ada, ben, cat] = await createUsers('ada5', 'ben5', 'cat5');
   for (const handle of ['ben5', 'cat5']) await ada.act('follow', { handle });
   await ben.post('by ben @ada5');
   await cat.post('for @ben5');
@@ -219,8 +219,8 @@ test('a mute takes somebody out of timelines and notifications, but not off thei
   expect(await ada.home()).toHaveLength(3);
 });
 
-test('likes, reposts and bookmarks count once, and go without a trace', async () => {
-  const [ada, ben] = await people('ada6', 'ben6');
+test('likes, reposts and bookmarks are idempotent, and disappear when undone or when the post is deleted', async () => {
+  const [ada, ben] = await createUsers('ada6', 'ben6');
   const id = await ada.post('by ada');
   const fields = `post { likeCount repostCount viewerLikes viewerReposted viewerBookmarked }`;
   for (let time = 0; time < 2; time += 1) for (const mutation of ['like', 'repost', 'bookmark']) await ben.act(mutation, { id });
@@ -250,8 +250,8 @@ test('likes, reposts and bookmarks count once, and go without a trace', async ()
   expect(await ben.act('like', { id })).toMatchObject({ userErrors: [{ code: 'post-not-found' }] });
 });
 
-test('a thread is read upwards, downwards and without what hangs below a deleted post', async () => {
-  const [ada, ben] = await people('ada7', 'ben7');
+test('a thread lists ancestors and descendants, and stops at a deleted post', async () => {
+  const [ada, ben] = await createUsers('ada7', 'ben7');
   const root = await ada.post('root');
   const one = await ben.post('one', { inReplyTo: root });
   const two = await ada.post('two', { inReplyTo: root });
@@ -279,8 +279,8 @@ test('a thread is read upwards, downwards and without what hangs below a deleted
   void two;
 });
 
-test('posts carry warnings, languages and visibility, hashtags and mentions', async () => {
-  const [ada] = await people('ada8', 'ben8');
+test('a post has a content warning, language, visibility, hashtags and mentions', async () => {
+  const [ada] = await createUsers('ada8', 'ben8');
   const fields = 'post { contentWarning sensitive language visibility hashtags mentions { handle } } userErrors { code }';
   const input = {
     text: 'To @ben8, @nobody8 and @ada8: #Fun #fun #東京',
@@ -315,8 +315,8 @@ test('posts carry warnings, languages and visibility, hashtags and mentions', as
   }
 });
 
-test('one is told once of a follow, an answer, a mention, a like and a repost, and not of what is undone', async () => {
-  const [ada, ben] = await people('ada9', 'ben9');
+test('a follow, reply, mention, like or repost notifies once, and undoing it removes the notification', async () => {
+  const [ada, ben] = await createUsers('ada9', 'ben9');
   const id = await ada.post('by ada');
   await ben.act('follow', { handle: 'ada9' });
   await ben.post('thanks @ada9', { inReplyTo: id });
@@ -354,8 +354,8 @@ test('one is told once of a follow, an answer, a mention, a like and a repost, a
   expect((await list()).edges.map(({ node: { kind } }) => kind)).toEqual(['LIKE', 'MENTION', 'REPLY']);
 });
 
-test('who is signed out reads, and does nothing', async () => {
-  const [ada] = await people('ada10');
+test('an anonymous viewer can read public posts, but cannot write or read private lists', async () => {
+  const [ada] = await createUsers('ada10');
   const id = await ada.post('by ada');
   expect(
     await system.gql(`{ post(id: "${id}") { viewerLikes viewerReposted viewerBookmarked likedBy { edges { cursor } } thread { id } } }`),

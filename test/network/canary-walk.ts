@@ -9,14 +9,17 @@ import { gqlAnswer } from '../support/graphql-client.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { readZip } from '../support/zip.ts';
 
-// Asks everything that can be read. Fields come from the schema, and routes from the server, so new ones are asked without a word here.
+// Crawls every readable GraphQL field and GET route. Both are discovered at run time, so new ones are covered automatically.
 
-/** What to put into arguments, by `field.argument` or `argument`; and into paths, by `segment/:name` or `:name`. `others` go where none are named. */
+/**
+ * Values for arguments, keyed by `field.argument` or `argument`, and for paths, keyed by `segment/:name` or `:name`. `others` is the
+ * fallback.
+ */
 export type Values = Readonly<Record<string, readonly (string | number)[]>>;
 
 const schema = buildSchema(readSchemaText());
 
-/** Holds all that the walk is to find, and pages within pages are not too complex. */
+/** Large enough for everything that the crawl should find, and small enough for nested pages to pass the complexity limit. */
 const pageSize = 7;
 
 const routes = new Set<string>();
@@ -26,38 +29,43 @@ subscribe('fastify.initialization', (message) => {
   });
 });
 
-/** Everything leads to these types. So all that hangs on them is asked once, below these fields, and elsewhere only what is near. */
+/**
+ * Almost every path leads to these types. They are expanded fully only under the root field `below`. Elsewhere, only scalars and `near` are
+ * selected.
+ */
 const hubs: Readonly<Record<string, { readonly below: string; readonly near: string }>> = {
   Post: { below: 'post', near: 'media { url description } inReplyTo { id text }' },
   User: { below: 'user', near: '' },
 };
 
-/** For each field of the root, one selection for each way that leads on from it. */
+/** Returns one selection for each path through the schema from each root field. */
 export function fieldsOf(root: 'Query' | 'Subscription', values: Values): string[] {
-  return waysFrom(schema.getType(root)!, [], values);
+  return selectionsFrom(schema.getType(root)!, [], values);
 }
 
-function waysFrom(type: GraphQLNamedType, path: readonly string[], values: Values, isWhole = false): string[] {
+function selectionsFrom(type: GraphQLNamedType, path: readonly string[], values: Values, isWhole = false): string[] {
   if (isAbstractType(type))
-    return schema.getPossibleTypes(type).flatMap((each) => waysFrom(each, path, values).map((way) => `... on ${each.name} { ${way} }`));
+    return schema
+      .getPossibleTypes(type)
+      .flatMap((each) => selectionsFrom(each, path, values).map((selection) => `... on ${each.name} { ${selection} }`));
   if (!isObjectType(type)) return [];
-  const [leaves, ways] = [[], []] as [string[], string[]];
+  const [leaves, selections] = [[], []] as [string[], string[]];
   const hub = hubs[type.name];
   const isEnd = hub ? !isWhole : path.includes(type.name) || path.length > 6;
   for (const field of Object.values(type.getFields())) {
     const next = getNamedType(field.type);
     const calls = callsOf(field, values);
     const isLeaf = !isObjectType(next) && !isAbstractType(next);
-    // Without `position`: each start of a node moves the end of the log.
+    // Omit `position`, because every node start appends to the log.
     if (next.name === 'PageInfo') leaves.push(`${field.name} { hasNextPage hasPreviousPage startCursor endCursor }`);
-    else if (isLeaf) (path.length === 0 || calls.length > 1 ? ways : leaves).push(...calls);
+    else if (isLeaf) (path.length === 0 || calls.length > 1 ? selections : leaves).push(...calls);
     else if (!isEnd) {
-      const further = waysFrom(next, [...path, type.name], values, path.length === 0 && hubs[next.name]?.below === field.name);
-      ways.push(...calls.flatMap((call) => further.map((way) => `${call} { ${way} }`)));
+      const further = selectionsFrom(next, [...path, type.name], values, path.length === 0 && hubs[next.name]?.below === field.name);
+      selections.push(...calls.flatMap((call) => further.map((selection) => `${call} { ${selection} }`)));
     }
   }
-  if (path.length === 0) return ways;
-  const [first = '', ...others] = ways;
+  if (path.length === 0) return selections;
+  const [first = '', ...others] = selections;
   return [`__typename ${leaves.join(' ')} ${hub?.near ?? ''} ${first}`, ...others];
 }
 
@@ -70,14 +78,14 @@ function callsOf({ name, args }: GraphQLField<unknown, unknown>, values: Values)
     if (!isRequiredArgument(argument)) return ['', ...(given ?? [])];
     return given ?? values['others']!.map((value) => `${argument.name}: "${value}"`);
   };
-  // Memory gives pages by `first`, and PostgreSQL those by `last`.
+  // Cover both read paths: `first` is served from memory, and `last` from PostgreSQL.
   const ends = args.flatMap((each) => (each.name === 'first' || each.name === 'last' ? `${each.name}: ${pageSize}` : []));
-  return combined([...args.map(choicesOf), ends.length > 0 ? ends : ['']], ' ').map((given) =>
+  return cartesianProduct([...args.map(choicesOf), ends.length > 0 ? ends : ['']], ' ').map((given) =>
     given.trim() === '' ? name : `${name}(${given.trim()})`,
   );
 }
 
-/** Of all GET routes but those that never end, and built files. */
+/** The paths of all GET routes, except streams and static assets. */
 export function pathsOf(values: Values, search: string): string[] {
   const fill = (segment: string, at: number, all: string[]) => {
     const [, before, name] = /^(.*?)(:\w+|\*)/.exec(segment) ?? [];
@@ -87,29 +95,29 @@ export function pathsOf(values: Values, search: string): string[] {
   };
   const paths = [...routes]
     .filter((route) => !/\/streaming|\.(js|css|woff2|png)$/.test(route))
-    .flatMap((route) => combined(route.split('/').map(fill), '/'));
+    .flatMap((route) => cartesianProduct(route.split('/').map(fill), '/'));
   return paths.flatMap((path) => (/search|statuses$|\/user$/.test(path) ? [path, `${path}?${search}`] : path));
 }
 
-function combined([first = [''], ...rest]: readonly string[][], between: string): string[] {
-  return rest.reduce((begun, choices) => begun.flatMap((start) => choices.map((choice) => `${start}${between}${choice}`)), first);
+function cartesianProduct([first = [''], ...rest]: readonly string[][], separator: string): string[] {
+  return rest.reduce((prefixes, choices) => prefixes.flatMap((start) => choices.map((choice) => `${start}${separator}${choice}`)), first);
 }
 
-/** The answers by their questions, which are fields or paths. */
-export async function walk(url: string, token: string | undefined, questions: readonly string[]): Promise<Map<string, string>> {
-  const answers = new Map<string, string>();
-  const left = new Set(questions).values();
+/** Maps each request, which is a GraphQL field or a URL path, to its response. */
+export async function walk(url: string, token: string | undefined, requests: readonly string[]): Promise<Map<string, string>> {
+  const responses = new Map<string, string>();
+  const pending = new Set(requests).values();
   const work = async () => {
-    for (const question of left) answers.set(question, await (question.startsWith('/') ? get : query)(url, question, token));
+    for (const request of pending) responses.set(request, await (request.startsWith('/') ? get : query)(url, request, token));
   };
   await Promise.all(Array.from({ length: 6 }, work));
-  return answers;
+  return responses;
 }
 
 async function query(url: string, field: string, token: string | undefined): Promise<string> {
   const { data, errors } = await gqlAnswer(url, `{ ${field} }`, {}, token);
-  const fault = errors.find(({ path, extensions }) => path === undefined || extensions?.code === 'INTERNAL');
-  if (fault) throw new Error(`${field}: ${fault.message}`);
+  const unexpected = errors.find(({ path, extensions }) => path === undefined || extensions?.code === 'INTERNAL');
+  if (unexpected) throw new Error(`${field}: ${unexpected.message}`);
   return JSON.stringify({ data, errors });
 }
 

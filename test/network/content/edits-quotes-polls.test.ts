@@ -38,17 +38,17 @@ const context = { signal: new AbortController().signal, report: () => undefined 
 const idOf = (handle: string) => userIdOf(handle as Handle, system.node.log.namespace);
 const send = (handle: string, command: Parameters<WholeSystem['node']['commands']['send']>[1]) =>
   system.node.commands.send(idOf(handle), command);
-const now = async (person: Online, field: string) => (await system.caughtUp(), (await person.ask(`{ it: ${field} }`)).it);
-const read = (person: Online, { id }: Id, fields: string) => now(person, `post(id: "${id}") { ${fields} }`);
-const edit = ({ id }: Id, input: string, person = ada) => person.act('editPost', `id: "${id}" ${input}`);
-const vote = (person: Online, { id }: Id, choices: string) => person.act('vote', `id: "${id}" choices: ${choices}`);
-const nodes = async (person: Online, list: string, fields: string) =>
-  (await now(person, `${list} { edges { node { ${fields} } } }`)).edges.map(({ node }: { node: object }) => node);
-const texts = async (person: Online, list: string) => (await nodes(person, list, '... on Post { text }')).flatMap(Object.values);
-const told = async (person: Online, { id }: Id) =>
-  (await nodes(person, 'notifications', 'id kind post { id }')).filter(({ post }: { post?: Id }) => post?.id === id);
-const since = async () => `since: "${(await now(ada, 'publicTimeline { pageInfo { position } }')).pageInfo.position}"`;
-const endIn = (ms: number) =>
+const readLatest = async (user: Online, field: string) => (await system.caughtUp(), (await user.ask(`{ it: ${field} }`)).it);
+const read = (user: Online, { id }: Id, fields: string) => readLatest(user, `post(id: "${id}") { ${fields} }`);
+const edit = ({ id }: Id, input: string, user = ada) => user.act('editPost', `id: "${id}" ${input}`);
+const vote = (user: Online, { id }: Id, choices: string) => user.act('vote', `id: "${id}" choices: ${choices}`);
+const nodes = async (user: Online, list: string, fields: string) =>
+  (await readLatest(user, `${list} { edges { node { ${fields} } } }`)).edges.map(({ node }: { node: object }) => node);
+const texts = async (user: Online, list: string) => (await nodes(user, list, '... on Post { text }')).flatMap(Object.values);
+const notificationsAbout = async (user: Online, { id }: Id) =>
+  (await nodes(user, 'notifications', 'id kind post { id }')).filter(({ post }: { post?: Id }) => post?.id === id);
+const since = async () => `since: "${(await readLatest(ada, 'publicTimeline { pageInfo { position } }')).pageInfo.position}"`;
+const endPollsDueIn = (ms: number) =>
   endDuePolls(
     { ...system.node, database: system.node.readSide!.database, clock: { ...systemClock, now: () => Date.now() + ms } },
     context.signal,
@@ -61,7 +61,7 @@ async function commitsOf(log: EventLog): Promise<RecordedCommit[]> {
   return commits;
 }
 
-test('an edited post keeps its place in every list, and its history', async () => {
+test('an edited post keeps its position in every list, and has an edit history', async () => {
   const post = await ada.post('a sparow #wrong', { language: 'en', contentWarning: 'birds' });
   await ada.post('later sparrow #right');
   await edit(post, 'text: "a sparrow #right" contentWarning: null');
@@ -85,7 +85,7 @@ test('an edited post keeps its place in every list, and its history', async () =
   });
 });
 
-test('edits are refused with a reason, have one effect each, and lose nothing when they cross', async () => {
+test('edits are validated and idempotent, and concurrent edits are merged', async () => {
   const post = await ada.post('secret one');
   expect(await edit(post, 'text: "mine"', bob)).toBe('cannot-edit-others');
   expect(await edit(post, 'text: " "')).toBe('post-empty');
@@ -103,42 +103,42 @@ test('edits are refused with a reason, have one effect each, and lose nothing wh
   expect(JSON.stringify(await commitsOf(await forgetDeleted(system.node.log, context)))).not.toContain('secret');
 });
 
-test('who is newly mentioned is told, who stays is not told again, and who shared it is told once', async () => {
+test('an edit notifies newly mentioned users and, once, those who shared the post, but not users who were already mentioned', async () => {
   const post = await ada.post('hello @dan');
   await bob.act('repost', `id: "${post.id}"`);
   await bob.post('look', { quote: post.id });
-  const before = await told(dan, post);
-  const news = `notifications(${await since()}) { node { kind } }`;
-  const [toBob, toCat] = [bob.listen(news), cat.listen(news)];
+  const before = await notificationsAbout(dan, post);
+  const subscription = `notifications(${await since()}) { node { kind } }`;
+  const [toBob, toCat] = [bob.listen(subscription), cat.listen(subscription)];
   await Promise.all([toBob.connected, toCat.connected]);
   await edit(post, 'text: "hello @cat @dan"');
   await expect.poll(() => toBob.entries).toEqual([{ node: { kind: 'EDIT' } }]);
   await expect.poll(() => toCat.entries).toEqual([{ node: { kind: 'MENTION' } }]);
-  expect(await told(dan, post)).toEqual(before);
+  expect(await notificationsAbout(dan, post)).toEqual(before);
   expect(await read(ada, post, 'mentions { handle }')).toEqual({ mentions: [{ handle: 'cat' }, { handle: 'dan' }] });
   await edit(post, 'text: "hello @cat"');
-  expect([await told(dan, post), await told(bob, post)]).toMatchObject([[], [{ kind: 'EDIT' }]]);
+  expect([await notificationsAbout(dan, post), await notificationsAbout(bob, post)]).toMatchObject([[], [{ kind: 'EDIT' }]]);
 });
 
-test('the new text is pushed to who may see it, and to nobody else', async () => {
-  const [closed, open] = [await ada.post('for @cat', { visibility: 'FOLLOWERS' }), await ada.post('open')];
-  await edit(open, 'text: "missed"');
+test('an edit is delivered only to subscribers who can see the post', async () => {
+  const [followersOnly, publicPost] = [await ada.post('for @cat', { visibility: 'FOLLOWERS' }), await ada.post('open')];
+  await edit(publicPost, 'text: "missed"');
   await bob.act('mute', 'handle: "dan"');
   const [home, changes] = [bob.listen('postChanges { text }'), bob.listen(`homeTimelineChanges(${await since()}) { __typename }`)];
-  const [toCat, toDan] = [cat, dan].map((person) => person.listen(`postChanges(ids: ["${closed.id}", "${open.id}"]) { text }`));
+  const [toCat, toDan] = [cat, dan].map((user) => user.listen(`postChanges(ids: ["${followersOnly.id}", "${publicPost.id}"]) { text }`));
   for (const each of [toCat!, toDan!]) await expect.poll(() => each.entries).toEqual([{ text: 'missed' }]);
-  await edit(closed, 'text: "for @dan #inner"');
-  await edit(open, 'text: "end"');
+  await edit(followersOnly, 'text: "for @dan #inner"');
+  await edit(publicPost, 'text: "end"');
   await expect.poll(() => toCat!.entries).toEqual([{ text: 'missed' }, { text: 'end' }]);
   await expect.poll(() => toDan!.entries).toEqual([{ text: 'missed' }, { text: 'for @dan #inner' }, { text: 'end' }]);
   await expect.poll(() => home.entries).toContainEqual({ text: 'end' });
   await expect.poll(() => changes.entries).toEqual([{ __typename: 'TimelineReset' }]);
   expect((await texts(bob, 'homeTimeline')).join()).not.toContain('for @');
-  expect(await read(cat, closed, 'edits { text }')).toBeNull();
+  expect(await read(cat, followersOnly, 'edits { text }')).toBeNull();
   for (const list of ['hashtagTimeline(tag: "inner")', 'search(text: "inner", type: POSTS)']) expect(await texts(ada, list)).toEqual([]);
 });
 
-test('pictures are described anew and taken out, and a report keeps what was reported', async () => {
+test('an edit can change alt text and remove images, and a report retains the reported version', async () => {
   const [kept, dropped] = [await upload(system.urls[0], ada.token!), await upload(system.urls[0], ada.token!)];
   const post = await ada.post('kind', { media: [{ id: kept.id }] });
   await edit(post, `text: "rude" media: [{ id: "${kept.id}", description: "a wren" }, { id: "${dropped.id}" }]`);
@@ -152,22 +152,22 @@ test('pictures are described anew and taken out, and a report keeps what was rep
   ]);
   const { url } = post.media[0]!;
   expect([(await download(url)).status, (await download(url.replace(kept.id, dropped.id))).status]).toEqual([200, 404]);
-  const [{ post: evidence }] = (await now(dan, 'moderation { cases { post { text pictures { url } edits { text } } } }')).cases;
+  const [{ post: evidence }] = (await readLatest(dan, 'moderation { cases { post { text pictures { url } edits { text } } } }')).cases;
   expect(evidence).toMatchObject({ text: 'rude', edits: [{ text: '' }, { text: 'rude' }, { text: 'kind' }] });
   expect((await download(evidence.pictures[1].url)).status).toBe(200);
 });
 
-test('who was edited out of a closed post can report it, and moderators read nothing that came later', async () => {
+test('a user whose mention was edited out of a followers-only post can report it, without exposing later versions to moderators', async () => {
   const post = await ada.post('dodo @cat', { visibility: 'FOLLOWERS' });
   await edit(post, 'text: "harmless"');
   await system.caughtUp();
   expect(await cat.act('report', `postId: "${post.id}" author: "ada" reason: "rude"`)).toBeUndefined();
   await edit(post, 'text: "private"');
-  const found = await now(dan, `moderation { case(handle: "ada", postId: "${post.id}") { post { text edits { text } } } }`);
+  const found = await readLatest(dan, `moderation { case(handle: "ada", postId: "${post.id}") { post { text edits { text } } } }`);
   expect(found.case.post).toEqual({ text: 'dodo @cat', edits: [] });
 });
 
-test('a plain post costs no statement for what it does not have', async () => {
+test('a plain post causes no queries for edits, quotes or polls', async () => {
   const plain = await ada.post('plain');
   const rich = await ada.post('rich', { quote: plain.id, poll: { options: ['a', 'b'], seconds: 6_000 } });
   await edit(rich, 'text: "richer"');
@@ -182,13 +182,13 @@ test('a plain post costs no statement for what it does not have', async () => {
   query.mockRestore();
 });
 
-test('a quote shows its post until that is hidden, revoked or deleted', async () => {
+test('a quote shows the quoted post until a block, a revocation or a deletion', async () => {
   const post = await ada.post('quotable');
   const quote = (commandId: string) => cat.post('see @ada', { quote: post.id, commandId });
   const [first, second] = [await quote('first'), await quote('second')];
   const shown = async (which: Id) => Object.values((await read(bob, which, 'quote { state post { text } }')).quote);
   expect(await shown(first)).toEqual(['SHOWN', { text: 'quotable' }]);
-  expect(await told(ada, first)).toMatchObject([{ kind: 'QUOTE' }]);
+  expect(await notificationsAbout(ada, first)).toMatchObject([{ kind: 'QUOTE' }]);
   await ada.act('block', 'handle: "cat"');
   expect(await shown(first)).toEqual(['UNAVAILABLE', null]);
   await ada.act('unblock', 'handle: "cat"');
@@ -200,12 +200,12 @@ test('a quote shows its post until that is hidden, revoked or deleted', async ()
   expect(await shown(second)).toEqual(['UNAVAILABLE', null]);
   expect(await quote('second')).toEqual(second);
   await expect(quote('third')).rejects.toThrow('post-not-found');
-  const closed = await ada.post('not so', { visibility: 'FOLLOWERS' });
-  await expect(bob.post('see', { quote: closed.id })).rejects.toThrow('post-closed');
-  await expect(cat.post('see', { quote: closed.id })).rejects.toThrow('post-not-found');
+  const followersOnly = await ada.post('not so', { visibility: 'FOLLOWERS' });
+  await expect(bob.post('see', { quote: followersOnly.id })).rejects.toThrow('post-closed');
+  await expect(cat.post('see', { quote: followersOnly.id })).rejects.toThrow('post-not-found');
 });
 
-test('a poll counts each voter once, until the log ends it', async () => {
+test('a poll counts each voter once, until PollEnded is recorded', async () => {
   const poll = { options: ['wren', 'robin'], seconds: 600, multiple: true, hidesTotals: true };
   for (const wrong of [{ options: ['a'] }, { options: ['a', 'a '] }, { options: ['a', ''] }, { seconds: 59 }])
     await expect(ada.post('?', { poll: { ...poll, ...wrong } })).rejects.toThrow(/2 to 4 different|31 days/);
@@ -218,29 +218,33 @@ test('a poll counts each voter once, until the log ends it', async () => {
     undefined,
   ]);
   const result = async () => (await read(cat, post, 'poll { ended voterCount viewerChoices options { voteCount } }')).poll;
-  await endIn(0);
+  await endPollsDueIn(0);
   expect(await result()).toEqual({ ended: false, voterCount: 2, viewerChoices: [1], options: [{ voteCount: null }, { voteCount: null }] });
-  await Promise.all([endIn(601_000), endIn(601_000)]);
+  await Promise.all([endPollsDueIn(601_000), endPollsDueIn(601_000)]);
   expect(await vote(dan, post, '[0]')).toBe('poll-ended');
   expect(await result()).toMatchObject({ ended: true, options: [{ voteCount: 1 }, { voteCount: 2 }] });
-  expect([await told(ada, post), await told(bob, post), await told(dan, post)]).toMatchObject([[{ kind: 'POLL' }], [{ kind: 'POLL' }], []]);
+  expect([await notificationsAbout(ada, post), await notificationsAbout(bob, post), await notificationsAbout(dan, post)]).toMatchObject([
+    [{ kind: 'POLL' }],
+    [{ kind: 'POLL' }],
+    [],
+  ]);
   await send('cat', { type: 'DeleteAccount' });
   expect(await read(bob, post, 'poll { voterCount }')).toEqual({ poll: { voterCount: 1 } });
 });
 
-test('a vote whose time in the log is after the end does not count, whatever the gateway believed', async () => {
+test('a vote committed after the end time does not count, even if the gateway accepted it', async () => {
   const postId = '019a8c5e-7b1a-7c3d-8e4f-0123456789ab' as PostId;
   const endsAt = Date.now() + 100;
   await send('ada', { type: 'CreatePost', postId, text: 'quick', details: { poll: { options: ['a', 'b'], endsAt } } });
   await expect.poll(Date.now).toBeGreaterThan(endsAt + 10);
   await send('bob', { type: 'Vote', postId, choices: [0], isLate: false });
   expect(await read(bob, { id: postId }, 'poll { voterCount }')).toEqual({ poll: { voterCount: 0 } });
-  // Left open, it would be ended by the node while a later test compares rows.
-  await endIn(0);
+  // End the poll now. Otherwise the node would end it while a later test compares rows.
+  await endPollsDueIn(0);
   expect(await read(bob, { id: postId }, 'poll { ended voterCount }')).toEqual({ poll: { ended: true, voterCount: 0 } });
 });
 
-test('polls and quotes come out of an export, and into an import', async () => {
+test('polls and quotes survive an export and import', async () => {
   const post = await dan.post('tea?', { poll: { options: ['yes', 'no'], seconds: 600 } });
   await vote(dan, post, '[1]');
   await edit(await dan.post('do vot', { quote: post.id }), 'text: "do vote"', dan);
@@ -257,7 +261,7 @@ test('polls and quotes come out of an export, and into an import', async () => {
   ]);
 });
 
-test('all rows are the same in any batches, applied twice, and after a replay', async () => {
+test('the projection produces the same rows for any batch size, for duplicate batches, and in a replay', async () => {
   const { database } = system.node.readSide!;
   const commits = await commitsOf(system.node.log);
   await expect.poll(() => networkProjection.cleanUp!.isNeeded(database, live)).toBe(false);

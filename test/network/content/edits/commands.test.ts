@@ -32,7 +32,7 @@ describe('EditPost', () => {
       .isRejectedWith('too-many-edits');
   });
 
-  test('accepts an empty text only with a picture', () => {
+  test('accepts an empty text only with an image', () => {
     const details = { media: [{ id: '0'.repeat(32), width: 1, height: 1, animated: false, blurhash: '' }] };
     given(annRegistered, posted)
       .when(edit({ text: '' }))
@@ -62,7 +62,7 @@ describe('EditPost with a poll', () => {
   test('changes an open poll', () => given(annRegistered, opened).when(edit({ details })).isAcceptedWith(edited({ details })));
   test('rejects a change after the poll has ended', () =>
     given(annRegistered, opened, ended).when(edit({ details })).isRejectedWith('poll-ended'));
-  test('rejects a change once the time is up', () =>
+  test('rejects a change after the poll has expired', () =>
     given(annRegistered, opened)
       .when(edit({ details, isPollOver: true }))
       .isRejectedWith('poll-ended'));

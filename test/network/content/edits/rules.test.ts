@@ -23,7 +23,7 @@ async function query(user: Online, field: string) {
   return (await user.ask(`{ it: ${field} }`)).it;
 }
 
-/** Runs `action` while the gateways believe that a node of the previous release is in the cluster. No such node really runs. */
+/** Runs `action` while the cluster membership is mocked to include a node of the previous release. */
 async function duringUpgrade<Result>(action: () => Promise<Result>): Promise<Result> {
   const { membership } = system.node;
   const older = { ...membership.understood(), events: 4, messages: 6 };
@@ -125,7 +125,7 @@ test('someone mentioned by an edit of a followers-only post cannot read the earl
   for (const user of [ann, ben, cem]) expect(await history(user)).toHaveLength(3);
 });
 
-test('a picture that the post already has needs no upload', async () => {
+test('an edit can keep an existing image after its upload record is gone', async () => {
   const [ann] = await threeUsers();
   const { id } = await upload(system.urls[0], ann.token!);
   const post = await ann.post('A brid', { media: [{ id }] });

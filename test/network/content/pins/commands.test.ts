@@ -14,7 +14,7 @@ describe('PinPost', () => {
   const otherIds = Array.from({ length: limits.pinsMax }, (_, at) => `${post1.slice(0, -3)}${100 + at}` as PostId);
   const otherPins = otherIds.map((postId): UserEvent => ({ type: 'PostPinned', postId }));
 
-  test('pins an own post', () => given(annRegistered, posted).when(pin).isAcceptedWith(pinned));
+  test('pins the user’s own post', () => given(annRegistered, posted).when(pin).isAcceptedWith(pinned));
   test('pins a post that was unpinned', () => given(annRegistered, posted, pinned, unpinned).when(pin).isAcceptedWith(pinned));
   test('ignores a pinned post, even at the limit', () =>
     given(annRegistered, posted, pinned, ...otherPins.slice(1))
