@@ -1,4 +1,4 @@
-import { openLogToFill } from '../src/operations/log-copy/log-address.ts';
+import { openCopyTarget } from '../src/operations/log-copy/log-address.ts';
 import { systemClock } from '../src/platform/clock.ts';
 import type { RecordedCommit } from '../src/events/event-log.ts';
 import type { DomainEvent } from '../src/events/event-types.ts';
@@ -34,7 +34,7 @@ export async function generateNetwork(directory: string, people: number, seed = 
   const batch: RecordedCommit[] = [];
   let commit = 0;
   const clock = { ...systemClock, now: () => begin + commit * msBetweenCommits };
-  const log = await openLogToFill({ engine: 'lmdb', directory }, source, { clock, random, logger: silentLogger });
+  const log = await openCopyTarget({ engine: 'lmdb', directory }, source, { clock, random, logger: silentLogger });
   try {
     await log.begin();
     for (const [person, event] of live(ids, passwordHash, random, () => newPostId(clock, random))) {

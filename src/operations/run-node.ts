@@ -23,13 +23,13 @@ export interface OwnNode {
 
 const loadNetwork = async () => (await import('../node/network.ts')).network;
 
-/** Where the build puts `worker.ts`. */
+/** The bundled `worker.ts`. */
 const workerProgram = new URL('../../dist/bundle/worker.js', import.meta.url);
 
 export async function runNode(config: Config, roles: readonly Role[], logger: Logger): Promise<OwnNode> {
-  // Otherwise whoever asks for a mail would choose the host of its link, by a header.
+  // Otherwise a client could control the host of links in emails through a request header.
   if (roles.includes('gateway') && config.mail && config.publicUrl === undefined)
-    throw new ConfigError('STARLING_MAIL: needs --public-url, the address that links in mails begin with');
+    throw new ConfigError('STARLING_MAIL: needs --public-url, the base URL for links in emails');
   const { node, directory, stack } = await launchNode(loadNetwork, config, {
     roles,
     logger,

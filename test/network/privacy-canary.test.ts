@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { pino } from 'pino';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { openLogToFill } from '../../src/operations/log-copy/log-address.ts';
+import { openCopyTarget } from '../../src/operations/log-copy/log-address.ts';
 import { readCommits } from '../../src/operations/log-copy/read-commits.ts';
 import { userIdOf } from '../../src/events/ids.ts';
 import type { Handle } from '../../src/platform/handle.ts';
@@ -229,7 +229,7 @@ const comparable = (text: string) => text.replaceAll(/"(public_key|updated_at|ac
 test('in a world with other secrets, an outsider gets the same bytes', async () => {
   const { node } = system;
   const data = await freshData('other-world');
-  const copy = await openLogToFill({ engine: 'lmdb', directory: data }, node.log, {
+  const copy = await openCopyTarget({ engine: 'lmdb', directory: data }, node.log, {
     clock: node.clock,
     random: node.random,
     logger: node.logger,

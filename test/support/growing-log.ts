@@ -1,4 +1,4 @@
-import { openLogToFill } from '../../src/operations/log-copy/log-address.ts';
+import { openCopyTarget } from '../../src/operations/log-copy/log-address.ts';
 import { systemClock } from '../../src/platform/clock.ts';
 import type { RecordedCommit } from '../../src/events/event-log.ts';
 import type { UserEvent } from '../../src/events/event-types.ts';
@@ -13,7 +13,7 @@ import { seededRandom } from '../../src/platform/random.ts';
 export async function writeGrowingLog(directory: string, people: number): Promise<void> {
   const random = seededRandom(1);
   const about = { id: newLogId(random), namespace: newNamespace(random), dense: true };
-  const log = await openLogToFill({ engine: 'lmdb', directory }, about, { clock: systemClock, random, logger: silentLogger });
+  const log = await openCopyTarget({ engine: 'lmdb', directory }, about, { clock: systemClock, random, logger: silentLogger });
   const ids = Array.from({ length: people }, (_, user) => userIdOf(`u${user}` as Handle, about.namespace));
   const idOf = (user: number) => ids[user % people]!;
   const postOf = (user: number, number: number) => `01900000-000${number}-7000-8000-${String(user % people).padStart(12, '0')}` as PostId;

@@ -2,8 +2,8 @@ import { getPriority } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { openLogToRead } from '../../src/operations/log-copy/log-address.ts';
-import type { CommandAnswer, Subscriber } from '../../src/operations/verify/records.ts';
-import { withLowBackends } from '../../src/operations/verify/step-back.ts';
+import type { RecordedResponse, Subscriber } from '../../src/operations/verify/records.ts';
+import { withLowPriorityBackends } from '../../src/operations/verify/low-priority.ts';
 import { verifySystem } from '../../src/operations/verify/verify-system.ts';
 import { systemClock } from '../../src/platform/clock.ts';
 import { userIdOf } from '../../src/events/ids.ts';
@@ -36,7 +36,7 @@ async function logOf(people: number) {
 async function heapBytesOf(people: number): Promise<number> {
   const [log, folder] = [await logOf(people), await tempDir('sorted')];
   const idOf = (user: number) => userIdOf(`u${user}` as Handle, log.namespace);
-  async function* answers(): AsyncGenerator<CommandAnswer> {
+  async function* answers(): AsyncGenerator<RecordedResponse> {
     for (let user = 0; user < people; user += 1)
       yield { userId: idOf(user), commandId: 'command number 1' as CommandId, outcome: 'accepted', position: undefined, type: 'follow' };
   }
@@ -56,7 +56,7 @@ async function heapBytesOf(people: number): Promise<number> {
       answers: answers(),
       subscribers,
       media: { folder },
-      sort: { folders: [folder], sizes: { notesPerRun: 1_024, runsPerMerge: 8 } },
+      sort: { folders: [folder], sizes: { recordsPerRun: 1_024, runsPerMerge: 8 } },
     },
     { signal, report: ({ done, total }) => void (done === total && seen.push(heapBytes())) },
   );
@@ -122,7 +122,9 @@ test.runIf(process.platform === 'linux')('the backends of its own PostgreSQL ste
   const database = await postgres.createDatabase();
   const ask = async (session: Session, sql: string) => (await session.query<{ said: string }>({ text: `select ${sql} as said` }))[0]!.said;
   const priorityWith = (cluster: string) =>
-    withLowBackends(database, cluster).transaction({}, async (session) => getPriority(Number(await ask(session, 'pg_backend_pid()'))));
+    withLowPriorityBackends(database, cluster).transaction({}, async (session) =>
+      getPriority(Number(await ask(session, 'pg_backend_pid()'))),
+    );
   expect(await priorityWith(await tempDir('other'))).toBe(getPriority());
   expect(await priorityWith(await ask(database, `current_setting('data_directory')`))).toBeGreaterThanOrEqual(10);
 });

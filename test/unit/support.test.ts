@@ -64,6 +64,6 @@ it('refuses a nats-server that is too old, is none, or is not the chosen one', a
   await pretend('2.11.0');
   expect(findNatsServer({ PATH: folder })).toEqual({ path });
   expect(findNatsServer({ PATH: folder, STARLING_NATS_SERVER: '/nowhere' })).toEqual({
-    problem: 'STARLING_NATS_SERVER=/nowhere does not run as a nats-server',
+    problem: 'STARLING_NATS_SERVER=/nowhere is not a working nats-server',
   });
 });

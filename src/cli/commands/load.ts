@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import { ScenarioFailed, runLoad } from '../../operations/load/run-load.ts';
 import type { LoadOptions, LoadResult, Second } from '../../operations/load/run-load.ts';
-import { loadScenario, placeOf, scenarios } from '../../operations/load/load-scenario.ts';
+import { loadScenario, messageWithLocation, scenarios } from '../../operations/load/load-scenario.ts';
 import { checkReachable } from '../../operations/load/target.ts';
 import { parseGatewayUrl } from '../terminal/gateway-url.ts';
 import { openRecords } from '../../operations/load/records.ts';
@@ -82,8 +82,8 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     terminal.say(line);
     await waitForInputLine(signal);
   };
-  const everybodyHasSignedUp = () => waitForOthers('Everybody has signed up. Press Enter to continue.');
-  const everybodyIsThere = () => waitForOthers('Everybody is there. Press Enter to start the test.');
+  const waitForSignUps = () => waitForOthers('Everybody has signed up. Press Enter to continue.');
+  const waitForSetup = () => waitForOthers('Everybody is there. Press Enter to start the test.');
   const onSecond = (second: Second) => {
     records?.second(second);
     display.finish();
@@ -91,10 +91,10 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   };
   let result: LoadResult;
   try {
-    result = await runLoad(options, { clock, signal, onSignUp, everybodyHasSignedUp, everybodyIsThere, onSecond });
+    result = await runLoad(options, { clock, signal, onSignUp, waitForSignUps, waitForSetup, onSecond });
   } catch (error) {
     if (!(error instanceof ScenarioFailed)) throw error;
-    terminal.say(`${terminal.red('starling:')} ${name}: ${placeOf(error.cause, name)}`);
+    terminal.say(`${terminal.red('starling:')} ${name}: ${messageWithLocation(error.cause, name)}`);
     return 1;
   } finally {
     display.finish();

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { printResult, jsonOption, adminJobTarget, systemSettings } from '../command.ts';
 import type { CommandModule } from '../command.ts';
-import { aHandle } from '../../operations/jobs/job.ts';
+import { handleArg } from '../../operations/jobs/job.ts';
 import { exportJob } from '../../operations/admin/export.ts';
 
 export const exportUser: CommandModule = {
@@ -18,7 +18,7 @@ export const exportUser: CommandModule = {
     environment: [...systemSettings.environment, 'media'],
   },
   async run(given, context) {
-    const handle = aHandle(given.positionals[0], 'handle');
+    const handle = handleArg(given.positionals[0], 'handle');
     const file = resolve(given.positionals[1] ?? `${handle}.zip`);
     const target = await adminJobTarget(given);
     const result = await context.doJob(exportJob, { handle, file, publicUrl: target.config.publicUrl }, target);

@@ -21,7 +21,7 @@ import type { Terminal } from '../terminal/terminal.ts';
 import type { Report, Section } from '../../operations/verify/findings.ts';
 import { openSystem } from '../../operations/verify/open-system.ts';
 import { readCommandRecords, readPushRecords } from '../../operations/verify/records.ts';
-import { stepBack } from '../../operations/verify/step-back.ts';
+import { withLowPriority } from '../../operations/verify/low-priority.ts';
 import { verifySystem } from '../../operations/verify/verify-system.ts';
 import type { VerifyOptions } from '../../operations/verify/verify-system.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
@@ -73,7 +73,11 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const display = createProgressDisplay(terminal, clock);
   const stack = createShutdownStack(logger);
   try {
-    const system = await stepBack(await openSystem(config, { clock, random: systemRandom, logger }, stack), config.dataDirectory, clock);
+    const system = await withLowPriority(
+      await openSystem(config, { clock, random: systemRandom, logger }, stack),
+      config.dataDirectory,
+      clock,
+    );
     const sort = {
       // TMPDIR is often in memory.
       folders: [config.dataDirectory, tmpdir()],

@@ -6,12 +6,12 @@ import { createAbout } from '../../network/instance/about/about.ts';
 import { features } from '../../network/registry.ts';
 import { exportAccount } from '../../network/reporting/export/service.ts';
 import { waitUntilReadable } from '../jobs/wait.ts';
-import { aHandle, aPath, aText, job, optional, readSideOf } from '../jobs/job.ts';
+import { handleArg, pathArg, textArg, job, optional, readSideOf } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 
 export const exportJob = job(
   'export-user',
-  { handle: aHandle, file: aPath, publicUrl: optional(aText) },
+  { handle: handleArg, file: pathArg, publicUrl: optional(textArg) },
   async (node, { handle, file, publicUrl = node.publicUrl ?? node.url ?? 'http://localhost:8080' }, context) => {
     await waitUntilReadable(node, context);
     const { database } = readSideOf(node);

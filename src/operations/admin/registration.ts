@@ -1,6 +1,6 @@
 import { setRegistrationMode, getRegistrationMode } from '../../network/identity/registration/service/mode.ts';
 import { registrationModes } from '../../network/identity/registration/mode-cache.ts';
-import { aSwitch, oneOf, aNumber, aText, job, optional } from '../jobs/job.ts';
+import { booleanArg, oneOf, integerArg, textArg, job, optional } from '../jobs/job.ts';
 import { limits } from '../../config/limits.ts';
 import { linkOf } from '../../network/identity/registration/invitations.ts';
 import {
@@ -16,10 +16,10 @@ import { sanitizeLine } from '../../text/control-characters.ts';
 export const createInvitationJob = job(
   'create-invitation',
   {
-    uses: aNumber(1, 1, limits.invitationUsesMax),
-    days: aNumber(7, 1, limits.invitationDaysMax),
-    note: optional(aText),
-    publicUrl: optional(aText),
+    uses: integerArg(1, 1, limits.invitationUsesMax),
+    days: integerArg(7, 1, limits.invitationDaysMax),
+    note: optional(textArg),
+    publicUrl: optional(textArg),
   },
   async (node, { uses, days, note = '', publicUrl = node.publicUrl ?? node.url }, context) => {
     if (publicUrl === undefined)
@@ -37,14 +37,14 @@ export const listInvitationsJob = job('list-invitations', {}, async (node, _, co
   return { invitations: found.map(({ issuerId: _id, ...invitation }, at) => ({ ...invitation, createdBy: handles[at] ?? null })) };
 });
 
-export const endInvitationJob = job('end-invitation', { code: aText }, async (node, { code }, context) => {
+export const endInvitationJob = job('end-invitation', { code: textArg }, async (node, { code }, context) => {
   if (await revokeInvitation(asOperator(node, context), code)) return {};
   throw new JobFailed('INVITATION_NOT_FOUND', 'there is no such invitation: run "starling invitation list" to see the open invitations');
 });
 
 export const registrationJob = job(
   'registration',
-  { open: aSwitch, way: optional(oneOf(registrationModes)) },
+  { open: booleanArg, way: optional(oneOf(registrationModes)) },
   async (node, { open, way }, context) => {
     await setRegistrationMode(asOperator(node, context), way ?? (open ? 'OPEN' : 'CLOSED'));
     return {};

@@ -1,12 +1,12 @@
 import { unlockLogins } from '../../network/moderation/administration/service/accounts.ts';
 import { giveResetLink } from '../../network/moderation/administration/service/reset-links.ts';
 import { asOperator, jobFailureOf } from './as-operator.ts';
-import { aHandle, aText, job, optional } from '../jobs/job.ts';
+import { handleArg, textArg, job, optional } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 
 export const linkJob = job(
   'reset-link',
-  { handle: aHandle, publicUrl: optional(aText) },
+  { handle: handleArg, publicUrl: optional(textArg) },
   async (node, { handle, publicUrl = node.publicUrl ?? node.url }, context) => {
     if (publicUrl === undefined)
       throw new JobFailed('URL_UNKNOWN', 'this node has no gateway, so the URL of the site is unknown: pass it with --public-url');

@@ -13,7 +13,7 @@ import {
 } from '../../network/moderation/administration/service/accounts.ts';
 import type { AccountResult } from '../../network/moderation/administration/service/accounts.ts';
 import { asOperator, jobFailureOf } from './as-operator.ts';
-import { aHandle, aNumber, aSwitch, aText, job, optional } from '../jobs/job.ts';
+import { handleArg, integerArg, booleanArg, textArg, job, optional } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import type { JobName } from '../control/protocol.ts';
 import { hint } from '../../text/spelling-hint.ts';
@@ -24,23 +24,29 @@ export const countMax = 10_000;
 
 export const listUsersJob = job(
   'list-users',
-  { prefix: optional(aText), suspended: aSwitch, newest: aSwitch, after: optional(aHandle), count: aNumber(countDefault, 1, countMax) },
+  {
+    prefix: optional(textArg),
+    suspended: booleanArg,
+    newest: booleanArg,
+    after: optional(handleArg),
+    count: integerArg(countDefault, 1, countMax),
+  },
   (node, { prefix = '', suspended, newest, after = null, count }, context) =>
     listAccounts(asOperator(node, context), { prefix, onlySuspended: suspended, newest, after, count }),
 );
 
-export const createUserJob = job('create-user', { handle: aHandle, name: optional(aText), password: aText }, (node, input, context) =>
+export const createUserJob = job('create-user', { handle: handleArg, name: optional(textArg), password: textArg }, (node, input, context) =>
   changeAccount(asOperator(node, context), input.handle, (caller) => createAccount(caller, input).catch(asInvalidName)),
 );
 
 export const passwordJob = job(
   'password',
-  { handle: aHandle, password: aText, endOtherWays: optional(aSwitch) },
+  { handle: handleArg, password: textArg, endOtherWays: optional(booleanArg) },
   (node, { handle, password, endOtherWays: revokeOtherMethods = false }, context) =>
     changeAccount(asOperator(node, context), handle, (caller) => setAccountPassword(caller, { handle, password, revokeOtherMethods })),
 );
 
-export const exemptJob = job('exempt-user', { handle: aHandle, remove: aSwitch }, async (node, input, context) => {
+export const exemptJob = job('exempt-user', { handle: handleArg, remove: booleanArg }, async (node, input, context) => {
   const user = await changeAccount(asOperator(node, context), input.handle, (caller, handle) =>
     setRateLimitExemption(caller, handle, !input.remove),
   );
@@ -56,7 +62,7 @@ export const deleteUserJob = changeJob('delete-user', deleteAnyAccount, 'is alre
 type AccountUseCase = (caller: CommandLine, handle: Handle) => Promise<AccountResult>;
 
 function changeJob(name: JobName, useCase: AccountUseCase, unchanged: string) {
-  return job(name, { handle: aHandle }, (node, { handle }, context) =>
+  return job(name, { handle: handleArg }, (node, { handle }, context) =>
     changeAccount(asOperator(node, context), handle, useCase, unchanged),
   );
 }

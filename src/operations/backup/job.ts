@@ -22,7 +22,7 @@ import { copiedTablesName } from '../log-copy/copied-tables.ts';
 import { readPictureStatus } from '../../network/reporting/dashboard/picture-status.ts';
 import { saveSessions, savedSessionsName } from './saved-sessions.ts';
 import { backUpInBackground } from '../jobs/background.ts';
-import { aPath, aSwitch, job, readSideOf } from '../jobs/job.ts';
+import { pathArg, booleanArg, job, readSideOf } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { listImageIds, storeAt } from '../../media/storage.ts';
 import { nameOfStore } from '../../config/addresses/media-store.ts';
@@ -30,7 +30,7 @@ import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { imageEntries, saveUploads } from './saved-images.ts';
 import type { JobContext } from '../jobs/context.ts';
 
-const parameters = { file: aPath, force: aSwitch, withoutMedia: aSwitch };
+const parameters = { file: pathArg, force: booleanArg, withoutMedia: booleanArg };
 
 /**
  * Backs up the sessions, the log and the images of a running node. Sessions are saved first, so that the log contains the user of each one.

@@ -2,7 +2,7 @@ import type { Throttle } from '../../platform/throttle.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { Progress } from '../jobs/context.ts';
 import type { LeftOut } from './left-out.ts';
-import type { Intake } from './pictures/intake.ts';
+import type { Intake } from './images/intake.ts';
 import type { Sender } from './sending/send-commands.ts';
 
 export interface ImportContext extends Sender {

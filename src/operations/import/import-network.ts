@@ -13,7 +13,7 @@ import { importMessages } from './personal/import-messages.ts';
 import { importProfile } from './personal/import-profile.ts';
 import { importBlocksAndMutes, importFollowing, importMutualFollows } from './personal/import-relations.ts';
 import { Tally } from './personal/tally.ts';
-import { ImageImport } from './pictures/import-images.ts';
+import { ImageImport } from './images/import-images.ts';
 import { type PostsFile, readPosts } from './posts-file.ts';
 import { type Reaction, readReactions } from './reactions-file.ts';
 import { type InactiveUser, createInactiveUsers } from './sending/inactive-users.ts';

@@ -3,10 +3,10 @@ import { hashPassword } from '../../gateway/sessions/passwords.ts';
 import { limits } from '../../config/limits.ts';
 import type { Node } from '../../node/node.ts';
 import { waitUntilReadable, waitUntilProjected } from '../jobs/wait.ts';
-import { aHandle, aNumber, aPath, aSwitch, aText, job, oneOf, optional, wrong } from '../jobs/job.ts';
+import { handleArg, integerArg, pathArg, booleanArg, textArg, job, oneOf, optional, invalidArgument } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { importNetwork } from './import-network.ts';
-import { type Intake, openIntake } from './pictures/intake.ts';
+import { type Intake, openIntake } from './images/intake.ts';
 import { postsFormats } from './posts-format.ts';
 import { throttledCommands } from './sending/throttled-commands.ts';
 import { withReport } from './report-file.ts';
@@ -16,28 +16,28 @@ import { parseUrl } from '../../text/parse-url.ts';
 const importing = new WeakSet<Node>();
 
 function aHost(value: unknown, name: string): string {
-  const host = parseUrl(`https://${aText(value, name).replace(/^https?:\/\//, '')}`)?.host;
-  if (host === undefined) throw wrong(name, 'must be a host name, such as mastodon.social');
+  const host = parseUrl(`https://${textArg(value, name).replace(/^https?:\/\//, '')}`)?.host;
+  if (host === undefined) throw invalidArgument(name, 'must be a host name, such as mastodon.social');
   return host;
 }
 
 const parameters = {
-  follows: optional(aPath),
-  posts: optional(aPath),
+  follows: optional(pathArg),
+  posts: optional(pathArg),
   postsFormat: optional(oneOf(postsFormats)),
-  author: optional(aHandle),
-  reactions: optional(aPath),
-  messages: optional(aPath),
+  author: optional(handleArg),
+  reactions: optional(pathArg),
+  messages: optional(pathArg),
   server: optional(aHost),
-  followersOnly: aSwitch,
-  report: optional(aPath),
-  password: optional(aText),
-  seed: aNumber(1, 0, 2 ** 32 - 1),
-  inFlight: aNumber(limits.importInFlightDefault, 1, limits.importInFlightMax),
+  followersOnly: booleanArg,
+  report: optional(pathArg),
+  password: optional(textArg),
+  seed: integerArg(1, 0, 2 ** 32 - 1),
+  inFlight: integerArg(limits.importInFlightDefault, 1, limits.importInFlightMax),
 };
 
 export const importJob = job('import', parameters, async (node, { password, report, ...args }, context) => {
-  if ((args.follows ?? args.posts ?? args.messages) === undefined) throw wrong('follows', 'or "posts" is required');
+  if ((args.follows ?? args.posts ?? args.messages) === undefined) throw invalidArgument('follows', 'or "posts" is required');
   if (importing.has(node)) throw new JobFailed('BUSY', 'another import is running: wait for it to finish');
   importing.add(node);
   let intake: Intake | undefined;

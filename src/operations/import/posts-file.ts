@@ -6,7 +6,7 @@ import type { PostId } from '../../network/model/post-id.ts';
 import type { LeftOut } from './left-out.ts';
 import { type LinkColumns, type Links, parseLinks } from './links.ts';
 import type { ArchivedAccount } from './personal/archived-account.ts';
-import { parseImages, type ImageColumns, type PostImages } from './pictures/columns.ts';
+import { parseImages, type ImageColumns, type PostImages } from './images/columns.ts';
 import { type DetailColumns, parseDetailCells } from './post-details.ts';
 import { ImportFileError } from './text/import-file-error.ts';
 import { isRepeatedHeader, type Layout, readRows, checkRepeatedHeader } from './text/layout.ts';

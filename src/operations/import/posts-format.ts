@@ -2,7 +2,7 @@ import { type ArchiveOptions, openArchive } from './archive/archive.ts';
 import { type Reading, startReading } from './archive/reading.ts';
 import { linkColumns, parseFileId } from './links.ts';
 import { looksLikeMessages } from './personal/messages-file.ts';
-import { findImageColumns } from './pictures/columns.ts';
+import { findImageColumns } from './images/columns.ts';
 import { findDetailColumns, withDetailFields } from './post-details.ts';
 import type { PostLines, PostsFile, PostsTable } from './posts-file.ts';
 import { ImportFileError } from './text/import-file-error.ts';

@@ -23,7 +23,7 @@ import type { Files } from '../backup/archive.ts';
 import { describeCopy } from '../backup/describe-copy.ts';
 import { createManifest } from '../backup/manifest.ts';
 import type { Manifest } from '../backup/manifest.ts';
-import { throttleOfThisMachine, withLowBackends } from '../verify/step-back.ts';
+import { createLocalThrottle, withLowPriorityBackends } from '../verify/low-priority.ts';
 
 // The child process started by `background.ts`. It runs one step of a replay or backup, and exits when its parent disconnects or dies.
 
@@ -71,7 +71,7 @@ try {
 
 function runTask(task: Task): Promise<unknown> {
   const { signal } = disconnected;
-  const throttle = throttleOfThisMachine(clock, machinePauseMax.idleClass);
+  const throttle = createLocalThrottle(clock, machinePauseMax.idleClass);
   const pauseIfDue = createPauser(throttle, clock);
   switch (task.step) {
     case 'copy':
@@ -96,7 +96,7 @@ async function withLog<T>(dataDirectory: string, work: (log: LmdbEventLog) => Pr
 async function replayFrom(log: EventLog, throttle: Throttle, { step, places, shadows: named }: ReplayStep): Promise<Replayed> {
   const shadows = named.map((shadow) => ({ ...shadow, projection: projections.find(({ name }) => name === shadow.name)! }));
   const connection = await openDatabase(places.target, { logger, applicationName: 'starling background' });
-  const database = withoutTimeLimits(withLowBackends(connection, places.cluster));
+  const database = withoutTimeLimits(withLowPriorityBackends(connection, places.cluster));
   const work = { log, database, clock, throttle, signal: disconnected.signal };
   const working = step === 'load' ? load(shadows, { ...work, count: (...counted) => sendToParent({ counted }) }) : catchUp(shadows, work);
   const afterLoad = (await working.finally(() => connection.close())) ?? [];

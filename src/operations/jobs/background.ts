@@ -12,7 +12,7 @@ import type { Files } from '../backup/archive.ts';
 import type { describeCopy } from '../backup/describe-copy.ts';
 import type { Manifest } from '../backup/manifest.ts';
 import { nodeOptions } from '../cluster/node-options.ts';
-import { withLowBackends } from '../verify/step-back.ts';
+import { withLowPriorityBackends } from '../verify/low-priority.ts';
 import type { ChildMessage, Task, Replayed, ReplayStep } from './background-process.ts';
 import { readSideOf } from './job.ts';
 import { JobFailed } from './job-failed.ts';
@@ -68,7 +68,7 @@ export async function openBackground(node: Node): Promise<ReplayOptions['backgro
   if ((await readSideOf(node).database.query({ text, values: [target.host, target.database] })).length === 0) return undefined;
   const connection = await openDatabase(target, { logger: node.logger, applicationName: 'starling background' });
   const places = { directory: node.directory.path, target, cluster: join(folder, 'cluster') };
-  const database = withLowBackends(connection, places.cluster);
+  const database = withLowPriorityBackends(connection, places.cluster);
   if (node.embeddedLog === undefined) return { database };
   return {
     database,

@@ -7,84 +7,84 @@ import { JobFailed } from './job-failed.ts';
 import type { ControlRequest, JobName } from '../control/protocol.ts';
 import type { JobContext } from './context.ts';
 
-/** The part of a command that is done in a node. Its arguments and its result travel as JSON. */
+/** The part of a CLI command that runs inside a node. Its arguments and result are sent as JSON. */
 export interface Job<Result> {
   readonly name: JobName;
   run(node: Node, given: ControlRequest['arguments'], context: JobContext): Promise<Result>;
 }
 
-type Reader<Value> = (value: unknown, name: string) => Value;
+type Parser<Value> = (value: unknown, name: string) => Value;
 
-/** `takes`: how each argument is read. Others are refused: the sender expects an effect that they do not have. */
-export function job<Taken, Result>(
+/** Defines a job, with one parser per argument. Unknown arguments are rejected, because the caller would expect them to have an effect. */
+export function job<Args, Result>(
   name: JobName,
-  takes: { readonly [Name in keyof Taken]: Reader<Taken[Name]> },
-  work: (node: Node, taken: Taken, context: JobContext) => Promise<Result>,
+  parsers: { readonly [Name in keyof Args]: Parser<Args[Name]> },
+  work: (node: Node, args: Args, context: JobContext) => Promise<Result>,
 ): Job<Result> {
   return {
     name,
     async run(node, given, context) {
-      const unknown = Object.keys(given).find((each) => !Object.hasOwn(takes, each));
-      if (unknown !== undefined) throw wrong(unknown, `is not known: ${Object.keys(takes).join(', ') || 'none'} are`);
-      const taken = Object.entries<Reader<unknown>>(takes).map(([each, read]) => [each, read(given[each], each)]);
-      return work(node, Object.fromEntries(taken) as Taken, context);
+      const unknown = Object.keys(given).find((each) => !Object.hasOwn(parsers, each));
+      if (unknown !== undefined)
+        throw invalidArgument(unknown, `is unknown (supported arguments: ${Object.keys(parsers).join(', ') || 'none'})`);
+      const args = Object.entries<Parser<unknown>>(parsers).map(([each, read]) => [each, read(given[each], each)]);
+      return work(node, Object.fromEntries(args) as Args, context);
     },
   };
 }
 
 const textLengthMax = 4_096;
 
-export function aText(value: unknown, name: string): string {
+export function textArg(value: unknown, name: string): string {
   if (typeof value === 'string' && value.length > 0 && value.length <= textLengthMax && !value.includes('\0')) return value;
-  throw wrong(name, value === undefined ? 'is needed' : `must be text of 1 to ${textLengthMax} characters`);
+  throw invalidArgument(name, value === undefined ? 'is required' : `must be text of 1 to ${textLengthMax} characters`);
 }
 
-export function aPath(value: unknown, name: string): string {
-  const path = aText(value, name);
+export function pathArg(value: unknown, name: string): string {
+  const path = textArg(value, name);
   if (path.startsWith('/') || process.platform === 'win32') return path;
-  throw wrong(name, 'must be an absolute path');
+  throw invalidArgument(name, 'must be an absolute path');
 }
 
-/** As people type it. */
-export function aHandle(value: unknown, name: string): Handle {
-  const handle = parseHandleInput(aText(value, name));
+export function handleArg(value: unknown, name: string): Handle {
+  const handle = parseHandleInput(textArg(value, name));
   if (handle !== undefined) return handle;
   throw new JobFailed(
     'HANDLE_INVALID',
-    `${JSON.stringify(value)} is no handle: 1 to ${limits.handleLengthMax} of a-z, 0-9 and _ are wanted`,
+    `${JSON.stringify(value)} is not a valid handle: use 1 to ${limits.handleLengthMax} characters from a-z, 0-9 and _`,
   );
 }
 
-export function aSwitch(value: unknown, name: string): boolean {
+export function booleanArg(value: unknown, name: string): boolean {
   if (typeof (value ?? false) === 'boolean') return value === true;
-  throw wrong(name, 'must be true or false');
+  throw invalidArgument(name, 'must be true or false');
 }
 
-export function aNumber(otherwise: number, min: number, max: number): Reader<number> {
+export function integerArg(defaultValue: number, min: number, max: number): Parser<number> {
   return (given, name) => {
-    const value = given ?? otherwise;
+    const value = given ?? defaultValue;
     if (typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max) return value;
-    throw wrong(name, `must be a whole number from ${min} to ${max}`);
+    throw invalidArgument(name, `must be a whole number from ${min} to ${max}`);
   };
 }
 
-export function oneOf<Value>(values: readonly Value[]): Reader<Value> {
+export function oneOf<Value>(values: readonly Value[]): Parser<Value> {
   return (value, name) => {
     if (values.includes(value as Value)) return value as Value;
-    throw wrong(name, `must be one of ${values.join(', ')}`);
+    throw invalidArgument(name, `must be one of ${values.join(', ')}`);
   };
 }
 
-export function optional<Value>(read: Reader<Value>): Reader<Value | undefined> {
+export function optional<Value>(read: Parser<Value>): Parser<Value | undefined> {
   return (value, name) => (value === undefined ? undefined : read(value, name));
 }
 
-export function wrong(name: string, what: string): JobFailed {
-  return new JobFailed('BAD_REQUEST', `argument "${name}" ${what}`);
+export function invalidArgument(name: string, message: string): JobFailed {
+  return new JobFailed('BAD_REQUEST', `argument "${name}" ${message}`);
 }
 
-/** @throws {JobFailed} with the cure, when the node has no read models. */
+/** @throws {JobFailed} if the node has no read models. */
 export function readSideOf(node: Node): ReadSide {
   if (node.readSide) return node.readSide;
-  throw new JobFailed('NO_READ_MODELS', 'this node only has actors: ask one with the role gateway or projections, or set DATABASE_URL');
+  throw new JobFailed('NO_READ_MODELS', 'this node only runs actors: use a node with the gateway or projections role, or set DATABASE_URL');
 }

@@ -6,28 +6,28 @@ import { readSideOf } from './job.ts';
 import { JobFailed } from './job-failed.ts';
 import type { JobContext } from './context.ts';
 
-/** How long the wait is silent, and after how many such times without a node that applies events it is given up. */
-const silentMs = 1_000;
-const unheldTimesMax = 10;
+/** The wait fails after `unleasedPollsMax` consecutive polls in which no node holds the projection's lease. */
+const pollMs = 1_000;
+const unleasedPollsMax = 10;
 
-/** Waits until users, posts and reports can be read as of `position`, by default the end of the log, whichever node applies the events. */
+/** Waits until the `network` read model has reached `position` (by default the head of the log), on whichever node runs the projection. */
 export async function waitUntilReadable(node: Node, { signal, report }: JobContext, position?: Position): Promise<void> {
   const { database, caughtUp } = readSideOf(node);
   const until = position ?? (await node.log.tail())?.position;
   if (until === undefined) return;
-  let unheld = 0;
-  while (!(await caughtUp.waitFor(['network'], until, silentMs))) {
+  let unleasedPolls = 0;
+  while (!(await caughtUp.waitFor(['network'], until, pollMs))) {
     signal.throwIfAborted();
     const status = await readProjectionStatus(database, node.log, networkProjection);
     if (status.stoppedBy !== null) throw new JobFailed('PROJECTION_STOPPED', `the read model "network" has stopped: ${status.stoppedBy}`);
-    unheld = status.heldBy === null ? unheld + 1 : 0;
-    if (unheld === unheldTimesMax)
-      throw new JobFailed('PROJECTION_MISSING', 'no node applies events to the read models: start one with the role projections');
+    unleasedPolls = status.heldBy === null ? unleasedPolls + 1 : 0;
+    if (unleasedPolls === unleasedPollsMax)
+      throw new JobFailed('PROJECTION_MISSING', 'no node is updating the read models: start one with the projections role');
     report({ phase: 'read models', done: status.position?.commit ?? 0, total: until.commit, unit: 'commits' });
   }
 }
 
-/** Waits until the read models have all events that are in the log now. Returns at once on a node without projections. */
+/** Waits until this node's projections have caught up with the current head. Returns immediately if it runs none. */
 export async function waitUntilProjected(node: Node, context: JobContext): Promise<void> {
   const tail = await node.log.tail();
   const { running = [], caughtUp } = node.readSide ?? {};

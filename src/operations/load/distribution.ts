@@ -1,21 +1,21 @@
-/** Each bucket is so much wider than the one before: a value is told to within a hundredth. */
+/** Each bucket is 2% wider than the previous one, so values are accurate to 1%. */
 const growth = Math.log(1.02);
 
-/** Latencies, counted in buckets that grow: those of many programs can be added up. */
+/** A latency histogram with logarithmic buckets. Histograms from several processes can be merged. */
 export class Distribution {
   private readonly buckets = new Map<number, number>();
   private longest = 0;
   count = 0;
 
   record(ms: number): void {
-    // From a microsecond on.
+    // The lowest bucket is one microsecond.
     const bucket = Math.round(Math.log(Math.max(ms * 1_000, 1)) / growth);
     this.buckets.set(bucket, (this.buckets.get(bucket) ?? 0) + 1);
     this.longest = Math.max(this.longest, ms);
     this.count += 1;
   }
 
-  /** What `toJSON` gave, here or in another program. */
+  /** Merges the `toJSON` output of another histogram. */
   add({ count, max, buckets }: Latency): void {
     for (const [bucket, values] of buckets) this.buckets.set(bucket, (this.buckets.get(bucket) ?? 0) + values);
     this.longest = Math.max(this.longest, max);
@@ -24,12 +24,12 @@ export class Distribution {
 
   toJSON(): Latency {
     const buckets = [...this.buckets].toSorted(([one], [other]) => one - other);
-    const at = (share: number): number => {
+    const percentile = (share: number): number => {
       let seen = 0;
       const found = buckets.find(([, values]) => (seen += values) >= share * this.count);
       return found === undefined ? 0 : Math.min(rounded(valueOf(found[0])), rounded(this.longest));
     };
-    return { count: this.count, p50: at(0.5), p90: at(0.9), p99: at(0.99), max: rounded(this.longest), buckets };
+    return { count: this.count, p50: percentile(0.5), p90: percentile(0.9), p99: percentile(0.99), max: rounded(this.longest), buckets };
   }
 }
 
@@ -40,11 +40,11 @@ export interface Latency {
   readonly p90: number;
   readonly p99: number;
   readonly max: number;
-  /** Pairs of the number of a bucket and of the values in it. Bucket n is around 1.02^n microseconds. */
+  /** Pairs of bucket index and count. Bucket n is centered on 1.02^n microseconds. */
   readonly buckets: readonly (readonly [number, number])[];
 }
 
-/** What a bucket stands for, in milliseconds. */
+/** The center of a bucket, in milliseconds. */
 export function valueOf(bucket: number): number {
   return Math.exp(bucket * growth) / 1_000;
 }

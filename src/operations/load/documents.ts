@@ -1,4 +1,4 @@
-// The operations of a load, as a web client would ask for them.
+// The GraphQL operations of a load test, with the fields that a web client would request.
 
 const post = 'id text author { handle }';
 const entries = `edges { cursor node { ${post} createdAt likeCount repostCount replyCount } repostedBy { handle } } pageInfo { hasNextPage endCursor }`;

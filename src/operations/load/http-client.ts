@@ -6,28 +6,28 @@ import { isRecord } from '../../platform/json.ts';
 /** How many connections a browser opens to one server. */
 const connectionsMax = 6;
 
-/** Without one, Node ignores when the server says it will close a connection, and now and then asks in that very moment. */
+/** Without an idle timeout, Node ignores the server's keep-alive hint and occasionally reuses a connection just as it closes. */
 const idleMs = 60_000;
 
-export interface GraphqlAnswer {
+export interface GraphqlResponse {
   readonly data?: Record<string, unknown> | null;
   readonly errors?: readonly { readonly message: string; readonly extensions?: { readonly code?: string } }[];
 }
 
 /** The connections of one user. */
 export interface HttpClient {
-  /** @throws {ConnectionFailed} when no answer came. */
-  ask(query: string, variables: object, token: string | undefined, timeoutMs: number): Promise<GraphqlAnswer>;
+  /** @throws {ConnectionFailed} if there is no GraphQL response. */
+  request(query: string, variables: object, token: string | undefined, timeoutMs: number): Promise<GraphqlResponse>;
   close(): void;
 }
 
-/** No answer came: `code` is that of the system, such as ECONNREFUSED, or SILENT after the time-out. */
+/** `code` is a system error code such as ECONNREFUSED, or SILENT for a timeout. */
 export class ConnectionFailed extends Error {
   override readonly name = 'ConnectionFailed';
   readonly code: string;
 
   constructor(code: string, cause?: unknown) {
-    super(`no answer: ${code}`, { cause });
+    super(`no response: ${code}`, { cause });
     this.code = code;
   }
 }
@@ -37,7 +37,7 @@ export function createHttpClient(url: string): HttpClient {
   const agent = new (isSecure ? HttpsAgent : HttpAgent)({ keepAlive: true, maxSockets: connectionsMax, timeout: idleMs });
   const send = isSecure ? httpsRequest : httpRequest;
   return {
-    ask: (query, variables, token, timeoutMs) =>
+    request: (query, variables, token, timeoutMs) =>
       new Promise((resolve, reject) => {
         const body = Buffer.from(JSON.stringify({ query, variables }));
         const headers = {
@@ -47,7 +47,7 @@ export function createHttpClient(url: string): HttpClient {
         };
         const failed = (cause: Error & { code?: string }) => reject(new ConnectionFailed(cause.code ?? cause.message, cause));
         const sent = send(`${url}/graphql`, { method: 'POST', agent, headers, timeout: timeoutMs }, (response) => {
-          readAnswer(response).then(resolve, failed);
+          readResponse(response).then(resolve, failed);
         });
         sent.once('timeout', () => sent.destroy(Object.assign(new Error('silent'), { code: 'SILENT' })));
         sent.once('error', failed);
@@ -57,14 +57,14 @@ export function createHttpClient(url: string): HttpClient {
   };
 }
 
-async function readAnswer(response: IncomingMessage): Promise<GraphqlAnswer> {
+async function readResponse(response: IncomingMessage): Promise<GraphqlResponse> {
   const chunks: Buffer[] = [];
   for await (const chunk of response) chunks.push(chunk as Buffer);
   try {
-    const answer: unknown = JSON.parse(Buffer.concat(chunks).toString());
-    if (isRecord(answer)) return answer;
+    const parsed: unknown = JSON.parse(Buffer.concat(chunks).toString());
+    if (isRecord(parsed)) return parsed;
   } catch {
-    // A proxy on the way answered with a page.
+    // The body is not JSON, as with a proxy's error page.
   }
   throw Object.assign(new Error('not GraphQL'), { code: `HTTP ${response.statusCode}` });
 }

@@ -14,18 +14,21 @@ import { signupFollowFeed } from './scenarios/signup-follow-feed.ts';
 
 export const scenarios: Readonly<Record<string, Scenario>> = { 'signup-follow-feed': signupFollowFeed, mix, celebrity, reconnect };
 
-/** By its name, or from a file of JavaScript or TypeScript. `files`: what `replay` is made of. @throws {UsageError} */
+/**
+ * Loads a built-in scenario by name, or a JavaScript or TypeScript file. `files` is the input of the `replay` scenario. @throws
+ * {UsageError}
+ */
 export async function loadScenario(name: string, files: { follows?: string; posts?: string }, users: number): Promise<Scenario> {
   if (name === 'replay') {
     const { follows, posts } = files;
-    if (follows === undefined || posts === undefined) throw new UsageError('the scenario replay needs --follows FILE and --posts FILE');
+    if (follows === undefined || posts === undefined) throw new UsageError('the replay scenario needs --follows FILE and --posts FILE');
     return createReplay({ follows, posts }, users);
   }
   const known = Object.hasOwn(scenarios, name) ? scenarios[name] : undefined;
   if (known !== undefined) return known;
   if (!/[./\\]/.test(name))
     throw new UsageError(
-      `there is no scenario "${name}"${hint(name, Object.keys(scenarios))}: it is one of ${Object.keys(scenarios).join(', ')}, replay, or a file such as ./mine.js`,
+      `there is no scenario "${name}"${hint(name, Object.keys(scenarios))}: choose one of ${Object.keys(scenarios).join(', ')}, replay, or a file such as ./mine.js`,
     );
   const file = resolve(name);
   const module = (await importFile(file)) as { default?: unknown } & Scenario;
@@ -40,26 +43,26 @@ async function importFile(file: string): Promise<object> {
     throw new UsageError(`the scenario cannot be read: ${(cause as Error).message}`);
   });
   try {
-    const knowsTypes = 'typescript' in process.features && process.features.typescript !== false;
-    if (!file.endsWith('.ts') || knowsTypes) return (await import(pathToFileURL(file).href)) as object;
+    const supportsTypeScript = 'typescript' in process.features && process.features.typescript !== false;
+    if (!file.endsWith('.ts') || supportsTypeScript) return (await import(pathToFileURL(file).href)) as object;
     return await importWithoutTypes(file);
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    const place = error instanceof SyntaxError ? await placeOfSyntaxError(file, text) : undefined;
-    throw new UsageError(`the scenario has a mistake: ${placeOf(error, file)}${place === undefined ? '' : ` (${place})`}`);
+    const location = error instanceof SyntaxError ? await locateSyntaxError(file, text) : undefined;
+    throw new UsageError(`the scenario failed: ${messageWithLocation(error, file)}${location === undefined ? '' : ` (${location})`}`);
   }
 }
 
-/** Older versions of Node read no TypeScript. */
+/** Compiles the file with esbuild, for Node versions that cannot run TypeScript. */
 async function importWithoutTypes(file: string): Promise<object> {
   const esbuild = await import('esbuild').catch(() => {
     throw new UsageError(
-      `Node ${process.versions.node} reads no TypeScript: run "npm install esbuild", take Node 22.18, or write the scenario as .js`,
+      `Node ${process.versions.node} cannot run TypeScript: run "npm install esbuild", use Node 22.18 or later, or write the scenario as .js`,
     );
   });
   const folder = await mkdtemp(join(tmpdir(), 'starling-scenario-'));
   const outfile = join(folder, 'scenario.mjs');
-  // Errors then name the lines of the file itself.
+  // Make stack traces point to the original file.
   process.setSourceMapsEnabled(true);
   try {
     await esbuild.build({
@@ -77,8 +80,8 @@ async function importWithoutTypes(file: string): Promise<object> {
   }
 }
 
-/** Node tells the line of such an error only when it ends a process. */
-async function placeOfSyntaxError(file: string, text: string): Promise<string | undefined> {
+/** Node reports the line of a syntax error only when the error terminates a process. */
+async function locateSyntaxError(file: string, text: string): Promise<string | undefined> {
   const output = await new Promise<string>((done) => {
     const check = execFile(process.execPath, ['--check', '--input-type=module', '-'], (_, __, stderr) => done(stderr));
     check.stdin!.end(text);
@@ -87,8 +90,7 @@ async function placeOfSyntaxError(file: string, text: string): Promise<string | 
   return line === undefined ? undefined : `${basename(file)}:${line}`;
 }
 
-/** The message, with the line of the file where there is one. */
-export function placeOf(error: unknown, file?: string): string {
+export function messageWithLocation(error: unknown, file?: string): string {
   const { message = String(error), stack = '' } = error as Partial<Error>;
   const name = basename(file ?? '');
   const line = stack.split('\n').find((each) => name !== '' && each.includes(name) && /:\d+/.test(each));

@@ -1,55 +1,55 @@
 import { Distribution } from './distribution.ts';
 import type { Latency } from './distribution.ts';
 
-/** Of one second, or of the whole run. */
+/** The measurements of one second or of the whole run. */
 export interface Figures {
   readonly operations: Readonly<Record<string, Latency>>;
-  /** From the creation of a post until a subscriber had it, by the clocks of both machines. */
+  /** Latency from the creation of a post to its delivery to a subscriber. Includes any clock skew between the machines. */
   readonly pushes: Latency;
-  /** What the servers refused or did not answer, by code. */
+  /** Server and connection errors, by code. */
   readonly errors: Readonly<Record<string, number>>;
-  /** What the rules of the network did not allow, by code. */
+  /** Rejected mutations (`userErrors`), by code. */
   readonly refusals: Readonly<Record<string, number>>;
 }
 
-/** Counts what comes of a run, for each second and as a whole. */
+/** Collects measurements per second and in total. */
 export class Measurements {
-  /** Names of the operations that write. */
+  /** The names of the write operations. */
   readonly writing = new Set<string>();
   private total = new Window();
   private current = new Window();
 
-  /** `latencyMs`: from when the operation was due. */
-  answered(operation: string, latencyMs: number): void {
-    for (const window of [this.total, this.current]) window.answered(operation, latencyMs);
+  /** `latencyMs` is measured from the operation's scheduled time. */
+  recordLatency(operation: string, latencyMs: number): void {
+    for (const window of [this.total, this.current]) window.recordLatency(operation, latencyMs);
   }
 
-  failed(code: string): void {
-    for (const window of [this.total, this.current]) window.failed(code);
+  recordError(code: string): void {
+    for (const window of [this.total, this.current]) window.recordError(code);
   }
 
-  refused(code: string): void {
-    for (const window of [this.total, this.current]) window.refused(code);
+  recordRejection(code: string): void {
+    for (const window of [this.total, this.current]) window.recordRejection(code);
   }
 
-  pushed(delayMs: number): void {
-    for (const window of [this.total, this.current]) window.pushed(delayMs);
+  recordDelivery(delayMs: number): void {
+    for (const window of [this.total, this.current]) window.recordDelivery(delayMs);
   }
 
-  /** What came since the last call. */
+  /** Returns the measurements since the previous call. */
   takeWindow(): Figures {
     const figures = this.current.figures();
     this.current = new Window();
     return figures;
   }
 
-  whole(): Figures {
+  totals(): Figures {
     return this.total.figures();
   }
 
-  /** What came until now, and begins again from nothing. */
-  takeWhole(): Figures {
-    const figures = this.whole();
+  /** Returns the totals and resets everything. */
+  takeTotals(): Figures {
+    const figures = this.totals();
     this.total = new Window();
     this.current = new Window();
     return figures;
@@ -62,21 +62,21 @@ class Window {
   private readonly errors = new Map<string, number>();
   private readonly refusals = new Map<string, number>();
 
-  answered(operation: string, latencyMs: number): void {
+  recordLatency(operation: string, latencyMs: number): void {
     let latencies = this.operations.get(operation);
     if (latencies === undefined) this.operations.set(operation, (latencies = new Distribution()));
     latencies.record(latencyMs);
   }
 
-  failed(code: string): void {
+  recordError(code: string): void {
     this.errors.set(code, (this.errors.get(code) ?? 0) + 1);
   }
 
-  refused(code: string): void {
+  recordRejection(code: string): void {
     this.refusals.set(code, (this.refusals.get(code) ?? 0) + 1);
   }
 
-  pushed(delayMs: number): void {
+  recordDelivery(delayMs: number): void {
     this.pushes.record(delayMs);
   }
 

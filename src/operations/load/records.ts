@@ -5,7 +5,9 @@ import { join } from 'node:path';
 import { finished } from 'node:stream/promises';
 import type { CommandRecord, PushRecord } from '../verify/records.ts';
 
-/** What the clients were told, for `starling verify --acknowledged … --pushes …`, and the figures of each second as it ends. */
+/**
+ * Records command outcomes and subscription events for `starling verify --acknowledged … --pushes …`, and the measurements of each second.
+ */
 export interface Records {
   command(record: CommandRecord): void;
   push(record: PushRecord): void;
@@ -13,7 +15,7 @@ export interface Records {
   close(): Promise<void>;
 }
 
-/** Three files in a folder. Without a folder nothing is kept. */
+/** Creates the three record files in `folder`. Returns undefined if no folder is given. */
 export async function openRecords(folder: string | undefined): Promise<Records | undefined> {
   if (folder === undefined) return undefined;
   await mkdir(folder, { recursive: true });

@@ -5,37 +5,37 @@ import { seededRandom } from '../../platform/random.ts';
 import type { Random } from '../../platform/random.ts';
 import { Measurements } from './measurements.ts';
 import type { Figures } from './measurements.ts';
-import { OperationFailed, Person } from './person.ts';
-import type { Run } from './person.ts';
+import { OperationFailed, VirtualUser } from './virtual-user.ts';
+import type { Run } from './virtual-user.ts';
 import type { Records } from './records.ts';
 import type { Scenario } from '../../../bin/load.d.ts';
 import { SignUps } from './sign-ups.ts';
 import { userFor } from './user.ts';
 
-/** Users who sign up at the same time, in all programs together. */
-const signUpTogether = 16;
-/** Turns that wait for an answer: with more, nothing is learned but how much memory there is. */
-const turnsMax = 20_000;
-/** How long subscribers wait for what was posted before the end. */
+/** Concurrent sign-ups across all load processes. */
+const concurrentSignUps = 16;
+/** Further actions are dropped, so that an overloaded server cannot exhaust this process's memory. */
+const actionsInFlightMax = 20_000;
+/** How long subscribers wait for outstanding events at the end. */
 const drainMs = 30_000;
 
 export interface LoadOptions {
   readonly url: string;
   readonly scenario: Scenario;
   readonly users: number;
-  /** Where several programs share the users: this one plays those from `first` on, `count` of them. */
+  /** The range of users that this process simulates, if several processes share a run. */
   readonly part: { readonly first: number; readonly count: number };
   readonly seed: number;
-  /** Turns per second, of the users of this program. */
+  /** Actions per second in this process. */
   readonly rate: number;
   readonly durationMs: number;
-  /** Until the rate is reached. */
+  /** The ramp-up time to the full rate. */
   readonly rampMs: number;
   readonly records: Records | undefined;
 }
 
 export interface Second {
-  /** Seconds since the clock of the load runs. */
+  /** Seconds since the measured phase started. */
   readonly at: number;
   readonly figures: Figures;
 }
@@ -43,17 +43,17 @@ export interface Second {
 export interface LoadResult {
   readonly startedAt: string;
   readonly seconds: number;
-  /** While users signed up and did what comes once. */
+  /** The setup phase: sign-ups and the scenario's `begin`. */
   readonly beginning: Figures;
   readonly whole: Figures;
   readonly perSecond: readonly Second[];
-  /** Names of the operations that write. */
+  /** The names of the write operations. */
   readonly writing: readonly string[];
-  /** How late this program itself was, in milliseconds: it is part of all latencies. */
+  /** The load generator's own event loop delay, in milliseconds. It is included in all latencies. */
   readonly clientLateP99: number;
-  /** Turns that were left out, since too many waited. */
+  /** Actions dropped because too many were in flight. */
   readonly leftOut: number;
-  /** Subscribers who did not get their last post in time. */
+  /** Subscribers that did not receive their final post in time. */
   readonly pushesMissing: number;
 }
 
@@ -62,19 +62,16 @@ export class ScenarioFailed extends Error {
   override readonly name = 'ScenarioFailed';
 }
 
-/**
- * Drives a system with users who act by a schedule, whether answers come or not: as people do, who do not wait for each other.
- * @throws {ScenarioFailed}
- */
+/** Runs an open-loop load test: actions start on schedule, whether or not earlier ones have finished. @throws {ScenarioFailed} */
 export async function runLoad(
   options: LoadOptions,
   ports: {
     clock: Clock;
     signal: AbortSignal;
     onSignUp(done: number): void;
-    /** Both wait for the other programs. */
-    everybodyHasSignedUp(): Promise<void>;
-    everybodyIsThere(): Promise<void>;
+    /** Barriers that wait for the other load processes. */
+    waitForSignUps(): Promise<void>;
+    waitForSetup(): Promise<void>;
     onSecond(second: Second): void;
   },
 ): Promise<LoadResult> {
@@ -93,85 +90,89 @@ export async function runLoad(
     measurements,
     records: options.records,
     signUps: new SignUps(numbers, {
-      together: Math.max(1, Math.round((signUpTogether * count) / options.users)),
+      together: Math.max(1, Math.round((concurrentSignUps * count) / options.users)),
       onDone: ports.onSignUp,
-      others: ports.everybodyHasSignedUp,
+      others: ports.waitForSignUps,
     }),
     stopping: signal,
     signal: closing.signal,
   };
-  const people = numbers.map((number) => new Person(number, seededRandom(options.seed * 100_003 + number), shared));
+  const users = numbers.map((number) => new VirtualUser(number, seededRandom(options.seed * 100_003 + number), shared));
   const startedAt = new Date(clock.now()).toISOString();
   try {
-    await beginAll(people, options.scenario, shared, ports);
-    await ports.everybodyIsThere();
-    const beginning = measurements.takeWhole();
-    const late = monitorEventLoopDelay({ resolution: 5 });
-    late.enable();
-    const begun = clock.monotonicMs();
-    const { perSecond, leftOut } = signal.aborted ? { perSecond: [], leftOut: 0 } : await actAll(people, options, shared, ports);
-    late.disable();
-    const seconds = Math.round((clock.monotonicMs() - begun) / 100) / 10;
-    const whole = measurements.whole();
-    const pushesMissing = signal.aborted ? 0 : await awaitPushes(people);
-    const clientLateP99 = Math.round(late.percentile(99) / 100_000) / 10;
+    await beginAll(users, options.scenario, shared, ports);
+    await ports.waitForSetup();
+    const beginning = measurements.takeTotals();
+    const loopDelay = monitorEventLoopDelay({ resolution: 5 });
+    loopDelay.enable();
+    const startMs = clock.monotonicMs();
+    const { perSecond, leftOut } = signal.aborted ? { perSecond: [], leftOut: 0 } : await actAll(users, options, shared, ports);
+    loopDelay.disable();
+    const seconds = Math.round((clock.monotonicMs() - startMs) / 100) / 10;
+    const whole = measurements.totals();
+    const pushesMissing = signal.aborted ? 0 : await drainSubscriptions(users);
+    const clientLateP99 = Math.round(loopDelay.percentile(99) / 100_000) / 10;
     const writing = [...measurements.writing];
     return { startedAt, seconds, beginning, whole, perSecond, writing, clientLateP99, leftOut, pushesMissing };
   } finally {
     closing.abort();
-    await Promise.all(people.map((person) => person.close()));
+    await Promise.all(users.map((user) => user.close()));
   }
 }
 
 type Ports = Parameters<typeof runLoad>[1];
 
-async function beginAll(people: readonly Person[], { begin }: Scenario, run: Run, { clock }: Ports): Promise<void> {
+async function beginAll(users: readonly VirtualUser[], { begin }: Scenario, run: Run, { clock }: Ports): Promise<void> {
   await Promise.all(
-    people.map(async (person) => {
+    users.map(async (user) => {
       try {
-        await turn(() => begin?.(userFor(person, run, clock.monotonicMs())));
+        await runAction(() => begin?.(userFor(user, run, clock.monotonicMs())));
       } finally {
-        run.signUps.doNotAwait(person.number);
+        run.signUps.markDone(user.number);
       }
     }),
   );
 }
 
-/** Turns come by chance, as many in a second as the rate says, and each is somebody else's. */
-async function actAll(people: readonly Person[], options: LoadOptions, run: Run, { clock, signal, onSecond }: Ports) {
+/** Starts actions as a Poisson process at the given rate, each for a random user. */
+async function actAll(users: readonly VirtualUser[], options: LoadOptions, run: Run, { clock, signal, onSecond }: Ports) {
   const { scenario, durationMs, seed } = options;
   const random = seededRandom(seed + options.part.first);
   const perSecond: Second[] = [];
-  const turns = new Set<Promise<void>>();
+  const inFlight = new Set<Promise<void>>();
   const failed = new AbortController();
   let failure: unknown;
   let leftOut = 0;
-  const begun = clock.monotonicMs();
-  const over = new AbortController();
+  const startMs = clock.monotonicMs();
+  const finished = new AbortController();
   const stop = AbortSignal.any([signal, failed.signal]);
 
-  const reporting = reportEachSecond(run, { clock, signal: over.signal, onSecond: (second) => (perSecond.push(second), onSecond(second)) });
+  const reporting = reportEachSecond(run, {
+    clock,
+    signal: finished.signal,
+    onSecond: (second) => (perSecond.push(second), onSecond(second)),
+  });
   try {
     for (let due = nextDue(0, options, random); due < durationMs && !stop.aborted; due = nextDue(due, options, random)) {
-      const wait = begun + due - clock.monotonicMs();
+      const wait = startMs + due - clock.monotonicMs();
       if (wait > 0) await clock.sleep(wait, stop);
       if (stop.aborted) break;
-      if (turns.size >= turnsMax) {
+      if (inFlight.size >= actionsInFlightMax) {
         leftOut += 1;
         continue;
       }
-      const person = people[Math.floor(random.float() * people.length)]!;
-      const taken = turn(() => scenario.act?.(userFor(person, run, begun + due)))
+      const user = users[Math.floor(random.float() * users.length)]!;
+      const action = runAction(() => scenario.act?.(userFor(user, run, startMs + due)))
         .catch((error: unknown) => {
           failure ??= error;
           failed.abort();
         })
-        .finally(() => turns.delete(taken));
-      turns.add(taken);
+        .finally(() => inFlight.delete(action));
+      inFlight.add(action);
     }
-    if (!signal.aborted) await Promise.all(turns);
+    if (!signal.aborted) await Promise.all(inFlight);
   } finally {
-    over.abort();
+    finished.abort();
     await reporting;
   }
   if (failure !== undefined) throw failure;
@@ -182,15 +183,15 @@ async function reportEachSecond(
   { measurements }: Run,
   { clock, signal, onSecond }: Pick<Ports, 'clock' | 'signal' | 'onSecond'>,
 ): Promise<void> {
-  const begun = clock.monotonicMs();
+  const startMs = clock.monotonicMs();
   for (let at = 1; ; at++) {
-    await clock.sleep(begun + at * 1_000 - clock.monotonicMs(), signal);
+    await clock.sleep(startMs + at * 1_000 - clock.monotonicMs(), signal);
     if (signal.aborted) return;
     onSecond({ at, figures: measurements.takeWindow() });
   }
 }
 
-/** Milliseconds after the start. Until the ramp ends the rate grows with the time: of the turns at full rate, that share is taken. */
+/** Returns the time of the next action, in milliseconds since the start. During ramp-up, the full-rate schedule is thinned linearly. */
 function nextDue(after: number, { rate, rampMs }: LoadOptions, random: Random): number {
   let due = after;
   do due -= (Math.log(1 - random.float()) * 1_000) / rate;
@@ -198,16 +199,16 @@ function nextDue(after: number, { rate, rampMs }: LoadOptions, random: Random): 
   return due;
 }
 
-/** What the servers did wrong was counted. All else is the scenario's own mistake. */
-async function turn(act: () => Promise<unknown> | undefined): Promise<void> {
+/** Server failures have already been counted. Any other error is a bug in the scenario. */
+async function runAction(act: () => Promise<unknown> | undefined): Promise<void> {
   try {
     await act();
   } catch (error) {
-    if (!(error instanceof OperationFailed)) throw new ScenarioFailed('the scenario has a mistake', { cause: error });
+    if (!(error instanceof OperationFailed)) throw new ScenarioFailed('the scenario failed', { cause: error });
   }
 }
 
-async function awaitPushes(people: readonly Person[]): Promise<number> {
-  const got = await Promise.all(people.map((person) => person.awaitLastPush(drainMs).catch(() => false)));
-  return got.filter((each) => !each).length;
+async function drainSubscriptions(users: readonly VirtualUser[]): Promise<number> {
+  const drained = await Promise.all(users.map((user) => user.drainSubscription(drainMs).catch(() => false)));
+  return drained.filter((each) => !each).length;
 }

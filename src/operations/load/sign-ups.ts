@@ -1,40 +1,40 @@
 import { Semaphore } from '../../platform/semaphore.ts';
 
 /**
- * Users sign up a few at a time, since hashing their passwords keeps servers busy. Each goes on when all have:
- * otherwise the first ones would ask again and again for those whom they want to follow.
+ * Limits concurrent sign-ups, because password hashing is expensive for the servers. It also acts as a barrier: otherwise the first users
+ * would keep trying to follow users who do not exist yet.
  */
 export class SignUps {
-  private readonly places: Semaphore;
-  /** The numbers of users. */
+  private readonly semaphore: Semaphore;
+  /** The indexes of users who have not signed up yet. */
   private readonly awaited: Set<number>;
   private readonly all: Promise<void>;
   private readonly onDone: () => void;
-  private allAreThere = (): void => undefined;
+  private release = (): void => undefined;
 
   constructor(
     users: readonly number[],
     { together, onDone, others }: { together: number; onDone(done: number): void; others(): Promise<void> },
   ) {
-    this.places = new Semaphore(together);
+    this.semaphore = new Semaphore(together);
     this.onDone = () => onDone(users.length - this.awaited.size);
     this.awaited = new Set(users);
-    this.all = new Promise((resolve) => (this.allAreThere = () => resolve(others())));
+    this.all = new Promise((resolve) => (this.release = () => resolve(others())));
   }
 
   async run(user: number, signUp: () => Promise<void>): Promise<void> {
     try {
-      await this.places.run(signUp);
+      await this.semaphore.run(signUp);
     } finally {
-      this.doNotAwait(user);
+      this.markDone(user);
     }
     await this.all;
   }
 
   /** The user has signed up, or never will. */
-  doNotAwait(user: number): void {
+  markDone(user: number): void {
     if (!this.awaited.delete(user)) return;
     this.onDone();
-    if (this.awaited.size === 0) this.allAreThere();
+    if (this.awaited.size === 0) this.release();
   }
 }

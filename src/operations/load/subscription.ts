@@ -5,20 +5,25 @@ import { WebSocket } from 'ws';
 import type { Clock } from '../../platform/clock.ts';
 import { homeSubscription } from './documents.ts';
 
-/** After so much silence the client asks whether the server is there, and after so much more the connection counts as broken. */
-const [silentMs, answerMs] = [5_000, 10_000];
-/** Before a broken connection is opened again. */
+/**
+ * The client sends a ping after `keepAliveMs` of silence, and treats the connection as broken if nothing arrives within
+ * `responseTimeoutMs`.
+ */
+const [keepAliveMs, responseTimeoutMs] = [5_000, 10_000];
 const reconnectAfterMs = 200;
 
-/** `graphql-ws` stops listening before it closes a socket. One that was not open yet then has an error to tell, which would end the process. */
+/**
+ * `graphql-ws` removes its listeners before it closes a socket. A socket that was still connecting then emits an error, which would crash
+ * the process.
+ */
 class CuttableSocket extends WebSocket {
   constructor(url: string, protocols: string[]) {
-    super(url, protocols, { handshakeTimeout: answerMs });
+    super(url, protocols, { handshakeTimeout: responseTimeoutMs });
     this.on('error', () => undefined);
   }
 }
 
-interface Pushed {
+interface TimelineEvent {
   readonly homeTimeline: {
     readonly cursor: string;
     readonly node: { readonly id: string; readonly text: string; readonly createdAt: string; readonly author: { readonly handle: string } };
@@ -27,24 +32,24 @@ interface Pushed {
 }
 
 export interface HomeSubscription {
-  /** The newest of one's own posts that came. */
+  /** The id of the subscriber's own most recently received post. */
   readonly lastOwnId: string | undefined;
-  /** Breaks the connection without a word, as a train in a tunnel does. It is opened again and resumes. */
+  /** Drops the connection without a close handshake. The subscription then reconnects and resumes. */
   cut(): void;
   /** Resolves when the connection is closed. */
-  readonly over: Promise<void>;
+  readonly closed: Promise<void>;
 }
 
-/** Subscribes to the home timeline. After every broken connection it resumes after the last cursor that it has. */
+/** Subscribes to the home timeline, and resumes from the last cursor after every disconnect. */
 export function subscribeToHome(options: {
   readonly url: string;
   readonly handle: string;
   readonly token: string;
-  /** From which position on it should get everything. */
+  /** The position from which to receive events. */
   readonly since: string | undefined;
   readonly clock: Clock;
   readonly signal: AbortSignal;
-  onPush(entry: Pushed['homeTimeline']): void;
+  onPush(entry: TimelineEvent['homeTimeline']): void;
   onBreak(code: string): void;
 }): HomeSubscription {
   const { url, handle, token, since, clock, signal } = options;
@@ -55,20 +60,20 @@ export function subscribeToHome(options: {
 
   function connect(): Promise<string> {
     return new Promise((resolve) => {
-      let isOver = false;
-      let isHeard = (): void => undefined;
+      let isEnded = false;
+      let cancelTimeout = (): void => undefined;
       const opened = createClient({
         url: `${url.replace(/^http/, 'ws')}/graphql`,
         webSocketImpl: CuttableSocket,
         retryAttempts: 0,
         lazy: true,
         connectionParams: { authorization: `Bearer ${token}` },
-        keepAlive: silentMs,
+        keepAlive: keepAliveMs,
         on: {
-          message: () => isHeard(),
+          message: () => cancelTimeout(),
           ping(isFromServer) {
             if (isFromServer) return;
-            isHeard = clock.after(answerMs, () => {
+            cancelTimeout = clock.after(responseTimeoutMs, () => {
               end('SILENT');
               opened.terminate();
             });
@@ -77,9 +82,9 @@ export function subscribeToHome(options: {
       });
       client = opened;
       const end = (code: string) => {
-        isOver = true;
+        isEnded = true;
         signal.removeEventListener('abort', stop);
-        isHeard();
+        cancelTimeout();
         resolve(code);
       };
       const stop = () => {
@@ -87,12 +92,12 @@ export function subscribeToHome(options: {
         end('stopped');
       };
       signal.addEventListener('abort', stop, { once: true });
-      opened.subscribe<Pushed>(
+      opened.subscribe<TimelineEvent>(
         { query: homeSubscription, variables: cursor === undefined ? { since } : { after: cursor } },
         {
-          next({ data, errors }: ExecutionResult<Pushed>) {
-            // What comes late comes again, when the client has resumed.
-            if (isOver) return;
+          next({ data, errors }: ExecutionResult<TimelineEvent>) {
+            // Ignore late events, which are delivered again after resuming.
+            if (isEnded) return;
             if (!data) return end((errors?.[0]?.extensions?.['code'] as string | undefined) ?? 'no data');
             ({ cursor } = data.homeTimeline);
             const { node, repostedBy } = data.homeTimeline;
@@ -110,7 +115,7 @@ export function subscribeToHome(options: {
     while (!signal.aborted) {
       const code = await connect();
       if (signal.aborted) return;
-      // One's own doing is no fault of the servers.
+      // A deliberate disconnect is not a server error.
       if (!wasCut) options.onBreak(code);
       wasCut = false;
       await clock.sleep(reconnectAfterMs, signal);
@@ -125,11 +130,11 @@ export function subscribeToHome(options: {
       wasCut = true;
       client?.terminate();
     },
-    over: keepConnected(),
+    closed: keepConnected(),
   };
 }
 
-/** Errors of an operation come as a list, those of a connection as the event of its end. */
+/** Operation errors arrive as an array, and connection errors as a close or error event. */
 function codeOf(cause: unknown): string {
   if (Array.isArray(cause)) return String((cause[0] as { extensions?: { code?: string } }).extensions?.code);
   const { code, error } = cause as { code?: number | string; error?: { code?: string } };

@@ -1,17 +1,16 @@
 import { ConnectionFailed, createHttpClient } from './http-client.ts';
 
-/** A busy server may take its time. */
-const answerMs = 15_000;
+const timeoutMs = 15_000;
 
-/** @throws when nothing answers there, before anything begins. */
+/** @throws if no Starling gateway responds at the URL. */
 export async function checkReachable(url: string): Promise<void> {
   const http = createHttpClient(url);
   try {
-    const { data } = await http.ask('{ __typename }', {}, undefined, answerMs);
+    const { data } = await http.request('{ __typename }', {}, undefined, timeoutMs);
     if (data?.['__typename'] !== 'Query') throw new ConnectionFailed('another program');
   } catch (error) {
-    const why = error instanceof ConnectionFailed ? error.code : String(error);
-    throw new Error(`no gateway of Starling answers at ${url} (${why}): start one with "npm start", or name it with --url`, {
+    const reason = error instanceof ConnectionFailed ? error.code : String(error);
+    throw new Error(`no Starling gateway responds at ${url} (${reason}): start one with "npm start", or set its URL with --url`, {
       cause: error,
     });
   } finally {

@@ -1,5 +1,5 @@
 import { queries } from './documents.ts';
-import type { Person, Run } from './person.ts';
+import type { VirtualUser, Run } from './virtual-user.ts';
 import type { Post, User } from '../../../bin/load.d.ts';
 
 interface Entries {
@@ -12,41 +12,41 @@ interface PostNode {
 }
 
 /**
- * A user for one turn. The first operation of a turn counts from the moment when the turn was due: so it counts for everybody who had to wait when
- * the servers, or this client, were late. `dueMs`: monotonic.
+ * Creates the scenario API for one action. Its first operation is timed from the scheduled time (`dueMs`, on the monotonic clock), which
+ * avoids coordinated omission when the servers or this client fall behind.
  */
-export function userFor(person: Person, { clock, measurements, everybody }: Run, dueMs: number): User {
+export function userFor(client: VirtualUser, { clock, measurements, everybody }: Run, dueMs: number): User {
   let from: number | undefined = dueMs;
 
   async function measured<Result>(name: string, operation: () => Promise<Result>): Promise<Result> {
-    const begun = from ?? clock.monotonicMs();
+    const startMs = from ?? clock.monotonicMs();
     from = undefined;
     const result = await operation();
-    measurements.answered(name, clock.monotonicMs() - begun);
+    measurements.recordLatency(name, clock.monotonicMs() - startMs);
     return result;
   }
   const write = <Result>(name: string, operation: () => Promise<Result>) => {
     measurements.writing.add(name);
     return measured(name, operation);
   };
-  const read = (name: string, document: string, variables: object) => measured(name, () => person.query(document, variables));
+  const read = (name: string, document: string, variables: object) => measured(name, () => client.query(document, variables));
 
   return {
-    handle: person.handle,
-    number: person.number,
+    handle: client.handle,
+    number: client.number,
     everybody,
-    random: () => person.random.float(),
-    pick: (values) => values[Math.floor(person.random.float() * values.length)],
+    random: () => client.random.float(),
+    pick: (values) => values[Math.floor(client.random.float() * values.length)],
 
-    signUp: () => write('signUp', () => person.signUp()),
+    signUp: () => write('signUp', () => client.signUp()),
     async post(text, inReplyTo) {
       const input = { text, ...(inReplyTo && { inReplyTo: inReplyTo.id }) };
-      const { post } = await write('post', () => person.command('createPost', input));
+      const { post } = await write('post', () => client.command('createPost', input));
       return post ? postOf(post as PostNode) : undefined;
     },
-    like: async ({ id }) => void (await write('like', () => person.command('like', { id }))),
-    repost: async ({ id }) => void (await write('repost', () => person.command('repost', { id }))),
-    follow: (handle) => write('follow', () => person.follow(handle)),
+    like: async ({ id }) => void (await write('like', () => client.command('like', { id }))),
+    repost: async ({ id }) => void (await write('repost', () => client.command('repost', { id }))),
+    follow: (handle) => write('follow', () => client.follow(handle)),
     async home(count = 20) {
       const { homeTimeline } = await read('home', queries.home, { first: count });
       return postsOf(homeTimeline as Entries);
@@ -59,12 +59,12 @@ export function userFor(person: Person, { clock, measurements, everybody }: Run,
       const { post } = await read('thread', queries.thread, { id });
       return post ? (post as { thread: PostNode[] }).thread.map(postOf) : [];
     },
-    subscribe: async () => person.subscribe(),
-    ask: (name, document, variables = {}) => (isMutation(document) ? write : measured)(name, () => person.query(document, variables)),
+    subscribe: async () => client.subscribe(),
+    ask: (name, document, variables = {}) => (isMutation(document) ? write : measured)(name, () => client.query(document, variables)),
   };
 }
 
-/** Comments may stand before it. */
+/** Skips leading comments. */
 function isMutation(document: string): boolean {
   return /^\s*(?:#.*\s*)*mutation\b/.test(document);
 }

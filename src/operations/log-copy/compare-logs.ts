@@ -12,54 +12,54 @@ export interface LogComparison {
   readonly different: number;
   /** Commits of FROM that TO does not have. */
   readonly missing: number;
-  /** Commits that only TO has: somebody has used the copy. */
+  /** Commits that only TO has, which means that the copy has been used. */
   readonly added: number;
   /** Describes the first difference. */
   readonly first: string | undefined;
 }
 
-/** Compares everything in both logs up to `upTo`, a position of `from`. Positions too, where the copy has kept them. */
+/** Compares both logs up to `upTo`, a position in `from`. Positions are compared too if the copy preserved them. */
 export async function compareLogs(
   from: EventLog,
   to: EventLog,
   upTo: Position | undefined,
   { signal, report }: JobContext,
 ): Promise<LogComparison> {
-  const inPlace = from.id === to.id;
+  const samePositions = from.id === to.id;
   const last = upTo?.commit ?? 0;
-  const ours = commitsOf(from, last, signal);
-  const theirs = commitsOf(to, (await to.tail())?.position.commit ?? 0, signal);
+  const sourceCommits = commitsOf(from, last, signal);
+  const targetCommits = commitsOf(to, (await to.tail())?.position.commit ?? 0, signal);
   const found = { commits: 0, events: 0, different: 0, missing: 0, added: 0, first: undefined as string | undefined };
   const chain = new Map<StreamName, number>();
   try {
     for (;;) {
-      const our = (await ours.next()).value;
-      const their = (await theirs.next()).value;
-      if (our === undefined && their === undefined) break;
-      if (our === undefined) {
-        found.added = 1 + (await countRest(theirs));
+      const source = (await sourceCommits.next()).value;
+      const target = (await targetCommits.next()).value;
+      if (source === undefined && target === undefined) break;
+      if (source === undefined) {
+        found.added = 1 + (await countRest(targetCommits));
         break;
       }
-      if (their === undefined) {
+      if (target === undefined) {
         found.missing += 1;
-        found.first ??= `${describePlace(our)}: missing in TO`;
+        found.first ??= `${describePlace(source)}: missing in TO`;
         continue;
       }
-      const difference = differenceOf(our, their, inPlace) ?? chainDifference(their, chain);
-      chain.set(their.stream, their.commit);
+      const difference = differenceOf(source, target, samePositions) ?? chainDifference(target, chain);
+      chain.set(target.stream, target.commit);
       found.commits += 1;
-      found.events += our.events.length;
+      found.events += source.events.length;
       if (difference !== undefined) {
         found.different += 1;
-        found.first ??= `${describePlace(our)}: ${difference}`;
+        found.first ??= `${describePlace(source)}: ${difference}`;
       }
-      if (found.commits % 1_000 === 0) report({ phase: 'verify', done: our.commit, total: last, unit: 'commits' });
+      if (found.commits % 1_000 === 0) report({ phase: 'verify', done: source.commit, total: last, unit: 'commits' });
     }
     report({ phase: 'verify', done: last, total: last, unit: 'commits' });
     return found;
   } finally {
-    await ours.return(undefined);
-    await theirs.return(undefined);
+    await sourceCommits.return(undefined);
+    await targetCommits.return(undefined);
   }
 }
 
@@ -76,9 +76,7 @@ async function countRest(commits: AsyncGenerator<RecordedCommit, undefined>): Pr
 
 function chainDifference({ stream, predecessor }: RecordedCommit, chain: ReadonlyMap<StreamName, number>): string | undefined {
   const last = chain.get(stream) ?? null;
-  return predecessor === last
-    ? undefined
-    : `the chain is broken in TO: it follows commit ${predecessor}, but ${last} is the last before it`;
+  return predecessor === last ? undefined : `the chain is broken in TO: the predecessor is commit ${predecessor}, but should be ${last}`;
 }
 
 function describePlace({ commit, stream, firstVersion }: RecordedCommit): string {

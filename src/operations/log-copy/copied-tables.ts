@@ -25,12 +25,15 @@ export async function writeCopiedTables(directory: string, rows: AsyncIterable<S
   await syncPath(directory);
 }
 
-/** `isExternal`: the database is that of DATABASE_URL. If the operator has kept the source's database, its rows are newer than the file. */
+/**
+ * `isExternal` means that the database comes from DATABASE_URL. If the operator reuses the source's database, its rows are newer than the
+ * file and are left alone.
+ */
 export async function loadCopiedTables(directory: DataDirectory, database: Database, isExternal: boolean): Promise<void> {
   const path = directory.inside(copiedTablesName);
   if (!(await exists(path))) return;
-  const isKept = isExternal && (await database.query({ text: 'select from starling.checkpoints where place is not null' })).length > 0;
-  if (!isKept) await replaceTables(database, readRows(path));
+  const isReused = isExternal && (await database.query({ text: 'select from starling.checkpoints where place is not null' })).length > 0;
+  if (!isReused) await replaceTables(database, readRows(path));
   await rm(path);
   // If a power cut brought the file back, the next start would replace newer rows.
   await syncPath(directory.path);

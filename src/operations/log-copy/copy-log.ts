@@ -9,18 +9,17 @@ import { readCommits } from './read-commits.ts';
 import type { LogImport } from '../../events/copy/log-import.ts';
 
 export interface CopySummary {
-  /** Copied by this call: 0 when all of them were there. */
+  /** The number of commits copied by this call. */
   readonly copied: number;
-  /** In the target now. */
+  /** The total number of commits in the target. */
   readonly commits: number;
-  /** The end of the source when the copy began. It may have grown since. */
+  /** The head of the source when the copy started. The source may have grown since. */
   readonly upTo: Position | undefined;
 }
 
 /**
- * Copies the commits that the target does not have yet, up to the present end of the source. Called again, it continues:
- * after an interruption, and when the source has grown.
- * @throws {JobFailed} when the target has commits that are not from the source. @throws {LogCorrupt} at a broken chain.
+ * Copies the commits that the target lacks, up to the current head of the source. Calling it again resumes after an interruption, or copies
+ * newer commits. @throws {JobFailed} if the target has commits that are not from the source. @throws {LogCorrupt} if a chain is broken.
  */
 export async function copyLog(source: EventLog, target: LogImport, { signal, report }: JobContext): Promise<CopySummary> {
   const upTo = (await confirmedEnd(source))?.position;
@@ -42,19 +41,19 @@ export async function copyLog(source: EventLog, target: LogImport, { signal, rep
 
 /** The position in the source of the last commit that the target has. @throws {JobFailed} */
 async function findCopiedEnd(source: EventLog, target: LogImport, last: number, signal: AbortSignal): Promise<Position | 'start'> {
-  const theirs = await target.last();
-  if (theirs === undefined) return 'start';
-  const ours = target.keepsPositions
-    ? await source.commitAt(lastPositionOf(source.id, theirs))
+  const copy = await target.last();
+  if (copy === undefined) return 'start';
+  const original = target.keepsPositions
+    ? await source.commitAt(lastPositionOf(source.id, copy))
     : await nthCommit(source, target.count(), last, signal);
-  if (ours === undefined || differenceOf(ours, theirs, target.keepsPositions) !== undefined) {
+  if (original === undefined || differenceOf(original, copy, target.keepsPositions) !== undefined) {
     throw new JobFailed(
       'COPY_DIVERGED',
-      `the target has ${target.count()} commits, and the last of them is not that of the source: it was written to, or copied from elsewhere. ` +
-        'Choose an empty place',
+      `the target has ${target.count()} commits, and its last commit does not match the source: it was written to, or copied from another log. ` +
+        'Choose an empty target',
     );
   }
-  return lastPositionOf(source.id, ours);
+  return lastPositionOf(source.id, original);
 }
 
 async function nthCommit(source: EventLog, count: number, last: number, signal: AbortSignal): Promise<RecordedCommit | undefined> {
@@ -66,18 +65,18 @@ async function nthCommit(source: EventLog, count: number, last: number, signal: 
   return undefined;
 }
 
-/** Describes the first difference, without any content. `inPlace`: numbers and predecessors must be the same too. */
-export function differenceOf(ours: RecordedCommit, theirs: RecordedCommit, inPlace: boolean): string | undefined {
+/** Describes the first difference without revealing user content. With `samePositions`, commit numbers and predecessors must match too. */
+export function differenceOf(original: RecordedCommit, copy: RecordedCommit, samePositions: boolean): string | undefined {
   const differ = (what: string, a: unknown, b: unknown) => `${what} is ${String(a)} in FROM and ${String(b)} in TO`;
-  if (inPlace && ours.commit !== theirs.commit) return differ('the number of the commit', ours.commit, theirs.commit);
-  if (ours.stream !== theirs.stream) return differ('the stream', ours.stream, theirs.stream);
-  if (ours.firstVersion !== theirs.firstVersion) return differ('the version', ours.firstVersion, theirs.firstVersion);
-  if (inPlace && ours.predecessor !== theirs.predecessor) return differ('the predecessor', ours.predecessor, theirs.predecessor);
-  if (ours.time !== theirs.time) return differ('the time', ours.time, theirs.time);
-  if (!isDeepStrictEqual(ours.metadata, theirs.metadata)) return 'the metadata of the command differs';
-  if (ours.events.length !== theirs.events.length) return differ('the number of events', ours.events.length, theirs.events.length);
-  for (const [index, event] of ours.events.entries()) {
-    const other = theirs.events[index]!;
+  if (samePositions && original.commit !== copy.commit) return differ('the number of the commit', original.commit, copy.commit);
+  if (original.stream !== copy.stream) return differ('the stream', original.stream, copy.stream);
+  if (original.firstVersion !== copy.firstVersion) return differ('the version', original.firstVersion, copy.firstVersion);
+  if (samePositions && original.predecessor !== copy.predecessor) return differ('the predecessor', original.predecessor, copy.predecessor);
+  if (original.time !== copy.time) return differ('the time', original.time, copy.time);
+  if (!isDeepStrictEqual(original.metadata, copy.metadata)) return 'the metadata of the command differs';
+  if (original.events.length !== copy.events.length) return differ('the number of events', original.events.length, copy.events.length);
+  for (const [index, event] of original.events.entries()) {
+    const other = copy.events[index]!;
     if (event.type !== other.type) return differ(`the type of event ${index}`, event.type, other.type);
     if (!isDeepStrictEqual(event, other)) return `the content of event ${index} (${event.type}) differs`;
   }

@@ -7,31 +7,31 @@ import type { ShutdownStack } from '../../node/shutdown-stack.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { copyLog } from './copy-log.ts';
 import type { CopySummary } from './copy-log.ts';
-import { copyPictures } from './copy-pictures.ts';
+import { copyImages } from './copy-images.ts';
 import { copyTables } from './copy-tables.ts';
-import { openLogToFill } from './log-address.ts';
+import { openCopyTarget } from './log-address.ts';
 import type { CopyPlan, PartResult } from './plan.ts';
 import { snapshotTables } from './table-snapshot.ts';
 
 export interface CopiedSystem extends CopySummary {
-  /** Of the target's log. */
+  /** The id of the target log. */
   readonly id: LogId;
   readonly parts: readonly PartResult[];
 }
 
-/** Copies the log, the state tables, the pictures and the site key. `dense`: as `openLogToRead` returns it. @throws as `copyLog` does. */
+/** Copies the log, the state tables, the images and the site key. `dense` comes from `openLogToRead`. @throws as `copyLog` does. */
 export async function copySystem(
   log: EventLog,
   plan: Omit<CopyPlan, 'keepsPositions'>,
   { dense, logOnly }: { readonly dense: boolean; readonly logOnly: boolean },
 ): Promise<CopiedSystem> {
-  const target = await openLogToFill(plan.to, { id: log.id, namespace: log.namespace, dense }, plan.ports);
+  const target = await openCopyTarget(plan.to, { id: log.id, namespace: log.namespace, dense }, plan.ports);
   const stack = createShutdownStack(plan.ports.logger);
   try {
     if (plan.forgotten && target.count() > 0)
       throw new JobFailed(
         'COPY_DIVERGED',
-        'TO has commits of an earlier copy, which may hold what was deleted since: with --forget, choose an empty place',
+        'TO contains an earlier copy, which may include content that has since been deleted: with --forget, choose an empty target',
       );
     const copyState = logOnly ? undefined : await prepareStateCopy({ ...plan, keepsPositions: target.keepsPositions }, stack);
     let parts: readonly PartResult[] = [];
@@ -69,7 +69,7 @@ async function prepareStateCopy(plan: CopyPlan, stack: ShutdownStack): Promise<(
 
   return async () => [
     ...(await attempt('the tables outside the log', async () => copyTables(plan, await snapshotting))),
-    ...(await attempt('the pictures', () => copyPictures(plan, snapshot))),
+    ...(await attempt('the images', () => copyImages(plan, snapshot))),
     ...(await attempt('the site key', () => copySiteKey(plan))),
   ];
 }

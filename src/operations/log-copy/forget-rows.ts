@@ -7,8 +7,8 @@ import type { Forgotten } from './forget.ts';
 type Row = Readonly<Record<string, unknown>>;
 
 /**
- * Leaves out the rows of deleted accounts, which the source may not have cleaned up yet, and the details of deleted pictures.
- * Expects the rows in the order of `stateTables`.
+ * Omits the rows of deleted accounts, which the source may not have cleaned up yet, and the details of deleted images. Expects the rows in
+ * the order of `stateTables`.
  */
 export async function* forgetRows(rows: AsyncIterable<SavedRow>, forgotten: Forgotten): AsyncIterable<SavedRow> {
   /** For each table, the keys of the parent rows that were left out. */
@@ -20,7 +20,7 @@ export async function* forgetRows(rows: AsyncIterable<SavedRow>, forgotten: Forg
     if (table === uploadsState) {
       // The row stays, so that the sweeper deletes the files from a store that the copy shares with its source.
       const emptied = { ...row, state: 'going', picture: null, files: null, bytes: null };
-      yield forgotten.hasPicture(row['id'] as string, row['owner'] as UserId) ? { ...saved, json: JSON.stringify(emptied) } : saved;
+      yield forgotten.hasImage(row['id'] as string, row['owner'] as UserId) ? { ...saved, json: JSON.stringify(emptied) } : saved;
       continue;
     }
     const { name, onAccountDeletion, parent } = table;

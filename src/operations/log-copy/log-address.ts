@@ -15,7 +15,7 @@ import { UsageError } from '../../config/usage-error.ts';
 import type { CopiedLog, LogImport } from '../../events/copy/log-import.ts';
 import { eventTypes } from '../../network/events.ts';
 
-/** Where a log is. `directory`: the absolute path of a data directory. `url` may have a password, so it is never shown. */
+/** The location of a log. `directory` is the absolute path of a data directory. `url` may contain a password, so it is never printed. */
 export type LogAddress =
   | { readonly engine: 'lmdb'; readonly directory: string }
   | ({ readonly engine: 'jetstream'; readonly space: string } & NatsServers)
@@ -33,16 +33,16 @@ export interface LogPorts {
   readonly logger: Logger;
 }
 
-/** The forms in which an address is given, for the help. */
+/** The address syntax, for help and error messages. */
 export const addressForms = 'lmdb:DIRECTORY (or just DIRECTORY), jetstream:SPACE or eventstoredb:SPACE';
 
 /** The addresses of servers come from the environment, as for a node. @throws {UsageError} */
 export function parseLogAddress(text: string, config: Config): LogAddress {
   const [, scheme, rest = ''] = /^([a-z]{2,}):(.*)$/s.exec(text) ?? [undefined, 'lmdb', text];
-  if (rest === '' || rest.includes('\0')) throw new UsageError(`"${text}" is no address of a log: ${addressForms}`);
+  if (rest === '' || rest.includes('\0')) throw new UsageError(`"${text}" is not a valid log address: use ${addressForms}`);
   if (scheme === 'lmdb') return { engine: 'lmdb', directory: resolve(rest) };
   if (scheme === 'jetstream') return jetStream(rest, config);
-  if (scheme !== 'eventstoredb') throw new UsageError(`"${scheme}:" is no event log: ${addressForms}`);
+  if (scheme !== 'eventstoredb') throw new UsageError(`"${scheme}:" is not a supported event log: use ${addressForms}`);
   return eventStoreDb(rest, config);
 }
 
@@ -61,7 +61,8 @@ export function configuredLog(config: Config): LogAddress {
 
 function jetStream(space: string, { natsUrl, natsFiles, logReplicas }: Config): LogAddress {
   if (natsUrl === undefined) throw new UsageError('jetstream needs NATS_URL, the address of its servers');
-  if (!/^[A-Za-z0-9_-]{1,64}$/.test(space)) throw new UsageError(`"${space}" is no name of a space: 1 to 64 of A-Z a-z 0-9 _ - are`);
+  if (!/^[A-Za-z0-9_-]{1,64}$/.test(space))
+    throw new UsageError(`"${space}" is not a valid space name: use 1 to 64 characters from A-Z, a-z, 0-9, _ and -`);
   return { engine: 'jetstream', space, servers: natsUrl, files: natsFiles, replicas: logReplicas };
 }
 
@@ -81,7 +82,9 @@ export async function isSameLog(a: LogAddress, b: LogAddress): Promise<boolean> 
   return one === other;
 }
 
-/** Opens a log to read it, also while another process writes to it. `dense`: its commits are numbered without gaps. @throws {LogUnavailable} */
+/**
+ * Opens a log read-only, even while another process writes to it. `dense` means that commit numbers have no gaps. @throws {LogUnavailable}
+ */
 export async function openLogToRead(address: LogAddress, ports: LogPorts): Promise<{ log: EventLog; dense: boolean }> {
   switch (address.engine) {
     case 'lmdb':
@@ -100,11 +103,11 @@ export async function openLogToRead(address: LogAddress, ports: LogPorts): Promi
   }
 }
 
-/** Opens the target of a copy. Nobody else can use it until it is closed. @throws {LogUnavailable} @throws {DirectoryInUse} */
-export async function openLogToFill(address: LogAddress, source: CopiedLog, ports: LogPorts): Promise<LogImport> {
+/** Opens the target of a copy for exclusive use. @throws {LogUnavailable} @throws {DirectoryInUse} */
+export async function openCopyTarget(address: LogAddress, source: CopiedLog, ports: LogPorts): Promise<LogImport> {
   switch (address.engine) {
     case 'lmdb':
-      return fillDirectory(address.directory, source, ports);
+      return openTargetDirectory(address.directory, source, ports);
     case 'jetstream':
       return openJetStreamImport({ eventTypes, ...address, source, ...ports, name: 'starling log copy' });
     case 'eventstoredb':
@@ -112,14 +115,14 @@ export async function openLogToFill(address: LogAddress, source: CopiedLog, port
   }
 }
 
-async function fillDirectory(directory: string, source: CopiedLog, ports: LogPorts): Promise<LogImport> {
+async function openTargetDirectory(directory: string, source: CopiedLog, ports: LogPorts): Promise<LogImport> {
   const held = await openDataDirectory(directory);
   try {
-    const filled = await openLmdbImport({ eventTypes, directory: held.inside(logFolder), source, ...ports });
+    const target = await openLmdbImport({ eventTypes, directory: held.inside(logFolder), source, ...ports });
     return {
-      ...filled,
+      ...target,
       async close() {
-        await filled.close();
+        await target.close();
         await held.release();
       },
     };

@@ -20,7 +20,7 @@ export interface CopyPlan {
   readonly job: JobContext;
 }
 
-/** What happened to the tables, the pictures or the site key. */
+/** The outcome of copying the tables, the images or the site key. */
 export interface PartResult {
   /** `skipped`: the settings do not allow a complete copy of this part. */
   readonly outcome: 'done' | 'skipped' | 'failed';

@@ -10,17 +10,17 @@ export async function* readCommits(
   signal: AbortSignal,
 ): AsyncGenerator<readonly RecordedCommit[]> {
   if (last <= (after === 'start' ? 0 : after.commit)) return;
-  const enough = new AbortController();
+  const finished = new AbortController();
   try {
-    for await (const batch of log.subscribe(after, AbortSignal.any([signal, enough.signal]))) {
+    for await (const batch of log.subscribe(after, AbortSignal.any([signal, finished.signal]))) {
       const reached = batch.at(-1)!.commit >= last;
-      const wanted = reached ? batch.filter(({ commit }) => commit <= last) : batch;
-      if (wanted.length > 0) yield wanted;
+      const inRange = reached ? batch.filter(({ commit }) => commit <= last) : batch;
+      if (inRange.length > 0) yield inRange;
       if (reached) return;
     }
     signal.throwIfAborted();
-    throw new LogUnavailable('the log was closed while it was read');
+    throw new LogUnavailable('the log was closed while it was being read');
   } finally {
-    enough.abort();
+    finished.abort();
   }
 }

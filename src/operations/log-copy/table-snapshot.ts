@@ -13,7 +13,7 @@ import { findEmbeddedPostgres } from '../../projections/postgres/embedded/server
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import { savedSessionsName } from '../backup/saved-sessions.ts';
 import { saveTable } from '../backup/saved-tables.ts';
-import { ownDatabase } from '../verify/open-system.ts';
+import { openEmbeddedDatabase } from '../verify/open-system.ts';
 import { copiedTablesName } from './copied-tables.ts';
 import type { CopyPlan } from './plan.ts';
 
@@ -53,7 +53,7 @@ export async function snapshotTables(plan: CopyPlan, stack: ShutdownStack): Prom
       return { file, origin };
     }
     if ((await findEmbeddedPostgres(join(from.directory, postgresFolder))) === undefined) return undefined;
-    const embedded = await ownDatabase({ dataDirectory: from.directory, logEngine: 'lmdb' }, ports, reading);
+    const embedded = await openEmbeddedDatabase({ dataDirectory: from.directory, logEngine: 'lmdb' }, ports, reading);
     await saveAll(await connect(embedded!), file);
     return { file, origin: 'the embedded PostgreSQL of FROM' };
   } finally {

@@ -2,12 +2,12 @@ import { projectionNames, projections } from '../../network/tables.ts';
 import type { Node } from '../../node/node.ts';
 import { replay, rollback } from '../../projections/replay/replay.ts';
 import { openBackground } from '../jobs/background.ts';
-import { aSwitch, job, oneOf, optional, readSideOf } from '../jobs/job.ts';
+import { booleanArg, job, oneOf, optional, readSideOf } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/context.ts';
 
-const aProjection = optional(oneOf(projectionNames));
+const projectionArg = optional(oneOf(projectionNames));
 
-export const replayJob = job('replay', { projection: aProjection, force: aSwitch }, async (node, { projection, force }, context) => {
+export const replayJob = job('replay', { projection: projectionArg, force: booleanArg }, async (node, { projection, force }, context) => {
   const { replayEvents } = node.metrics;
   const background = await openBackground(node);
   return replay({
@@ -26,7 +26,7 @@ export const replayJob = job('replay', { projection: aProjection, force: aSwitch
   });
 });
 
-export const rollbackJob = job('rollback', { projection: aProjection }, (node, { projection }, context) =>
+export const rollbackJob = job('rollback', { projection: projectionArg }, (node, { projection }, context) =>
   rollback(optionsOf(node, projection, context)),
 );
 

@@ -17,27 +17,26 @@ import {
   logStatusOf,
   nodeStatusOf,
   problemsOf,
-  problemsOfPictures,
+  mediaProblemsOf,
   projectionStatusOf,
   warningsOf,
 } from './node-status.ts';
 import type { NodeStatus, ReadModelStatus, StatusReport } from './node-status.ts';
 import { readPictureStatus } from '../../network/reporting/dashboard/picture-status.ts';
 
-/** A cluster, seen from outside. */
+/** The status of a cluster, read by a process that is not a member. */
 export interface ClusterReport extends Pick<StatusReport, 'pictures' | 'rateLimitExemptions' | 'dependencyFailures'> {
-  /** There is no problem. */
+  /** True if `problems` is empty. */
   readonly healthy: boolean;
-  /** What is wrong, in sentences. */
   readonly problems: readonly string[];
   readonly warnings: readonly string[];
   readonly log: StatusReport['log'];
   readonly nodes: readonly NodeStatus[];
-  /** Null where the address of their database is not known. */
+  /** Null if no database URL is configured. */
   readonly projections: readonly ReadModelStatus[] | null;
 }
 
-/** Changes nothing. @throws {TransportUnreachable} @throws {LogUnavailable} @throws {DatabaseUnavailable} with the cure. */
+/** Read-only. @throws {TransportUnreachable} @throws {LogUnavailable} @throws {DatabaseUnavailable} */
 export async function readClusterStatus(
   config: Config & { readonly natsUrl: readonly string[] },
   ports: { readonly clock: Clock; readonly logger: Logger },
@@ -66,7 +65,7 @@ export async function readClusterStatus(
     signal.throwIfAborted();
     const nodes = members.map(nodeStatusOf);
     const projections = statuses?.map(projectionStatusOf) ?? null;
-    const problems = [...problemsOf(nodes, projections ?? []), ...problemsOfPictures(pictures)];
+    const problems = [...problemsOf(nodes, projections ?? []), ...mediaProblemsOf(pictures)];
     return {
       healthy: problems.length === 0,
       problems,

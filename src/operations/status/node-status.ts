@@ -18,13 +18,12 @@ import type { PictureStatus } from '../../network/reporting/dashboard/picture-st
 import { readExemptions } from '../../network/instance/rate-limits/exemptions.ts';
 import type { Exemptions } from '../../network/instance/rate-limits/exemptions.ts';
 
-/** Time in which `status` counts commands, to show a rate. */
+/** The sampling interval for the command rate. */
 const statusSampleMs = 250;
 
 export interface StatusReport {
-  /** There is no problem. */
+  /** True if `problems` is empty. */
   readonly healthy: boolean;
-  /** What is wrong, in sentences. */
   readonly problems: readonly string[];
   /** Lost redundancy and failing external systems. Container health checks use `healthy`, and a restart would fix neither. */
   readonly warnings: readonly string[];
@@ -42,7 +41,7 @@ export interface StatusReport {
   /** All nodes that respond, this one first. */
   readonly nodes: readonly NodeStatus[];
   readonly projections: readonly ReadModelStatus[];
-  /** Null without a database; nodes of older versions say nothing. */
+  /** Null without a database. Older nodes omit this field. */
   readonly pictures?: PictureStatus | null;
   /** Null without a database. Older nodes omit this field. */
   readonly rateLimitExemptions?: Exemptions | null;
@@ -54,13 +53,13 @@ export interface LogStatus {
   readonly id: string;
   readonly commits: number;
   readonly position: string | null;
-  /** Null where the log has none, or while nobody can tell. */
+  /** Null if the log has no replicas or their state is unknown. */
   readonly copies: LogReplicas | null;
 }
 
 export interface NodeStatus {
   readonly id: string;
-  /** As `--name` says; nodes of older versions have none. */
+  /** From `--name`. Older nodes omit this field. */
   readonly name?: string;
   readonly pid?: number;
   readonly roles: readonly string[];
@@ -79,9 +78,9 @@ export interface ReadModelStatus {
   readonly eventsPerSecond: number;
   readonly rebuilding: boolean;
   readonly stoppedBy: string | null;
-  /** What this node waits for before it applies more. */
+  /** The reason why the projection is blocked on this node, if it is. */
   readonly waitsFor: string | null;
-  /** Id of the node that applies events to it. Null when none does. */
+  /** The id of the node that holds the projection's lease, if any. */
   readonly heldBy: string | null;
 }
 
@@ -89,9 +88,9 @@ export const statusJob: Job<StatusReport> = { name: 'status', run: (node, _, con
 
 async function statusOf(node: Node, context: JobContext): Promise<StatusReport> {
   const { clock, metrics } = node;
-  const [before, begun] = [await sum(metrics.commands), clock.monotonicMs()];
+  const [before, startMs] = [await sum(metrics.commands), clock.monotonicMs()];
   await clock.sleep(statusSampleMs, context.signal);
-  const commandsPerSecond = ((await sum(metrics.commands)) - before) / ((clock.monotonicMs() - begun) / 1000);
+  const commandsPerSecond = ((await sum(metrics.commands)) - before) / ((clock.monotonicMs() - startMs) / 1000);
   const log = await logStatusOf(node.log);
   const projections = node.readSide ? (await readStatuses(node.readSide, node.log)).map(projectionStatusOf) : [];
   const nodes = node.membership.members().map(nodeStatusOf);
@@ -106,7 +105,7 @@ async function statusOf(node: Node, context: JobContext): Promise<StatusReport> 
       nodes,
       projections.filter(({ name }) => !known.some((problem) => problem.includes(`"${name}"`))),
     ),
-    ...problemsOfPictures(pictures),
+    ...mediaProblemsOf(pictures),
   ];
   return {
     healthy: problems.length === 0,
@@ -145,19 +144,19 @@ export function warningsOf({ copies }: LogStatus): string[] {
   if (copies === null || copies.silent.length === 0) return [];
   const { all, silent } = copies;
   return [
-    `${silent.length} of ${all} copies of the event log do not answer: start or restart ${silent.join(' and ')}, before another server of NATS fails`,
+    `${silent.length} of ${all} replicas of the event log are not responding: start or restart ${silent.join(' and ')} before another NATS server fails`,
   ];
 }
 
-/** What anybody can see who looks at the nodes and the read models. */
+/** Problems that can be detected from any process: unowned shards and unhealthy read models. */
 export function problemsOf(nodes: readonly NodeStatus[], projections: readonly ReadModelStatus[]): string[] {
   const unserved = shardCount - nodes.reduce((total, { shards }) => total + shards, 0);
-  const ofShards = `${unserved} of ${shardCount} shards have no owner, and their users can change nothing: start a node with the role actors`;
-  return [...(unserved > 0 ? [ofShards] : []), ...projections.flatMap((projection) => problemOf(projection) ?? [])];
+  const shardProblem = `${unserved} of ${shardCount} shards have no owner, so their users cannot write: start a node with the actors role`;
+  return [...(unserved > 0 ? [shardProblem] : []), ...projections.flatMap((projection) => problemOf(projection) ?? [])];
 }
 
-export function problemsOfPictures(pictures: PictureStatus | null): string[] {
-  return pictures?.away ? [`the store of pictures is away (${pictures.away}): text goes on, pictures answer 503 until it is back`] : [];
+export function mediaProblemsOf(pictures: PictureStatus | null): string[] {
+  return pictures?.away ? [`the media store is unavailable (${pictures.away}): text still works, but image requests return 503`] : [];
 }
 
 export async function dependencyFailuresOf(database: Session | undefined, pictures: PictureStatus | null): Promise<DependencyFailure[]> {
@@ -176,8 +175,8 @@ export async function exemptionsOf(database: Session | undefined): Promise<Exemp
 
 function problemOf({ name, stoppedBy, waitsFor, heldBy, lagEvents }: ReadModelStatus): string | undefined {
   if (stoppedBy !== null) return `the read model "${name}" has stopped`;
-  if (waitsFor !== null) return `the read model "${name}" stands still: ${waitsFor}`;
-  if (heldBy === null) return `no node fills the read model "${name}": start one with the role projections`;
+  if (waitsFor !== null) return `the read model "${name}" is stalled: ${waitsFor}`;
+  if (heldBy === null) return `no node is updating the read model "${name}": start one with the projections role`;
   return lagEvents > limits.readyLagCommitsMax ? `the read model "${name}" is far behind` : undefined;
 }
 

@@ -4,7 +4,7 @@ import { BatchBuilder } from '../../network/reporting/trackers/message.ts';
 import type { Batch, Source } from '../../network/reporting/trackers/message.ts';
 import { createHttpClient } from '../load/http-client.ts';
 
-interface Pushed {
+interface TimelineEvent {
   readonly publicTimeline: {
     readonly cursor: string;
     readonly node: {
@@ -19,17 +19,19 @@ interface Pushed {
 const subscription = `subscription ($after: String, $since: Position) {
   publicTimeline(after: $after, since: $since) { cursor node { id text createdAt author { id handle } } } }`;
 const newestPosition = '{ publicTimeline(first: 1) { pageInfo { position } } }';
-const answerMs = 15_000;
-/** More came meanwhile than the gateway sends again, or another system has taken its place. */
-const cannotGoOn: readonly unknown[] = ['CURSOR_TOO_OLD', 'CURSOR_INVALID', 'BAD_USER_INPUT'];
+const requestTimeoutMs = 15_000;
+/** The stream cannot resume: the gap exceeds what the gateway replays, or the URL now points to a different system. */
+const unresumableCodes: readonly unknown[] = ['CURSOR_TOO_OLD', 'CURSOR_INVALID', 'BAD_USER_INPUT'];
 
-/** The public posts of a running system, as any client is pushed them. `url`: of a gateway. Our cursor is a position until the first post came. */
+/**
+ * Streams public posts from a gateway through an ordinary GraphQL subscription. Until the first post arrives, the cursor is a log position.
+ */
 export function publicPosts(url: string): Source {
   const now = async (): Promise<string> => {
     const http = createHttpClient(url);
     try {
-      const { data, errors } = await http.ask(newestPosition, {}, undefined, answerMs);
-      if (!data) throw new Error(errors?.[0]?.message ?? 'the gateway gave no position');
+      const { data, errors } = await http.request(newestPosition, {}, undefined, requestTimeoutMs);
+      if (!data) throw new Error(errors?.[0]?.message ?? 'the gateway returned no position');
       const { position } = (data['publicTimeline'] as { pageInfo: { position: string | null } }).pageInfo;
       return position === null ? '' : `since ${position}`;
     } finally {
@@ -41,10 +43,10 @@ export function publicPosts(url: string): Source {
     async *read(cursor, signal): AsyncGenerator<Batch> {
       const [, since = null] = /^since (.*)$/.exec(cursor ?? '') ?? [];
       try {
-        yield* push(url, { since, after: since === null ? cursor || null : null }, signal);
+        yield* subscribe(url, { since, after: since === null ? cursor || null : null }, signal);
       } catch (cause) {
-        const { code, message } = explain(cause);
-        if (!cannotGoOn.includes(code)) throw new Error(message, { cause });
+        const { code, message } = describeError(cause);
+        if (!unresumableCodes.includes(code)) throw new Error(message, { cause });
         const gap = new BatchBuilder();
         gap.dropped = 1;
         yield gap.build(await now());
@@ -53,19 +55,23 @@ export function publicPosts(url: string): Source {
   };
 }
 
-async function* push(url: string, variables: { after: string | null; since: string | null }, signal: AbortSignal): AsyncGenerator<Batch> {
+async function* subscribe(
+  url: string,
+  variables: { after: string | null; since: string | null },
+  signal: AbortSignal,
+): AsyncGenerator<Batch> {
   const client = createClient({
     url: `${url.replace(/^http/, 'ws')}/graphql`,
     webSocketImpl: WebSocket,
     retryAttempts: 0,
     keepAlive: 10_000,
   });
-  const entries = client.iterate<Pushed>({ query: subscription, variables });
+  const entries = client.iterate<TimelineEvent>({ query: subscription, variables });
   const stop = () => void entries.return?.();
   signal.addEventListener('abort', stop, { once: true });
   try {
     for await (const { data, errors } of entries) {
-      if (!data) throw errors ?? new Error('the gateway sent nothing');
+      if (!data) throw errors ?? new Error('the gateway sent no data');
       const { cursor, node } = data.publicTimeline;
       const batch = new BatchBuilder();
       const { id, text, createdAt, author } = node;
@@ -78,8 +84,8 @@ async function* push(url: string, variables: { after: string | null; since: stri
   }
 }
 
-/** Errors of an operation come as a list, those of a connection as the event of its end. */
-function explain(cause: unknown): { code?: unknown; message: string } {
+/** Operation errors arrive as an array, and connection errors as a close or error event. */
+function describeError(cause: unknown): { code?: unknown; message: string } {
   const [first] = (Array.isArray(cause) ? cause : []) as readonly { message: string; extensions?: { code?: string } }[];
   if (first !== undefined) return { code: first.extensions?.code, message: first.message };
   const { message, error, code, reason } = cause as { message?: string; error?: Error; code?: number; reason?: string };

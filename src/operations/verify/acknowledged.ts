@@ -1,37 +1,41 @@
 import { userStreamOf } from '../../events/ids.ts';
 import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';
-import type { CommandAnswer } from './records.ts';
+import type { RecordedResponse } from './records.ts';
 import { createSorter } from './sorter.ts';
-import type { Sorting } from './sorter.ts';
+import type { SortContext } from './sorter.ts';
 
-/** Where the last event of a command stands. */
+/** The position of a command's last event. */
 type Effect = readonly [commit: number, index: number];
-type Answer = Pick<CommandAnswer, 'outcome' | 'type'> & { readonly at: Effect | undefined };
+type Response = Pick<RecordedResponse, 'outcome' | 'type'> & { readonly at: Effect | undefined };
 
-/** Answers are sorted after all commits. */
-const firstAnswer = 2 ** 52;
+/** A sort key offset that puts responses after all commits. */
+const responseOffset = 2 ** 52;
 
-/** Compares the answers that clients got with the log: an accepted command has one effect, a rejected one none. */
-export async function createAcknowledgedCheck(answers: AsyncIterable<CommandAnswer>, findings: Findings, sorting: Sorting): Promise<Check> {
-  const commands = createSorter<Effect | Answer>(sorting);
+/** Compares the responses that clients recorded with the log. An accepted command must appear exactly once, and a rejected one never. */
+export async function createAcknowledgedCheck(
+  responses: AsyncIterable<RecordedResponse>,
+  findings: Findings,
+  sorting: SortContext,
+): Promise<Check> {
+  const commands = createSorter<Effect | Response>(sorting);
   const facts = { answers: 0, accepted: 0 };
-  for await (const { userId, commandId, outcome, position, type } of answers) {
+  for await (const { userId, commandId, outcome, position, type } of responses) {
     sorting.signal.throwIfAborted();
     const at = position && ([position.commit, position.index] as const);
-    commands.add(`${commandId} of ${userStreamOf(userId)}`, firstAnswer + facts.answers, { outcome, type, at });
+    commands.add(`${commandId} of ${userStreamOf(userId)}`, responseOffset + facts.answers, { outcome, type, at });
     facts.answers += 1;
     if (outcome === 'accepted') facts.accepted += 1;
   }
 
-  function check(command: string, { outcome, at, type }: Answer, effects: readonly Effect[], order: number): void {
-    const what = `${type} ${command}`;
-    if (effects.length === 0) return outcome === 'accepted' ? findings.found('acknowledgedMissing', what, order) : undefined;
+  function check(command: string, { outcome, at, type }: Response, effects: readonly Effect[], order: number): void {
+    const description = `${type} ${command}`;
+    if (effects.length === 0) return outcome === 'accepted' ? findings.found('acknowledgedMissing', description, order) : undefined;
     const where = effects.map(([commit]) => commit).join(' and ');
-    if (effects.length > 1) findings.found('acknowledgedTwice', `${what}: in commits ${where}`, order);
-    if (outcome === 'rejected') findings.found('rejectedDone', `${what}: in commit ${where}`, order);
+    if (effects.length > 1) findings.found('acknowledgedTwice', `${description}: in commits ${where}`, order);
+    if (outcome === 'rejected') findings.found('rejectedDone', `${description}: in commit ${where}`, order);
     if (outcome === 'accepted' && at && !effects.some(([commit, index]) => commit === at[0] && index === at[1]))
-      findings.found('acknowledgedElsewhere', `${what}: in commit ${where}, and not in commit ${at[0]}`, order);
+      findings.found('acknowledgedElsewhere', `${description}: in commit ${where}, and not in commit ${at[0]}`, order);
   }
 
   return {
@@ -41,9 +45,9 @@ export async function createAcknowledgedCheck(answers: AsyncIterable<CommandAnsw
     async finish() {
       await commands.drain('acknowledged commands', (command) => {
         const effects: Effect[] = [];
-        return { take: (note, order) => ('outcome' in note ? check(command, note, effects, order) : void effects.push(note)) };
+        return { take: (record, order) => ('outcome' in record ? check(command, record, effects, order) : void effects.push(record)) };
       });
-      findings.looked('acknowledged commands', facts);
+      findings.checked('acknowledged commands', facts);
     },
   };
 }

@@ -2,26 +2,26 @@ import type { CommandId } from '../../events/ids.ts';
 import { limits } from '../../config/limits.ts';
 
 /**
- * The commands of one stream that its actor must still remember: the last 256, and at least those of the last 24 hours.
- * It does not use the code of the actors, because a check must not share their mistakes.
+ * The deduplication window of one stream: its last 256 commands, and at least those of the last 24 hours. This is independent of the
+ * actors' implementation, so that it does not share their bugs.
  */
 export class CommandWindow {
   readonly #commits = new Map<CommandId, number>();
   #entries: { readonly commandId: CommandId; readonly commit: number; time: number }[] = [];
   #first = 0;
 
-  /** Adds a command. Returns the commit that carried it out before, if there is one within the window. */
+  /** Adds a command. If the window already contains its id, returns the earlier commit. */
   add(commandId: CommandId, commit: number, time: number): number | undefined {
-    // Dated by a clock that ran ahead: such a command is at least as old as this one.
+    // Clamp timestamps from a clock that ran ahead: earlier commands cannot be newer than this one.
     for (let at = this.#entries.length - 1; at >= this.#first && this.#entries[at]!.time > time; at -= 1) this.#entries[at]!.time = time;
-    this.#forget(time);
+    this.#evict(time);
     const earlier = this.#commits.get(commandId);
     this.#commits.set(commandId, commit);
     this.#entries.push({ commandId, commit, time });
     return earlier;
   }
 
-  #forget(now: number): void {
+  #evict(now: number): void {
     const { rememberedCommandsMin, rememberedCommandsMax, rememberedCommandsMs } = limits;
     for (;;) {
       const size = this.#entries.length - this.#first;

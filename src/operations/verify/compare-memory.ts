@@ -10,19 +10,22 @@ import { readPublicTimeline, readUserTimelines } from '../../network/feeds/timel
 import { placeText } from '../../events/position.ts';
 import type { Page } from '../../projections/pages.ts';
 import type { PostRow } from '../../network/model/post-row.ts';
-import type { Comparing } from './compare-tables.ts';
+import type { Comparison } from './compare-tables.ts';
 import type { Viewer } from './sample.ts';
 import { homePage, profilePage, publicPage } from '../../network/feeds/timelines/memory/pages.ts';
 
 const range = { take: 'first', count: limits.pageSizeMax } as const;
 const wholeProfile = { replies: true, reposts: true };
 
-/** Room for timelines in memory. A page that needs older entries is not compared. */
+/** The memory budget for timelines. Pages that need older entries are not compared. */
 const memoryBytesMax = Math.min(256 * 1024 ** 2, getHeapStatistics().heap_size_limit / 8);
 
-/** Looks whether the memory of gateways gives the same first pages as their queries: each viewer's home, the profile of the next one, and the public timeline. */
+/**
+ * Checks that the in-memory timeline index returns the same first pages as SQL, for each viewer's home timeline, the next viewer's profile
+ * and the public timeline.
+ */
 export async function compareMemory(
-  { live, log, findings, report, signal, pauseIfDue }: Comparing,
+  { live, log, findings, report, signal, pauseIfDue }: Comparison,
   viewers: readonly Viewer[],
 ): Promise<void> {
   if (viewers.length === 0) return;
@@ -38,15 +41,15 @@ export async function compareMemory(
       [`posts of ${owner}`, profilePage(memory, viewer, owner, wholeProfile, range), profile!],
       ['public timeline', publicPage(memory, viewer, range), await readPublicTimeline(live, log.id, viewer, range)],
     ] as const;
-    for (const [what, remembered, read] of pages)
-      if (remembered !== undefined && !isSame(remembered, read)) findings.found('entriesInMemory', `${what}, as ${handle} sees it`);
-    compared += pages.filter(([, remembered]) => remembered !== undefined).length;
+    for (const [timeline, fromMemory, read] of pages)
+      if (fromMemory !== undefined && !isSame(fromMemory, read)) findings.found('entriesInMemory', `${timeline}, as ${handle} sees it`);
+    compared += pages.filter(([, fromMemory]) => fromMemory !== undefined).length;
     report({ phase: 'timelines in memory', done: index + 1, total: viewers.length, unit: 'users' });
   }
-  findings.looked('home timelines', { 'pages from memory': compared });
+  findings.checked('home timelines', { 'pages from memory': compared });
 }
 
-/** What the pages of these viewers are made of. All rows would grow with the network. */
+/** Loads only the rows that these viewers' pages need, so that memory use does not grow with the site. */
 function rowsFor(viewers: readonly Viewer[]): RowsOf {
   const ids = `'{${viewers.map(({ id }) => id).join()}}'::uuid[]`;
   const owners = `select unnest(${ids}) union select followee from ${schema}.follows where follower = any(${ids})`;
@@ -63,7 +66,7 @@ function rowsFor(viewers: readonly Viewer[]): RowsOf {
     posts: `author_id in (${owners})`,
     reposts: `user_id in (${owners})`,
   };
-  // Materialized, since a cursor's plan for the first rows alone might go through all owners for each post.
+  // Materialized, because a cursor's fast-start plan might otherwise scan all owners for each post.
   return (table) => `(with kept as materialized (select * from ${schema}.${table} where ${conditions[table]}) select * from kept) ${table}`;
 }
 

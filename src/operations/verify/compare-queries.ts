@@ -8,44 +8,44 @@ import { readNotifications } from '../../network/feeds/notifications/queries.ts'
 import { termsOfPost, wordsOfUser } from '../../network/feeds/search/tables.ts';
 import { readHomeTimeline } from '../../network/feeds/timelines/home.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import { checkClosedPosts } from './closed-check.ts';
+import { checkFollowersOnlyPosts } from './followers-only-check.ts';
 import { compareMemory } from './compare-memory.ts';
-import type { Comparing } from './compare-tables.ts';
-import { drawViewers } from './sample.ts';
+import type { Comparison } from './compare-tables.ts';
+import { sampleViewers } from './sample.ts';
 import type { Sample, Viewer } from './sample.ts';
 import { networkProjection } from '../../network/tables.ts';
 
 const firstPage = { take: 'first', count: limits.pageSizeMax } as const;
 
-/** Words of posts, and as many of people, whose finds are counted. */
+/** The number of words sampled from each search index. */
 const wordsSearched = 100;
 
-/** Reads as the gateway does, for some users. Right rows do not make right pages where an index is damaged. */
-export async function compareQueries(comparing: Comparing, sample: Sample): Promise<void> {
-  const { live, rebuilt, findings, report } = comparing;
-  // As in the gateway: to plan these queries anew takes longer than to carry them out.
+/** Runs the gateway's queries for a sample of users. Correct rows can still yield wrong pages if an index is corrupt. */
+export async function compareQueries(comparison: Comparison, sample: Sample): Promise<void> {
+  const { live, rebuilt, findings, report } = comparison;
+  // As in the gateway, planning these queries would take longer than executing them.
   for (const session of [live, rebuilt]) await session.query({ text: 'set local plan_cache_mode = force_generic_plan' });
-  const viewers = await drawViewers(rebuilt, sample);
+  const viewers = await sampleViewers(rebuilt, sample);
   let [entries, notifications] = [0, 0];
   for (const [index, viewer] of viewers.entries()) {
-    entries += await compareHome(comparing, viewer);
-    notifications += await compareNotifications(comparing, viewer);
-    await compareLists(comparing, viewer, viewers[(index + 1) % viewers.length]!.id);
+    entries += await compareHome(comparison, viewer);
+    notifications += await compareNotifications(comparison, viewer);
+    await compareLists(comparison, viewer, viewers[(index + 1) % viewers.length]!.id);
     report({ phase: 'timelines and lists', done: index + 1, total: viewers.length, unit: 'users' });
   }
-  findings.looked('home timelines', {
+  findings.checked('home timelines', {
     users: viewers.length,
     'of users': await count(rebuilt, `${networkProjection.schema}.users`),
     entries,
   });
-  findings.looked('notifications', { users: viewers.length, entries: notifications });
-  await compareSearch(comparing);
-  await checkClosedPosts(comparing);
-  await compareMemory(comparing, viewers);
+  findings.checked('notifications', { users: viewers.length, entries: notifications });
+  await compareSearch(comparison);
+  await checkFollowersOnlyPosts(comparison);
+  await compareMemory(comparison, viewers);
 }
 
 /** Returns how many entries were compared. */
-async function compareHome({ live, rebuilt, log, findings }: Comparing, viewer: Viewer): Promise<number> {
+async function compareHome({ live, rebuilt, log, findings }: Comparison, viewer: Viewer): Promise<number> {
   const [shown, expected] = [await homeOf(live, log.id, viewer), await homeOf(rebuilt, log.id, viewer)];
   const missing = new Map(expected.map(({ position, what }) => [placeOf(position), what]));
   const seen = new Set<bigint>();
@@ -73,23 +73,23 @@ async function homeOf(session: Session, logId: LogId, viewer: Viewer) {
 }
 
 /** Returns how many were compared. */
-async function compareNotifications({ live, rebuilt, log, findings }: Comparing, { id, handle }: Viewer): Promise<number> {
+async function compareNotifications({ live, rebuilt, log, findings }: Comparison, { id, handle }: Viewer): Promise<number> {
   const read = async (session: Session) =>
     (await readNotifications(session, log.id, id, firstPage)).rows.map(
       ({ kind, actor, postId, position }) =>
         `notifications of ${handle}: ${kind} by ${actor.id}${postId ? ` of ${postId}` : ''} at ${placeOf(position)}`,
     );
   const [shown, missing] = [await read(live), new Set(await read(rebuilt))];
-  for (const what of shown) if (!missing.delete(what)) findings.found('notifications', `${what}: too many, or twice`);
+  for (const what of shown) if (!missing.delete(what)) findings.found('notifications', `${what}: unexpected or duplicated`);
   for (const what of missing) findings.found('notifications', `${what}: missing`);
   return shown.length;
 }
 
 /**
- * Whom the viewer mutes and blocks, the follows of `owner`, and who likes and reposts that one's best liked post. What is expected shares no SQL with the
- * gateway, so a wrong query shows too.
+ * Compares the viewer's mutes and blocks, the followers and followees of `owner`, and the likes and reposts of the owner's most liked post.
+ * The expected values share no SQL with the gateway, so a wrong query is detected too.
  */
-async function compareLists({ live, rebuilt, log, findings }: Comparing, viewer: Viewer, owner: UserId): Promise<void> {
+async function compareLists({ live, rebuilt, log, findings }: Comparison, viewer: Viewer, owner: UserId): Promise<void> {
   const ids = async (text: string, ...values: unknown[]) =>
     (await rebuilt.query<{ id: string }>({ name: text, text, values })).map(({ id }) => id);
   const [post] = await ids(
@@ -106,20 +106,20 @@ async function compareLists({ live, rebuilt, log, findings }: Comparing, viewer:
     ['likedBy', post, `user_id from ${networkProjection.schema}.likes where post_id`],
     ['repostedBy', post, `user_id from ${networkProjection.schema}.reposts where post_id`],
   ] as const;
-  for (const [list, of, people] of lists) {
+  for (const [list, of, source] of lists) {
     if (of === undefined) continue;
-    const text = `select who || ' ' || since as id from (select place, ${people} = $1) listed (since, who)
+    const text = `select who || ' ' || since as id from (select place, ${source} = $1) listed (since, who)
       join ${networkProjection.schema}.users on users.id = who left join ${networkProjection.schema}.absences on user_id = who
       where state is null and who <> all($2) order by since desc limit ${firstPage.count}`;
     const expected = hidden.includes(of) ? [] : await ids(text, of, list === 'blocked' ? [] : hidden);
     const [page] = await readUserLists(live, log.id, viewer.id, list, [of as UserId | PostId], firstPage);
     const shown = page!.rows.map(({ user, position }) => `${user.id} ${placeOf(position)}`);
     if (shown.join() !== expected.join())
-      findings.found('lists', `${list} of ${of}, as ${viewer.handle} sees it: ${shown.length} for ${expected.length}`);
+      findings.found('lists', `${list} of ${of}, as ${viewer.handle} sees it: found ${shown.length}, expected ${expected.length}`);
   }
 }
 
-async function compareSearch({ live, rebuilt, findings }: Comparing): Promise<void> {
+async function compareSearch({ live, rebuilt, findings }: Comparison): Promise<void> {
   const indexes = [
     ['posts', `${networkProjection.schema}.post_words`, 'words || poll_words', `${termsOfPost} @> $1::text[]`],
     ['imported posts', `${networkProjection.schema}.history_words`, 'words || poll_words', `${termsOfPost} @> $1::text[]`],
@@ -136,12 +136,12 @@ async function compareSearch({ live, rebuilt, findings }: Comparing): Promise<vo
       group by word order by hashtext(word) limit ${wordsSearched}`;
     for (const { word, have } of await rebuilt.query<{ word: string; have: number }>({ text })) {
       const found = await count(live, `${table} where ${matches}`, [word]);
-      // A word is a text of users.
-      if (found !== have) findings.found('search', `${what}: a word finds ${found}, and ${have} have it`);
+      // The word is user content, so the report omits it.
+      if (found !== have) findings.found('search', `${what}: a search for one word found ${found}, expected ${have}`);
       searched += 1;
     }
   }
-  findings.looked('read models', { 'words searched': searched });
+  findings.checked('read models', { 'words searched': searched });
 }
 
 async function count(session: Session, from: string, ...values: unknown[]): Promise<number> {

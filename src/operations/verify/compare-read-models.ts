@@ -8,12 +8,12 @@ import type { Database, Session } from '../../projections/postgres/database.ts';
 import type { Projection } from '../../projections/projection.ts';
 import { compareQueries } from './compare-queries.ts';
 import { compareTables } from './compare-tables.ts';
-import type { Comparing } from './compare-tables.ts';
-import { unhurried, withRebuilt } from './rebuild.ts';
+import type { Comparison } from './compare-tables.ts';
+import { backgroundSettings, withRebuilt } from './rebuild.ts';
 import type { Rebuilt } from './rebuild.ts';
 import type { Sample } from './sample.ts';
 
-interface Ports extends Omit<Comparing, 'live' | 'rebuilt'> {
+interface Ports extends Omit<Comparison, 'live' | 'rebuilt'> {
   readonly database: Database;
   readonly scratch: Database;
   readonly sample: Sample;
@@ -24,70 +24,70 @@ export async function compareReadModels(ports: Ports): Promise<void> {
   const { database, log, findings, report, signal } = ports;
   const onWait = () => report({ phase: waitingUntilClean, done: 0, total: 0, unit: 'rows' });
   const waiting = { database, clock: systemClock, signal, onWait };
-  if (!(await finds(database, `select where to_regclass('starling.checkpoints') is not null`))) return;
+  if (!(await hasRows(database, `select where to_regclass('starling.checkpoints') is not null`))) return;
   await refuseDatabaseOfAnotherLog(database, log.id);
   for (const projection of projections) {
     const commit = await checkpointOf(projection, database, ports);
     if (commit === undefined) continue;
     if (!(await waitUntilClean(projection, waiting))) return findings.postponed();
     await withRebuilt(projection, ports, async (rebuilt) => {
-      // Most of the log is applied before the snapshot is taken, so that the snapshot does not get old.
+      // Apply most of the log before taking the snapshot, to keep the snapshot's transaction short.
       await rebuilt.advanceTo(commit);
       while (!(await compareSnapshot(projection, rebuilt, ports)))
         if (!(await waitUntilClean(projection, waiting))) return findings.postponed();
     }).catch((error: unknown) => {
-      // SQLSTATE class 23: the events break a constraint, as two posts with one id do.
+      // SQLSTATE class 23: the events violate a constraint, for example with two posts that share an id.
       if (!/^23...$/.test(String((error as { code?: unknown }).code))) throw error;
-      findings.looked('read models', {});
+      findings.checked('read models', {});
       findings.found('rows', `${projection.name}: cannot be rebuilt from the log, and was not compared: ${(error as Error).message}`);
     });
     if (findings.report().postponed) return;
   }
 }
 
-/** Returns false where an account was deleted meanwhile, whose rows have to go first. */
+/** Returns false if an account was deleted in the meantime and its rows have not been cleaned up yet. */
 function compareSnapshot(projection: Projection, rebuilt: Rebuilt, ports: Ports): Promise<boolean> {
   const { database, findings } = ports;
   const { schema } = projection;
   return database.transaction({ isolation: 'repeatable read', readOnly: true, unlimited: true }, async (live) => {
     // The lock keeps a replay from swapping in tables that the snapshot cannot see. It must come first, and `unlimited` has taken a snapshot already.
     await live.query({
-      text: `commit and chain; lock table ${schema}.${projection.tables[0]!.name} in access share mode; ${unhurried}`,
+      text: `commit and chain; lock table ${schema}.${projection.tables[0]!.name} in access share mode; ${backgroundSettings}`,
     });
     if (await projection.cleanUp?.isNeeded(live, schema)) return false;
     const commit = await checkpointOf(projection, live, ports);
     if (commit === undefined) return true;
-    findings.looked('read models', { [`${projection.name} at commit`]: commit });
+    findings.checked('read models', { [`${projection.name} at commit`]: commit });
     await rebuilt.advanceTo(commit);
     await compareProjection({ ...ports, live, rebuilt }, projection, ports.sample);
     return true;
   });
 }
 
-export async function compareProjection(comparing: Comparing, projection: Projection, sample: Sample): Promise<void> {
-  await compareTables(comparing, projection);
-  if (projection.name === 'network') await compareQueries(comparing, sample);
+export async function compareProjection(comparison: Comparison, projection: Projection, sample: Sample): Promise<void> {
+  await compareTables(comparison, projection);
+  if (projection.name === 'network') await compareQueries(comparison, sample);
 }
 
-/** The commit that the live rows stand at. Undefined where there is nothing to compare. */
+/** Returns the checkpoint of the live rows, or undefined if there is nothing to compare. */
 async function checkpointOf({ name, schema }: Projection, session: Session, { log, findings }: Ports): Promise<number | undefined> {
   const checkpoint = await findCheckpoint(session, schema);
   if (checkpoint === undefined) {
-    // Tables and their checkpoint are always made together.
-    const alone = 'select from pg_namespace where nspname = $1 and nspname not in (select projection from starling.checkpoints)';
-    if (!(await finds(session, alone, schema))) return undefined;
-    findings.looked('read models', {});
-    findings.found('noCheckpoint', `${schema}: nothing says up to where, and nobody goes on with it`);
+    // Tables and their checkpoint are always created together.
+    const orphanQuery = 'select from pg_namespace where nspname = $1 and nspname not in (select projection from starling.checkpoints)';
+    if (!(await hasRows(session, orphanQuery, schema))) return undefined;
+    findings.checked('read models', {});
+    findings.found('noCheckpoint', `${schema}: has tables but no checkpoint, so it is not being updated`);
     return undefined;
   }
   const commit = commitOfPlace(checkpoint.place ?? '0');
   const end = await lastCommitFrom(log, commit);
   if (commit <= end) return commit;
-  findings.looked('read models', { [`${name} at commit`]: commit });
-  findings.found('beyondLog', `${name}: stands at commit ${commit}, and the log ends with commit ${end}`);
+  findings.checked('read models', { [`${name} at commit`]: commit });
+  findings.found('beyondLog', `${name}: the checkpoint is at commit ${commit}, but the log ends at commit ${end}`);
   return undefined;
 }
 
-async function finds(session: Session, text: string, ...values: string[]): Promise<boolean> {
+async function hasRows(session: Session, text: string, ...values: string[]): Promise<boolean> {
   return (await session.query({ text, values })).length > 0;
 }

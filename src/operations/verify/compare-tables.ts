@@ -6,15 +6,15 @@ import { digestTable } from '../../projections/replay/digest.ts';
 import type { FaultKind, Findings } from './findings.ts';
 import type { ThrottledJob } from './log-walk.ts';
 
-/** `live` and `rebuilt` take the same SQL, and stand at the same commit. */
-export interface Comparing extends ThrottledJob {
+/** `live` and `rebuilt` accept the same SQL and are at the same commit. */
+export interface Comparison extends ThrottledJob {
   readonly log: EventLog;
   readonly live: Session;
   readonly rebuilt: Session;
   readonly findings: Findings;
 }
 
-/** Tables whose faults have a line of their own in the report. Any other counts under `rows`. */
+/** Tables that have their own line in the report. All others count under `rows`. */
 const kinds: readonly (readonly [FaultKind, readonly string[]])[] = [
   ['users', ['users']],
   ['follows', ['follows', 'follow_requests']],
@@ -28,38 +28,38 @@ const rowsPerFetch = 1_000;
 
 type Row = Readonly<Record<string, unknown>>;
 
-/** Compares every table of a projection by its digest. Only where that differs are the rows read. */
-export async function compareTables(comparing: Comparing, { name, schema, tables }: Projection): Promise<void> {
-  const { live, rebuilt, findings, report } = comparing;
+/** Compares the digest of every table of a projection, and reads the rows only if the digests differ. */
+export async function compareTables(comparison: Comparison, { name, schema, tables }: Projection): Promise<void> {
+  const { live, rebuilt, findings, report } = comparison;
   for (const [index, { name: table }] of tables.entries()) {
-    // One after the other: verify takes one core at the most.
+    // Sequential, so that verify uses at most one core.
     const [found, expected] = [await digestTable(live, schema, table), await digestTable(rebuilt, schema, table)];
     const kind = kinds.find(([, names]) => names.includes(table))?.[0] ?? 'rows';
-    if (!isDeepStrictEqual(found, expected)) await compareRows(comparing, `${schema}.${table}`, kind);
-    findings.looked('read models', { [table === 'types' ? 'kinds of events in runs' : table]: found.rows });
+    if (!isDeepStrictEqual(found, expected)) await compareRows(comparison, `${schema}.${table}`, kind);
+    findings.checked('read models', { [table === 'types' ? 'kinds of events in runs' : table]: found.rows });
     report({ phase: `comparing ${name}`, done: index + 1, total: tables.length, unit: 'tables' });
   }
 }
 
-/** Merges the rows of both sides by their keys. */
-async function compareRows({ live, rebuilt, findings }: Comparing, table: string, kind: FaultKind): Promise<void> {
+/** Merge-joins both sides on the primary key. */
+async function compareRows({ live, rebuilt, findings }: Comparison, table: string, kind: FaultKind): Promise<void> {
   const key = await keyOf(rebuilt, table);
-  const found = (row: Row, what: string, as = kind) => findings.found(as, `${table} (${nameOf(row, key)}): ${what}`);
+  const found = (row: Row, message: string, as = kind) => findings.found(as, `${table} (${nameOf(row, key)}): ${message}`);
   const expected = rowsOf(rebuilt, table, key);
   let next = await expected.next();
-  let before: string | undefined;
+  let previousId: string | undefined;
   for await (const { id, row } of rowsOf(live, table, key)) {
     for (; !next.done && next.value.id < id; next = await expected.next()) found(next.value.row, 'missing');
-    if (next.done || next.value.id > id) found(row, id === before ? 'twice' : 'too many, the log has no such row');
+    if (next.done || next.value.id > id) found(row, id === previousId ? 'duplicated' : 'unexpected, the log has no such row');
     else {
-      const right = next.value.row;
-      const wrong = Object.keys(right).filter((column) => !isDeepStrictEqual(row[column], right[column]));
-      const counts = wrong.filter((column) => column.endsWith('_count'));
-      for (const count of counts) found(right, `${count} is ${String(row[count])}, and the log has ${String(right[count])}`, 'counts');
-      if (wrong.length > counts.length) found(right, `the log has another ${wrong.join(', ')}`);
+      const correct = next.value.row;
+      const differing = Object.keys(correct).filter((column) => !isDeepStrictEqual(row[column], correct[column]));
+      const counts = differing.filter((column) => column.endsWith('_count'));
+      for (const count of counts) found(correct, `${count} is ${String(row[count])}, but the log has ${String(correct[count])}`, 'counts');
+      if (differing.length > counts.length) found(correct, `differs from the log in ${differing.join(', ')}`);
       next = await expected.next();
     }
-    before = id;
+    previousId = id;
   }
   for (; !next.done; next = await expected.next()) found(next.value.row, 'missing');
 }
@@ -69,13 +69,13 @@ async function keyOf(session: Session, table: string): Promise<string[]> {
   return (await session.query<{ attname: string }>({ text })).map(({ attname }) => attname);
 }
 
-/** `id`: the key in hexadecimal digits, which every server and JavaScript sort alike. */
+/** `id` is the hex-encoded key, which sorts the same in JavaScript and on every server. */
 function rowsOf(session: Session, table: string, key: readonly string[]) {
   const id = `encode(convert_to(jsonb_build_array(${key.join()})::text, 'UTF8'), 'hex') collate "C"`;
   return eachRow<{ id: string; row: Row }>(session, `select ${id} as id, to_jsonb(whole) as row from ${table} whole order by 1`);
 }
 
-/** For results of any size. A session reads one at a time, to its end. */
+/** Streams a result through a cursor. A session must finish one result before it starts another. */
 export async function* eachRow<Found extends object>(session: Session, query: string): AsyncGenerator<Found, void> {
   await session.query({ text: `declare compared no scroll cursor for ${query}` });
   for (;;) {
@@ -86,7 +86,7 @@ export async function* eachRow<Found extends object>(session: Session, query: st
   await session.query({ text: 'close compared' });
 }
 
-/** A key may hold what users wrote, such as a hashtag. That stays out of the report. */
+/** Masks key columns that may contain user content, such as a hashtag. */
 function nameOf(row: Row, key: readonly string[]): string {
   const isShown = (column: string) =>
     typeof row[column] === 'number' || ['handle', 'kind', 'type'].includes(column) || /^[\da-f]{8}-[\da-f-]{27}$/.test(String(row[column]));

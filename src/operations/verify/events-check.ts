@@ -8,68 +8,68 @@ import { commitOfPlace, placeOfEvent } from '../../events/position.ts';
 import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';
 import { createSorter } from './sorter.ts';
-import type { Group, Sorting } from './sorter.ts';
+import type { Group, SortContext } from './sorter.ts';
 
-// Events are judged in two rounds. The first takes one user after the other, and keeps less of each than an actor does. What depends on others goes
-// on to the second, which takes one post, message, report or account after the other.
+// Events are checked in two passes. The first groups them by user, and tracks less state than an actor does. Checks that involve other
+// users are forwarded to the second pass, which groups by entity: a post, message, report or account.
 
-/** An event of the user, or one of `by` that names the user. */
-type OfUser = readonly [type: UserEvent['type'], about: string, by?: UserId];
+/** An event of this user or, if `by` is set, another user's event that refers to this user. */
+type UserRecord = readonly [type: UserEvent['type'], about: string, by?: UserId];
 
-/** `isBarred`: the first round has found what speaks against it. */
-type OfThing = readonly [type: UserEvent['type'], by: UserId, isBarred: boolean];
+/** `isInvalid` is set if the first pass already found a violation. */
+type EntityRecord = readonly [type: UserEvent['type'], by: UserId, isInvalid: boolean];
 
-type Fault = string | false;
-type PassOn = (thing: string, place: number, note: OfThing) => void;
+type Violation = string | false;
+type Forward = (entity: string, place: number, record: EntityRecord) => void;
 
-/** Finds events that nobody could have decided after those before them. */
-export function createEventsCheck(namespace: string, findings: Findings, sorting: Sorting): Check {
-  const users = createSorter<OfUser>(sorting);
-  const things = createSorter<OfThing>(sorting);
+/** Finds events that no actor could have produced, given the events before them. */
+export function createEventsCheck(namespace: string, findings: Findings, sorting: SortContext): Check {
+  const users = createSorter<UserRecord>(sorting);
+  const entities = createSorter<EntityRecord>(sorting);
   let openRun: RunId | undefined;
 
-  const found = (place: number, stream: StreamName, type: string, fault: string) =>
-    findings.found('impossibleEvents', `commit ${commitOfPlace(String(place))} (${stream}): ${type} ${fault}`, place);
+  const found = (place: number, stream: StreamName, type: string, violation: string) =>
+    findings.found('impossibleEvents', `commit ${commitOfPlace(String(place))} (${stream}): ${type} ${violation}`, place);
 
-  function note(event: DomainEvent, stream: StreamName, place: number): Fault {
+  function record(event: DomainEvent, stream: StreamName, place: number): Violation {
     if (event.type === 'RunStarted' || event.type === 'RunEnded') {
       const before = openRun;
       openRun = event.type === 'RunStarted' ? event.runId : undefined;
-      if (stream !== runsStream) return 'stands outside of the stream of runs';
-      if (event.type === 'RunStarted') return before !== undefined && 'comes while another run is open';
+      if (stream !== runsStream) return 'is outside the runs stream';
+      if (event.type === 'RunStarted') return before !== undefined && 'occurs while another run is open';
       return before !== event.runId && 'ends a run that is not open';
     }
-    if (event.type === 'SiteDescribed') return stream !== siteStream && 'stands outside of the stream of the site';
+    if (event.type === 'SiteDescribed') return stream !== siteStream && 'is outside the site stream';
     if (event.type === 'RegistrationModeChanged') return stream !== registrationStream && 'is outside the registration stream';
     const id = userOfStream(stream);
-    if (id === undefined) return 'stands outside of the stream of a user';
-    const about = aboutOf(event);
-    users.add(id, place, [event.type, about]);
+    if (id === undefined) return 'is outside a user stream';
+    const subject = subjectOf(event);
+    users.add(id, place, [event.type, subject]);
     if (event.type === 'UserBlocked' || event.type === 'UserUnblocked') users.add(event.blockedId, place, [event.type, '', id]);
-    if (event.type === 'MessageSent') for (const other of event.to) users.add(other, place, [event.type, about, id]);
+    if (event.type === 'MessageSent') for (const other of event.to) users.add(other, place, [event.type, subject, id]);
     return false;
   }
 
-  function groupOfUser(id: UserId): Group<OfUser> {
-    const faultOf = judgeOfUser(id, namespace, things.add);
+  function userGroup(id: UserId): Group<UserRecord> {
+    const check = createUserChecker(id, namespace, entities.add);
     return {
       take(each, place) {
-        const fault = faultOf(each, place);
-        if (fault) found(place, userStreamOf(id), each[0], fault);
+        const violation = check(each, place);
+        if (violation) found(place, userStreamOf(id), each[0], violation);
       },
     };
   }
 
-  function groupOfThing(): Group<OfThing> {
-    const faultOf = judgeOfThing();
+  function entityGroup(): Group<EntityRecord> {
+    const check = createEntityChecker();
     let faultyPlace: number | undefined;
     return {
       take(each, place) {
-        const fault = faultOf(each);
-        // A message may go to several who are none.
-        if (!fault || place === faultyPlace) return;
+        const violation = check(each);
+        // Report a message only once, even if several recipients are invalid.
+        if (!violation || place === faultyPlace) return;
         faultyPlace = place;
-        found(place, userStreamOf(each[1]), each[0], fault);
+        found(place, userStreamOf(each[1]), each[0], violation);
       },
     };
   }
@@ -78,19 +78,19 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
     visit({ commit, stream, events }) {
       for (const [index, event] of events.entries()) {
         const place = placeOfEvent(commit, index);
-        const fault = note(event, stream, place);
-        if (fault) found(place, stream, event.type, fault);
+        const violation = record(event, stream, place);
+        if (violation) found(place, stream, event.type, violation);
       }
     },
     async finish() {
-      await users.drain('events of users', (id) => groupOfUser(id as UserId));
-      await things.drain('events of posts', groupOfThing);
+      await users.drain('user events', (id) => userGroup(id as UserId));
+      await entities.drain('post events', entityGroup);
     },
   };
 }
 
-/** A handle, another user, or a thing of the second round. Empty where the event only needs its user. */
-function aboutOf(event: UserEvent): string {
+/** Returns the subject of an event: a handle, another user, or an entity key for the second pass. Empty if there is none. */
+function subjectOf(event: UserEvent): string {
   switch (event.type) {
     case 'UserRegistered':
       return event.handle;
@@ -116,8 +116,8 @@ function aboutOf(event: UserEvent): string {
   }
 }
 
-function judgeOfUser(id: UserId, namespace: string, passOn: PassOn): (note: OfUser, place: number) => Fault {
-  /** False where a block has ended the follow. The user's actor does not know that, and may end it or begin it again. */
+function createUserChecker(id: UserId, namespace: string, forward: Forward): (record: UserRecord, place: number) => Violation {
+  /** The value is false if a block ended the follow. The user's actor does not know that, so it may still unfollow or follow again. */
   const follows = new Map<string, boolean>();
   const [blocked, blockedBy] = [new Set<string>(), new Set<string>()];
   let [isRegistered, isDeleted] = [false, false];
@@ -127,77 +127,77 @@ function judgeOfUser(id: UserId, namespace: string, passOn: PassOn): (note: OfUs
     if (follows.has(other)) follows.set(other, false);
   }
 
-  function faultOfOwn([type, about]: OfUser, place: number): Fault {
+  function checkOwnEvent([type, subject]: UserRecord, place: number): Violation {
     switch (type) {
       case 'UserRegistered':
         return 'registers a second time';
       case 'UserFollowed':
-        if (about === id) return 'follows the user itself';
-        // That is allowed once the other account is deleted.
-        if (follows.get(about)) passOn(`account ${about}`, place, [type, id, false]);
-        else follows.set(about, !blocked.has(about) && !blockedBy.has(about));
+        if (subject === id) return 'is a self-follow';
+        // A repeated follow is allowed after the other account has been deleted.
+        if (follows.get(subject)) forward(`account ${subject}`, place, [type, id, false]);
+        else follows.set(subject, !blocked.has(subject) && !blockedBy.has(subject));
         return false;
       case 'UserUnfollowed':
-        return !follows.delete(about) && 'ends a follow that is none';
+        return !follows.delete(subject) && 'ends a follow that does not exist';
       case 'UserBlocked':
-        block(blocked, about);
-        return about === id && 'blocks the user itself';
+        block(blocked, subject);
+        return subject === id && 'is a self-block';
       case 'UserUnblocked':
-        blocked.delete(about);
+        blocked.delete(subject);
         return false;
       case 'AccountDeleted':
         isDeleted = true;
         follows.clear();
-        passOn(`account ${id}`, place, [type, id, false]);
+        forward(`account ${id}`, place, [type, id, false]);
         return false;
       default:
-        if (about !== '') passOn(about, place, [type, id, type === 'PostDeleted' && isDeleted]);
+        if (subject !== '') forward(subject, place, [type, id, type === 'PostDeleted' && isDeleted]);
         return false;
     }
   }
 
-  return (note, place) => {
-    const [type, about, by] = note;
+  return (record, place) => {
+    const [type, subject, by] = record;
     if (by !== undefined) {
       if (type === 'UserBlocked') block(blockedBy, by);
       else if (type === 'UserUnblocked') blockedBy.delete(by);
-      else if (by === id || !isRegistered) passOn(about, place, [type, by, true]);
+      else if (by === id || !isRegistered) forward(subject, place, [type, by, true]);
       return false;
     }
-    if (isRegistered) return faultOfOwn(note, place);
+    if (isRegistered) return checkOwnEvent(record, place);
     if (type !== 'UserRegistered') return 'comes before its user has registered';
     isRegistered = true;
-    return id !== userIdOf(about as Handle, namespace) && 'registers a handle that belongs to another id';
+    return id !== userIdOf(subject as Handle, namespace) && 'registers a handle that belongs to another id';
   };
 }
 
-function judgeOfThing(): (note: OfThing) => Fault {
-  /** Who has made it, or has deleted the account. */
+function createEntityChecker(): (record: EntityRecord) => Violation {
+  /** The creator of the entity or, for an account, the user who deleted it. */
   let owner: UserId | undefined;
-  const passTo = (next: UserId | undefined): Fault => {
+  const setOwner = (next: UserId | undefined): Violation => {
     owner = next;
     return false;
   };
-  return ([type, by, isBarred]) => {
+  return ([type, by, isInvalid]) => {
     switch (type) {
       case 'PostCreated':
-        return owner ? 'gives the id of another post' : passTo(by);
+        return owner ? 'reuses the id of another post' : setOwner(by);
       case 'PostEdited':
       case 'PollEnded':
-        return owner !== by && 'changes what is no post of the user';
+        return owner !== by && 'changes a post that the user does not own';
       case 'PostDeleted':
-        return owner !== by || isBarred ? 'deletes what is no post of the user' : passTo(undefined);
+        return owner !== by || isInvalid ? 'deletes a post that the user does not own' : setOwner(undefined);
       case 'MessageSent':
-        if (isBarred) return 'goes to who is no other user';
-        return owner ? 'gives the id of another message' : passTo(by);
+        if (isInvalid) return 'is addressed to the sender or to an unknown user';
+        return owner ? 'reuses the id of another message' : setOwner(by);
       case 'MessageDeleted':
-        return owner === by ? passTo(undefined) : 'deletes what is no message of the user';
+        return owner === by ? setOwner(undefined) : 'deletes a message that the user does not own';
       case 'ReportClosed':
-        return !owner && 'closes a report that is none';
+        return !owner && 'closes a report that does not exist';
       case 'UserFollowed':
-        return !owner && 'follows whom the user follows already';
+        return !owner && 'follows a user who is already followed';
       default:
-        return passTo(by);
+        return setOwner(by);
     }
   };
 }

@@ -1,39 +1,39 @@
-/** Everything that verify counts. In a sound system each is 0. The report has them in this order. */
+/** Every kind of fault that verify counts, in report order. In a sound system, all counts are 0. */
 export const faultKinds = {
-  undecodable: ['log', 'commits missing, or that cannot be decoded'],
+  undecodable: ['log', 'commits missing or undecodable'],
   brokenChains: ['log', 'broken chains and gaps in versions'],
   outOfOrder: ['log', 'streams out of order'],
   wrongEnds: ['log', 'streams that do not end where the index says'],
-  doubledCommands: ['log', 'commands with two effects'],
-  impossibleEvents: ['log', 'events that no decision allows'],
+  doubledCommands: ['log', 'commands applied twice'],
+  impossibleEvents: ['log', 'events that violate the rules'],
   noCheckpoint: ['read models', 'read models without a checkpoint'],
   beyondLog: ['read models', 'checkpoints beyond the log'],
-  users: ['read models', 'users missing, wrong or too many'],
+  users: ['read models', 'users missing, wrong or unexpected'],
   counts: ['read models', 'users and posts with wrong counts'],
-  follows: ['read models', 'follows missing, wrong or too many'],
-  posts: ['read models', 'posts missing, wrong or too many'],
-  reports: ['read models', 'reports missing, wrong or too many'],
-  marks: ['read models', 'likes, reposts, bookmarks, hashtags, blocks or mutes missing, wrong or too many'],
-  lists: ['read models', 'lists of people, such as who likes a post, with too few or too many'],
-  search: ['read models', 'words that find too much or too little'],
+  follows: ['read models', 'follows missing, wrong or unexpected'],
+  posts: ['read models', 'posts missing, wrong or unexpected'],
+  reports: ['read models', 'reports missing, wrong or unexpected'],
+  marks: ['read models', 'likes, reposts, bookmarks, hashtags, blocks or mutes missing, wrong or unexpected'],
+  lists: ['read models', 'user lists (such as followers or likes) with wrong entries'],
+  search: ['read models', 'search terms with wrong result counts'],
   statistics: ['read models', 'statistics wrong'],
-  rows: ['read models', 'rows of other tables missing, wrong or too many'],
+  rows: ['read models', 'rows of other tables missing, wrong or unexpected'],
   entriesMissing: ['home timelines', 'entries missing'],
-  entriesDoubled: ['home timelines', 'entries doubled'],
-  entriesForeign: ['home timelines', 'entries gone, or from a user not followed'],
+  entriesDoubled: ['home timelines', 'entries duplicated'],
+  entriesForeign: ['home timelines', 'entries that were deleted or are from a user not followed'],
   entriesUnordered: ['home timelines', 'entries out of order'],
-  entriesInMemory: ['home timelines', 'first pages that gateways would give otherwise from memory'],
-  notifications: ['notifications', 'notifications missing, wrong or too many'],
+  entriesInMemory: ['home timelines', 'first pages that differ between memory and PostgreSQL'],
+  notifications: ['notifications', 'notifications missing, wrong or unexpected'],
   mediaMissing: ['pictures', 'files missing'],
   mediaDamaged: ['pictures', 'files damaged'],
-  mediaUnknown: ['pictures', 'files known to nobody'],
+  mediaUnknown: ['pictures', 'orphaned files'],
   acknowledgedMissing: ['acknowledged commands', 'missing'],
-  acknowledgedTwice: ['acknowledged commands', 'with two effects'],
+  acknowledgedTwice: ['acknowledged commands', 'applied twice'],
   acknowledgedElsewhere: ['acknowledged commands', 'acknowledged at another position'],
-  rejectedDone: ['acknowledged commands', 'rejected, and yet carried out'],
+  rejectedDone: ['acknowledged commands', 'rejected but applied'],
   pushesLost: ['pushes', 'lost'],
-  pushesDoubled: ['pushes', 'doubled'],
-  pushesForeign: ['pushes', 'of what its subscriber should never have seen'],
+  pushesDoubled: ['pushes', 'duplicated'],
+  pushesForeign: ['pushes', 'delivered to a subscriber who should not see them'],
   pushesUnordered: ['pushes', 'out of order'],
 } as const satisfies Record<string, readonly [section: string, says: string]>;
 export type FaultKind = keyof typeof faultKinds;
@@ -44,14 +44,14 @@ export interface Fault {
   readonly section: Section;
   readonly says: string;
   readonly count: number;
-  /** The first few, each with its position. Files of pictures are all named: somebody has to bring back or delete each. */
+  /** The first few, each with its position. Image files are all listed, because the operator has to restore or delete each one. */
   readonly examples: readonly string[];
 }
 
 export interface Findings {
-  /** The report then has the faults of this section, also those with count 0. `facts`: what was checked, in words and numbers. */
-  looked(section: Section, facts: Readonly<Record<string, number>>): void;
-  /** `example`: where it is and what is wrong, without any text of users. `order`: which are the first, if they are found in another order. */
+  /** Marks a section as checked, so that the report lists its faults even if their count is 0. `facts` counts what was checked. */
+  checked(section: Section, facts: Readonly<Record<string, number>>): void;
+  /** Records a fault. `example` must not contain user content. `order` sorts examples that are found out of order. */
   found(kind: FaultKind, example: string, order?: number): void;
   /** The read models cannot be compared yet. */
   postponed(): void;
@@ -60,11 +60,11 @@ export interface Findings {
 
 export interface Report {
   readonly sound: boolean;
-  /** Rows of deleted accounts are left, and nobody removes them now. So the read models were not compared. */
+  /** The read models were not compared, because rows of deleted accounts remain and no node is cleaning them up. */
   readonly postponed?: true;
   /** What was checked, by section. */
   readonly looked: Readonly<Partial<Record<Section, Readonly<Record<string, number>>>>>;
-  /** Every kind that was checked, also those with count 0. */
+  /** Every kind that was checked, including those with a count of 0. */
   readonly faults: readonly Fault[];
 }
 
@@ -76,7 +76,7 @@ export function createFindings(examplesMax: number): Findings {
     postponed() {
       isPostponed = true;
     },
-    looked(section, facts) {
+    checked(section, facts) {
       looked[section] = { ...looked[section], ...facts };
     },
     found(kind, example, order = Infinity) {

@@ -4,7 +4,7 @@ import { CommandWindow } from './command-window.ts';
 import type { Findings } from './findings.ts';
 import type { Check, Visitor } from './log-walk.ts';
 import { createSorter } from './sorter.ts';
-import type { Sorting } from './sorter.ts';
+import type { SortContext } from './sorter.ts';
 
 /** A commit without its events. */
 type Link = readonly [firstVersion: number, predecessor: number | null, events: number, time: number, commandId: CommandId | null];
@@ -14,31 +14,33 @@ interface StreamEnd {
   readonly commit: number;
 }
 
-/** Checks each stream: its chain is complete and in order, it ends where the log's index says, and no command has two effects. */
-export function createLogCheck(log: Partial<Pick<LmdbEventLog, 'indexedHead'>>, findings: Findings, sorting: Sorting): Visitor & Check {
+/**
+ * Checks that each stream's chain is complete and in order, that its head matches the log's index, and that no command was applied twice.
+ */
+export function createLogCheck(log: Partial<Pick<LmdbEventLog, 'indexedHead'>>, findings: Findings, sorting: SortContext): Visitor & Check {
   const links = createSorter<Link>(sorting);
-  const unread = new Set<number>();
+  const unreadable = new Set<number>();
   const seen = { commits: 0, events: 0, streams: 0 };
   let last = 0;
 
   function checkChain(stream: string, commit: number, [firstVersion, predecessor]: Link, end: StreamEnd | undefined): void {
-    // Its predecessor could not be read, and is already counted for that.
-    if (predecessor !== null && unread.has(predecessor)) return;
-    const found = (kind: 'outOfOrder' | 'brokenChains', what: string) =>
-      findings.found(kind, `commit ${commit} (${stream}, version ${firstVersion}): ${what}`, commit);
+    // An unreadable predecessor has already been reported.
+    if (predecessor !== null && unreadable.has(predecessor)) return;
+    const found = (kind: 'outOfOrder' | 'brokenChains', message: string) =>
+      findings.found(kind, `commit ${commit} (${stream}, version ${firstVersion}): ${message}`, commit);
     const version = end === undefined ? 0 : end.version + 1;
     const before = end?.commit ?? null;
-    if (end !== undefined && firstVersion < version) found('outOfOrder', `version ${end.version} stands before it`);
-    else if (firstVersion !== version) found('brokenChains', `version ${version} comes next`);
-    else if (predecessor !== before) found('brokenChains', `follows commit ${predecessor}, and ${before ?? 'none'} is before it`);
+    if (end !== undefined && firstVersion < version) found('outOfOrder', `comes after version ${end.version}`);
+    else if (firstVersion !== version) found('brokenChains', `expected version ${version}`);
+    else if (predecessor !== before) found('brokenChains', `its predecessor is commit ${predecessor}, expected ${before ?? 'none'}`);
   }
 
   function checkEnd(stream: StreamName, { version, commit }: StreamEnd): void {
     const head = log.indexedHead?.(stream, commit);
     // The stream may have grown since, or end with a commit that cannot be read.
-    if (head === undefined || (head !== 'no-stream' && (head.position.commit > last || unread.has(head.position.commit)))) return;
+    if (head === undefined || (head !== 'no-stream' && (head.position.commit > last || unreadable.has(head.position.commit)))) return;
     if (head === 'no-stream' || head.version !== version || head.position.commit !== commit)
-      findings.found('wrongEnds', `${stream}: ends with version ${version} in commit ${commit}, and the index says otherwise`, commit);
+      findings.found('wrongEnds', `${stream}: ends with version ${version} in commit ${commit}, which does not match the index`, commit);
   }
 
   return {
@@ -49,9 +51,9 @@ export function createLogCheck(log: Partial<Pick<LmdbEventLog, 'indexedHead'>>, 
       seen.commits += 1;
       seen.events += events.length;
     },
-    undecodable(commit, why) {
-      if (commit !== undefined) unread.add(commit);
-      findings.found('undecodable', why);
+    undecodable(commit, reason) {
+      if (commit !== undefined) unreadable.add(commit);
+      findings.found('undecodable', reason);
     },
     async finish() {
       await links.drain('streams', (stream) => {
@@ -70,7 +72,7 @@ export function createLogCheck(log: Partial<Pick<LmdbEventLog, 'indexedHead'>>, 
           end: () => checkEnd(stream as StreamName, end!),
         };
       });
-      findings.looked('log', seen);
+      findings.checked('log', seen);
     },
   };
 }

@@ -11,7 +11,7 @@ export interface ThrottledJob extends JobContext {
   readonly pauseIfDue?: PauseIfDue | undefined;
 }
 
-/** Reads a log from its start, in several steps. It skips commits that it cannot decode: other readers stop there, and verify counts them. */
+/** Reads a log incrementally from the start. Unlike other readers, it skips undecodable commits, so that verify can count them. */
 export interface LogWalk {
   /** Visits the next commits, up to and including this number. */
   to(commit: number): Promise<void>;
@@ -19,15 +19,15 @@ export interface LogWalk {
 
 export interface Visitor {
   visit(commit: RecordedCommit): void;
-  /** `commit`: the number of the damaged one. Undefined when nothing after the last visited commit can be read. */
-  undecodable(commit: number | undefined, why: string): void;
-  /** The walk waits for it after each batch of commits. */
+  /** `commit` is the damaged commit, or undefined if the rest of the log is unreadable. */
+  undecodable(commit: number | undefined, reason: string): void;
+  /** Awaited after each batch of commits. */
   afterBatch?(): Promise<void>;
 }
 
-/** Sees every commit, and then says what it has found. */
+/** A check visits every commit, and reports its findings in `finish`. */
 export interface Check {
-  /** A walk before that of `visit`, for a check that has to learn first what is worth keeping. */
+  /** An optional first pass, for checks that need to know in advance which data to retain. */
   survey?(commit: RecordedCommit): void;
   visit(commit: RecordedCommit): void;
   finish(): void | Promise<void>;
@@ -59,7 +59,7 @@ export function createLogWalk(log: EventLog, visitor: Visitor, { signal, report,
       }
     }
     stopped = true;
-    visitor.undecodable(undefined, `${cause.message}: what comes after commit ${reached()} was not read`);
+    visitor.undecodable(undefined, `${cause.message}: the log was not read beyond commit ${reached()}`);
   }
 
   return {
@@ -69,8 +69,8 @@ export function createLogWalk(log: EventLog, visitor: Visitor, { signal, report,
           for await (const batch of readCommits(log, after, last, signal)) {
             for (const commit of batch) {
               visit(commit);
-              const resting = pauseIfDue?.();
-              if (resting) await resting;
+              const pause = pauseIfDue?.();
+              if (pause) await pause;
             }
             await visitor.afterBatch?.();
             report({ phase, done: reached(), total: last, unit: 'commits' });

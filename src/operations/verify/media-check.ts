@@ -14,32 +14,32 @@ import type { Database } from '../../projections/postgres/database.ts';
 import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';
 import { createSorter } from './sorter.ts';
-import type { Sorter, Sorting } from './sorter.ts';
+import type { Sorter, SortContext } from './sorter.ts';
 
-// The log says which files must be there, and the rows of uploads what is in them. Log, store and rows are read in this order, as by a backup: so what
-// people upload meanwhile is no fault.
+// The log determines which files must exist, and the upload rows contain their checksums. As in a backup, the log, the store and the rows
+// are read in that order, so concurrent uploads are not reported as faults.
 
-/** What a post, message or profile shows from now on; a report about one; or the end of the account. */
+/** The new images of a post, message or profile; a report about a post or message; or the deletion of the account. */
 type Use = { readonly by: string; readonly ids: readonly string[] } | { readonly report: string; readonly of: string } | 'deleted';
 
-/** What log, store and rows say of a picture. */
-interface Known {
+/** What the log, the store and the upload row record about an image. */
+interface ImageRecord {
   readonly by?: string;
   readonly isStored?: true;
   /** Undefined without a row. */
   readonly files?: Encoded['files'] | null;
 }
 
-const picturesPerBatch = 500;
+const imagesPerBatch = 500;
 
-/** Compares the store of pictures with the log and the uploads. `finish` throws `MediaStoreUnavailable`. */
-export function createMediaCheck(address: StoreAddress, database: Database | undefined, findings: Findings, sorting: Sorting): Check {
+/** Compares the media store with the log and the upload rows. `finish` throws `MediaStoreUnavailable`. */
+export function createMediaCheck(address: StoreAddress, database: Database | undefined, findings: Findings, sorting: SortContext): Check {
   const uses = createSorter<Use>(sorting);
-  /** What reports keep from the sweeper while they are open. */
+  /** Images that open reports protect from the sweeper. */
   const evidence = createSorter<readonly string[]>(sorting);
-  const pictures = createSorter<Known>(sorting);
+  const images = createSorter<ImageRecord>(sorting);
 
-  function note(event: DomainEvent, stream: StreamName, place: number): void {
+  function recordEvent(event: DomainEvent, stream: StreamName, place: number): void {
     const show = (by: string, shown: readonly { readonly id: string }[]) => uses.add(stream, place, { by, ids: shown.map(({ id }) => id) });
     if (event.type === 'PostCreated' && event.details?.media) show(`post ${event.postId}`, event.details.media);
     if (event.type === 'PostEdited') show(`post ${event.postId}`, event.details?.media ?? []);
@@ -52,12 +52,12 @@ export function createMediaCheck(address: StoreAddress, database: Database | und
     if (event.type === 'ModerationDecided') for (const id of event.reportIds) evidence.add(id, place, []);
     if (event.type === 'ReportClosed') evidence.add(event.reportId, place, []);
     if (event.type === 'ProfileChanged')
-      for (const face of profileImageKinds)
-        if (event[face] !== undefined) show(`the ${face} of ${stream}`, event[face] ? [event[face]] : []);
+      for (const kind of profileImageKinds)
+        if (event[kind] !== undefined) show(`the ${kind} of ${stream}`, event[kind] ? [event[kind]] : []);
   }
 
-  async function noteShown(): Promise<void> {
-    await uses.drain('pictures of users', () => {
+  async function collectUsedImages(): Promise<void> {
+    await uses.drain('images in use', () => {
       const shown = new Map<string, readonly string[]>();
       return {
         take(use, place) {
@@ -67,17 +67,17 @@ export function createMediaCheck(address: StoreAddress, database: Database | und
           else shown.delete(use.by);
         },
         end() {
-          // After those of reports: a fault names the post, while there is one.
-          for (const [by, ids] of shown) for (const id of ids) pictures.add(id, 1, { by });
+          // Sorted after reports, so that a fault names the post if it still exists.
+          for (const [by, ids] of shown) for (const id of ids) images.add(id, 1, { by });
         },
       };
     });
-    await evidence.drain('pictures of reports', (report) => {
+    await evidence.drain('images in reports', (report) => {
       let kept: readonly string[] = [];
       return {
         take: (ids) => void (kept = ids),
         end() {
-          for (const id of kept) pictures.add(id, 0, { by: `report ${report}` });
+          for (const id of kept) images.add(id, 0, { by: `report ${report}` });
         },
       };
     });
@@ -85,28 +85,28 @@ export function createMediaCheck(address: StoreAddress, database: Database | und
 
   return {
     visit({ stream, commit, events }) {
-      for (const [index, event] of events.entries()) note(event, stream, placeOfEvent(commit, index));
+      for (const [index, event] of events.entries()) recordEvent(event, stream, placeOfEvent(commit, index));
     },
     async finish() {
-      for await (const id of scanImageIds(address, systemClock, sorting.signal)) pictures.add(id, 0, { isStored: true });
+      for await (const id of scanImageIds(address, systemClock, sorting.signal)) images.add(id, 0, { isStored: true });
       const hasRows = Boolean((await database?.query({ text: `select where to_regclass('starling.uploads') is not null` }))?.length);
-      for await (const page of hasRows ? readUploads(database!) : []) for (const { id, files } of page) pictures.add(id, 0, { files });
-      await noteShown();
-      await compareStore(address, pictures, hasRows, findings, sorting.signal);
+      for await (const page of hasRows ? readUploads(database!) : []) for (const { id, files } of page) images.add(id, 0, { files });
+      await collectUsedImages();
+      await compareStore(address, images, hasRows, findings, sorting.signal);
     },
   };
 }
 
-/** Without rows only what is missing can be told. */
+/** Without upload rows, only missing files can be detected. */
 async function compareStore(
   address: StoreAddress,
-  pictures: Sorter<Known>,
+  images: Sorter<ImageRecord>,
   hasRows: boolean,
   findings: Findings,
   signal: AbortSignal,
 ): Promise<void> {
   const store = storeAt(address, systemClock, { signal });
-  const batch = new Map<string, Known>();
+  const batch = new Map<string, ImageRecord>();
   let [used, stored, compared] = [0, 0, 0];
 
   async function compareBatch(): Promise<void> {
@@ -117,26 +117,26 @@ async function compareStore(
       if (found && !by && files === undefined && hasRows) findings.found('mediaUnknown', key);
       if (found && written) {
         compared += 1;
-        const how = found.bytes === written.bytes ? 'another SHA-256' : `${found.bytes} bytes instead of ${written.bytes}`;
-        if (found.sha256 !== written.sha256) findings.found('mediaDamaged', `${key} of ${by ?? 'an unused upload'}: ${how}`);
+        const difference = found.bytes === written.bytes ? 'SHA-256 mismatch' : `${found.bytes} bytes instead of ${written.bytes}`;
+        if (found.sha256 !== written.sha256) findings.found('mediaDamaged', `${key} of ${by ?? 'an unused upload'}: ${difference}`);
       }
     }
     stored += batch.size;
     batch.clear();
   }
 
-  await pictures.drain('pictures', (id) => {
-    const known: Known = {};
+  await images.drain('images', (id) => {
+    const known: ImageRecord = {};
     return {
       take: (more) => void Object.assign(known, more),
       async end() {
         if (known.by) used += 1;
         if (known.isStored) batch.set(id, known);
         else if (known.by) for (const variant of variants) findings.found('mediaMissing', `${id}.${variant} of ${known.by}`);
-        if (batch.size === picturesPerBatch) await compareBatch();
+        if (batch.size === imagesPerBatch) await compareBatch();
       },
     };
   });
   await compareBatch();
-  findings.looked('pictures', { 'in use': used, stored, 'files compared with their SHA-256': compared });
+  findings.checked('pictures', { 'in use': used, stored, 'files compared with their SHA-256': compared });
 }

@@ -12,33 +12,37 @@ import type { DatabaseTarget } from '../../config/addresses/database.ts';
 import type { ShutdownStack } from '../../node/shutdown-stack.ts';
 import { configuredLog, openLogToRead } from '../log-copy/log-address.ts';
 import type { LogPorts } from '../log-copy/log-address.ts';
-import { takesTemporaryTables } from './rebuild.ts';
+import { allowsTemporaryTables } from './rebuild.ts';
 import type { System } from './verify-system.ts';
 
-/** Opens the log and the database of a system to read them, whether it runs or not. @throws {LogUnavailable} @throws {DatabaseUnavailable} */
+/** Opens the log and the database of a running or stopped system, read-only. @throws {LogUnavailable} @throws {DatabaseUnavailable} */
 export async function openSystem(config: Config, ports: LogPorts, stack: ShutdownStack): Promise<System> {
   const { log } = await openLogToRead(configuredLog(config), ports);
   stack.push('event log', () => log.close());
-  const target = config.databaseUrl === undefined ? await ownDatabase(config, ports, stack) : { url: config.databaseUrl };
+  const target = config.databaseUrl === undefined ? await openEmbeddedDatabase(config, ports, stack) : { url: config.databaseUrl };
   const database = target && (await openDatabase(target, { logger: ports.logger, applicationName: 'starling verify', readOnly: true }));
   if (database) stack.push('database', () => database.close());
-  if (database === undefined || (await takesTemporaryTables(database))) return { log, database };
+  if (database === undefined || (await allowsTemporaryTables(database))) return { log, database };
   const scratch = await scratchDatabase(ports, stack).catch((cause: unknown) => {
-    const cure = 'name a primary and a role with the right TEMPORARY in DATABASE_URL, or let verify start a PostgreSQL below TMPDIR';
-    throw new Error(`verify needs temporary tables: ${cure}. That failed: ${(cause as Error).message}`, { cause });
+    const advice =
+      'set DATABASE_URL to a primary server and a role with the TEMPORARY privilege, or allow verify to start its own PostgreSQL under TMPDIR';
+    throw new Error(`verify needs temporary tables: ${advice}. Starting PostgreSQL failed: ${(cause as Error).message}`, { cause });
   });
   return { log, database, scratch };
 }
 
-/** Its input ends when this process does, also by kill -9. It then stops the server whose lock file is `$2`, and removes the folder `$1`. */
-const sweep = 'read -r _; [ -d "$1" ] || exit; kill -QUIT "$(head -n 1 "$2")"; sleep 1; rm -rf "$1"';
+/**
+ * This script waits for its stdin to close, which happens when this process exits, even on SIGKILL. It then stops the server whose pid file
+ * is `$2`, and removes the folder `$1`.
+ */
+const cleanupScript = 'read -r _; [ -d "$1" ] || exit; kill -QUIT "$(head -n 1 "$2")"; sleep 1; rm -rf "$1"';
 
 /** An empty PostgreSQL that lives as long as this process. */
 async function scratchDatabase(ports: LogPorts, stack: ShutdownStack): Promise<Database> {
   const directory = await openTemporaryDirectory();
   stack.push('scratch directory', () => directory.release());
   const folder = directory.inside(postgresFolder);
-  spawn('/bin/sh', ['-c', sweep, 'sh', directory.path, `${folder}/cluster/postmaster.pid`], {
+  spawn('/bin/sh', ['-c', cleanupScript, 'sh', directory.path, `${folder}/cluster/postmaster.pid`], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
   })
@@ -48,13 +52,13 @@ async function scratchDatabase(ports: LogPorts, stack: ShutdownStack): Promise<D
   stack.push('scratch PostgreSQL', () => postgres.stop());
   const database = await openDatabase(postgres.connection, { logger: ports.logger });
   stack.push('scratch database', () => database.close());
-  // Queries of pages read the table of checkpoints.
+  // Page queries read the checkpoints table.
   await migrate(database);
   return database;
 }
 
-/** The PostgreSQL of a data directory. Where it does not run, this starts it and keeps the directory locked. */
-export async function ownDatabase(
+/** Returns the embedded PostgreSQL of a data directory. If it is not running, this starts it and keeps the directory locked. */
+export async function openEmbeddedDatabase(
   { dataDirectory, logEngine }: Pick<Config, 'dataDirectory' | 'logEngine'>,
   ports: LogPorts,
   stack: ShutdownStack,

@@ -9,29 +9,29 @@ import { startLoad } from '../../projections/replay/shadow.ts';
 import { createLogWalk } from './log-walk.ts';
 import type { ThrottledJob } from './log-walk.ts';
 
-// Rows are rebuilt as a replay does it, but in temporary tables. No other connection sees those, their rows reach no replica,
-// and PostgreSQL drops them when the connection ends.
+// Rebuilds rows like a replay, but in temporary tables. These are invisible to other connections, are not replicated, and are dropped when
+// the connection closes.
 
-/** A session in which the names of the live tables mean the rebuilt ones. */
+/** A session that redirects the names of the live tables to the rebuilt ones. */
 export interface Rebuilt extends Session {
   /** Applies the log up to and including this commit. */
   advanceTo(commit: number): Promise<void>;
 }
 
-export async function takesTemporaryTables(session: Session): Promise<boolean> {
+export async function allowsTemporaryTables(session: Session): Promise<boolean> {
   const text = `select where has_database_privilege(current_database(), 'temporary') and current_setting('transaction_read_only') = 'off'`;
   return (await session.query({ text })).length > 0;
 }
 
-/** A transaction of verify takes its time, and one core. Older servers have no `transaction_timeout`. */
-export const unhurried = `set local statement_timeout = 0; set local idle_in_transaction_session_timeout = 0;
+/** Disables timeouts and parallel workers. Older servers have no `transaction_timeout`. */
+export const backgroundSettings = `set local statement_timeout = 0; set local idle_in_transaction_session_timeout = 0;
   set local max_parallel_workers_per_gather = 0; set local max_parallel_maintenance_workers = 0;
   select set_config('transaction_timeout', '0', true) where current_setting('transaction_timeout', true) is not null`;
 
-/** One long transaction would keep vacuum from the live tables. */
-const nextTransaction = `commit and chain; set local plan_cache_mode = auto; set local default_statistics_target = 10; ${unhurried}`;
+/** One long transaction would block vacuum on the live tables. */
+const nextTransaction = `commit and chain; set local plan_cache_mode = auto; set local default_statistics_target = 10; ${backgroundSettings}`;
 
-/** Gives `work` the empty tables of a projection. */
+/** Runs `work` with empty temporary tables for a projection. */
 export function withRebuilt(
   projection: Projection,
   context: ThrottledJob & { readonly log: EventLog; readonly scratch: Database },
@@ -48,7 +48,7 @@ export function withRebuilt(
       if (!prepared.has(text)) prepared.set(text, { name: hash('sha1', text), text: temporary(text) });
       return session.query({ ...prepared.get(text)!, values });
     };
-    // A rebuild that failed has left its tables on the connection.
+    // A failed rebuild may have left its tables on the connection.
     await session.query({ text: `discard temp; set temp_buffers = '128MB'; ${nextTransaction}` });
     for (const table of projection.tables) await query({ text: inSchema(table.indexedAfterLoad ? table.create : tableSql(table), schema) });
     await work({ query, advanceTo: createAdvance({ query }, projection, context) });
@@ -56,7 +56,7 @@ export function withRebuilt(
   });
 }
 
-/** The first call loads in bulk and makes the indexes. Later ones write as the live projection does. */
+/** The first call bulk-loads and creates the indexes. Later calls write as the live projection does. */
 function createAdvance(session: Session, projection: Projection, context: ThrottledJob & { readonly log: EventLog }): Rebuilt['advanceTo'] {
   const { name, schema, tables, cleanUp } = projection;
   const loader = startLoad(projection, schema);
@@ -83,7 +83,7 @@ function createAdvance(session: Session, projection: Projection, context: Thrott
   const visitor = {
     visit: (commit: RecordedCommit) => void waiting.push(commit),
     afterBatch: () => write(eventsPerReplayBatchMax),
-    // The check of the log counts these.
+    // The log check reports these.
     undecodable: () => undefined,
   };
   const walk = createLogWalk(context.log, visitor, context, `rebuilding ${name}`);

@@ -11,16 +11,19 @@ import { parseRecord } from '../../platform/json.ts';
 import { limits } from '../../config/limits.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 
-// Load clients write down what they were answered and pushed, and verify compares it with the log. The files have a JSON object on each line.
-// Only the order of the lines of one subscriber matters.
+// Load clients record their responses and subscription events as NDJSON, and verify compares them with the log. Line order matters only
+// within one subscriber.
 
-/** The user: `handle` in upper or lower case, or `userId`. */
-export type WhoRecord = { readonly handle: string } | { readonly userId: string };
+/** Identifies a user by `handle` (case-insensitive) or by `userId`. */
+export type UserReference = { readonly handle: string } | { readonly userId: string };
 
-/** `--acknowledged FILE`: the last answer to a command, after all its repetitions. The client must have chosen the command's id. */
-export type CommandRecord = WhoRecord & {
+/** `--acknowledged FILE`: the final outcome of a command, after all retries. The client must have chosen the command id. */
+export type CommandRecord = UserReference & {
   readonly commandId: string;
-  /** `accepted`: no userErrors, and a position. `rejected`: userErrors. `unknown`: no answer, so the command may have had an effect or not. */
+  /**
+   * `accepted`: a position and no userErrors. `rejected`: userErrors. `unknown`: no response, so the command may or may not have been
+   * applied.
+   */
   readonly outcome: 'accepted' | 'rejected' | 'unknown';
   /** As in the payload. */
   readonly position?: string;
@@ -32,14 +35,15 @@ const subscribedTimelines = ['home', 'changes', 'user', 'notifications'] as cons
 export type SubscribedTimeline = (typeof subscribedTimelines)[number];
 
 /**
- * `--pushes FILE`: what a subscriber got over all its connections. After a broken one it must resume with `after` and its last cursor.
- * - `subscribed` comes first: the home timeline of a user, the changes of it, the user's own posts, or the user's notifications. `since`: the position from
- *   which it should have got everything. Without it, nothing before the first push is expected.
- * - `pushed`: one for each push, in their order. Of changes, those of `PostAdded`; `removed` and `reset` stand for the others.
- * - `until` comes last: the position up to which it waited for everything. Without it, nothing after the last push is expected.
+ * `--pushes FILE`: the events that a subscriber received across all its connections. After a disconnect, it must resume with `after` and
+ * its last cursor.
+ * - `subscribed` comes first. `timeline` selects the user's home timeline, its changes, the user's own posts, or notifications. `since` is
+ *   the position from which all events are expected; it defaults to the first event.
+ * - `pushed` records each event, in order. For changes, it records `PostAdded`, and `removed` and `reset` record the other kinds.
+ * - `until` comes last. It is the position up to which all events are expected; it defaults to the last event.
  */
 export type PushRecord =
-  | (WhoRecord & {
+  | (UserReference & {
       readonly kind: 'subscribed';
       readonly subscriber: string;
       readonly timeline: SubscribedTimeline;
@@ -49,16 +53,16 @@ export type PushRecord =
       readonly kind: 'pushed' | 'removed';
       readonly subscriber: string;
       readonly postId: string;
-      /** For those who measure: when the post was created, and how many milliseconds later it was here. */
+      /** The post's creation time and its delivery latency. Only for measurements. */
       readonly createdAt?: string;
       readonly delayMs?: number;
     }
   | { readonly kind: 'reset'; readonly subscriber: string; readonly position: string }
-  /** Of a notification. */
+  /** A notification. */
   | { readonly kind: 'pushed'; readonly subscriber: string; readonly cursor: string }
   | { readonly kind: 'until'; readonly subscriber: string; readonly position: string };
 
-export interface CommandAnswer {
+export interface RecordedResponse {
   readonly userId: UserId;
   readonly commandId: CommandId;
   readonly outcome: CommandRecord['outcome'];
@@ -72,13 +76,13 @@ export interface Subscriber {
   readonly userId: UserId;
   readonly since: Position | undefined;
   until: Position | undefined;
-  /** In the order in which they came. */
+  /** In delivery order. */
   readonly pushes: PostId[];
-  /** Posts that it was told are gone. */
+  /** Posts for which a removal event was delivered. */
   readonly removed: Set<PostId>;
-  /** Where it had to begin anew for the last time: nothing before that is expected. */
+  /** The position of the last reset. Nothing before it is expected. */
   resetAt: Position | undefined;
-  /** Where its notifications stand, in the order in which they came. */
+  /** The positions of the delivered notifications, in delivery order. */
   readonly notified: Position[];
 }
 
@@ -87,50 +91,50 @@ interface Log {
   readonly namespace: string;
 }
 
-/** @throws {JobFailed} which names the first wrong line. */
-export async function* readCommandRecords(file: string, log: Log): AsyncGenerator<CommandAnswer> {
-  for await (const { record, wrong } of linesOf(file, Infinity)) {
+/** @throws {JobFailed} at the first invalid line. */
+export async function* readCommandRecords(file: string, log: Log): AsyncGenerator<RecordedResponse> {
+  for await (const { record, lineError } of linesOf(file, Infinity)) {
     const commandId = parseCommandId(textOf(record['commandId']));
-    if (commandId === undefined) throw wrong('"commandId" is missing or none');
+    if (commandId === undefined) throw lineError('"commandId" is missing or invalid');
     const outcome = (['accepted', 'rejected', 'unknown'] as const).find((name) => name === record['outcome']);
-    if (outcome === undefined) throw wrong('"outcome" is accepted, rejected or unknown');
+    if (outcome === undefined) throw lineError('"outcome" must be accepted, rejected or unknown');
     const type = typeof record['type'] === 'string' ? record['type'] : 'command';
-    yield { userId: whoOf(record, log, wrong), commandId, outcome, position: positionOf(record, 'position', log, wrong), type };
+    yield { userId: userOf(record, log, lineError), commandId, outcome, position: positionOf(record, 'position', log, lineError), type };
   }
 }
 
-/** @throws {JobFailed} which names the first wrong line. */
+/** @throws {JobFailed} at the first invalid line. */
 export async function readPushRecords(file: string, log: Log): Promise<Subscriber[]> {
   const subscribers = new Map<string, Subscriber>();
-  /** Many get the same post, and share one text of its id. */
+  /** Interns post ids, because many subscribers receive the same post. */
   const postIds = new Map<PostId, PostId>();
-  for await (const { record, wrong } of linesOf(file, limits.verifyRecordsMax)) {
+  for await (const { record, lineError } of linesOf(file, limits.verifyRecordsMax)) {
     const { kind, subscriber: name } = record;
-    if (typeof name !== 'string' || name === '') throw wrong('"subscriber" is missing');
+    if (typeof name !== 'string' || name === '') throw lineError('"subscriber" is missing');
     const known = subscribers.get(name);
     if (kind === 'subscribed') {
       const timeline = subscribedTimelines.find((each) => each === record['timeline']);
-      if (known) throw wrong(`"${name}" has subscribed before`);
-      if (timeline === undefined) throw wrong(`"timeline" is ${subscribedTimelines.join(', ')}`);
-      const since = positionOf(record, 'since', log, wrong);
-      const got = { until: undefined, pushes: [], removed: new Set<PostId>(), resetAt: undefined, notified: [] };
-      subscribers.set(name, { name, timeline, userId: whoOf(record, log, wrong), since, ...got });
+      if (known) throw lineError(`"${name}" has already subscribed`);
+      if (timeline === undefined) throw lineError(`"timeline" must be one of ${subscribedTimelines.join(', ')}`);
+      const since = positionOf(record, 'since', log, lineError);
+      const received = { until: undefined, pushes: [], removed: new Set<PostId>(), resetAt: undefined, notified: [] };
+      subscribers.set(name, { name, timeline, userId: userOf(record, log, lineError), since, ...received });
     } else if (known === undefined) {
-      throw wrong(`"${name}" has not subscribed before`);
+      throw lineError(`"${name}" has not subscribed yet`);
     } else if (kind === 'pushed' && known.timeline === 'notifications') {
-      known.notified.push(notifiedAt(record, log, wrong));
+      known.notified.push(notifiedAt(record, log, lineError));
     } else if (kind === 'pushed' || kind === 'removed') {
       const postId = parsePostId(textOf(record['postId']));
-      if (postId === undefined) throw wrong('"postId" is missing or none');
+      if (postId === undefined) throw lineError('"postId" is missing or invalid');
       if (!postIds.has(postId)) postIds.set(postId, postId);
       if (kind === 'pushed') known.pushes.push(postIds.get(postId)!);
       else known.removed.add(postIds.get(postId)!);
     } else if (kind === 'reset') {
-      known.resetAt = positionOf(record, 'position', log, wrong);
+      known.resetAt = positionOf(record, 'position', log, lineError);
     } else if (kind === 'until') {
-      known.until = positionOf(record, 'position', log, wrong);
+      known.until = positionOf(record, 'position', log, lineError);
     } else {
-      throw wrong('"kind" is subscribed, pushed, removed, reset or until');
+      throw lineError('"kind" must be subscribed, pushed, removed, reset or until');
     }
   }
   return [...subscribers.values()];
@@ -140,43 +144,46 @@ function textOf(value: unknown): string {
   return typeof value === 'string' ? value : '';
 }
 
-function notifiedAt({ cursor }: Readonly<Record<string, unknown>>, log: Log, wrong: Wrong): Position {
+function notifiedAt({ cursor }: Readonly<Record<string, unknown>>, log: Log, lineError: LineError): Position {
   try {
     return parseCursor('notifications', textOf(cursor), log.id);
   } catch {
-    throw wrong('"cursor" is missing, or none of a notification');
+    throw lineError('"cursor" is missing or is not a notification cursor');
   }
 }
 
-type Wrong = (what: string) => JobFailed;
+type LineError = (message: string) => JobFailed;
 
-function whoOf({ handle, userId }: Readonly<Record<string, unknown>>, log: Log, wrong: Wrong): UserId {
+function userOf({ handle, userId }: Readonly<Record<string, unknown>>, log: Log, lineError: LineError): UserId {
   const known = parseHandle(textOf(handle));
-  const who = parseUserId(textOf(userId)) ?? (known && userIdOf(known, log.namespace));
-  if (who === undefined) throw wrong('"handle" or "userId" is missing or none');
-  return who;
+  const id = parseUserId(textOf(userId)) ?? (known && userIdOf(known, log.namespace));
+  if (id === undefined) throw lineError('"handle" or "userId" is missing or invalid');
+  return id;
 }
 
-function positionOf(record: Readonly<Record<string, unknown>>, name: string, log: Log, wrong: Wrong): Position | undefined {
+function positionOf(record: Readonly<Record<string, unknown>>, name: string, log: Log, lineError: LineError): Position | undefined {
   const text = record[name];
   if (text === undefined || text === null) return undefined;
   const position = parsePosition(textOf(text));
-  if (position === undefined) throw wrong(`"${name}" is no position`);
-  if (position.logId !== log.id) throw wrong(`"${name}" is a position of another log`);
+  if (position === undefined) throw lineError(`"${name}" is not a valid position`);
+  if (position.logId !== log.id) throw lineError(`"${name}" is a position of another log`);
   return position;
 }
 
-async function* linesOf(file: string, recordsMax: number): AsyncGenerator<{ record: Readonly<Record<string, unknown>>; wrong: Wrong }> {
+async function* linesOf(
+  file: string,
+  recordsMax: number,
+): AsyncGenerator<{ record: Readonly<Record<string, unknown>>; lineError: LineError }> {
   let number = 0;
-  const wrong = (what: string) => new JobFailed('RECORD_INVALID', `${file}:${number}: ${what}`);
+  const lineError = (message: string) => new JobFailed('RECORD_INVALID', `${file}:${number}: ${message}`);
   try {
     for await (const line of createInterface({ input: createReadStream(file), crlfDelay: Infinity })) {
       number += 1;
       if (line.trim() === '') continue;
-      if (number > recordsMax) throw wrong(`a file holds at most ${recordsMax} records`);
+      if (number > recordsMax) throw lineError(`a file can contain at most ${recordsMax} records`);
       const record = parseRecord(line);
-      if (record === undefined) throw wrong('a JSON object is wanted');
-      yield { record, wrong };
+      if (record === undefined) throw lineError('expected a JSON object');
+      yield { record, lineError };
     }
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;

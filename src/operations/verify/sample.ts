@@ -5,7 +5,7 @@ import { seededRandom } from '../../platform/random.ts';
 import { networkProjection } from '../../network/tables.ts';
 
 export interface Sample {
-  /** How many users, at the most. */
+  /** The maximum sample size. */
   readonly users: number;
   readonly seed: number;
 }
@@ -15,22 +15,22 @@ export interface Viewer {
   readonly handle: Handle;
 }
 
-/** Of those who are neither suspended nor deleted. The same seed draws the same users. */
-export async function drawViewers(session: Session, { users, seed }: Sample): Promise<Viewer[]> {
-  const present = `${networkProjection.schema}.users where not exists (select from ${networkProjection.schema}.absences where user_id = id)`;
-  const [all] = await session.query<{ count: number }>({ text: `select count(*)::int from ${present}` });
-  if (all!.count <= users) return session.query<Viewer>({ text: `select id, handle from ${present} order by id` });
-  const text = `select id, handle from (select id, handle, row_number() over (order by id) - 1 as rank from ${present}) ranked
+/** Samples active users. The same seed yields the same users. */
+export async function sampleViewers(session: Session, { users, seed }: Sample): Promise<Viewer[]> {
+  const activeUsers = `${networkProjection.schema}.users where not exists (select from ${networkProjection.schema}.absences where user_id = id)`;
+  const [all] = await session.query<{ count: number }>({ text: `select count(*)::int from ${activeUsers}` });
+  if (all!.count <= users) return session.query<Viewer>({ text: `select id, handle from ${activeUsers} order by id` });
+  const text = `select id, handle from (select id, handle, row_number() over (order by id) - 1 as rank from ${activeUsers}) ranked
     join unnest($1::bigint[]) with ordinality drawn (rank, turn) using (rank) order by turn`;
-  return session.query<Viewer>({ text, values: [drawRanks(users, all!.count, seed)] });
+  return session.query<Viewer>({ text, values: [sampleRanks(users, all!.count, seed)] });
 }
 
-/** The first steps of a Fisher-Yates shuffle, which keeps only the numbers that it has moved. */
-function drawRanks(count: number, of: number, seed: number): number[] {
+/** A partial Fisher-Yates shuffle that stores only the swapped entries. */
+function sampleRanks(count: number, total: number, seed: number): number[] {
   const random = seededRandom(seed);
   const moved = new Map<number, number>();
   return Array.from({ length: count }, (_, index) => {
-    const other = index + Math.floor(random.float() * (of - index));
+    const other = index + Math.floor(random.float() * (total - index));
     const drawn = moved.get(other) ?? other;
     moved.set(other, moved.get(index) ?? index);
     return drawn;

@@ -2,55 +2,57 @@ import { setImmediate } from 'node:timers/promises';
 import type { ThrottledJob } from './log-walk.ts';
 import type { Spill } from './spill.ts';
 
-// An external merge sort. A check does not remember each user and post while it reads the log: it writes notes about them, and afterwards gets
-// those of one subject after the other. It does without PostgreSQL, since a log can be verified alone.
+// An external merge sort. Instead of holding every user and post in memory, a check emits records while it reads the log, and then
+// processes them grouped by subject. It does not use PostgreSQL, because a log can be verified without a database.
 
-export interface Sorting extends ThrottledJob {
+export interface SortContext extends ThrottledJob {
   readonly spill: Spill;
   readonly sizes?: SortSizes | undefined;
 }
 
 export interface SortSizes {
-  /** Notes that are sorted in memory. */
-  readonly notesPerRun: number;
+  /** The number of records sorted in memory at a time. */
+  readonly recordsPerRun: number;
   readonly runsPerMerge: number;
 }
 
-/** Some 5 MB while notes come, 12 MB while they are merged. Up to 8 million notes are written once, up to 4 billion twice. */
-const usualSizes: SortSizes = { notesPerRun: 16_384, runsPerMerge: 512 };
+/**
+ * Uses about 5 MB while collecting and 12 MB while merging. Up to 8 million records are written to disk once, and up to 4 billion twice.
+ */
+const defaultSizes: SortSizes = { recordsPerRun: 16_384, runsPerMerge: 512 };
 
-const notesPerReport = 2_048;
+const recordsPerReport = 2_048;
 
-/** Takes the notes about one subject. */
-export interface Group<Note> {
-  take(note: Note, order: number): void;
+/** Receives the records of one subject. */
+export interface Group<Item> {
+  take(item: Item, order: number): void;
   end?(): void | Promise<void>;
 }
 
-export interface Sorter<Note> {
-  /** `order` is a whole number from 0 on, and `note` goes through JSON. */
-  add(subject: string, order: number, note: Note): void;
-  /** Once, after the last note: begins a group for each subject, and gives it its notes by their order. */
-  drain(phase: string, groupOf: (subject: string) => Group<Note>): Promise<void>;
+export interface Sorter<Item> {
+  /** `order` is a non-negative integer. `item` must be serializable as JSON. */
+  add(subject: string, order: number, item: Item): void;
+  /** Call this once, after the last `add`. It creates a group for each subject and passes it that subject's records in order. */
+  drain(phase: string, groupOf: (subject: string) => Group<Item>): Promise<void>;
 }
 
 type Run = IterableIterator<string, undefined>;
 
-export function createSorter<Note>({ spill, signal, report, pauseIfDue, sizes = usualSizes }: Sorting): Sorter<Note> {
+export function createSorter<Item>({ spill, signal, report, pauseIfDue, sizes = defaultSizes }: SortContext): Sorter<Item> {
   const runs: Run[] = [];
   const lines: string[] = [];
   let total = 0;
 
-  /** Lets Ctrl-C be heard. */
+  /** Yields to the event loop, so that Ctrl-C works. */
   async function pause(): Promise<void> {
     await (pauseIfDue?.() ?? setImmediate());
     signal.throwIfAborted();
   }
 
-  async function mergeOnDisk(some: readonly Run[]): Promise<Run> {
+  async function mergeOnDisk(inputs: readonly Run[]): Promise<Run> {
     const parts: Run[] = [];
-    for (const line of merged(some)) {
-      if (lines.push(line) < sizes.notesPerRun) continue;
+    for (const line of merged(inputs)) {
+      if (lines.push(line) < sizes.recordsPerRun) continue;
       parts.push(spill.put(lines.splice(0)));
       await pause();
     }
@@ -59,20 +61,20 @@ export function createSorter<Note>({ spill, signal, report, pauseIfDue, sizes = 
   }
 
   return {
-    add(subject, order, note) {
+    add(subject, order, item) {
       const digits = String(order);
-      // Only a damaged log has such subjects.
-      const plain = subject.replace(/[\t\n]/g, (sign) => JSON.stringify(sign));
-      // With their length in front, numbers sort as texts do.
-      lines.push([plain, digits.length.toString(36) + digits, JSON.stringify(note)].join('\t'));
+      // Only a damaged log has subjects with tabs or line breaks.
+      const plain = subject.replace(/[\t\n]/g, (character) => JSON.stringify(character));
+      // A length prefix makes numbers sort correctly as strings.
+      lines.push([plain, digits.length.toString(36) + digits, JSON.stringify(item)].join('\t'));
       total += 1;
-      if (lines.length === sizes.notesPerRun) runs.push(spill.put(lines.splice(0).toSorted()));
+      if (lines.length === sizes.recordsPerRun) runs.push(spill.put(lines.splice(0).toSorted()));
     },
     async drain(phase, groupOf) {
       runs.push(lines.splice(0).toSorted().values());
       while (runs.length > sizes.runsPerMerge) runs.push(await mergeOnDisk(runs.splice(0, sizes.runsPerMerge)));
       let current: string | undefined;
-      let group: Group<Note> | undefined;
+      let group: Group<Item> | undefined;
       let done = 0;
       for (const line of merged(runs.splice(0))) {
         const first = line.indexOf('\t');
@@ -83,9 +85,9 @@ export function createSorter<Note>({ spill, signal, report, pauseIfDue, sizes = 
           group = groupOf(subject);
           current = subject;
         }
-        group!.take(JSON.parse(line.slice(second + 1)) as Note, Number(line.slice(first + 2, second)));
+        group!.take(JSON.parse(line.slice(second + 1)) as Item, Number(line.slice(first + 2, second)));
         done += 1;
-        if (done % notesPerReport > 0 && done < total) continue;
+        if (done % recordsPerReport > 0 && done < total) continue;
         report({ phase, done, total, unit: 'records' });
         await pause();
       }
@@ -108,7 +110,7 @@ function* mergedPair(left: Run, right: Run): Run {
   for (; next !== undefined; next = right.next().value) yield next;
 }
 
-/** A part that has been read is let go, with its buffer. */
+/** Releases each part and its buffer after reading it. */
 function* chained(parts: Run[]): Run {
   while (parts.length > 0) yield* parts.shift()!;
 }

@@ -4,20 +4,23 @@ import { join } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
 import { systemRandom } from '../../platform/random.ts';
 
-/** The disk may be that of the log, which must not get full. */
+/** The log may be on the same disk, so leave this much free. */
 const freeBytesMin = 1024 ** 3;
 
-/** Of each run that is being merged, so much is in memory. */
+/** The read buffer size of each run during a merge. */
 const bytesPerRead = 8 * 1024;
 
-/** A file without a name: it goes with the process, however that ends. */
+/** An unlinked temporary file, which disappears when the process exits for any reason. */
 export interface Spill {
-  /** Puts lines away. What it returns reads them again, once. */
+  /** Writes lines, and returns a generator that reads them back once. */
   put(lines: readonly string[]): Generator<string, undefined>;
   close(): void;
 }
 
-/** The file is made when it is needed, in the first folder that has room. Without room, lines stay in memory, and `onFull` is told once. */
+/**
+ * The file is created lazily in the first folder with enough free space. If there is none, lines stay in memory and `onFull` is called
+ * once.
+ */
 export function createSpill(folders: readonly string[], onFull?: () => void): Spill {
   let file: ReturnType<typeof openIn>;
   let size = 0;
@@ -26,7 +29,7 @@ export function createSpill(folders: readonly string[], onFull?: () => void): Sp
   function write(bytes: Buffer): boolean {
     file ??= openIn(folders);
     try {
-      return file !== undefined && hasRoom(file.folder) && writeSync(file.descriptor, bytes, 0, bytes.length, size) === bytes.length;
+      return file !== undefined && hasFreeSpace(file.folder) && writeSync(file.descriptor, bytes, 0, bytes.length, size) === bytes.length;
     } catch {
       return false;
     }
@@ -63,7 +66,7 @@ function* chunksOfFile(descriptor: number, start: number, end: number): Generato
   const chunk = Buffer.allocUnsafe(bytesPerRead);
   for (let at = start; at < end;) {
     const length = readSync(descriptor, chunk, 0, Math.min(bytesPerRead, end - at), at);
-    assert(length > 0, 'a temporary file was cut short');
+    assert(length > 0, 'a temporary file was truncated');
     at += length;
     yield chunk.subarray(0, length);
   }
@@ -77,18 +80,18 @@ function openIn(folders: readonly string[]): { readonly descriptor: number; read
   for (const folder of folders) {
     const path = join(folder, `starling-verify-${Buffer.from(systemRandom.bytes(8)).toString('hex')}`);
     try {
-      if (!hasRoom(folder)) continue;
+      if (!hasFreeSpace(folder)) continue;
       const descriptor = openSync(path, 'wx+', 0o600);
       unlinkSync(path);
       return { descriptor, folder };
     } catch {
-      // It is missing, or may only be read.
+      // The folder is missing or read-only.
     }
   }
   return undefined;
 }
 
-function hasRoom(folder: string): boolean {
+function hasFreeSpace(folder: string): boolean {
   const { bavail, bsize } = statfsSync(folder);
   return bavail * bsize >= freeBytesMin;
 }

@@ -12,39 +12,42 @@ import type { Report } from './findings.ts';
 import { createLogCheck } from './log-check.ts';
 import { createLogWalk } from './log-walk.ts';
 import type { Check } from './log-walk.ts';
-import type { SortSizes, Sorting } from './sorter.ts';
+import type { SortSizes, SortContext } from './sorter.ts';
 import { createSpill } from './spill.ts';
-import { createNotifiedCheck } from './notified-check.ts';
-import { createPushesCheck } from './pushes.ts';
-import type { CommandAnswer, Subscriber } from './records.ts';
+import { createNotificationsCheck } from './notifications-check.ts';
+import { createSubscriptionsCheck } from './subscriptions-check.ts';
+import type { RecordedResponse, Subscriber } from './records.ts';
 import type { Sample } from './sample.ts';
 import { createMediaCheck } from './media-check.ts';
 import type { StoreAddress } from '../../config/addresses/media-store.ts';
 
-/** Examples of each fault in the report. With more of them, the first ones would scroll away. */
+/** Examples per fault kind. More would push the first ones off the screen. */
 const verifyExamplesMax = 5;
 
 export interface VerifyOptions {
   readonly sample: Sample;
-  /** What clients wrote down about their answers and pushes. */
-  readonly answers?: AsyncIterable<CommandAnswer>;
+  /** The responses and subscription events that load clients recorded. */
+  readonly answers?: AsyncIterable<RecordedResponse>;
   readonly subscribers?: readonly Subscriber[];
-  /** Where the pictures are, if they are to be read too. */
+  /** The media store, if images are to be checked. */
   readonly media?: StoreAddress | undefined;
-  /** Where notes are sorted: the first of these folders that has room. Default: TMPDIR. */
+  /** Temporary sort files go in the first of these folders that has free space. The default is TMPDIR. */
   readonly sort?: { readonly folders: readonly string[]; readonly onFull?: () => void; readonly sizes?: SortSizes };
 }
 
 export interface System {
   readonly log: EventLog & Partial<Pick<LmdbEventLog, 'indexedHead'>>;
-  /** Undefined where there are no read models, or their address is not known. */
+  /** Undefined if there are no read models or their database is unknown. */
   readonly database: Database | undefined;
-  /** Where rows are rebuilt, if `database` takes no temporary tables. */
+  /** The database for rebuilt rows, if `database` does not allow temporary tables. */
   readonly scratch?: Database;
   readonly pauseIfDue?: PauseIfDue;
 }
 
-/** Checks the log, and compares the read models and the records of clients with it. The system may go on working. @throws {DatabaseOfAnotherLog} */
+/**
+ * Checks the log, and compares the read models and client records with it. The system can keep running meanwhile. @throws
+ * {DatabaseOfAnotherLog}
+ */
 export async function verifySystem(system: System, options: VerifyOptions, context: JobContext): Promise<Report> {
   const { folders = [tmpdir()], onFull, sizes } = options.sort ?? {};
   const spill = createSpill(folders, onFull);
@@ -58,17 +61,17 @@ export async function verifySystem(system: System, options: VerifyOptions, conte
 async function runChecks(
   { log, database, scratch }: System,
   { sample, answers, subscribers, media }: VerifyOptions,
-  context: Sorting,
+  context: SortContext,
 ): Promise<Report> {
   const findings = createFindings(verifyExamplesMax);
   const logCheck = createLogCheck(log, findings, context);
   const checks: Check[] = [
-    // It finishes first: what people delete after the walk is soon gone from the store.
+    // The media check finishes first, because images deleted after the log was read soon disappear from the store.
     ...(media ? [createMediaCheck(media, database, findings, context)] : []),
     logCheck,
     createEventsCheck(log.namespace, findings, context),
     ...(answers ? [await createAcknowledgedCheck(answers, findings, context)] : []),
-    ...(subscribers ? [createPushesCheck(log.id, subscribers, findings), createNotifiedCheck(log, subscribers, findings)] : []),
+    ...(subscribers ? [createSubscriptionsCheck(log.id, subscribers, findings), createNotificationsCheck(log, subscribers, findings)] : []),
   ];
   const all = (step: 'survey' | 'visit') => (commit: RecordedCommit) => {
     for (const check of checks) check[step]?.(commit);

@@ -163,5 +163,5 @@ test('a copy has all pictures; one that forgets describes those that are shown o
     digests.push(await digestTable(database, live, 'picture_uses'));
   }
   expect(digests[1]).toEqual(digests[0]);
-  expect(all.filter((n) => !redacted.forgotten.hasPicture(picture(n).id, undefined))).toEqual([1, 3, 5]);
+  expect(all.filter((n) => !redacted.forgotten.hasImage(picture(n).id, undefined))).toEqual([1, 3, 5]);
 });

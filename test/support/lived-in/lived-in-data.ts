@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { inject } from 'vitest';
 import { copyLog } from '../../../src/operations/log-copy/copy-log.ts';
-import { openLogToFill } from '../../../src/operations/log-copy/log-address.ts';
+import { openCopyTarget } from '../../../src/operations/log-copy/log-address.ts';
 import { runNode } from '../../../src/operations/run-node.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import { readConfig } from '../../../src/config/config.ts';
@@ -51,7 +51,7 @@ async function template(): Promise<string> {
 async function fill(data: string): Promise<void> {
   const log = await createLivedInLog();
   const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
-  const target = await openLogToFill({ engine: 'lmdb', directory: data }, log, ports);
+  const target = await openCopyTarget({ engine: 'lmdb', directory: data }, log, ports);
   await copyLog(log, target, { signal: new AbortController().signal, report: () => undefined });
   await target.close();
   // The read models are made by a start, as everywhere.

@@ -26,5 +26,5 @@ async function compareTable({ session, findings, report, signal }: Comparing, ma
   }
   for (const [a, others] of expected)
     for (const b of others.keys()) if (!seen.has(`${a} ${b}`)) findings.found('marks', `${table} of ${a}: missing`);
-  findings.looked('read models', { [table]: seen.size });
+  findings.checked('read models', { [table]: seen.size });
 }

@@ -28,7 +28,7 @@ export async function compareNotifications(
     entries += rows.length;
     report({ phase: 'notifications', done: index + 1, total: recipients.length, unit: 'users' });
   }
-  findings.looked('notifications', { users: recipients.length, entries });
+  findings.checked('notifications', { users: recipients.length, entries });
 }
 
 function nameOf({ kind, actor, postId, place }: Told): string {

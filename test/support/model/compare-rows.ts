@@ -33,7 +33,7 @@ export async function compareUsers({ session, model, findings, report, signal }:
   }
   report({ phase: 'users', done, total: done, unit: 'users' });
   for (const id of unseen) findings.found('users', `${model.users.get(id)!.handle} (${id}): missing`);
-  findings.looked('read models', { users: done });
+  findings.checked('read models', { users: done });
 }
 
 function compareUser(user: ModelUser, row: UserColumns, findings: Findings): void {
@@ -85,7 +85,7 @@ export async function compareFollows({ session, model, findings, report, signal 
   report({ phase: 'follows', done, total: done, unit: 'follows' });
   followees = new Set();
   for (const id of [...unseen]) finish(id);
-  findings.looked('read models', { follows: done });
+  findings.checked('read models', { follows: done });
 }
 
 export async function comparePosts({ session, model, findings, report, signal }: Comparing): Promise<void> {
@@ -108,7 +108,7 @@ export async function comparePosts({ session, model, findings, report, signal }:
   }
   report({ phase: 'posts', done, total: done, unit: 'posts' });
   for (const id of unseen) findings.found('posts', `${id} by ${model.posts.get(id)!.author}: missing`);
-  findings.looked('read models', { posts: done });
+  findings.checked('read models', { posts: done });
 }
 
 /** All rows of a table in the order of its key. Reads them in pages. */

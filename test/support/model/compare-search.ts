@@ -31,7 +31,7 @@ export async function compareSearch({ session, findings, signal }: Comparing): P
   };
   await compare('posts', ofPosts, 'network5.post_words where words @> $1::text[]');
   await compare('people', ofPeople, `network5.user_words where ${wordsOfUser} @@ array_to_tsvector($1::text[])::text::tsquery`);
-  findings.looked('read models', { 'words searched': ofPosts.counts.size + ofPeople.counts.size });
+  findings.checked('read models', { 'words searched': ofPosts.counts.size + ofPeople.counts.size });
 }
 
 interface WordSample {

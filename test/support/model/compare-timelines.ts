@@ -22,7 +22,7 @@ export async function compareTimelines(comparing: Timelines, viewers: readonly U
     entries += await compareTimeline(comparing, viewer);
     report({ phase: 'home timelines', done: index + 1, total: viewers.length, unit: 'users' });
   }
-  findings.looked('home timelines', { users: viewers.length, 'of users': model.users.size, entries });
+  findings.checked('home timelines', { users: viewers.length, 'of users': model.users.size, entries });
 }
 
 /** Returns how many entries were compared. */

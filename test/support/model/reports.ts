@@ -46,7 +46,7 @@ export async function compareReports(session: Session, reports: ReportModel, fin
     unseen.delete(row.id);
   }
   for (const id of unseen) findings.found('reports', `${id}: missing`);
-  findings.looked('read models', { reports: reports.size });
+  findings.checked('read models', { reports: reports.size });
 }
 
 interface ReportColumns {

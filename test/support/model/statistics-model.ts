@@ -95,7 +95,7 @@ async function compareRuns(session: Session, runs: ReadonlyMap<RunId, ModelRun>,
       );
   }
   for (const id of unseen) findings.found('statistics', `run ${id}: missing`);
-  findings.looked('read models', { runs: rows.length });
+  findings.checked('read models', { runs: rows.length });
 }
 
 async function compareAmounts(session: Session, amounts: ReadonlyMap<string, Amount>, findings: Findings): Promise<void> {
@@ -127,7 +127,7 @@ async function compareAmounts(session: Session, amounts: ReadonlyMap<string, Amo
       findings.found('statistics', `${what(row.peak)} in one second at the most, where the seconds have ${row.most}`);
   }
   for (const [key, { events }] of unseen) findings.found('statistics', `run ${key}: missing, and the log has ${events}`);
-  findings.looked('read models', { 'kinds of events in runs': rows.length });
+  findings.checked('read models', { 'kinds of events in runs': rows.length });
 }
 
 function numberOrNull(value: string | null): number | null {

@@ -140,8 +140,8 @@ describe('the control socket', () => {
   it.each([
     ['nonsense\n', 'BAD_REQUEST', 'a request must be a JSON object on one line'],
     ['[]\n', 'BAD_REQUEST', 'a request must be a JSON object on one line'],
-    ['{}\n', 'UNKNOWN_JOB', `there is no job null: ${jobNames.join(', ')} are`],
-    ['{"job":"__proto__"}\n', 'UNKNOWN_JOB', `there is no job "__proto__": ${jobNames.join(', ')} are`],
+    ['{}\n', 'UNKNOWN_JOB', `there is no job null: the available jobs are ${jobNames.join(', ')}`],
+    ['{"job":"__proto__"}\n', 'UNKNOWN_JOB', `there is no job "__proto__": the available jobs are ${jobNames.join(', ')}`],
     ['{"job":"status","arguments":[]}\n', 'BAD_REQUEST', '"arguments" must be a JSON object'],
     ['x'.repeat(controlRequestBytesMax + 1), 'BAD_REQUEST', 'a request can be at most 65536 bytes'],
   ])('refuses %.60j', async (bytes, code, message) => {

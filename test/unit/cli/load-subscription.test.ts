@@ -30,5 +30,5 @@ it('a connection may be cut before it is open, and is opened again', async () =>
   await eventually(() => connections.length === 2, 'it connects again');
   expect(breaks).toEqual([]);
   abort.abort();
-  await subscription.over;
+  await subscription.closed;
 });

@@ -24,7 +24,7 @@ test('a process whose start cannot be written down runs all the same, and is sta
   processes.start({ name: 'brief', command: process.execPath, args: ['-e', ''], env: {} });
   await eventually(() => lines.filter((line) => /brief runs with pid \d+/.test(line)).length >= 2, 'it was started again');
   expect(lines).toContain('brief has no pid file: ENOSPC: no space left on device');
-  expect(lines.some((line) => line.startsWith('brief ended with exit code 0'))).toBe(true);
+  expect(lines.some((line) => line.startsWith('brief exited with code 0'))).toBe(true);
 });
 
 test('a process that cannot be started, since too many files are open, is started later', async () => {

@@ -17,7 +17,7 @@ test.each(['on disk', 'without a disk'])('notes come back by subject and order, 
   const [folder, onFull] = [await tempDir('sorted'), vi.fn<() => void>()];
   const spill = createSpill([`${folder}/missing`, ...(where === 'on disk' ? [folder] : [])], onFull);
   const property = fc.asyncProperty(notes, async (given) => {
-    const sorter = createSorter<string>({ ...quiet, spill, sizes: { notesPerRun: 4, runsPerMerge: 3 } });
+    const sorter = createSorter<string>({ ...quiet, spill, sizes: { recordsPerRun: 4, runsPerMerge: 3 } });
     for (const note of given) sorter.add(...note);
     const groups: unknown[][] = [];
     await sorter.drain('notes', (subject) => {

@@ -5,7 +5,7 @@ import { type Caption, isFocus } from '../../../network/model/image.ts';
 import { isValidPoll, type Poll } from '../../../network/model/poll.ts';
 import type { LeftOut } from '../left-out.ts';
 import type { AccountData, Origin } from '../personal/archived-account.ts';
-import type { PostImages } from '../pictures/columns.ts';
+import type { PostImages } from '../images/columns.ts';
 import type { ArchivePost } from '../posts-file.ts';
 import type { JsonRecord } from '../text/records.ts';
 

@@ -5,7 +5,7 @@ import { textOfHtml } from '../../../network/reporting/trackers/sources/html-tex
 import { parseUrl } from '../../../text/parse-url.ts';
 import type { Folder } from '../folders/folder.ts';
 import { readAccount } from '../personal/account-files.ts';
-import type { PostImages } from '../pictures/columns.ts';
+import type { PostImages } from '../images/columns.ts';
 import { type Audience, detailsOf } from '../post-details.ts';
 import type { InputFile } from '../text/input-file.ts';
 import type { JsonRecord } from '../text/records.ts';

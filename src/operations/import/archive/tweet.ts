@@ -1,5 +1,5 @@
 import type { Folder } from '../folders/folder.ts';
-import type { PostImages } from '../pictures/columns.ts';
+import type { PostImages } from '../images/columns.ts';
 import { unescaped } from '../text/markup.ts';
 import type { JsonRecord } from '../text/records.ts';
 import { type ArchivedPost, listIn, imagesOf, reasons, recordIn, stringOf, timeOf } from './archived-post.ts';

@@ -8,7 +8,7 @@ import { canWrite } from '../../../network/messaging/direct-messages/policy.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { ImportContext } from '../context.ts';
-import type { Intake } from '../pictures/intake.ts';
+import type { Intake } from '../images/intake.ts';
 import type { ArchivedMessage } from './messages-file.ts';
 import type { Tally } from './tally.ts';
 

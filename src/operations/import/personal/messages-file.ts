@@ -11,7 +11,7 @@ import { checkOwner, findArchives } from '../folders/find-archives.ts';
 import type { Folder } from '../folders/folder.ts';
 import { openFolder } from '../folders/open-folder.ts';
 import type { LeftOut } from '../left-out.ts';
-import type { ImageReference } from '../pictures/files.ts';
+import type { ImageReference } from '../images/files.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import type { InputFile } from '../text/input-file.ts';
 import { type JsonRecord, readRecords } from '../text/records.ts';

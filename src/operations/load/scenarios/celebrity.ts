@@ -1,8 +1,8 @@
 import type { Scenario } from '../../../../bin/load.d.ts';
 
-/** The first user posts, all others follow it and are subscribed. */
+/** The first user posts, and all others follow that user and subscribe. */
 export const celebrity: Scenario = {
-  says: 'one is followed by all, and all are subscribed',
+  says: 'all users follow one user and receive new posts by subscription',
   async begin(user) {
     await user.signUp();
     if (user.number > 0) await user.follow(user.everybody[0]!);

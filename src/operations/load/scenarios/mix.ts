@@ -1,8 +1,8 @@
 import type { Scenario } from '../../../../bin/load.d.ts';
 
-/** What people of such a site do: mostly read. Their home timelines move by themselves. */
+/** A typical read-heavy workload, with live home timelines. */
 export const mix: Scenario = {
-  says: '60 % home timelines, 20 % profiles and threads, 10 % likes and reposts, 10 % posts, and all are subscribed',
+  says: '60% home timelines, 20% profiles and threads, 10% likes and reposts, 10% posts; all users subscribe',
   async begin(user) {
     await user.signUp();
     for (let count = 0; count < 5; count++) {
@@ -13,15 +13,15 @@ export const mix: Scenario = {
     await user.subscribe();
   },
   async act(user) {
-    const dice = user.random();
-    if (dice < 0.6) return void (await user.home());
-    if (dice < 0.7) return void (await user.profile(user.pick(user.everybody)!));
-    if (dice < 0.8) {
+    const roll = user.random();
+    if (roll < 0.6) return void (await user.home());
+    if (roll < 0.7) return void (await user.profile(user.pick(user.everybody)!));
+    if (roll < 0.8) {
       const post = user.pick(await user.home());
       if (post) await user.thread(post);
       return;
     }
-    if (dice < 0.9) {
+    if (roll < 0.9) {
       const post = user.pick(await user.home());
       if (post) await (user.random() < 0.8 ? user.like(post) : user.repost(post));
       return;

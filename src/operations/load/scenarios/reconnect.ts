@@ -1,8 +1,7 @@
 import type { Scenario } from '../../../../bin/load.d.ts';
 
-/** Subscribers whose connections break all the time. */
 export const reconnect: Scenario = {
-  says: 'subscribers whose connections break, and who resume',
+  says: 'subscribers repeatedly lose their connections and resume',
   async begin(user) {
     await user.signUp();
     const neighbour = user.everybody[(user.number + 1) % user.everybody.length]!;

@@ -5,7 +5,7 @@ import { openFollows } from '../../import/follows-format.ts';
 import { readPosts } from '../../import/posts-file.ts';
 import { openPosts } from '../../import/posts-format.ts';
 
-/** A network and posts out of files, as `starling import` takes them: those who have most to do with others, and what people wrote. */
+/** Builds a scenario from files in the formats of `starling import`. It uses the most connected users and the texts of the posts. */
 export async function createReplay(files: { readonly follows: string; readonly posts: string }, users: number): Promise<Scenario> {
   const network = await openFollows(files.follows);
   const followed = await readNetwork(network, users);
@@ -24,7 +24,7 @@ export async function createReplay(files: { readonly follows: string; readonly p
   };
 }
 
-/** Whom each of the best connected follows, by their numbers. */
+/** Returns the followees of each of the most connected users, by user index. */
 async function readNetwork(file: FollowsFile, users: number): Promise<readonly (readonly number[])[]> {
   const pairs: (readonly [string, string])[] = [];
   const connections = new Map<string, number>();

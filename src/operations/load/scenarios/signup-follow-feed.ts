@@ -2,9 +2,8 @@ import type { Scenario } from '../../../../bin/load.d.ts';
 
 const groupSize = 5;
 
-/** Everybody signs up, posts, follows its group of five, and then reads its feed and posts now and then. */
 export const signupFollowFeed: Scenario = {
-  says: 'everybody signs up, posts, follows its group of five, and reads its feed',
+  says: 'users sign up, post, follow each other in groups of five, and read their timelines',
   async begin(user) {
     await user.signUp();
     await user.post(`Hello from ${user.handle}`);

@@ -13,11 +13,11 @@ import { counted } from '../../text/counted.ts';
 import type { CopyPlan, PartResult } from './plan.ts';
 import type { TableSnapshot } from './table-snapshot.ts';
 
-/** Pictures that are copied at once. Each mostly waits for a disk or for S3. */
+/** Images are copied concurrently, because each copy mostly waits for a disk or S3. */
 const concurrency = 4;
 
-/** Copies the files that the target lacks, and deletes none. Returns undefined if the source has no pictures. */
-export async function copyPictures(plan: CopyPlan, snapshot: TableSnapshot | undefined): Promise<PartResult | undefined> {
+/** Copies the files that the target lacks, and deletes none. Returns undefined if the source has no images. */
+export async function copyImages(plan: CopyPlan, snapshot: TableSnapshot | undefined): Promise<PartResult | undefined> {
   const { from, to, media, forgotten, ports, job } = plan;
   const source = from.engine === 'lmdb' ? { folder: join(from.directory, 'media') } : media;
   const target = to.engine === 'lmdb' ? { folder: join(to.directory, 'media') } : media;
@@ -25,36 +25,36 @@ export async function copyPictures(plan: CopyPlan, snapshot: TableSnapshot | und
   const owners = await readOwners(snapshot);
 
   if (!source || listed.size === 0) {
-    if (media && (await hasPictures(media, plan)))
-      return { outcome: 'done', message: `The pictures stay in ${nameOfStore(media)}: start TO with the same STARLING_MEDIA.` };
+    if (media && (await hasImages(media, plan)))
+      return { outcome: 'done', message: `The images stay in ${nameOfStore(media)}: start TO with the same STARLING_MEDIA.` };
     if (snapshot && owners.size === 0) return undefined;
     return {
       outcome: 'skipped',
-      message: 'the pictures, because none were found. If FROM uses STARLING_MEDIA, start TO with the same value.',
+      message: 'the images, because none were found. If FROM uses STARLING_MEDIA, start TO with the same value.',
     };
   }
   if (!target)
     return {
       outcome: 'skipped',
-      message: `${counted(listed.size, 'picture')}. Set STARLING_MEDIA to the store of the new gateways, and copy again.`,
+      message: `${counted(listed.size, 'image')}. Set STARLING_MEDIA to the store of the new gateways, and copy again.`,
     };
 
-  const ids = [...listed].filter((id) => !forgotten?.hasPicture(id, owners.get(id)));
+  const ids = [...listed].filter((id) => !forgotten?.hasImage(id, owners.get(id)));
   const copied = await copyFiles(ids, source, target, plan);
   return {
     outcome: 'done',
-    message: `Copied ${counted(copied, 'picture')} to ${nameOfStore(target)}; ${ids.length.toLocaleString('en-US')} in total.`,
+    message: `Copied ${counted(copied, 'image')} to ${nameOfStore(target)}; ${ids.length.toLocaleString('en-US')} in total.`,
   };
 }
 
-async function hasPictures(address: StoreAddress, { ports, job }: CopyPlan): Promise<boolean> {
+async function hasImages(address: StoreAddress, { ports, job }: CopyPlan): Promise<boolean> {
   const ids = scanImageIds(address, ports.clock, job.signal);
   const { done } = await ids.next();
   await ids.return(undefined);
   return !done;
 }
 
-/** By the id of the picture. */
+/** Maps image ids to their owners. */
 async function readOwners(snapshot: TableSnapshot | undefined): Promise<Map<string, UserId>> {
   const owners = new Map<string, UserId>();
   for await (const { table, json } of snapshot ? readRows(snapshot.file) : []) {
@@ -65,7 +65,7 @@ async function readOwners(snapshot: TableSnapshot | undefined): Promise<Map<stri
   return owners;
 }
 
-/** Returns how many pictures the target lacked. */
+/** Returns how many images the target lacked. */
 async function copyFiles(ids: readonly string[], from: StoreAddress, to: StoreAddress, { ports, job }: CopyPlan): Promise<number> {
   const source = storeAt(from, ports.clock, job);
   const target = await openStorage(to, ports.clock, job);
@@ -81,7 +81,7 @@ async function copyFiles(ids: readonly string[], from: StoreAddress, to: StoreAd
       await writeFile(join(folder, key), found.content);
       await target.store.put(key, join(folder, key));
     }
-    job.report({ phase: 'pictures', done: ++done * variants.length, total: missing.length * variants.length, unit: 'files' });
+    job.report({ phase: 'images', done: ++done * variants.length, total: missing.length * variants.length, unit: 'files' });
   }
   await Readable.from(missing).forEach((id: string) => target.withFolder((folder) => copy(id, folder)), {
     concurrency,

@@ -3,45 +3,43 @@ import type { Random } from '../../platform/random.ts';
 import { login, mutations } from './documents.ts';
 import type { Mutation } from './documents.ts';
 import { ConnectionFailed, createHttpClient } from './http-client.ts';
-import type { GraphqlAnswer } from './http-client.ts';
+import type { GraphqlResponse } from './http-client.ts';
 import type { Measurements } from './measurements.ts';
 import type { Records } from './records.ts';
 import type { SignUps } from './sign-ups.ts';
 import { subscribeToHome } from './subscription.ts';
 import type { HomeSubscription } from './subscription.ts';
 
-/** How long a client waits for an answer, and how long it repeats a command that was not answered. */
-const answerMs = 15_000;
-const repeatMs = 30_000;
-const repeatAfterMs = 250;
-/** What all write in the end, at the same time: it is no part of what is measured. */
+const requestTimeoutMs = 15_000;
+const retryWindowMs = 30_000;
+const retryDelayMs = 250;
+/** Every subscriber posts this text at the end of the run. It is excluded from the measurements. */
 const lastText = 'Good night';
-/** How long somebody who is to be followed may take to sign up. Until then the question comes ever more seldom: it costs the servers too. */
+/** How long to wait for a followee to sign up, and the maximum backoff between attempts. */
 const [signUpMs, signUpPauseMs] = [120_000, 5_000];
 
-/** Errors after which the same command may be sent again. */
-const passing = new Set(['TIMEOUT', 'OVERLOADED', 'NOT_CAUGHT_UP']);
+const retryableCodes = new Set(['TIMEOUT', 'OVERLOADED', 'NOT_CAUGHT_UP']);
 
-/** What is no surprise: an earlier run opened the account, or somebody has still to sign up. */
+/** Expected rejections: an earlier run created the account, or the followee has not signed up yet. */
 const expected: Readonly<Partial<Record<Mutation, string>>> = { register: 'handle-taken', follow: 'user-not-found' };
 
-/** What all users of a run share. */
+/** State shared by all users of a run. */
 export interface Run {
   readonly url: string;
-  /** Different in each run: command ids begin with it. */
+  /** A unique prefix for this run's command ids. */
   readonly id: string;
   readonly everybody: readonly string[];
   readonly clock: Clock;
   readonly measurements: Measurements;
   readonly records: Records | undefined;
   readonly signUps: SignUps;
-  /** Somebody stops the run. */
+  /** Aborts when the run is interrupted. */
   readonly stopping: AbortSignal;
   /** Ends subscriptions. */
   readonly signal: AbortSignal;
 }
 
-/** The servers gave no useful answer. It is counted, and ends what the user was doing. */
+/** A request failed. The error has already been counted, and it ends the user's current action. */
 export class OperationFailed extends Error {
   override readonly name = 'OperationFailed';
 }
@@ -53,8 +51,8 @@ export interface Payload {
   readonly userErrors: readonly { readonly code: string; readonly message: string }[];
 }
 
-/** One user as a client knows it: its connections, its token, its subscription. */
-export class Person {
+/** The client of one simulated user: its connections, token and subscription. */
+export class VirtualUser {
   readonly handle: string;
   readonly number: number;
   readonly random: Random;
@@ -73,19 +71,19 @@ export class Person {
     this.http = createHttpClient(run.url);
   }
 
-  /** Follows also somebody who is still to sign up, in this program or in another. */
+  /** Retries if the followee has not signed up yet, in this process or another. */
   async follow(handle: string): Promise<void> {
     const { clock, everybody } = this.run;
     const end = clock.monotonicMs() + signUpMs;
-    for (let pauseMs = repeatAfterMs; ; pauseMs = Math.min(2 * pauseMs, signUpPauseMs)) {
+    for (let pauseMs = retryDelayMs; ; pauseMs = Math.min(2 * pauseMs, signUpPauseMs)) {
       const { userErrors } = await this.command('follow', { handle });
-      const isToCome = userErrors[0]?.code === 'user-not-found' && everybody.includes(handle);
-      if (!isToCome || clock.monotonicMs() > end) return;
+      const isPending = userErrors[0]?.code === 'user-not-found' && everybody.includes(handle);
+      if (!isPending || clock.monotonicMs() > end) return;
       await clock.sleep(pauseMs * (0.5 + this.random.float()));
     }
   }
 
-  /** Resolves when the others of this program have signed up too. @throws {OperationFailed} */
+  /** Resolves when all other users have signed up too. @throws {OperationFailed} */
   async signUp(): Promise<void> {
     const { signUps, stopping } = this.run;
     await signUps.run(this.number, async () => {
@@ -98,7 +96,7 @@ export class Person {
     const account = { handle: this.handle, password: 'correct horse' };
     const registered = await this.command('register', account, `signup-${this.handle}`);
     if (typeof registered.token === 'string') this.token = registered.token;
-    // An earlier run was here.
+    // The account exists from an earlier run.
     else this.token = await this.signIn(account);
   }
 
@@ -107,44 +105,44 @@ export class Person {
     const { token, position, userErrors } = signedIn as Payload;
     this.position = position ?? undefined;
     if (typeof token === 'string') return token;
-    throw new Error(`${this.handle} exists and has another password (${userErrors[0]?.code}): run with another --seed`);
+    throw new Error(`${this.handle} already exists with a different password (${userErrors[0]?.code}): run with another --seed`);
   }
 
   /** @throws {OperationFailed} */
   async query(document: string, variables: object): Promise<Record<string, unknown>> {
-    const { data, errors = [] } = await this.ask(document, variables);
+    const { data, errors = [] } = await this.request(document, variables);
     const [error] = errors;
     if (error !== undefined) throw this.failure(error.extensions?.code ?? error.message);
     return data ?? {};
   }
 
-  /** Repeats the command, always with the same id, until it has an answer: as a good client does. @throws {OperationFailed} */
+  /** Sends a mutation, retrying transient failures with the same command id. @throws {OperationFailed} */
   async command(mutation: Mutation, input: object, chosenId?: string): Promise<Payload> {
     const { clock, measurements, records, id } = this.run;
     const commandId = chosenId ?? `${id}-${this.number}-${++this.commands}`;
-    const about = { handle: this.handle, commandId, type: mutation };
-    for (const end = clock.monotonicMs() + repeatMs; ;) {
-      const answer = await this.ask(mutations[mutation], { input: { ...input, commandId } }).catch((error: unknown) => {
+    const record = { handle: this.handle, commandId, type: mutation };
+    for (const end = clock.monotonicMs() + retryWindowMs; ;) {
+      const response = await this.request(mutations[mutation], { input: { ...input, commandId } }).catch((error: unknown) => {
         if (error instanceof OperationFailed) return undefined;
         throw error;
       });
-      const payload = answer?.data?.[mutation] as Payload | null | undefined;
-      const codes = (answer?.errors ?? []).map(({ extensions, message }) => extensions?.code ?? message);
-      for (const code of codes) measurements.failed(code);
-      const [refusal] = payload?.userErrors ?? [];
-      if (refusal !== undefined && refusal.code !== expected[mutation]) measurements.refused(refusal.code);
+      const payload = response?.data?.[mutation] as Payload | null | undefined;
+      const codes = (response?.errors ?? []).map(({ extensions, message }) => extensions?.code ?? message);
+      for (const code of codes) measurements.recordError(code);
+      const [rejection] = payload?.userErrors ?? [];
+      if (rejection !== undefined && rejection.code !== expected[mutation]) measurements.recordRejection(rejection.code);
       if (payload && codes.length === 0) {
-        const outcome = refusal === undefined ? 'accepted' : 'rejected';
-        records?.command({ ...about, outcome, ...(payload.position !== null && { position: payload.position }) });
+        const outcome = rejection === undefined ? 'accepted' : 'rejected';
+        records?.command({ ...record, outcome, ...(payload.position !== null && { position: payload.position }) });
         this.position = payload.position ?? this.position;
         return payload;
       }
-      const isLasting = codes.some((code) => !passing.has(code));
-      if (isLasting || clock.monotonicMs() > end) {
-        records?.command({ ...about, outcome: 'unknown' });
-        throw new OperationFailed(codes[0] ?? 'no answer');
+      const isPermanent = codes.some((code) => !retryableCodes.has(code));
+      if (isPermanent || clock.monotonicMs() > end) {
+        records?.command({ ...record, outcome: 'unknown' });
+        throw new OperationFailed(codes[0] ?? 'no response');
       }
-      await clock.sleep(repeatAfterMs * (0.5 + this.random.float()));
+      await clock.sleep(retryDelayMs * (0.5 + this.random.float()));
     }
   }
 
@@ -152,7 +150,7 @@ export class Person {
     const { url, clock, measurements, records, signal } = this.run;
     const subscriber = this.handle;
     if (this.subscribed !== undefined) return this.subscribed;
-    if (this.token === undefined) throw new Error(`${subscriber} has to signUp() before it can subscribe()`);
+    if (this.token === undefined) throw new Error(`${subscriber} must call signUp() before subscribe()`);
     const since = this.position;
     records?.push({ kind: 'subscribed', subscriber, handle: subscriber, timeline: 'home', ...(since !== undefined && { since }) });
     this.subscribed = subscribeToHome({
@@ -166,15 +164,18 @@ export class Person {
         const delayMs = clock.now() - Date.parse(node.createdAt);
         const isMeasured = repostedBy === null && node.text !== lastText;
         records?.push({ kind: 'pushed', subscriber, postId: node.id, ...(isMeasured && { createdAt: node.createdAt, delayMs }) });
-        if (isMeasured) measurements.pushed(delayMs);
+        if (isMeasured) measurements.recordDelivery(delayMs);
       },
-      onBreak: (code) => measurements.failed(code),
+      onBreak: (code) => measurements.recordError(code),
     });
     return this.subscribed;
   }
 
-  /** Entries come in order: who is pushed its own last post has all before it. Resolves with false when it does not come. */
-  async awaitLastPush(timeoutMs: number): Promise<boolean> {
+  /**
+   * Posts a final message and waits for its subscription event. Events are ordered, so all earlier ones have then arrived. Returns false on
+   * timeout.
+   */
+  async drainSubscription(timeoutMs: number): Promise<boolean> {
     const { clock, records } = this.run;
     if (this.subscribed === undefined) return true;
     const { post, position } = await this.command('createPost', { text: lastText });
@@ -186,12 +187,12 @@ export class Person {
 
   async close(): Promise<void> {
     this.http.close();
-    await this.subscribed?.over;
+    await this.subscribed?.closed;
   }
 
-  private async ask(document: string, variables: object): Promise<GraphqlAnswer> {
+  private async request(document: string, variables: object): Promise<GraphqlResponse> {
     try {
-      return await this.http.ask(document, variables, this.token, answerMs);
+      return await this.http.request(document, variables, this.token, requestTimeoutMs);
     } catch (error) {
       if (error instanceof ConnectionFailed) throw this.failure(error.code);
       throw error;
@@ -199,7 +200,7 @@ export class Person {
   }
 
   private failure(code: string): OperationFailed {
-    this.run.measurements.failed(code);
+    this.run.measurements.recordError(code);
     return new OperationFailed(code);
   }
 }

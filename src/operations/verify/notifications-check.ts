@@ -12,42 +12,46 @@ import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';
 import type { Subscriber } from './records.ts';
 
-interface Told {
+interface Notification {
   readonly actor: UserId;
   readonly postId: PostId | null;
   place: string;
 }
 
 /**
- * Compares the notifications that subscribers were pushed with the log: each once and in order, and none lost that held the whole time. Where something
- * was undone, or one of the two hid the other for a while, both are right.
- * The survey finds what they were to be told while they listened. Of the rest of the log, only what bears on that is kept.
+ * Checks the notifications that subscribers received against the log: each must arrive once and in order, and none may be lost. A
+ * notification is optional if its cause was undone, or if one user muted or blocked the other at some point. The first pass finds the
+ * expected notifications, so that the second retains only the events that affect them.
  */
-export function createNotifiedCheck({ id: logId, namespace }: EventLog, subscribers: readonly Subscriber[], findings: Findings): Check {
+export function createNotificationsCheck(
+  { id: logId, namespace }: EventLog,
+  subscribers: readonly Subscriber[],
+  findings: Findings,
+): Check {
   const all = subscribers.filter(({ timeline }) => timeline === 'notifications');
   const subscribed = new Map<UserId, Subscriber[]>();
   for (const each of all) subscribed.set(each.userId, [...(subscribed.get(each.userId) ?? []), each]);
-  const pushed = new Set(all.flatMap(({ notified }) => notified.map((position) => String(placeOf(position)))));
+  const delivered = new Set(all.flatMap(({ notified }) => notified.map((position) => String(placeOf(position)))));
   const registered = new Map<UserId, number>();
-  const toldTo = new Map<UserId, Map<string, Told>>();
-  /** Users, posts and pairs of them that would excuse a lost notification, and whether they do. */
-  const excuses = new Map<string, boolean>();
+  const expectedByUser = new Map<UserId, Map<string, Notification>>();
+  /** Users, posts and pairs of them that could make a notification optional, mapped to whether they do. */
+  const exemptions = new Map<string, boolean>();
   const deleted = new Set<UserId>();
-  /** Places of edits and of ends of polls. Whom they tell is not judged. */
-  const news = new Set<string>();
-  /** Threads that subscribers have left, and who. */
+  /** The positions of edits, poll endings and repeated follow requests, whose recipients are not checked. */
+  const unchecked = new Set<string>();
+  /** Maps each thread to the subscribers who left it. */
   const left = new Map<PostId | null, Set<UserId>>();
-  /** Of the answers in those. */
+  /** Maps the replies in those threads to their thread. */
   const threads = new Map<PostId | null, PostId | null>();
   const threadOf = (post: PostId | null) => threads.get(post) ?? post;
-  /** Who has muted a word or kept strangers apart at any time. */
+  /** Subscribers who have ever used muted words, filters or filtered notifications. */
   const filtering = new Set<UserId>();
 
   /** Subscribers whose account has been private. A repeated follow request may notify them again. */
   const everPrivate = new Set<UserId>();
 
-  /** The subscribers whom an event tells. Who likes, unlikes and likes again is announced once: these have one key. */
-  function toldBy(event: DomainEvent, actor: UserId, place: string) {
+  /** Returns the notifications that an event causes. Liking, unliking and liking again notifies only once, so those events share a key. */
+  function notificationsFor(event: DomainEvent, actor: UserId, place: string) {
     const postId = 'postId' in event ? (event.postId as PostId) : null;
     return recipientsOf(event, namespace)
       .filter((recipient) => recipient !== actor && (registered.get(recipient) ?? Infinity) < Number(place))
@@ -55,21 +59,21 @@ export function createNotifiedCheck({ id: logId, namespace }: EventLog, subscrib
   }
 
   function survey(event: DomainEvent, actor: UserId, place: string): void {
-    if (subscribed.has(actor)) noteOfSubscriber(event, actor, place);
-    if ((event.type === 'PostEdited' || event.type === 'PollEnded') && pushed.has(place)) news.add(place);
-    if (event.type === 'UserFollowed' && everPrivate.has(event.followeeId) && pushed.has(place)) news.add(place);
-    for (const { recipient, postId, key } of toldBy(event, actor, place)) {
-      if (!pushed.has(place) && !subscribed.get(recipient)!.some((each) => listensAt(each, positionOf(logId, place)))) continue;
-      const told = { actor, postId, place };
-      toldTo.get(recipient)!.set(key, told);
-      for (const each of excusesOf(told, recipient)) excuses.set(each, false);
+    if (subscribed.has(actor)) trackSubscriber(event, actor, place);
+    if ((event.type === 'PostEdited' || event.type === 'PollEnded') && delivered.has(place)) unchecked.add(place);
+    if (event.type === 'UserFollowed' && everPrivate.has(event.followeeId) && delivered.has(place)) unchecked.add(place);
+    for (const { recipient, postId, key } of notificationsFor(event, actor, place)) {
+      if (!delivered.has(place) && !subscribed.get(recipient)!.some((each) => isSubscribedAt(each, positionOf(logId, place)))) continue;
+      const expected = { actor, postId, place };
+      expectedByUser.get(recipient)!.set(key, expected);
+      for (const each of exemptionKeysOf(expected, recipient)) exemptions.set(each, false);
     }
   }
 
-  function noteOfSubscriber(event: DomainEvent, user: UserId, place: string): void {
+  function trackSubscriber(event: DomainEvent, user: UserId, place: string): void {
     if (event.type === 'UserRegistered') {
       registered.set(user, Number(place));
-      toldTo.set(user, new Map());
+      expectedByUser.set(user, new Map());
     }
     if (event.type === 'ThreadLeft') left.set(event.postId, (left.get(event.postId) ?? new Set<UserId>()).add(user));
     if (event.type === 'AccountLocked') everPrivate.add(user);
@@ -79,38 +83,39 @@ export function createNotifiedCheck({ id: logId, namespace }: EventLog, subscrib
   }
 
   function visit(event: DomainEvent, actor: UserId, place: string): void {
-    for (const { recipient, key } of toldBy(event, actor, place)) {
-      const told = toldTo.get(recipient)!.get(key);
-      if (told && Number(place) < Number(told.place)) told.place = place;
+    for (const { recipient, key } of notificationsFor(event, actor, place)) {
+      const expected = expectedByUser.get(recipient)!.get(key);
+      if (expected && Number(place) < Number(expected.place)) expected.place = place;
     }
     if (event.type === 'PostCreated' && event.inReplyTo) {
       const thread = threadOf(event.inReplyTo.postId);
       if (left.has(thread) || left.has(event.postId)) threads.set(event.postId, thread);
     }
-    for (const each of excusedBy(event, actor)) if (excuses.has(each)) excuses.set(each, true);
-    if (event.type === 'AccountRestored' && excuses.has(actor)) excuses.set(actor, false);
+    for (const each of exemptedBy(event, actor)) if (exemptions.has(each)) exemptions.set(each, true);
+    if (event.type === 'AccountRestored' && exemptions.has(actor)) exemptions.set(actor, false);
   }
 
   function check(subscriber: Subscriber): void {
     const { name, userId, since, notified } = subscriber;
-    const told = new Map([...(toldTo.get(userId)?.values() ?? [])].map((each) => [each.place, each]));
+    const expected = new Map([...(expectedByUser.get(userId)?.values() ?? [])].map((each) => [each.place, each]));
     const seen = new Set<string>();
     for (const [index, position] of notified.entries()) {
       const place = placeOf(position).toString();
-      const what = `${name}: notification at ${place}`;
+      const description = `${name}: notification at ${place}`;
       const before = notified[index - 1];
-      if (seen.has(place)) findings.found('pushesDoubled', what);
-      else if (!told.has(place) && !news.has(place)) findings.found('pushesForeign', `${what}, which the log does not explain`);
+      if (seen.has(place)) findings.found('pushesDoubled', description);
+      else if (!expected.has(place) && !unchecked.has(place))
+        findings.found('pushesForeign', `${description}, which matches no event in the log`);
       else if (since !== undefined && comparePositions(position, since) <= 0)
-        findings.found('pushesForeign', `${what}, from before "since"`);
-      else if (before !== undefined && comparePositions(position, before) < 0) findings.found('pushesUnordered', what);
+        findings.found('pushesForeign', `${description}, from before "since"`);
+      else if (before !== undefined && comparePositions(position, before) < 0) findings.found('pushesUnordered', description);
       seen.add(place);
     }
     if (filtering.has(userId) || deleted.has(userId)) return;
-    for (const [place, each] of told) {
-      if (seen.has(place) || !listensAt(subscriber, positionOf(logId, place))) continue;
-      const isExcused = excusesOf(each, userId).some((key) => excuses.get(key)) || left.get(threadOf(each.postId))?.has(userId);
-      if (!isExcused) findings.found('pushesLost', `${name}: notification at ${place}`);
+    for (const [place, each] of expected) {
+      if (seen.has(place) || !isSubscribedAt(subscriber, positionOf(logId, place))) continue;
+      const isOptional = exemptionKeysOf(each, userId).some((key) => exemptions.get(key)) || left.get(threadOf(each.postId))?.has(userId);
+      if (!isOptional) findings.found('pushesLost', `${name}: notification at ${place}`);
     }
   }
 
@@ -127,12 +132,12 @@ export function createNotifiedCheck({ id: logId, namespace }: EventLog, subscrib
     visit: eachEvent(visit),
     finish() {
       for (const subscriber of all) check(subscriber);
-      findings.looked('pushes', { notifications: all.reduce((sum, { notified }) => sum + notified.length, 0) });
+      findings.checked('pushes', { notifications: all.reduce((sum, { notified }) => sum + notified.length, 0) });
     },
   };
 }
 
-function listensAt({ since, until, notified }: Subscriber, position: Position): boolean {
+function isSubscribedAt({ since, until, notified }: Subscriber, position: Position): boolean {
   const [from, to] = [since ?? notified[0], until ?? notified.at(-1)];
   return from !== undefined && to !== undefined && comparePositions(position, from) > 0 && comparePositions(position, to) <= 0;
 }
@@ -147,15 +152,15 @@ function recipientsOf(event: DomainEvent, namespace: string): UserId[] {
   );
 }
 
-function excusesOf({ actor, postId }: Told, recipient: UserId): string[] {
+function exemptionKeysOf({ actor, postId }: Notification, recipient: UserId): string[] {
   return [actor, `${actor} ${recipient}`, ...(postId === null ? [] : [postId, `${actor} ${postId}`])];
 }
 
-function excusedBy(event: DomainEvent, user: UserId): string[] {
+function exemptedBy(event: DomainEvent, user: UserId): string[] {
   if (event.type === 'PostDeleted' || event.type === 'AnswerHidden') return [event.postId];
   if (event.type === 'AccountSuspended' || event.type === 'AccountDeleted') return [user];
   if (event.type === 'PostEdited' || event.type === 'PostUnliked' || event.type === 'RepostUndone') return [`${user} ${event.postId}`];
-  // Of a closed answer they are told only while they follow its author.
+  // Users are notified about a followers-only reply only while they follow its author.
   if (event.type === 'PostCreated' && (event.details?.to ?? event.details?.quote) && !isPublicOrUnlisted(event.details))
     return [`${user} ${event.postId}`];
   if (event.type === 'UserUnfollowed') return [`${user} ${event.followeeId}`];
