@@ -105,7 +105,7 @@ test('a copy of what is lost, or onto something else, says so', async () => {
   for (const [args, message] of [
     [['copy', from, from], 'FROM and TO are the same log'],
     [['move', from, to], 'unknown command "log move"'],
-    [['copy', `kafka:${from}`, to], '"kafka:" is no event log'],
+    [['copy', `kafka:${from}`, to], '"kafka:" is not a supported event log'],
     [['copy', from], 'TO is missing'],
   ] as const)
     expect(await runStarling(['log', ...args])).toMatchObject({ exitCode: 2, output: expect.stringContaining(message) });

@@ -145,9 +145,9 @@ describe('a copy of an embedded log', () => {
     const upTo = (await source.tail())?.position;
     expect(await compareLogs(source, log, upTo, quiet)).toMatchObject({ commits: 4, different: 0, missing: 0, added: 1 });
     await log.close();
-    await expect(copy(source, to)).rejects.toThrow(/the target has 5 commits, and the last of them is not that of the source/);
+    await expect(copy(source, to)).rejects.toThrow(/the target has 5 commits, and its last commit does not match the source/);
     await writer.post(1, 4);
-    await expect(copy(source, to)).rejects.toThrow(/the last of them is not that of the source/);
+    await expect(copy(source, to)).rejects.toThrow(/its last commit does not match the source/);
   });
 
   test('overwrites no other log', async () => {
@@ -263,7 +263,7 @@ describe('a copy into EventStoreDB, and back', () => {
     const copied = await openCopy();
     expect(await compareLogs(source, copied, (await source.tail())?.position, quiet)).toMatchObject({ commits: 122, different: 0 });
     await createWriter(copied).register(78);
-    await expect(into()).rejects.toThrow(/the target has 123 commits, and the last of them is not that of the source/);
+    await expect(into()).rejects.toThrow(/the target has 123 commits, and its last commit does not match the source/);
     await expect(into(quiet, await open(await tempDir('from')))).rejects.toThrow(/contains another event log .*never overwrites data/);
   });
 });
@@ -327,7 +327,7 @@ describe('a copy into JetStream, and back', () => {
     const copied = await openCopy('part');
     expect(await compareLogs(source, copied, (await source.tail())?.position, quiet)).toMatchObject({ commits: 122, different: 0 });
     await createWriter(copied).register(78);
-    await expect(into('part', source)).rejects.toThrow(/the target has 123 commits, and the last of them is not that of the source/);
+    await expect(into('part', source)).rejects.toThrow(/the target has 123 commits, and its last commit does not match the source/);
     await expect(into('part', await open(await tempDir('from')))).rejects.toThrow(/contains another event log .*never overwrites data/);
   });
 
@@ -378,8 +378,8 @@ describe('an address of a log', () => {
     expect(town).toMatchObject({ engine: 'jetstream', space: 'town', replicas: 3 });
     expect(formatLogAddress(town)).toBe('jetstream:town');
     expect(() => parseLogAddress('jetstream:town', config)).toThrow(/needs NATS_URL/);
-    expect(() => parseLogAddress('kafka:x', config)).toThrow(/"kafka:" is no event log: lmdb:DIRECTORY/);
-    expect(() => parseLogAddress('lmdb:', config)).toThrow(/"lmdb:" is no address/);
+    expect(() => parseLogAddress('kafka:x', config)).toThrow(/"kafka:" is not a supported event log: lmdb:DIRECTORY/);
+    expect(() => parseLogAddress('lmdb:', config)).toThrow(/"lmdb:" is not a valid log address/);
   });
 });
 

@@ -97,7 +97,7 @@ test('says what is missing before it begins', async () => {
   const nowhere = await runStarling(['load', '--url', 'http://127.0.0.1:1']);
   expect(nowhere).toMatchObject({
     exitCode: 1,
-    output: expect.stringContaining('no gateway of Starling answers at http://127.0.0.1:1 (ECONNREFUSED)'),
+    output: expect.stringContaining('no Starling gateway responds at http://127.0.0.1:1 (ECONNREFUSED)'),
   });
   expect(await load('--scenario', 'mux')).toMatchObject({ exitCode: 2, output: expect.stringContaining('did you mean mix?') });
 });

@@ -84,7 +84,7 @@ test.for(['files', 'S3'])('backup, restore, verify and status know pictures in %
   expect(await second.run(0, 'backup', file, '--force')).toContain('The media store is missing 1 image');
 
   await (s3 ? s3.kill() : rename(join(second.data, 'media'), join(folder, 'unmounted')));
-  expect(await second.run(1, 'status')).toContain('the store of pictures is away');
+  expect(await second.run(1, 'status')).toContain('the media store is unavailable');
   expect(await second.run(1, 'backup', file, '--force')).toContain('--without-media');
   expect(await second.run(0, 'backup', file, '--force', '--without-media')).not.toMatch(/\d images/);
 });

@@ -80,7 +80,7 @@ test('verify finds nothing in a sound system, running and stopped, and what was 
   // Nothing runs: it starts what it needs, and leaves nothing behind.
   const stopped = await runStarling(['verify', '--data', data], { timeoutMs: 100_000 });
   expect(stopped.exitCode).toBe(1);
-  expect(stopped.output).toMatch(/posts missing, wrong or too many +1\n[\s\S]*entries missing +[1-9][\s\S]*: missing\n[\s\S]*NOT SOUND/);
+  expect(stopped.output).toMatch(/posts missing, wrong or unexpected +1\n[\s\S]*entries missing +[1-9][\s\S]*: missing\n[\s\S]*NOT SOUND/);
   expect(await readdir(join(data, 'postgres', 'cluster'))).not.toContain('postmaster.pid');
   await (await openDataDirectory(data)).release();
 });

@@ -340,7 +340,7 @@ describe('read models', () => {
     await database.query({ text: `delete from network5.hashtags; update network5.entries set reposted = true where post_id = '${post}'` });
     expect(examplesOf(await verify(log, database, { sample: nobody }))).toEqual([
       `network5.hashtags (post_id ${post}, tag …): missing`,
-      `network5.entries (post_id ${post}, place ${64 * 1024}): the log has another reposted`,
+      `network5.entries (post_id ${post}, place ${64 * 1024}): differs from the log in reposted`,
     ]);
   });
 
@@ -385,19 +385,19 @@ describe('the log', () => {
       'a gap',
       (commits) => at(commits, 34, { firstVersion: 3 }),
       { brokenChains: 1, outOfOrder: 1 },
-      /commit 34 \(user-.*, version 3\): version 2 comes next/,
+      /commit 34 \(user-.*, version 3\): expected version 2/,
     ],
     [
       'a broken link',
       (commits) => at(commits, 34, { predecessor: 7 }),
       { brokenChains: 1 },
-      /commit 34 .*: follows commit 7, and 24 is before it/,
+      /commit 34 .*: its predecessor is commit 7, expected 24/,
     ],
     [
       'a post made twice',
       (commits) => at(commits, 34, { events: commits[23]!.events }),
       { impossibleEvents: 1 },
-      /commit 34 .*: PostCreated gives the id of another post/,
+      /commit 34 .*: PostCreated reuses the id of another post/,
     ],
     [
       'a command with two effects',
@@ -416,13 +416,13 @@ describe('the log', () => {
       'a post among the runs',
       (commits) => at(commits, 1, { events: [commits[0]!.events[0], commits[23]!.events[0]] }),
       { impossibleEvents: 1 },
-      /commit 1 \(runs\): PostCreated stands outside of the stream of a user/,
+      /commit 1 \(runs\): PostCreated is outside a user stream/,
     ],
     [
       'a run among the posts',
       (commits) => at(commits, 34, { events: commits[0]!.events }),
       { impossibleEvents: 1 },
-      /commit 34 \(user-.*\): RunStarted stands outside of the stream of runs/,
+      /commit 34 \(user-.*\): RunStarted is outside the runs stream/,
     ],
     [
       'the end of a run that has not begun',
@@ -463,11 +463,11 @@ describe('the log', () => {
     await writer.register(11);
     await writer.remove(11, 60);
     expect(examplesOf(await verify(writer.log)).map((example) => example.replace(/ \(.*\)/, ''))).toEqual([
-      'commit 64: UserFollowed follows whom the user follows already',
-      'commit 67: PostDeleted deletes what is no post of the user',
-      'commit 68: PostDeleted deletes what is no post of the user',
+      'commit 64: UserFollowed follows a user who is already followed',
+      'commit 67: PostDeleted deletes a post that the user does not own',
+      'commit 68: PostDeleted deletes a post that the user does not own',
       'commit 69: PostCreated comes before its user has registered',
-      'commit 71: PostDeleted deletes what is no post of the user',
+      'commit 71: PostDeleted deletes a post that the user does not own',
     ]);
   });
 
@@ -479,7 +479,7 @@ describe('the log', () => {
     const report = await verify(log);
     expect(faultsOf(report)).toEqual({ wrongEnds: 1 });
     expect(report.faults.flatMap(({ examples }) => examples)).toEqual([
-      `${stream}: ends with version 4 in commit 54, and the index says otherwise`,
+      `${stream}: ends with version 4 in commit 54, which does not match the index`,
     ]);
   });
 
@@ -564,16 +564,16 @@ describe('what clients were told', () => {
     const file = join(await tempDir('records'), 'r.ndjson');
     const good = JSON.stringify({ handle: 'a', commandId: 'c', outcome: 'unknown' });
     for (const [line, message] of [
-      ['{"handle":', /r.ndjson:2: a JSON object is wanted/],
+      ['{"handle":', /r.ndjson:2: expected a JSON object/],
       ['{"commandId":"c","outcome":"accepted"}', /r.ndjson:2: "handle" or "userId" is missing/],
-      ['{"handle":"a","commandId":"c","outcome":"yes"}', /r.ndjson:2: "outcome" is accepted, rejected or unknown/],
-      ['{"handle":"a","commandId":"c","outcome":"accepted","position":"x"}', /r.ndjson:2: "position" is no position/],
+      ['{"handle":"a","commandId":"c","outcome":"yes"}', /r.ndjson:2: "outcome" must be accepted, rejected or unknown/],
+      ['{"handle":"a","commandId":"c","outcome":"accepted","position":"x"}', /r.ndjson:2: "position" is not a valid position/],
     ] as const) {
       await writeFile(file, `${good}\n${line}\n`);
       await expect(verify(writer.log, undefined, { answers: readCommandRecords(file, writer.log) })).rejects.toThrow(message);
     }
     await writeFile(file, '{"kind":"pushed","subscriber":"a","postId":"b"}');
-    await expect(readPushRecords(file, writer.log)).rejects.toThrow(/r.ndjson:1: "a" has not subscribed before/);
+    await expect(readPushRecords(file, writer.log)).rejects.toThrow(/r.ndjson:1: "a" has not subscribed yet/);
     await expect(readPushRecords(`${file}.gone`, writer.log)).rejects.toThrow(/cannot be read \(ENOENT\)/);
   });
 });

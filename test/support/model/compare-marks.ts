@@ -19,7 +19,7 @@ async function compareTable({ session, findings, report, signal }: Comparing, ma
     const place = expected.get(a)?.get(b);
     // A tag is a text of users.
     const what = `${table} of ${a}${table === 'hashtags' ? '' : ` and ${b}`}`;
-    if (place === undefined) findings.found('marks', `${what}: too many, the log has none`);
+    if (place === undefined) findings.found('marks', `${what}: unexpected, the log has none`);
     else if (place !== row['place']) findings.found('marks', `${what}: since another place`);
     seen.add(`${a} ${b}`);
     if (seen.size % 1_000 === 0) report({ phase: table, done: seen.size, total, unit: table });

@@ -22,7 +22,7 @@ export async function compareNotifications(
     for (const { kind, actor, postId, position } of rows) {
       const waits = kind === 'FOLLOW_REQUEST' && model.users.get(recipient)!.requests?.has(actor.id);
       const name = nameOf({ kind: waits ? 'FOLLOW' : kind, actor: actor.id, postId, place: placeOf(position).toString() });
-      if (!expected.delete(name)) findings.found('notifications', `${whose}: ${name}: too many, or twice`);
+      if (!expected.delete(name)) findings.found('notifications', `${whose}: ${name}: unexpected or duplicated`);
     }
     for (const name of expected) findings.found('notifications', `${whose}: ${name}: missing`);
     entries += rows.length;

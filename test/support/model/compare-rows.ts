@@ -27,7 +27,7 @@ export async function compareUsers({ session, model, findings, report, signal }:
     done += 1;
     if (done % 1_000 === 0) report({ phase: 'users', done, total: model.users.size, unit: 'users' });
     const user = model.users.get(row.id);
-    if (user === undefined) findings.found('users', `${row.handle} (${row.id}): too many, the log has no such user`);
+    if (user === undefined) findings.found('users', `${row.handle} (${row.id}): unexpected, the log has no such user`);
     else if (!unseen.delete(row.id)) findings.found('users', `${row.handle} (${row.id}): twice`);
     else compareUser(user, row, findings);
   }
@@ -76,7 +76,7 @@ export async function compareFollows({ session, model, findings, report, signal 
     const what = `${row.follower} follows ${row.followee}`;
     const expected = model.users.get(row.follower)?.followees.get(row.followee);
     if (followees.has(row.followee)) findings.found('follows', `${what}: twice`);
-    else if (expected === undefined) findings.found('follows', `${what}: too many, the log has no such follow`);
+    else if (expected === undefined) findings.found('follows', `${what}: unexpected, the log has no such follow`);
     else if (expected.place !== row.place || expected.time !== Number(row.followed_at))
       findings.found('follows', `${what}: since another place or time`);
     if (expected !== undefined) followees.add(row.followee);
@@ -96,7 +96,7 @@ export async function comparePosts({ session, model, findings, report, signal }:
     done += 1;
     if (done % 1_000 === 0) report({ phase: 'posts', done, total: model.posts.size, unit: 'posts' });
     const post = model.posts.get(row.id);
-    if (post === undefined) findings.found('posts', `${row.id}: too many, the log has no such post`);
+    if (post === undefined) findings.found('posts', `${row.id}: unexpected, the log has no such post`);
     else if (!unseen.delete(row.id)) findings.found('posts', `${row.id}: twice`);
     else if (post.author !== row.author_id) findings.found('posts', `${row.id}: is said to be by ${row.author_id}, not by ${post.author}`);
     else if (post.place !== row.place || post.createdAt !== Number(row.created_at))

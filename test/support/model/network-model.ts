@@ -36,9 +36,7 @@ export function createNetworkModel(namespace: string, findings: Findings): Netwo
         if (event.type === 'RunStarted' || event.type === 'RunEnded') continue;
         const place = placeOf({ logId: '' as never, commit: commit.commit, index }).toString();
         const wrong =
-          id === undefined
-            ? 'stands outside of the stream of a user'
-            : applyEvent(state, id, event, { commit: commit.commit, place, time: commit.time });
+          id === undefined ? 'is outside a user stream' : applyEvent(state, id, event, { commit: commit.commit, place, time: commit.time });
         if (wrong !== undefined) findings.found('impossibleEvents', `commit ${commit.commit} (${commit.stream}): ${event.type} ${wrong}`);
       }
     },
@@ -64,7 +62,7 @@ function applyEvent(state: State, id: UserId, event: UserEvent, when: When): str
       return follow(state, user, event.followeeId, when);
     case 'UserUnfollowed':
       if (endFollow(state, user, event.followeeId)) return undefined;
-      return user.lostFollows.delete(event.followeeId) ? undefined : 'ends a follow that is none';
+      return user.lostFollows.delete(event.followeeId) ? undefined : 'ends a follow that does not exist';
     case 'AccountLocked':
       user.requests = new Map();
       return undefined;
@@ -145,7 +143,7 @@ function register(state: State, id: UserId, event: EventOf<'UserRegistered'>, { 
 
 function createPost(state: State, author: ModelUser, event: EventOf<'PostCreated'>, { commit, place, time }: When): string | undefined {
   const { postId: id, text, inReplyTo } = event;
-  if (state.posts.has(id)) return 'gives the id of another post';
+  if (state.posts.has(id)) return 'reuses the id of another post';
   const mentioned = entitiesOf(text).handles.map((handle) => userIdOf(handle as Handle, state.namespace));
   const parent = { inReplyTo: inReplyTo?.postId ?? null, parentAuthor: inReplyTo?.authorId ?? null };
   const marks = { likes: new Set<UserId>(), reposters: new Set<UserId>(), replies: 0 };
@@ -171,7 +169,7 @@ function createPost(state: State, author: ModelUser, event: EventOf<'PostCreated
 
 function deletePost({ users, posts }: State, author: ModelUser, id: PostId): string | undefined {
   const post = author.posts.get(id);
-  if (post === undefined) return 'deletes what is no post of the user';
+  if (post === undefined) return 'deletes a post that the user does not own';
   author.posts.delete(id);
   posts.delete(id);
   for (const reposter of post.reposters) users.get(reposter)?.reposts.delete(id);
@@ -188,8 +186,8 @@ function repost({ posts }: State, user: ModelUser, id: PostId, when: When): unde
 }
 
 function follow(state: State, user: ModelUser, followee: UserId, when: When): string | undefined {
-  if (followee === user.id) return 'follows the user itself';
-  if (user.followees.has(followee)) return 'follows whom the user follows already';
+  if (followee === user.id) return 'is a self-follow';
+  if (user.followees.has(followee)) return 'follows a user who is already followed';
   if (user.blocked.has(followee) || user.blockedBy.has(followee) || isDeleted(state, followee)) {
     user.lostFollows.add(followee);
     return undefined;
@@ -215,7 +213,7 @@ function endFollow(state: State, user: ModelUser, followee: UserId): boolean {
 }
 
 function block(state: State, user: ModelUser, otherId: UserId): string | undefined {
-  if (otherId === user.id) return 'blocks the user itself';
+  if (otherId === user.id) return 'is a self-block';
   const other = state.users.get(otherId);
   if (isDeleted(state, otherId)) return undefined;
   user.blocked.add(otherId);

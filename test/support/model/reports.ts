@@ -31,7 +31,7 @@ export function applyReport(
     return undefined;
   }
   const report = reports.get(event.reportId);
-  if (report === undefined) return 'closes a report that is none';
+  if (report === undefined) return 'closes a report that does not exist';
   report.closedAt = time;
   return undefined;
 }
@@ -41,7 +41,7 @@ export async function compareReports(session: Session, reports: ReportModel, fin
   const text = 'select id, place, reported_at, reporter_id, user_id, post_id, reason, closed_at from network5.reports';
   for (const row of await session.query<ReportColumns>({ text })) {
     const report = reports.get(row.id);
-    if (report === undefined) findings.found('reports', `${row.id}: too many, the log has no such report`);
+    if (report === undefined) findings.found('reports', `${row.id}: unexpected, the log has no such report`);
     else if (!isSame(report, row)) findings.found('reports', `${row.id}: the log says something else`);
     unseen.delete(row.id);
   }

@@ -56,8 +56,8 @@ export function createStatisticsModel(findings: Findings): StatisticsModel {
           if (current !== undefined) count(commit, current, event.type, index);
           continue;
         }
-        if (stream !== runsStream) impossible(`${event.type} stands outside of the stream of runs`);
-        else if (event.type === 'RunStarted' && open !== undefined) impossible('RunStarted comes while another run is open');
+        if (stream !== runsStream) impossible(`${event.type} is outside the runs stream`);
+        else if (event.type === 'RunStarted' && open !== undefined) impossible('RunStarted occurs while another run is open');
         else if (event.type === 'RunEnded' && open !== event.runId) impossible('RunEnded ends a run that is not open');
         if (event.type === 'RunStarted') {
           const run = { place: placeOfEvent(commit.commit, index), startedAt: time, label: event.label, endedAt: null, lastEventAt: null };
@@ -85,7 +85,7 @@ async function compareRuns(session: Session, runs: ReadonlyMap<RunId, ModelRun>,
   for (const { id, place, started_at: startedAt, ended_at: endedAt, last_event_at: lastEventAt, label } of rows) {
     unseen.delete(id);
     const run = runs.get(id);
-    if (run === undefined) findings.found('statistics', `run ${id}: too many, the log has no such run`);
+    if (run === undefined) findings.found('statistics', `run ${id}: unexpected, the log has no such run`);
     else if (Number(place) !== run.place || Number(startedAt) !== run.startedAt || label !== run.label)
       findings.found('statistics', `run ${id}: begun at another place or time, or with another label`);
     else if (numberOrNull(endedAt) !== run.endedAt || numberOrNull(lastEventAt) !== run.lastEventAt)

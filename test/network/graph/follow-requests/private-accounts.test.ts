@@ -192,5 +192,5 @@ test('follows and requests are the same in any batches, applied twice, and after
   expect(JSON.stringify(await system.runJob({ job: 'replay', arguments: {} }, context))).not.toMatch(/"outcome":"(?!equal)/);
 
   await database.query({ text: `insert into ${live}.hashtags select 'so', id, place from ${live}.posts where closed limit 1` });
-  expect(JSON.stringify(await verify())).toContain('is for followers, and open to all in hashtags');
+  expect(JSON.stringify(await verify())).toContain('is followers-only, but public in hashtags');
 });
