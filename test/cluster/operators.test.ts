@@ -25,7 +25,7 @@ test('an operator reaches the users of a cluster from another machine', async ()
   const { token } = await register(node.url, 'ada');
   expect(await told('user create eve --generate')).toMatchObject({ exitCode: 0, output: expect.stringContaining('eve can log in') });
   await gql(node.url, 'mutation { report(input: { handle: "eve", reason: "spam" }) { userErrors { code } } }', {}, token);
-  expect((await told('report list')).output).toContain('ada reports eve');
+  expect((await told('report list')).output).toContain('ada reported eve');
   expect(await told('user suspend eve')).toEqual({ exitCode: 0, output: 'eve is suspended.\n' });
   expect((await gql(node.url, '{ user(handle: "eve") { id } }')).user).toBeNull();
   expect(await told('user suspend eva')).toMatchObject({ exitCode: 1, output: expect.stringContaining('did you mean eve?') });

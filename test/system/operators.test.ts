@@ -29,7 +29,7 @@ test('operators see reports and users and give passwords, while Starling runs an
   await gql(running.url, reporting, { input: { handle: 'iris', reason } }, token);
 
   const shown = await told('report list');
-  expect(shown.results).toContain('ada reports iris');
+  expect(shown.results).toContain('ada reported iris');
   // oxlint-disable-next-line no-control-regex -- what must not come
   expect(shown.results).not.toMatch(/[\u0000-\u0009\u000B-\u001F\u007F-\u009F]/);
   const { reports } = await json('report list');

@@ -63,6 +63,6 @@ describe('parseArguments', () => {
     const text = helpText(spec);
     expect(text).toContain('Usage: starling fly WHERE [VIA] [OPTIONS]');
     expect(text).toMatch(/--height METRES {4}how high/);
-    expect(text).toContain('data directory (default ./data); or STARLING_DATA');
+    expect(text).toContain('data directory (default ./data) [env: STARLING_DATA]');
   });
 });

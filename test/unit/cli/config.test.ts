@@ -115,7 +115,7 @@ describe('readConfig', () => {
     [{ port: '65536' }, {}, '--port: "65536" is not a port'],
     [{}, { STARLING_PORT: '-1' }, 'STARLING_PORT: "-1" is not a port'],
     [{ host: 'http://x/' }, {}, '--host: "http://x/" is not a host name or an IP address'],
-    [{ logLevel: 'loud' }, {}, '--log-level: "loud" is not a level: debug, info, warn, error, silent are'],
+    [{ logLevel: 'loud' }, {}, '--log-level: "loud" is not a log level: use one of debug, info, warn, error, silent'],
     [{ data: '' }, {}, '--data: expected a path'],
     [{ label: 'a\nb' }, {}, '--label: expected 1 to 100 printable characters'],
     [{ space: 'a.b' }, {}, '--space: "a.b" is not a valid space name'],
