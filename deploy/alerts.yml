@@ -1,5 +1,5 @@
-# Alerts on what needs a person. prometheus.yml names this file: put both into /etc/prometheus.
-# The first look for each of them: `starling status`, and /readyz of the node.
+# Prometheus alerting rules. Copy this file and prometheus.yml to /etc/prometheus.
+# When an alert fires, check `starling status` and the node's /readyz, then see docs/running/troubleshooting.md.
 groups:
   - name: starling
     rules:
@@ -7,35 +7,35 @@ groups:
         expr: up{job="starling"} == 0
         for: 1m
         annotations:
-          summary: '{{ $labels.instance }} does not answer'
+          summary: '{{ $labels.instance }} is unreachable'
       - alert: StarlingNotReady
         expr: starling_ready == 0
         for: 2m
         annotations:
-          summary: '{{ $labels.instance }} is not ready: its log, database or NATS is away, or a read model is stopped or far behind'
+          summary: '{{ $labels.instance }} is not ready: the event log, PostgreSQL or NATS is unavailable, or a read model has stopped or is lagging'
       - alert: StarlingUsersNotServed
         expr: sum(starling_shards) < 256
         for: 1m
         annotations:
-          summary: 'Some users can change nothing: too few actor nodes answer'
+          summary: 'Writes are failing for some users because their shards have no actor node'
       - alert: StarlingLogCopyAway
         expr: max(starling_log_copies_answering) < max(starling_log_copies)
         for: 2m
         annotations:
-          summary: 'Only {{ $value }} copies of the event log answer: start or restart the NATS server that `starling status` names, before another one fails'
+          summary: 'Only {{ $value }} replicas of the event log are responding: restart the NATS server that `starling status` reports before another one fails'
       - alert: StarlingRefuses
         expr: sum(rate(starling_graphql_errors_total{code=~"OVERLOADED|TIMEOUT"}[5m])) > 0.1
         for: 5m
         annotations:
-          summary: 'Requests are refused: the log has no room or no leader, the database is away, or there is too much to do'
+          summary: 'Requests are failing: the event log is full or has no leader, PostgreSQL is unavailable, or the site is overloaded'
       - alert: StarlingPicturesRefused
         expr: sum(increase(starling_media_uploads_total{outcome="media-unavailable"}[15m])) > 3
         annotations:
-          summary: 'Pictures are refused: their store is full or away, or too many wait'
+          summary: 'Image uploads are failing: the media storage is full or unavailable, or too many uploads are queued'
       - alert: StarlingPicturesSpared
         expr: max(starling_media_spared) > 0
         annotations:
-          summary: 'Many pictures are for posts that the read model lacks: see docs/running/media.md'
+          summary: 'Many images belong to posts that are missing from the read model, which may indicate data loss: see docs/running/media.md'
       - alert: StarlingDependencyFailing
         expr: max by (dependency) (starling_dependency_failing) > 0
         for: 5m
@@ -48,4 +48,4 @@ groups:
       - alert: StarlingBug
         expr: sum by (instance) (increase(starling_graphql_errors_total{code="INTERNAL"}[10m])) > 0
         annotations:
-          summary: '{{ $labels.instance }} met a bug: its log has the error'
+          summary: '{{ $labels.instance }} returned an internal error: see its logs for details'

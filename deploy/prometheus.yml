@@ -1,9 +1,9 @@
-# Each node of Starling is a target of its own: start it with STARLING_METRICS_PORT=9464.
-# For other machines to reach the port, the node also needs STARLING_HOST=0.0.0.0. Keep it off the public network.
+# Start every Starling node with STARLING_METRICS_PORT=9464, and list each one under "targets".
+# To scrape a node from another machine, also set STARLING_HOST=0.0.0.0. That exposes the gateway's port too, so use a firewall.
 global:
   scrape_interval: 15s
 
-# Beside this file.
+# The path is relative to this file.
 rule_files: [alerts.yml]
 
 scrape_configs:

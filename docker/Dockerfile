@@ -1,4 +1,4 @@
-# Starling in a container: built where the compiler is, run where it is not. Build it from the root of the project:
+# A multi-stage build that leaves the build tools out of the final image. Run it from the repository root:
 # docker build --file docker/Dockerfile --tag starling:local .
 ARG NODE=26.10.0-bookworm-slim
 
@@ -11,7 +11,7 @@ COPY scripts scripts
 COPY bin bin
 COPY src src
 COPY web web
-# docker build --build-arg COMMIT="$(git rev-parse --short HEAD)" …: shown by `starling --version` and `/metrics`.
+# The commit shown by `starling --version` and /metrics. Set it with --build-arg COMMIT="$(git rev-parse --short HEAD)".
 ARG COMMIT
 RUN COMMIT="${COMMIT}" node scripts/build.mjs
 
@@ -29,9 +29,9 @@ COPY bin bin
 COPY examples examples
 COPY --from=packages /app/node_modules node_modules
 COPY --from=build /app/dist dist
-# PostgreSQL's package wants symbolic links, which the user below could not make: with it, `docker run` alone is a whole Starling.
+# Create the symbolic links that the embedded PostgreSQL needs, because the unprivileged user cannot do so at run time.
 RUN node -e "import('/app/dist/projections/postgres/embedded/binaries.js').then((module) => module.findPostgresBinaries(process.env))"
-# The user "node", by its number: so an orchestrator sees that it is not root.
+# The "node" user. A numeric ID lets orchestrators verify that it is not root.
 USER 1000:1000
 EXPOSE 8080
 HEALTHCHECK --interval=10s --timeout=5s --start-period=60s --retries=3 CMD ["starling", "status"]

@@ -1,10 +1,10 @@
-# Takes EventStoreDB for the log; NATS stays the transport:
+# Stores the event log in EventStoreDB. Nodes still communicate over NATS.
 # docker compose -f docker/compose.yaml -f docker/compose.eventstoredb.yaml up
-# One server: the log is as safe as its disk. What three of them need (certificates) says https://developers.eventstore.com.
+# This is a single server, so the log is not replicated. A cluster needs certificates: see https://developers.eventstore.com.
 x-log: &log
   environment:
     STARLING_LOG: eventstoredb
-    # Without TLS and passwords, on a network that only these containers reach.
+    # No TLS or password is used, because only these containers can reach the network.
     EVENTSTOREDB_URL: esdb://eventstoredb:2113?tls=false
   depends_on:
     eventstoredb: { condition: service_healthy }

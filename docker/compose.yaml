@@ -1,15 +1,15 @@
-# A Starling cluster on one machine: three NATS servers with JetStream, PostgreSQL, gateways behind a balancer, actor and projection nodes.
-# How to run, scale, watch and back it up: docs/running/docker.md.
+# A Starling cluster on one machine: three NATS servers with JetStream, PostgreSQL, gateways behind a load balancer, actor and projection nodes.
+# See docs/running/docker.md for how to run, scale, monitor and back it up.
 name: starling
 
-x-every: &every
+x-common: &common
   restart: unless-stopped
   security_opt: ['no-new-privileges:true']
   logging: { driver: json-file, options: { max-size: 10m, max-file: '3' } }
 
-# A node of ours keeps nothing: the log is with NATS, what can be read with PostgreSQL, snapshots with NATS, pictures in a volume.
+# Starling nodes are stateless: the event log and snapshots are in NATS, read models in PostgreSQL, and images in a volume.
 x-node: &node
-  <<: *every
+  <<: *common
   image: starling:local
   build: { context: .., dockerfile: docker/Dockerfile }
   init: true
@@ -17,7 +17,7 @@ x-node: &node
   cap_drop: [ALL]
   tmpfs: ['/tmp:size=64m,mode=1777']
   ulimits: { nofile: 65536 }
-  # Longer than the 20 s that a node gives itself to finish what runs.
+  # Longer than a node's own shutdown timeout of 20 s.
   stop_grace_period: 30s
   healthcheck: &status
     test: [CMD, starling, status]
@@ -39,7 +39,7 @@ x-settings: &settings
     nats://starling:${NATS_PASSWORD:?copy docker/.env.example to docker/.env}@nats-1:4222,nats://starling:${NATS_PASSWORD}@nats-2:4222,nats://starling:${NATS_PASSWORD}@nats-3:4222
   NODE_OPTIONS: --max-old-space-size=640
 
-x-reading: &reading
+x-database-settings: &database-settings
   <<: *settings
   DATABASE_URL: postgresql://starling:${POSTGRES_PASSWORD:?copy docker/.env.example to docker/.env}@postgres:5432/starling
   STARLING_DATABASE_CONNECTIONS:
@@ -47,7 +47,7 @@ x-reading: &reading
   STARLING_KEEP_DAYS:
 
 x-nats: &nats
-  <<: *every
+  <<: *common
   image: nats:2.15.1-alpine
   command: [--config, /etc/nats/nats.conf]
   read_only: true
@@ -63,7 +63,7 @@ x-nats: &nats
     retries: 3
     start_period: 30s
 
-# In double quotes, because NATS would read a password of digits as a number.
+# The values are in double quotes because NATS would parse an all-digit password as a number.
 x-nats-settings: &nats-settings
   NATS_PASSWORD: '"${NATS_PASSWORD}"'
   SYNC_INTERVAL: '"${NATS_SYNC_INTERVAL:-always}"'
@@ -74,7 +74,7 @@ x-nats-settings: &nats-settings
 
 services:
   balancer:
-    <<: *every
+    <<: *common
     image: haproxy:3.0.11-alpine
     read_only: true
     cap_drop: [ALL]
@@ -82,7 +82,7 @@ services:
     volumes: ['./haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro']
     networks:
       front:
-        # Fixed, so that the gateways can believe it and nobody else about where a request comes from.
+        # A fixed IP address lets the gateways trust X-Forwarded-For from this container only.
         ipv4_address: ${FRONT:-172.31.243}.2
     ulimits: { nofile: 65536 }
     stop_grace_period: 30s
@@ -99,7 +99,7 @@ services:
     <<: *node
     command: [start, --roles, gateway]
     environment:
-      <<: *reading
+      <<: *database-settings
       STARLING_HOST: 0.0.0.0
       STARLING_PORT: '8080'
       STARLING_TRUST_PROXY: ${STARLING_TRUST_PROXY:-${TRUST_PROXY:-172.31.243.2}}
@@ -119,14 +119,19 @@ services:
       STARLING_KEEP_ALIVE:
       STARLING_STOP_DELAY:
     volumes: ['media:/pictures']
-    # Uploads wait here on their way to S3.
+    # Uploads are buffered here before they are sent to S3.
     tmpfs: ['/tmp:size=256m,mode=1777']
     networks: [front, back]
     deploy: { replicas: 2, resources: { limits: { memory: 2g, cpus: '2' } } }
     healthcheck:
       <<: *status
       test:
-        [CMD, node, -e, "fetch('http://127.0.0.1:8080/readyz').then((answer) => process.exit(answer.ok ? 0 : 1), () => process.exit(1))"]
+        [
+          CMD,
+          node,
+          -e,
+          "fetch('http://127.0.0.1:8080/readyz').then((response) => process.exit(response.ok ? 0 : 1), () => process.exit(1))",
+        ]
     depends_on: &all-stores
       nats-1: &healthy { condition: service_healthy }
       nats-2: *healthy
@@ -144,11 +149,11 @@ services:
       nats-2: *healthy
       nats-3: *healthy
 
-  # One of them is active for each projection; the others stand by.
+  # One node is active for each projection, and the others are on standby.
   projections:
     <<: *node
     command: [start, --roles, projections]
-    environment: *reading
+    environment: *database-settings
     networks: [back]
     deploy: { replicas: 2, resources: { limits: { memory: 1g, cpus: '1' } } }
     depends_on: *all-stores
@@ -169,9 +174,9 @@ services:
     volumes: ['nats-3:/data', './nats.conf:/etc/nats/nats.conf:ro']
 
   postgres:
-    <<: *every
+    <<: *common
     image: postgres:18.4-bookworm
-    # Room for ten connections of each of a dozen nodes.
+    # Enough for 12 nodes with 16 connections each.
     command: [-c, max_connections=200, -c, shared_buffers=512MB]
     environment:
       POSTGRES_USER: starling
@@ -184,7 +189,7 @@ services:
     stop_grace_period: 60s
     deploy: { resources: { limits: { memory: 2g, cpus: '2' } } }
     healthcheck:
-      # Over TCP: while the image prepares the database, it listens on a socket alone.
+      # Check over TCP, because the server already listens on its Unix socket while the database is being initialized.
       test: [CMD, pg_isready, -h, 127.0.0.1, -U, starling, -d, starling]
       interval: 5s
       timeout: 3s
@@ -196,9 +201,9 @@ networks:
     ipam:
       config:
         - subnet: ${FRONT:-172.31.243}.0/24
-          # The lower half stays free of addresses that are given to whoever comes.
+          # Assign dynamic IP addresses from the upper half only, so that the load balancer's stays free.
           ip_range: ${FRONT:-172.31.243}.128/25
-  # No way in from outside, none out.
+  # This network allows no inbound or outbound traffic.
   back:
     internal: true
 

@@ -9,7 +9,7 @@ import { runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingOptions } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 
-const manual = /^## Move a system into a cluster$(.*?)^## /ms.exec(readPage('docs/running/cluster.md'))![1]!;
+const manual = /^## Move a site into a cluster$(.*?)^## /ms.exec(readPage('docs/running/cluster.md'))![1]!;
 
 async function start(options: StarlingOptions) {
   const node = await startStarling(options);

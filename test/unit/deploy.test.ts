@@ -12,7 +12,7 @@ const read = (path: string) => readFileSync(join(root, path), 'utf8');
 
 it('names only metrics that there are, on the board, in alerts and in the docs', async () => {
   const known = new Set([...(await createMetrics({ process: true }).text()).matchAll(/^# TYPE (\S+)/gm)].map(([, name]) => name));
-  for (const file of ['deploy/grafana.json', 'deploy/alerts.yml', 'docs/running/installation.md']) {
+  for (const file of ['deploy/grafana.json', 'deploy/alerts.yml', 'docs/running/monitoring.md']) {
     const used = [...read(file).matchAll(/\b(?:starling|process)_[a-z_]+[a-z]\b/g)].map(([name]) => name.replace(/_bucket$/, ''));
     expect(used.length, file).toBeGreaterThan(3);
     expect(
