@@ -1,7 +1,7 @@
 import type { LabNetwork } from './network.ts';
 import type { LabServers } from './servers.ts';
 
-/** Where the time goes, from a request to a push: the histograms of docs/running/installation.md. */
+/** Where the time goes, from a request to a push: the histograms of docs/running/monitoring.md. */
 const stages = {
   gateway: 'starling_http_request_seconds',
   transport: 'starling_transport_request_seconds',

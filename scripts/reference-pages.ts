@@ -186,7 +186,7 @@ function dataPage(): string {
   ]);
   return page(
     '# Data outside the log',
-    'This page tells you what you lose with the PostgreSQL database, and what a [backup](../running/installation.md#back-up) restores. Starling rebuilds accounts, posts, follows, direct messages and all other read models from the event log. It cannot rebuild the tables below, or the files of [pictures](../running/media.md). `starling replay` leaves both unchanged.',
+    'This page tells you what you lose with the PostgreSQL database, and what a [backup](../running/backups.md) restores. Starling rebuilds accounts, posts, follows, direct messages and all other read models from the event log. It cannot rebuild the tables below, or the files of [pictures](../running/media.md). `starling replay` leaves both unchanged.',
     table(['data', 'table', 'in a backup'], rows),
     'Backups leave out short-lived rows, so that a restore neither sends old mail again nor revives a link that was already used. `starling log copy` copies those rows too, because a copy takes over from its source.',
     '## After losing the database',
