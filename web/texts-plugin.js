@@ -6,13 +6,13 @@ import { languageNames } from '../src/i18n/text.ts';
 
 const prefix = 'virtual:texts';
 const languages = Object.keys(languageNames);
+const english = translationsOf('en');
 const firstModules = sourcesFrom(join(import.meta.dirname, 'site/main.tsx'));
-const firstSource = [...firstModules.values()].join('');
-const isFirst = (text) => firstSource.includes(`'${text}'`) || firstSource.includes(`"${text}"`);
+const firstIds = new Set([...firstModules.values()].flatMap(messageIdsIn));
 
 /**
- * Cuts the catalogue into two files for each language: what the first scripts of the site say, and the rest.
- * A page loads those of its own language, and in English none.
+ * Keeps unused messages out of a page. Each module gets the English for the ids that it contains. Every other language is split into
+ * two files: the messages of the first load, and the rest.
  */
 export const textsByLanguage = {
   name: 'texts by language',
@@ -27,28 +27,41 @@ export const textsByLanguage = {
         .filter((each) => each !== 'en')
         .map(loadersOf)
         .join()} };`;
-    const texts = Object.entries(translationsOf(language)).filter(([text]) => isFirst(text) === (part === 'first'));
+    const texts = Object.entries(translationsOf(language)).filter(([messageId]) => firstIds.has(messageId) === (part === 'first'));
     return `export const translations = ${JSON.stringify(Object.fromEntries(texts))};`;
   },
-  /** Scripts that come later may use `t` in constants, so their texts come before them. */
   transform(source, id) {
-    if (!firstModules.has(id) || id.endsWith('/base/texts.ts')) return undefined;
-    const waiting = source.replaceAll(/\bimport\('\.[^']+'\)/g, 'textsBeforeImport().then(() => $&)');
-    return waiting === source ? undefined : `${waiting}\nimport { loadAllTexts as textsBeforeImport } from '/base/texts.ts';`;
+    if (!/\.tsx?$/.test(id) || id.endsWith('/base/texts.ts')) return undefined;
+    const transformed = withEnglish(firstModules.has(id) ? withTextsBeforeImports(source) : source);
+    return transformed === source ? undefined : transformed;
   },
-  /** For `public/load-again.js`. */
+  /** Embeds the notices that `public/load-again.js` shows when no other script can run. */
   transformIndexHtml(page) {
-    const notices = [
-      metaOf('upgrading', 'Starling is being upgraded. This page goes on in a moment.'),
-      metaOf('outdated', 'Your browser is too old for this site. Please update it.'),
-    ];
+    const notices = [metaOf('upgrading', 'connection.upgradingPage'), metaOf('outdated', 'page.outdatedBrowser')];
     return page.replace('<title>', [...notices, '<title>'].join('\n    '));
   },
 };
 
-/** A `meta` element with a text in all languages. */
-function metaOf(name, text) {
-  const translations = Object.fromEntries(languages.map((each) => [each, translatorOf(each)(text)]));
+function messageIdsIn(source) {
+  return (source.match(/(?<=['"])\w+(\.\w+)+(?=['"])/g) ?? []).filter((id) => Object.hasOwn(english, id));
+}
+
+/** Adds no line break, so that line numbers stay the same. */
+function withEnglish(source) {
+  const messages = messageIdsIn(source).map((id) => [id, english[id]]);
+  if (messages.length === 0) return source;
+  return `import { addEnglish } from '/base/texts.ts'; addEnglish(${JSON.stringify(Object.fromEntries(messages))}); ${source}`;
+}
+
+/** A lazily loaded module may call `t` in a constant, so its translations must load before it does. */
+function withTextsBeforeImports(source) {
+  const delayed = source.replaceAll(/\bimport\('\.[^']+'\)/g, 'textsBeforeImport().then(() => $&)');
+  return delayed === source ? source : `${delayed}\nimport { loadAllTexts as textsBeforeImport } from '/base/texts.ts';`;
+}
+
+/** Returns a `meta` element that contains a message in every language. */
+function metaOf(name, messageId) {
+  const translations = Object.fromEntries(languages.map((each) => [each, translatorOf(each)(messageId)]));
   return `<meta name="${name}" content='${JSON.stringify(translations).replaceAll("'", '&#39;')}' />`;
 }
 
@@ -56,7 +69,7 @@ function loadersOf(language) {
   return `${language}: { first: () => import('${prefix}/${language}-first'), rest: () => import('${prefix}/${language}-rest') }`;
 }
 
-/** Of a module and of all that it imports at once, by their paths. */
+/** Returns the source of a module and of everything that it imports statically, by path. */
 function sourcesFrom(path, found = new Map()) {
   if (found.has(normalizePath(path))) return found;
   const source = readFileSync(path, 'utf8');

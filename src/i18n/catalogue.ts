@@ -1,77 +1,94 @@
 import { aboutTexts } from './catalogue/about.ts';
-import { accountsTexts } from './catalogue/accounts.ts';
 import { appTexts } from './catalogue/app.ts';
-import { casesTexts } from './catalogue/cases.ts';
+import { blocksTexts } from './catalogue/blocks.ts';
+import { commonTexts } from './catalogue/common.ts';
 import { composerTexts } from './catalogue/composer.ts';
 import { dashboardTexts } from './catalogue/dashboard.ts';
+import { decisionsTexts } from './catalogue/decisions.ts';
 import { directMessagesTexts } from './catalogue/direct-messages.ts';
 import { editsTexts } from './catalogue/edits.ts';
 import { emailTexts } from './catalogue/email.ts';
-import { errorsTexts } from './catalogue/errors.ts';
 import { exportTexts } from './catalogue/export.ts';
 import { filtersTexts } from './catalogue/filters.ts';
-import { followRequestsTexts } from './catalogue/follow-requests.ts';
+import { followsTexts } from './catalogue/follows.ts';
 import { listsTexts } from './catalogue/lists.ts';
+import { loginTexts } from './catalogue/login.ts';
+import { mailTexts } from './catalogue/mail.ts';
 import { mediaTexts } from './catalogue/media.ts';
 import { moderationTexts } from './catalogue/moderation.ts';
 import { notificationsTexts } from './catalogue/notifications.ts';
 import { oauthTexts } from './catalogue/oauth.ts';
+import { passwordTexts } from './catalogue/password.ts';
 import { pollsTexts } from './catalogue/polls.ts';
 import { postsTexts } from './catalogue/posts.ts';
 import { privateNotesTexts } from './catalogue/private-notes.ts';
+import { profileTexts } from './catalogue/profile.ts';
 import { quotesTexts } from './catalogue/quotes.ts';
-import { rateLimitsTexts } from './catalogue/rate-limits.ts';
 import { registrationTexts } from './catalogue/registration.ts';
-import { relationshipsTexts } from './catalogue/relationships.ts';
-import { signInTexts } from './catalogue/sign-in.ts';
+import { reportsTexts } from './catalogue/reports.ts';
+import { searchTexts } from './catalogue/search.ts';
+import { sessionsTexts } from './catalogue/sessions.ts';
+import { settingsTexts } from './catalogue/settings.ts';
 import { threadsTexts } from './catalogue/threads.ts';
+import { timelinesTexts } from './catalogue/timelines.ts';
 import { webPushTexts } from './catalogue/web-push.ts';
+import { welcomeTexts } from './catalogue/welcome.ts';
 import { fill } from './text.ts';
-import type { Language, Texts, Translation, ValuesOf } from './text.ts';
+import type { Language, Translation, ValuesOf } from './text.ts';
 
-/** The texts of pages, emails and push notifications, by feature. The translations were made by a model. */
+/** The messages of the website, emails and Web Push notifications, by id. The translations were made by a model. */
 export const catalogue = {
   ...aboutTexts,
-  ...accountsTexts,
   ...appTexts,
-  ...casesTexts,
+  ...blocksTexts,
+  ...commonTexts,
   ...composerTexts,
   ...dashboardTexts,
+  ...decisionsTexts,
   ...directMessagesTexts,
   ...editsTexts,
   ...emailTexts,
-  ...errorsTexts,
   ...exportTexts,
   ...filtersTexts,
-  ...followRequestsTexts,
+  ...followsTexts,
   ...listsTexts,
+  ...loginTexts,
+  ...mailTexts,
   ...mediaTexts,
   ...moderationTexts,
   ...notificationsTexts,
   ...oauthTexts,
+  ...passwordTexts,
   ...pollsTexts,
   ...postsTexts,
   ...privateNotesTexts,
+  ...profileTexts,
   ...quotesTexts,
-  ...rateLimitsTexts,
   ...registrationTexts,
-  ...relationshipsTexts,
-  ...signInTexts,
+  ...reportsTexts,
+  ...searchTexts,
+  ...sessionsTexts,
+  ...settingsTexts,
   ...threadsTexts,
+  ...timelinesTexts,
   ...webPushTexts,
+  ...welcomeTexts,
 };
 
-export type Text = keyof typeof catalogue;
+export type MessageId = keyof typeof catalogue;
 
-/** `t` for what the server writes. Pages load one language alone. */
+/** The arguments that follow a message's id, derived from its English text. */
+export type MessageValues<Id extends MessageId, Value = string | number> = ValuesOf<(typeof catalogue)[Id]['en'], Value>;
+
+/** Creates the server's `t` function. The website has its own, which loads only one language. */
 export function translatorOf(language: Language) {
-  return <Key extends Text>(text: Key, ...[values]: ValuesOf<Key>): string =>
-    fill<string>(language, text, language === 'en' ? undefined : (catalogue as Texts)[text]![language], values).join('');
+  return <Id extends MessageId>(id: Id, ...[values]: MessageValues<Id>): string =>
+    fill<string>(language, catalogue[id][language], values).join('');
 }
 
 export type Translate = ReturnType<typeof translatorOf>;
 
-/** All texts in one language, as a page loads them. */
-export function translationsOf(language: Exclude<Language, 'en'>): Record<string, Translation> {
-  return Object.fromEntries(Object.entries(catalogue as Texts).map(([text, all]) => [text, all[language]]));
+/** Returns every message in one language, by id. */
+export function translationsOf(language: Language): Record<string, Translation> {
+  return Object.fromEntries(Object.entries(catalogue).map(([id, message]) => [id, message[language]]));
 }

@@ -1,55 +1,55 @@
-// What pages, mails and pushes call the things in the record of moderation.
+// The messages that describe moderation log entries on the website, in emails and in Web Push notifications.
 
-export const measureSentences = {
-  MESSAGE: 'Message from the moderators',
-  WARN: 'Warning',
-  DELETE: 'Post deleted',
-  REMOVE_AVATAR: 'Avatar removed',
-  REMOVE_HEADER: 'Header image removed',
-  LIMIT: 'Account limited',
-  SUSPEND: 'Account suspended',
-  UNLIMIT: 'Limit lifted',
-  RESTORE: 'Suspension lifted',
+const actionMessages = {
+  MESSAGE: 'moderationLog.message',
+  WARN: 'moderationLog.warning',
+  DELETE: 'moderationLog.postDeleted',
+  REMOVE_AVATAR: 'moderationLog.avatarRemoved',
+  REMOVE_HEADER: 'moderationLog.headerRemoved',
+  LIMIT: 'moderationLog.limited',
+  SUSPEND: 'moderationLog.suspended',
+  UNLIMIT: 'moderationLog.limitLifted',
+  RESTORE: 'moderationLog.suspensionLifted',
 } as const;
 
-const kindSentences = {
-  DECISION: 'Closed without measures',
-  ENDED: 'A measure has come to its end',
-  NOTE: 'Note',
-  APPEAL: 'Appeal',
-  APPEAL_GRANTED: 'Decision taken back',
-  APPEAL_DECLINED: 'Decision kept',
-  ROLE_GIVEN: 'Made a moderator',
-  ROLE_TAKEN: 'No longer a moderator',
-  RESET_LINK: 'Link for a new password handed out',
-  PASSWORD_SET: 'Password set by an operator',
-  ACCOUNT_DELETED: 'Account deleted',
-  REPORT_CLOSED: 'Report closed',
-  INVITATION_CREATED: 'Invitation created',
-  INVITATION_REVOKED: 'Invitation revoked',
-  APPLICATION_APPROVED: 'Request to join approved',
-  APPLICATIONS_REFUSED: 'Requests to join declined',
+const kindMessages = {
+  DECISION: 'moderationLog.dismissed',
+  ENDED: 'moderationLog.expired',
+  NOTE: 'common.note',
+  APPEAL: 'appeals.appeal',
+  APPEAL_GRANTED: 'appeals.approved',
+  APPEAL_DECLINED: 'appeals.rejected',
+  ROLE_GIVEN: 'moderationLog.roleGranted',
+  ROLE_TAKEN: 'moderationLog.roleRevoked',
+  RESET_LINK: 'moderationLog.resetLink',
+  PASSWORD_SET: 'moderationLog.passwordSet',
+  ACCOUNT_DELETED: 'moderationLog.accountDeleted',
+  REPORT_CLOSED: 'moderationLog.reportClosed',
+  INVITATION_CREATED: 'moderationLog.invitationCreated',
+  INVITATION_REVOKED: 'moderationLog.invitationRevoked',
+  APPLICATION_APPROVED: 'moderationLog.requestApproved',
+  APPLICATIONS_REFUSED: 'registration.declinedMany',
 } as const;
 
-export const outcomeSentences = {
-  OPEN: 'Your report is waiting for a moderator.',
-  ACTED: 'The moderators have acted on your report.',
-  DISMISSED: 'The moderators read your report and took no measures.',
-  CLOSED: 'Your report was read and closed.',
+export const outcomeMessages = {
+  OPEN: 'reports.open',
+  ACTED: 'reports.acted',
+  DISMISSED: 'reports.dismissed',
+  CLOSED: 'reports.closed',
 } as const;
 
 export interface ModerationNotice {
-  readonly kind: keyof typeof kindSentences;
-  readonly measures?: readonly (keyof typeof measureSentences)[];
+  readonly kind: keyof typeof kindMessages;
+  readonly measures?: readonly (keyof typeof actionMessages)[];
 }
 
-type About = { readonly post?: { readonly isMessage?: boolean } | null | undefined };
-type Sentence =
-  | 'Message deleted'
-  | (typeof kindSentences)[ModerationNotice['kind']]
-  | (typeof measureSentences)[keyof typeof measureSentences];
+type Target = { readonly post?: { readonly isMessage?: boolean } | null | undefined };
+type HeadlineId =
+  | 'moderationLog.messageDeleted'
+  | (typeof kindMessages)[ModerationNotice['kind']]
+  | (typeof actionMessages)[keyof typeof actionMessages];
 
-export function headlineOf({ kind, measures = [], post }: ModerationNotice & About, t: (text: Sentence) => string): string {
-  const sentences = post?.isMessage ? ({ ...measureSentences, DELETE: 'Message deleted' } as const) : measureSentences;
-  return measures.map((measure) => t(sentences[measure])).join(' · ') || t(kindSentences[kind]);
+export function headlineOf({ kind, measures = [], post }: ModerationNotice & Target, t: (id: HeadlineId) => string): string {
+  const messages = post?.isMessage ? ({ ...actionMessages, DELETE: 'moderationLog.messageDeleted' } as const) : actionMessages;
+  return measures.map((measure) => t(messages[measure])).join(' · ') || t(kindMessages[kind]);
 }

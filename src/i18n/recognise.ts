@@ -7,12 +7,12 @@ import type { Language, Translation } from './text.ts';
  * A text takes part if it has holes and ends in a full stop, or if it ends in `::said`.
  */
 export function recognise(language: Language, translations: Readonly<Record<string, Translation>>, said: string): string {
-  if (Object.hasOwn(translations, said)) return fill<string>(language, said, translations[said]).join('');
+  if (Object.hasOwn(translations, said)) return fill<string>(language, translations[said]!).join('');
   const sentences = Object.keys(translations).filter((text) => /(\{.*\.|::said)$/.test(text));
   for (const text of sentences.toSorted((a, b) => b.length - a.length)) {
     for (const form of text.replace(/::.*/, '').split('|')) {
       const values = valuesIn(said, form);
-      if (values) return fill<string>(language, text, translations[text], values).join('');
+      if (values) return fill<string>(language, translations[text]!, values).join('');
     }
   }
   return said;

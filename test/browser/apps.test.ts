@@ -88,11 +88,11 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     if (!existsSync(tootProgram)) skip('toot is not installed');
     const site = await open(`${url}/join`);
     await submit(site, { Handle: 'ada', Password: password });
-    await press(site, 'I have written it down');
+    await press(site, 'I have saved my code');
 
     const web = await open(`${elsewhere}/?server=${url}`);
     await submit(web, { Handle: 'ada', Password: password });
-    await web.getByText('Post, change and delete in your name').waitFor();
+    await web.getByText('Post, edit and delete on your behalf').waitFor();
     await press(web, 'Allow');
 
     const login = toot('login', '--instance', new URL(url).host, '--disable-https');
@@ -123,7 +123,7 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
 
     await site.follow(`${url}/settings`);
     const session = site.getByRole('listitem').filter({ hasText: 'App: Perch' });
-    await session.getByRole('button', { name: 'End' }).click();
+    await session.getByRole('button', { name: 'Revoke' }).click();
     await session.waitFor({ state: 'detached' });
     await expect(web.evaluate('masto.v1.accounts.verifyCredentials()')).rejects.toThrow('The access token is invalid');
     expect((await toot('whoami')).stdout).toContain('@ada');
@@ -160,7 +160,7 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     await submit(window, { 'Recovery code': makeRecoveryCode.code, Handle: 'lee', 'New password': password });
     await isAsked('@lee');
     await window.getByText('Read: Your lists').waitFor();
-    await press(window, 'Do not allow');
+    await press(window, 'Deny');
     await window.waitForURL(`${elsewhere}/back?error=access_denied&state=s`);
 
     await window.goto(`${url}/oauth/authorize?${app.query({ redirect_uri: `${elsewhere}/other` })}`);

@@ -57,12 +57,12 @@ test('below a path of a proxy, an operator sees nodes by name, shards in their c
   expect(await page.evaluate<string>(colour)).toMatch(/^oklch\(/);
 
   await gql(starling.url, 'mutation { createPost(input: { text: "<b>Watch</b> me" }) { position } }', {}, token);
-  await eventually(async () => /<b>Watch<\/b> me[\s\S]+in the log[\s\S]+pushed/.test(await shown()), 'the post is shown', 20_000);
+  await eventually(async () => /<b>Watch<\/b> me[\s\S]+committed[\s\S]+delivered/.test(await shown()), 'the post is shown', 20_000);
   await upload(starling.url, token);
-  expect(await shown()).not.toContain('is away');
+  expect(await shown()).not.toContain('is unavailable');
   await rename(join(data, 'media'), join(data, 'unmounted'));
   await eventually(
-    async () => /Pictures\s+1 stored[\s\S]+The store is away/.test(await shown()),
+    async () => /Images\s+1 stored[\s\S]+The media store is unavailable/.test(await shown()),
     'pictures and their store are shown',
     20_000,
   );

@@ -134,7 +134,7 @@ describe.skipIf((await findBrowser()) === undefined)('replies, edits, messages a
 
   test('"Try again" keeps the site running while it is offline', async () => {
     const window = await open(ann, '/');
-    await window.getByLabel('What is going on?').waitFor();
+    await window.getByLabel('What’s happening?').waitFor();
     await window.route('**', (route) => route.abort('internetdisconnected'));
     await window.follow(`${system.urls[0]}/settings`);
     await button(window, 'Try again').click();
@@ -160,7 +160,7 @@ describe.skipIf((await findBrowser()) === undefined)('replies, edits, messages a
     await system.caughtUp();
     await dialog.getByLabel('Text', { exact: true }).fill('fourth');
     await button(dialog, 'Save').click();
-    await dialog.getByText('edited elsewhere').waitFor();
+    await dialog.getByText('edited somewhere else').waitFor();
     await button(dialog, 'Save').click();
     await dialog.waitFor({ state: 'detached' });
     expect(await lastPostOf(ann)).toMatchObject({ text: 'fourth' });
@@ -211,7 +211,7 @@ describe.skipIf((await findBrowser()) === undefined)('replies, edits, messages a
     await button(window, 'Undo repost, 1').click();
     await keepScreenshots(window, 'repost');
     await menuItem(window, 'Quote').click();
-    await window.getByLabel('What is going on?').fill('Vote!');
+    await window.getByLabel('What’s happening?').fill('Vote!');
     await window.keyboard.press('Control+Enter');
     await window.getByText('Posted.').waitFor();
     expect(await lastPostOf(ben)).toMatchObject({ text: 'Vote!', visibility: 'UNLISTED' });

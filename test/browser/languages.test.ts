@@ -73,7 +73,7 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
     await window.getByText('von einem Sprachmodell').waitFor();
     expect(await objectionsOfAxe(window, 'dialog[open]')).toEqual([]);
     await window.getByRole('button', { name: '日本語' }).press('Enter');
-    await window.locator('html[lang=ja]').getByRole('heading', { name: 'いま飛び交う声' }).waitFor();
+    await window.locator('html[lang=ja]').getByRole('heading', { name: '最新の投稿' }).waitFor();
     expect([loaded, window.complaints]).toEqual([['de-first', 'de-rest', 'ja-first'], []]);
   });
 
@@ -81,10 +81,31 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
     const window = await windows.open({ locale: 'fr' });
     await window.route(/assets\/(fr|search)-/, (route) => route.abort());
     await window.goto(`${proxy.url}/search`);
-    await window.getByText('It cannot be shown here at the moment.').waitFor();
+    await window.getByText('This content could not be loaded.').waitFor();
     await window.unrouteAll();
     await window.getByRole('button', { name: 'Try again' }).click();
-    await window.getByText('Qui, quoi').waitFor();
+    await window.getByText('Recherche des publications').waitFor();
+  });
+
+  test('uses one kind of digits in Egyptian Arabic', async () => {
+    const url = await write('digits');
+    const window = await windows.open({ locale: 'ar-EG' });
+    await window.goto(url);
+    await window.locator('main time').first().waitFor();
+    const text = await window.locator('main').innerText();
+    expect(text).toContain(String(new Date().getFullYear()));
+    expect(text).not.toMatch(/[٠-٩]/);
+  });
+
+  test('names the site in connection errors', async () => {
+    const window = await windows.open();
+    await window.route('**/everyone', async (route) => {
+      const response = await route.fetch();
+      await route.fulfill({ response, body: (await response.text()).replaceAll('content="Starling"', 'content="Harbor"') });
+    });
+    await window.route('**/graphql', (route) => route.abort());
+    await window.goto(`${proxy.url}/everyone`);
+    await window.getByText('Cannot connect to Harbor.').waitFor();
   });
 
   test('while the scripts are those of another version, the notice is in the chosen language', async () => {
@@ -92,7 +113,7 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
     await window.addInitScript(`localStorage['starling:/sky/:language'] = '"de"'`);
     await window.route('**/assets/*.js', (route) => route.fulfill({ status: 404 }));
     await window.goto(`${proxy.url}/tags/birds`, { waitUntil: 'commit' });
-    await window.locator('html[lang=de]').getByText('Starling wird aktualisiert.').waitFor();
+    await window.locator('html[lang=de]').getByText('Diese Website wird aktualisiert.').waitFor();
   });
 
   test('the site has a manifest, and a push that one has chosen is shown until one logs out', async ({ onTestFinished }) => {
@@ -124,8 +145,8 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
       ({ registrations }) => (registrationId ||= registrations[0]?.registrationId ?? ''),
     );
     await browser.send('ServiceWorker.enable');
-    await window.getByRole('button', { name: t('Turn push on') }).press('Enter');
-    await window.getByLabel(t('When somebody answers')).press('Space');
+    await window.getByRole('button', { name: t('push.enable') }).press('Enter');
+    await window.getByLabel(t('push.onReply')).press('Space');
     await window.locator('.push-settings [aria-busy=false]').waitFor();
     const kept = await system.node.readSide!.database.query({ text: 'select subscription from starling.push_subscriptions' });
     expect(kept).toMatchObject([{ subscription: { mentions: true, answers: false } }]);
@@ -150,7 +171,7 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
     await expect.poll(shown).toEqual([['a_friend te mencionó', url]]);
     expect(await worker.evaluate('self.badge')).toBe(1);
     await expect.poll(() => window.evaluate('window.badge')).toBe(1);
-    await window.getByRole('button', { name: t('Log out'), exact: true }).click();
+    await window.getByRole('button', { name: t('sessions.logOut'), exact: true }).click();
     await expect.poll(shown).toEqual([]);
     expect([await window.evaluate('window.badge'), window.complaints]).toEqual([0, []]);
   });

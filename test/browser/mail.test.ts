@@ -82,15 +82,15 @@ describe.skipIf(chromium === undefined)('the way back, below a path of a proxy (
     await phone.locator('[name=username]').fill('new_wren');
     await phone.locator('[name=password]').fill('soon forgotten');
     await phone.keyboard.press('Enter');
-    await sees(phone, 'Add an address');
-    await press(phone, 'Add an address');
+    await sees(phone, 'Add email address');
+    await press(phone, 'Add email address');
     await type(phone, 'address', address);
     const confirmation = await smtp.next(address);
     expect(confirmation.secure).toBe(true);
     await phone.goto(confirmation.links[0]!);
-    await sees(phone, 'Confirm your address');
+    await sees(phone, 'Confirm your email address');
     await press(phone, 'Confirm');
-    await phone.getByText('Your address is confirmed').waitFor();
+    await phone.getByText('Email address confirmed').waitFor();
 
     const desk = await open(`${proxy.url}/login`, 1280, 'ar');
     await desk.getByRole('link', { name: 'هل نسيت كلمة المرور؟' }).press('Enter');
@@ -110,7 +110,7 @@ describe.skipIf(chromium === undefined)('the way back, below a path of a proxy (
     await sees(phone, 'Get a new link');
 
     await desk.locator('a[href$="/settings"]:visible').first().press('Enter');
-    await press(desk, 'غيّر العنوان');
+    await press(desk, 'تغيير البريد الإلكتروني');
     await type(desk, 'address', 'other@example.org');
     await sees(desk, 'لم يُؤكَّد بعد');
     await ageAddresses();

@@ -41,7 +41,7 @@ describe.skipIf((await findBrowser()) === undefined)('moderation and self-protec
     await expect.poll(() => window.evaluate(`document.querySelector('blockquote img[alt=Avatar]')?.naturalWidth > 0`)).toBe(true);
     await inspect(window, 'profile');
     await window.getByLabel('Remove avatar').check();
-    await window.getByLabel('Words for the person').fill('Choose another picture.');
+    await window.getByLabel('Message to the user').fill('Choose another picture.');
     await button(window, 'Remove avatar').click();
     await window.getByText('Avatar removed').waitFor();
     expect((await caseOf(site.mod, ben, 'person { avatar { url } header { url } }')).person).toEqual({
@@ -64,7 +64,7 @@ describe.skipIf((await findBrowser()) === undefined)('moderation and self-protec
   test('a warning appears in the notifications of an open page', async () => {
     const ben = await join();
     const window = await open(ben, '/notifications');
-    await window.getByText('Nothing yet').waitFor();
+    await window.getByText('Nothing here yet').waitFor();
     await decide(site.mod, ben, 'WARN');
     await window.getByText('Please stop.').waitFor();
     await expect.poll(() => window.title()).toMatch(/^\(1\)/);
@@ -96,7 +96,7 @@ describe.skipIf((await findBrowser()) === undefined)('moderation and self-protec
     const window = await open(ada, `/messages/with?people=${ben.handle}`);
     await window.getByText('A threat').last().click();
     await button(window, 'Report').click();
-    await window.getByLabel('What is wrong?').fill('Threat');
+    await window.getByLabel('Why are you reporting this?').fill('Threat');
     await window.getByRole('dialog').getByRole('button', { name: 'Report' }).click();
     await expect.poll(() => caseOf(site.mod, ben, 'otherReports { reason }')).toEqual({ otherReports: [{ reason: 'Threat' }] });
   });
@@ -107,7 +107,7 @@ describe.skipIf((await findBrowser()) === undefined)('moderation and self-protec
     const { id } = await ben.post('Mockery', { quote: own.id, visibility: 'FOLLOWERS' });
     const window = await open(ada, new URL(own.url).pathname);
     await window.locator('main').getByRole('button', { name: /^More/ }).first().click();
-    await window.getByRole('menuitem', { name: 'Who quoted' }).click();
+    await window.getByRole('menuitem', { name: 'Quotes' }).click();
     await button(window, 'Remove from hidden quotes').waitFor();
     await inspect(window, 'hidden-quotes', 'dialog');
     await button(window, 'Remove from hidden quotes').click();

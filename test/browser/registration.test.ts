@@ -53,9 +53,9 @@ describe.skipIf(chromium === undefined)('a teacher opens a site (skipped without
   });
 
   test('its name and rules show at once, also without scripts and in previews', async () => {
-    await teacher.getByRole('link', { name: 'Edit the site' }).press('Enter');
+    await teacher.getByRole('link', { name: 'Site settings' }).press('Enter');
     const typed = {
-      'What the site is for': description,
+      Description: description,
       Name: name,
       Rules: '1. Be kind.\n2. Ask before you show a picture of somebody.',
       Contact: 'ada@example.org',
@@ -77,16 +77,16 @@ describe.skipIf(chromium === undefined)('a teacher opens a site (skipped without
 
   test('a pupil joins by the link, by keyboard, and takes the data along', async () => {
     await teacher.follow(`${proxy.url}/settings/joining`);
-    await teacher.getByLabel('By invitation').press('Space');
+    await teacher.getByLabel('Invitation only').press('Space');
     await press(teacher, 'Save');
-    await teacher.getByLabel('How many people').fill('30');
-    await press(teacher, 'Make a link');
+    await teacher.getByLabel('Number of uses').fill('30');
+    await press(teacher, 'Create invitation link');
     const link = (await teacher.locator('main code').textContent())!;
 
     const pupil = await windows.open(phone);
     await pupil.goto(`${proxy.url}/`);
     await pupil.getByRole('heading', { name }).waitFor();
-    await pupil.getByRole('link', { name: 'Join', exact: true }).click();
+    await pupil.getByRole('link', { name: 'Sign up', exact: true }).click();
     await pupil.getByText('You need an invitation to join.').waitFor();
     expect(await pupil.locator('main form').count()).toBe(0);
     await pupil.goto(link);
@@ -120,8 +120,8 @@ describe.skipIf(chromium === undefined)('a teacher opens a site (skipped without
     await teacher.reload();
     await teacher.getByText('ابنتي في هذا الصف.').waitFor();
     await expectFit(teacher, 'main');
-    await press(teacher, 'Let in');
-    await teacher.getByText('@umm_pia can log in now.').waitFor();
+    await press(teacher, 'Approve');
+    await teacher.getByText('@umm_pia can now log in.').waitFor();
     expect(await tell('verify')).toMatchObject({ exitCode: 0 });
   });
 });

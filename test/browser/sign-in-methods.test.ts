@@ -98,24 +98,24 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/running/authent
 
   test('the code of the sign-up brings one back; a link logs a phone in; the provider is linked and unlinked', async () => {
     const first = await open(`${site}/join`, phone);
-    await first.getByLabel('Handle').fill('forgetful');
+    await first.getByLabel('Username').fill('forgetful');
     await submit(first, 'Password', password);
     const code = await first.locator('.secret code').innerText();
     await isUsable(first, ':has(> .secret)');
 
     const window = await open(`${site}/recover`);
-    await window.getByLabel('Handle').fill('forgetful');
+    await window.getByLabel('Username').fill('forgetful');
     await window.getByLabel('Recovery code').fill(code);
     await submit(window, 'New password', 'another horse');
     expect(await window.locator('.secret code').innerText()).not.toBe(code);
-    await press(window, 'I have written it down');
+    await press(window, 'I have saved my code');
     await window.getByRole('link', { name: 'Settings' }).first().click();
-    await press(window, 'Link with Acme');
+    await press(window, 'Link to Acme');
     await submit(window, 'Who at Acme', 'forgetful');
     await press(window, 'Unlink');
-    await sees(window, 'Your account is not linked with Acme.');
+    await sees(window, 'Your account is not linked to Acme.');
 
-    await press(window, 'Make a link that logs it in');
+    await press(window, 'Create a login link');
     const arabic = await open(await window.locator('.secret code').innerText(), { ...phone, locale: 'ar' });
     await sees(arabic, '@forgetful');
     await arabic.locator('main form button').press('Enter');
@@ -128,7 +128,7 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/running/authent
   test('with a passkey alone one logs in, comes back, and deletes the account', async () => {
     await register(starling.url, 'keyed', password);
     const window = await open(`${site}/settings`);
-    await window.getByLabel('Handle').fill('keyed');
+    await window.getByLabel('Username').fill('keyed');
     await submit(window, 'Password', password);
     await isAt(window, 'Passkeys');
     const devTools = await window.context().newCDPSession(window);
@@ -139,10 +139,10 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/running/authent
     await ageProofs();
     await press(window, 'Add a passkey');
     await submit(window, 'Password', password);
-    await press(window, 'Do without a password');
+    await press(window, 'Remove password');
     await sees(window, 'Set a password');
     await press(window, 'Add a passkey');
-    await sees(window, 'This device has a passkey for you already.');
+    await sees(window, 'This device already has a passkey for your account.');
     await window.locator('.passkeys button').press('Enter');
     await sees(window, 'This is your last way in.');
     await isUsable(window, '.passkeys');
@@ -159,12 +159,12 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/running/authent
     await window.getByRole('link', { name: 'Settings' }).first().click();
     await sees(window, 'Set a password');
     await ageProofs();
-    await press(window, 'Delete account …');
-    await press(window, 'Delete for good');
-    await isAt(window, 'Confirm that it is you');
+    await press(window, 'Delete account…');
+    await press(window, 'Delete permanently');
+    await isAt(window, 'Confirm your identity');
     await isUsable(window, 'dialog[open]');
     await press(window, 'Use a passkey');
-    await sees(window, 'Your account is deleted.');
+    await sees(window, 'Your account has been deleted.');
     await devTools.detach();
   });
 
@@ -174,9 +174,9 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/running/authent
     const window = await open(`${site}/join`, phone);
     await press(window, 'Continue with Acme');
     await submit(window, 'Who at Acme', 'maria');
-    expect(await window.getByLabel('Handle').inputValue()).toBe('maria_jo');
+    expect(await window.getByLabel('Username').inputValue()).toBe('maria_jo');
     await isUsable(window, 'main');
-    await press(window, 'Join');
+    await press(window, 'Sign up');
     await isAt(window, 'Home');
     await window.follow(`${site}/settings`);
     await endSession(window);
@@ -189,7 +189,7 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/running/authent
     await submit(window, 'Who at Acme', 'maria');
     await sees(window, 'Set a password');
     await submit(window, 'New password', password);
-    await sees(window, 'Old password');
+    await sees(window, 'Current password');
     await press(window, 'Log out');
     await window.getByRole('link', { name: 'Log out of Acme too' }).click();
     await isAt(window, 'Leave Acme?');

@@ -64,7 +64,7 @@ describe.skipIf(chromium === undefined)('signing up on the site (skipped without
     await expectPage(ada, `Confirm ${email}`);
     await smtp.next(email);
     await ada.reload();
-    await press(ada, 'Send again');
+    await press(ada, 'Resend email');
     await outcome(`confirmEmail(${input({ token: (await smtp.next(email)).token })})`);
     await ada.evaluate(`dispatchEvent(new Event('focus'))`);
     await ada.locator('.address-prompt').waitFor({ state: 'detached' });
@@ -87,9 +87,9 @@ describe.skipIf(chromium === undefined)('signing up on the site (skipped without
 
   test('creating an invitation saves the selected "By invitation"', async () => {
     const window = await open('/settings/joining', boss);
-    await window.getByLabel('By invitation').check();
+    await window.getByLabel('Invitation only').check();
     await expectPage(window, 'Not saved yet');
-    await press(window, 'Make a link');
+    await press(window, 'Create invitation link');
     await expectPage(window, 'By @boss');
     expect((await query('{ about { joining } }')).about.joining).toBe('INVITED');
   });
@@ -98,9 +98,9 @@ describe.skipIf(chromium === undefined)('signing up on the site (skipped without
     await outcome('setJoining(way: INVITED)', boss);
     const { invitation } = await mutate('createInvitation(input: {})', boss, 'invitation { code }');
     const guest = await open(`/join#${invitation.code}`);
-    await guest.getByText('You are invited.').waitFor();
+    await guest.getByText('You have been invited.').waitFor();
     await guest.goto(`${system.urls[0]}/about`);
-    await guest.getByRole('link', { name: 'Join', exact: true }).first().click();
+    await guest.getByRole('link', { name: 'Sign up', exact: true }).first().click();
     await submit(guest, { username: 'guest', password });
     await guest.getByRole('heading', { name: 'Your recovery code' }).waitFor();
     expect(await guest.evaluate('JSON.stringify(localStorage)')).not.toContain(invitation.code);
@@ -122,12 +122,12 @@ describe.skipIf(chromium === undefined)('signing up on the site (skipped without
     const window = await open('/settings/joining', boss);
     await press(window, 'Next page');
     await window.getByText('I watch birds.').waitFor();
-    await press(window, 'Let in');
+    await press(window, 'Approve');
     await window.getByText('Buy now').first().waitFor();
     await window.getByLabel('Select all on this page').check();
     await expectPage(window, 'Decline selected');
     await press(window, 'Decline selected');
-    await window.getByText('Nobody is waiting.').waitFor();
+    await window.getByText('No pending requests').waitFor();
     await window.follow(`${system.urls[0]}/moderation/record`);
     await expectPage(window, 'Request to join approved');
   });

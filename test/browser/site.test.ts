@@ -48,10 +48,10 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
   async function signUp(handle: string, name: string): Promise<Window> {
     const window = await windows.open();
     await window.goto(`${proxy.url}/join`);
-    await window.getByLabel('Handle').fill(` @${handle.toUpperCase()} `);
+    await window.getByLabel('Username').fill(` @${handle.toUpperCase()} `);
     await window.getByLabel('Name').fill(name);
     await window.getByLabel('Password', { exact: true }).fill('correct horse');
-    await window.locator('form').getByRole('button', { name: 'Join' }).click();
+    await window.locator('form').getByRole('button', { name: 'Sign up' }).click();
     await window.getByRole('heading', { name: 'Home' }).waitFor();
     return window;
   }
@@ -66,7 +66,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     return (await gql(starling.url, create, { input: { text, inReplyTo } }, token)).createPost.post;
   }
   async function write(window: Window, text: string) {
-    await window.getByLabel('What is going on?').fill(text);
+    await window.getByLabel('What’s happening?').fill(text);
     await window.getByRole('button', { name: 'Post', exact: true }).click();
   }
 
@@ -100,7 +100,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await bob.getByRole('main').getByRole('button', { name: 'Follow Alma' }).click();
     await bob.getByRole('main').getByRole('button', { name: 'Following Alma' }).waitFor();
     await bob.getByRole('link', { name: 'Home', exact: true }).click();
-    await bob.getByText('That is all.').or(bob.getByText('Quiet skies')).waitFor();
+    await bob.getByText('You have reached the end.').or(bob.getByText('Your timeline is empty')).waitFor();
 
     await write(alma, hostile);
     await alma.getByRole('feed').getByText(hostile).waitFor();
@@ -119,7 +119,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await starling.kill();
     await alma.getByRole('link', { name: 'Home', exact: true }).click();
     await write(alma, 'It is dark.');
-    await alma.getByText('Sending …').waitFor();
+    await alma.getByText('Sending…').waitFor();
     await endOrphans(directory.path);
     await start();
     await bob.getByRole('button', { name: /1 new post/ }).click();
@@ -139,8 +139,8 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     const cora = await windows.open();
     await cora.goto(`${proxy.url}/everyone`);
     await tell('registration', 'close');
-    await cora.getByRole('link', { name: 'Join', exact: true }).click();
-    await cora.getByText('New accounts cannot be opened at the moment.').waitFor();
+    await cora.getByRole('link', { name: 'Sign up', exact: true }).click();
+    await cora.getByText('Sign-ups are currently closed.').waitFor();
     await tell('registration', 'open');
     await cora.getByRole('main').getByRole('link', { name: 'Log in' }).click();
     await cora.locator('[name=username]:focus').waitFor();
@@ -150,14 +150,14 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await cora.getByRole('button', { name: 'Show password' }).click();
     expect(await cora.getByLabel('Password', { exact: true }).getAttribute('type')).toBe('text');
     await cora.getByLabel('Password', { exact: true }).press('Enter');
-    await cora.getByRole('button', { name: 'Write' }).click();
+    await cora.getByRole('button', { name: 'New post' }).click();
     await cora.getByRole('dialog').waitFor();
     await cora.keyboard.type('A long thought');
     await gql(starling.url, 'mutation { logoutEverywhere { userErrors { code } } }', {}, token);
     await cora.getByRole('dialog', { name: 'Your session has ended' }).waitFor();
     await cora.keyboard.type('correct horse battery');
     await cora.keyboard.press('Enter');
-    await cora.getByRole('dialog', { name: 'Write a post' }).waitFor();
+    await cora.getByRole('dialog', { name: 'New post' }).waitFor();
     await cora.keyboard.type(', and its end');
     await cora.getByRole('dialog').getByRole('button', { name: 'Post', exact: true }).click();
     await cora.getByRole('article').filter({ hasText: 'A long thought, and its end' }).waitFor();
@@ -171,7 +171,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     const fritz = await windows.open();
     await fritz.signIn(proxy.url, token);
     await fritz.goto(`${proxy.url}/`);
-    const text = fritz.getByLabel('What is going on?');
+    const text = fritz.getByLabel('What’s happening?');
     const button = (name: string) => fritz.getByRole('main').getByRole('button', { name, exact: true });
 
     // Letters are shortcuts for those alone who do not write.
@@ -179,7 +179,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await fritz.keyboard.type('health');
     await fritz.keyboard.press('Enter');
     await fritz.keyboard.type('No');
-    await button('Unlisted: not in public lists').click();
+    await button('Unlisted: hide from Everyone, hashtags and search').click();
     await fritz.keyboard.type(' joke');
     expect(await fritz.getByRole('textbox', { name: 'Content warning' }).inputValue()).toBe('health');
     expect(await text.inputValue()).toBe('No joke');
@@ -193,30 +193,30 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
       await fritz.getByRole('dialog').getByRole('textbox').fill(answer);
       await fritz.keyboard.press('Control+Enter');
       await fritz.getByRole('link', { name: 'Show' }).click();
-      await fritz.getByRole('article').filter({ hasText: answer }).getByText('There is no such post.').waitFor();
+      await fritz.getByRole('article').filter({ hasText: answer }).getByText('Post not found.').waitFor();
       await fritz.goBack();
     }
     await fritz.reload();
     await fritz.getByRole('link', { name: 'Home', exact: true }).click();
     await fritz.getByRole('article').filter({ hasText: 'To no one' }).getByRole('button', { name: 'Delete' }).click();
     await fritz.getByRole('article').filter({ hasText: 'To nobody' }).getByRole('button', { name: 'Edit' }).click();
-    await fritz.getByRole('dialog').getByText('This becomes a post of its own.').waitFor();
+    await fritz.getByRole('dialog').getByText('This will be a new post instead.').waitFor();
     await fritz.keyboard.type(' at all');
     await fritz.getByRole('dialog').getByRole('button', { name: 'Post', exact: true }).click();
     await fritz.getByRole('feed').getByText('To nobody at all').waitFor();
-    expect(await fritz.getByText('There is no such post.').count()).toBe(0);
+    expect(await fritz.getByText('Post not found.').count()).toBe(0);
     expect(await text.inputValue()).toBe('No joke');
 
     // One who blocks has not fallen silent.
     await gql(starling.url, create, {}, author);
     await gql(starling.url, 'mutation { block(input: { handle: "fritz" }) { position } }', {}, author);
     await fritz.follow(`${proxy.url}/@dana`);
-    await fritz.getByText('None that you can see here.').waitFor();
+    await fritz.getByText('There are no posts to show here.').waitFor();
 
     await fritz.getByRole('link', { name: 'Settings' }).click();
-    await fritz.getByText('still have it in their log and backups').waitFor();
+    await fritz.getByText('remains in the server’s event log and backups').waitFor();
     await button('Log out').click();
-    await fritz.getByRole('button', { name: 'Delete it and log out' }).click();
+    await fritz.getByRole('button', { name: 'Discard and log out' }).click();
     await fritz.getByRole('link', { name: 'Log in' }).waitFor();
     expect(JSON.stringify(await fritz.context().storageState())).not.toContain('joke');
     expect(fritz.complaints).toEqual([]);
@@ -255,7 +255,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await joris.signIn(proxy.url, token);
     await joris.route('**/graphql', (route) => route.abort());
     await joris.goto(`${proxy.url}/`);
-    await joris.getByText('Starling cannot be reached at the moment.').waitFor();
+    await joris.getByText('Cannot connect to Starling.').waitFor();
     await joris.unroute('**/graphql');
     await joris.getByRole('heading', { name: 'Home' }).waitFor();
   });
@@ -290,7 +290,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await window.goto(`${starling.url}/readyz`);
     await window.goto(`${proxy.url}/@zoe/`);
     await window.getByRole('feed').waitFor();
-    const end = window.getByText('That is all.');
+    const end = window.getByText('You have reached the end.');
     let most = 0;
     while (!(await end.isVisible())) {
       await window.mouse.wheel(0, 2_000);
@@ -337,7 +337,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await post.getByRole('button', { name: 'More' }).click();
     await mia.getByRole('menuitem', { name: 'Copy link' }).click();
     await mia.getByText('Copied.').waitFor();
-    await mia.getByRole('button', { name: 'Write' }).click();
+    await mia.getByRole('button', { name: 'New post' }).click();
     await mia.keyboard.press('Control+V');
     expect(await mia.getByRole('dialog').getByRole('textbox').inputValue()).toBe(path);
     await mia.goBack();
@@ -399,7 +399,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await window.getByText('Thank you').waitFor();
     await nearby.first().waitFor();
     expect(await nearby.filter({ hasText: '@rude' }).count()).toBe(0);
-    const answers = window.getByRole('region', { name: 'Answers' }).getByRole('article');
+    const answers = window.getByRole('region', { name: 'Replies' }).getByRole('article');
     const texts = () => answers.locator('.post-text').allTextContents();
     for (const text of ['One', 'Two', 'Three']) {
       await answers.filter({ hasText: 'I like it' }).getByRole('button', { name: 'Reply' }).click();
@@ -417,9 +417,9 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await window.getByRole('menuitem', { name: 'Block @rude' }).click();
     await answers.filter({ hasText: 'I like it' }).getByRole('button', { name: 'More' }).click();
     await window.getByRole('menuitem', { name: 'Mute @kind' }).click();
-    await window.getByText('A post that is not shown to you').waitFor();
+    await window.getByText('Unavailable post').waitFor();
     expect(await texts()).toEqual(written.slice(2));
-    await window.getByText('@kind is muted, and is not told.').waitFor();
+    await window.getByText('You muted @kind. They will not be notified.').waitFor();
     await window.getByRole('link', { name: 'Everyone' }).click();
     await window.getByRole('heading', { name: 'Everyone' }).waitFor();
     expect(await nearby.filter({ hasText: /@rude|@kind/ }).count()).toBe(0);
@@ -456,10 +456,10 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await window.getByRole('link', { name: 'Notifications 1 unread' }).click();
     await window.getByText('karl liked your post').waitFor();
 
-    await window.getByRole('button', { name: 'Let the birds fly' }).click();
-    await window.getByRole('button', { name: 'Let the birds rest' }).waitFor();
+    await window.getByRole('button', { name: 'Play animation' }).click();
+    await window.getByRole('button', { name: 'Pause animation' }).waitFor();
     await window.clock.runFor(5_000);
-    await window.getByRole('button', { name: 'Let the birds fly' }).waitFor();
+    await window.getByRole('button', { name: 'Play animation' }).waitFor();
     expect(window.complaints).toEqual([]);
   });
 

@@ -50,7 +50,7 @@ describe.skipIf((await findBrowser()) === undefined)('timelines on the site (ski
     await system.caughtUp();
     await window.follow(`${url}/lists/${list.id}`);
     await expectPosts(window, ['Question']);
-    await button('More about Quay').click();
+    await button('More options for Quay').click();
     await window.getByRole('menuitem', { name: 'Replies in this list' }).click({ timeout: 10_000 });
     expect(await window.getByLabel('Show replies to').inputValue()).toBe('LIST');
     await window.getByLabel('Show replies to').selectOption('Anyone you follow');

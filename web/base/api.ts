@@ -1,4 +1,5 @@
 import { apiUrl } from './urls.ts';
+import { site } from './site.ts';
 import { stored } from './storage.ts';
 import { loadAllTexts, t, translated } from './texts.ts';
 import type { Operation, NoVariables } from './operation.ts';
@@ -59,13 +60,12 @@ export async function execute<T>(query: string, variables: unknown = {}, signal?
 
 export function apiErrorOf(error?: GraphqlError): ApiError {
   // While a cluster is upgraded, a gateway may be older than this page.
-  if (error?.message.startsWith('Cannot query field'))
-    return new ApiError(t('Starling is being updated. Try again in a moment.'), 'UPGRADING');
+  if (error?.message.startsWith('Cannot query field')) return new ApiError(t('connection.upgrading', { site: site.name }), 'UPGRADING');
   const { code = 'INTERNAL', retryAfterMs } = error?.extensions ?? {};
-  return new ApiError(error?.message ?? t('The server gave no answer.'), code, retryAfterMs);
+  return new ApiError(error?.message ?? t('connection.noResponse'), code, retryAfterMs);
 }
 
-export const unreachable = (): ApiError => new ApiError(t('Starling cannot be reached at the moment.'), 'OFFLINE');
+export const unreachable = (): ApiError => new ApiError(t('connection.unreachable', { site: site.name }), 'OFFLINE');
 
 async function send<T>(request: RequestInit): Promise<GraphqlResponse<T>> {
   try {

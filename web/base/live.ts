@@ -81,7 +81,7 @@ function refusalOf(outcome: unknown): ApiError | undefined {
     return error.isTransient || error.code === 'CONSUMER_TOO_SLOW' ? undefined : error;
   }
   const isEnded = outcome instanceof CloseEvent && outcome.code === sessionEndedCode;
-  return isEnded ? new ApiError(t('The session has ended.'), 'UNAUTHENTICATED') : undefined;
+  return isEnded ? new ApiError(t('sessions.endedError'), 'UNAUTHENTICATED') : undefined;
 }
 
 let client: { readonly token: string | null; readonly socket: Client } | undefined;

@@ -1,24 +1,27 @@
 import type { ComponentChild } from 'preact';
 import { loaders } from 'virtual:texts';
-import type { Text } from '../../src/i18n/catalogue.ts';
-import { directionOf, fill, languageOfTag } from '../../src/i18n/text.ts';
-import type { Language, ValuesOf } from '../../src/i18n/text.ts';
+import type { MessageId, MessageValues } from '../../src/i18n/catalogue.ts';
+import { directionOf, fill, languageOfTag, withWesternDigits } from '../../src/i18n/text.ts';
+import type { Language, Translation } from '../../src/i18n/text.ts';
 import { stored } from './storage.ts';
 
-/** Empty as long as the browser decides. */
+/** The language chosen in the settings. Empty means the browser's language. */
 export const chosenLanguage = stored('language', '');
 
 const page = document.documentElement;
-const wished = [chosenLanguage.peek(), ...navigator.languages, page.lang].map(languageOfTag).find(Boolean) ?? 'en';
-// Every module that imports this one waits for it, so `t` works in constants too. English is better than no page.
-const loaded = await loaders[wished]?.first().catch(() => undefined);
+const preferred = [chosenLanguage.peek(), ...navigator.languages, page.lang].map(languageOfTag).find(Boolean) ?? 'en';
+// Importers wait for this top-level await, so `t` also works in constants. If loading fails, the page falls back to English.
+const loaded = await loaders[preferred]?.first().catch(() => undefined);
 const translations = loaded?.translations ?? {};
+const english: Record<string, Translation> = {};
 
-/** Of this page, as long as it lives. */
-export const language: Language = loaded ? wished : 'en';
+/** The language of the page. Changing it requires a reload. */
+export const language: Language = loaded ? preferred : 'en';
 
-/** For `Intl`: the language with the browser's region, so that London and Boston each get their dates. */
-export const locale = navigator.languages.find((tag) => languageOfTag(tag) === language && /^\w+(-[A-Z]{2})?$/.test(tag)) ?? language;
+/** The locale for `Intl`. It includes the browser's region, so that `en-GB` and `en-US` get their own date formats. */
+export const locale = withWesternDigits(
+  navigator.languages.find((tag) => languageOfTag(tag) === language && /^\w+(-[A-Z]{2})?$/.test(tag)) ?? language,
+);
 
 page.lang = language;
 page.dir = directionOf(language);
@@ -26,7 +29,7 @@ page.dir = directionOf(language);
 /** A sentence of the server, which speaks English. It needs `loadAllTexts`. */
 export let translated = (said: string): string => said;
 
-/** The first load has only the texts of its own scripts. Later scripts, and sentences of the server, need the rest. */
+/** Loads the translations that the first load leaves out. */
 export async function loadAllTexts(): Promise<void> {
   if (!loaded) return;
   try {
@@ -34,16 +37,21 @@ export async function loadAllTexts(): Promise<void> {
     Object.assign(translations, rest.translations);
     translated = (said) => recognise(language, translations, said);
   } catch {
-    // They stay English.
+    // These messages fall back to English.
   }
 }
 
-/** A text in the language of the page. */
-export function t<Key extends Text>(text: Key, ...[values]: ValuesOf<Key>): string {
-  return fill<string>(language, text, translations[text], values).join('');
+/** `texts-plugin.js` inserts a call to this function into every module that contains message ids. */
+export function addEnglish(messages: Readonly<Record<string, Translation>>): void {
+  Object.assign(english, messages);
 }
 
-/** The same with elements in its holes, such as links. */
-export function rich<Key extends Text>(text: Key, ...[values]: ValuesOf<Key, ComponentChild>): ComponentChild[] {
-  return fill<ComponentChild>(language, text, translations[text], values);
+/** Returns a message in the language of the page. Write ids as string literals, so that the bundler can find them. */
+export function t<Id extends MessageId>(id: Id, ...[values]: MessageValues<Id>): string {
+  return fill<string>(language, translations[id] ?? english[id] ?? id, values).join('');
+}
+
+/** Like `t`, but the values can be elements, such as links. */
+export function rich<Id extends MessageId>(id: Id, ...[values]: MessageValues<Id, ComponentChild>): ComponentChild[] {
+  return fill<ComponentChild>(language, translations[id] ?? english[id] ?? id, values);
 }

@@ -29,12 +29,7 @@ export function Chart({ title, description, read, types }: ChartProps) {
       <h2>{title}</h2>
       <p class="number">{figure(values.at(-1) ?? 0)}</p>
       <p class="soft">{description}</p>
-      <svg
-        viewBox={`0 0 ${width} ${height}`}
-        preserveAspectRatio="none"
-        role="img"
-        aria-label={t('{title} over the last minute', { title })}
-      >
+      <svg viewBox={`0 0 ${width} ${height}`} preserveAspectRatio="none" role="img" aria-label={t('dashboard.chartLabel', { title })}>
         {values.length > 1 && (
           <g key={number} class="moving">
             <path class="area" d={`${line}V${height}H${start}Z`} />

@@ -10,39 +10,44 @@ import { Pictures } from './pictures.tsx';
 import { ReadModels } from './read-models.tsx';
 import { Stages } from './stages.tsx';
 
-const lost = t('This gateway does not answer. The page goes on when it does.');
+const lost = t('dashboard.disconnected');
 
 export function Dashboard() {
   useEffect(start, []);
   if (refusal.value !== null) return <Refused message={refusal.value} />;
   const seen = state.value;
-  if (seen === null) return <main class="refused">{isLost.value ? <p role="status">{lost}</p> : <p>{t('Looking …')}</p>}</main>;
+  if (seen === null) return <main class="refused">{isLost.value ? <p role="status">{lost}</p> : <p>{t('dashboard.loading')}</p>}</main>;
   const ofKind = (kind: string): readonly Rate[] => seen.rates.filter((rate) => rate.kind === kind);
   const events = (samples.value.latest.at(-1)?.byType ?? []).toSorted((a, b) => b.perSecond - a.perSecond);
-  const alarm = isLost.value ? lost : pictures.value?.away && t('The store of pictures is away. Text goes on.');
+  const alarm = isLost.value ? lost : pictures.value?.away && t('dashboard.media.alert');
   return (
     <main class="room">
       <header class="top">
         <a href="./">
           <img src="./icon.svg" alt="" width="40" height="40" />
-          <h1>{t('Machine room')}</h1>
+          <h1>{t('dashboard.title')}</h1>
         </a>
         {alarm ? <p role="status">{alarm}</p> : <Headline happenings={seen.happenings} />}
       </header>
       <Chart
-        title={t('Commands')}
-        description={t('answered a second')}
+        title={t('dashboard.commands')}
+        description={t('dashboard.commandsUnit')}
         read={(each) => each.commandsPerSecond}
         types={ofKind('commands')}
       />
-      <Chart title={t('Events')} description={t('in the log a second')} read={(each) => each.eventsPerSecond} types={events} />
+      <Chart title={t('dashboard.events')} description={t('dashboard.eventsUnit')} read={(each) => each.eventsPerSecond} types={events} />
       <Chart
-        title={t('Read models')}
-        description={t('events a second')}
+        title={t('dashboard.readModels')}
+        description={t('dashboard.readModelsUnit')}
         read={(each) => each.projectedPerSecond}
         types={ofKind('projected')}
       />
-      <Chart title={t('Pushes')} description={t('to people a second')} read={(each) => each.pushedPerSecond} types={ofKind('pushes')} />
+      <Chart
+        title={t('dashboard.subscriptions')}
+        description={t('dashboard.subscriptionsUnit')}
+        read={(each) => each.pushedPerSecond}
+        types={ofKind('pushes')}
+      />
       <Nodes nodes={seen.nodes} />
       <Stages stages={seen.stages} />
       <PostTrace posts={seen.posts} />
@@ -57,10 +62,10 @@ export function Dashboard() {
 function Refused({ message }: { readonly message: string }) {
   return (
     <main class="refused">
-      <h1>{t('Machine room')}</h1>
+      <h1>{t('dashboard.title')}</h1>
       <p>{message}</p>
       <a class="button main" href="./login">
-        {t('Log in')}
+        {t('login.logIn')}
       </a>
     </main>
   );

@@ -9,7 +9,7 @@ export function figure(value: number): string {
 }
 
 export function milliseconds(ms: number): string {
-  return ms < 1_000 ? t('{number} ms', { number: figure(ms) }) : t('{number} s', { number: small.format(ms / 1_000) });
+  return ms < 1_000 ? t('dashboard.milliseconds', { number: figure(ms) }) : t('dashboard.seconds', { number: small.format(ms / 1_000) });
 }
 
 export function size(bytes: number): string {

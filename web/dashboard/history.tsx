@@ -17,7 +17,7 @@ export function Headline({ happenings: [last] }: Pick<State, 'happenings'>) {
 export function Happenings({ happenings }: Pick<State, 'happenings'>) {
   return (
     <section class="card happenings">
-      <h2>{t('What happened')}</h2>
+      <h2>{t('dashboard.history.title')}</h2>
       <ol aria-live="polite">
         {happenings.slice(0, 5).map(({ at, text }) => (
           <li key={`${at}${text}`}>
@@ -28,7 +28,7 @@ export function Happenings({ happenings }: Pick<State, 'happenings'>) {
           </li>
         ))}
       </ol>
-      {happenings.length === 0 && <p class="soft">{t('All nodes are as they were.')}</p>}
+      {happenings.length === 0 && <p class="soft">{t('dashboard.history.empty')}</p>}
     </section>
   );
 }
@@ -38,18 +38,19 @@ export function Runs({ runs }: { readonly runs: readonly Run[] }) {
   const fastest = Math.max(...runs.map(({ speed }) => speed), 0.001);
   return (
     <section class="card runs">
-      <h2>{t('Runs')}</h2>
+      <h2>{t('dashboard.runs.title')}</h2>
       <ol>
         {runs.map(({ id, label, startedAt, endedAt, amount, speed }) => (
           <li key={id}>
             <span>
-              {label === 'run' ? t('run') : label} <bdi class="soft">{endedAt === null ? t('now') : day.format(new Date(startedAt))}</bdi>
+              {label === 'run' ? t('dashboard.runs.defaultLabel') : label}{' '}
+              <bdi class="soft">{endedAt === null ? t('common.now') : day.format(new Date(startedAt))}</bdi>
             </span>
-            <b>{t('{number}/s', { number: figure(speed) })}</b>
+            <b>{t('dashboard.perSecond', { number: figure(speed) })}</b>
             <div class="bar">
               <i class="median" style={{ width: `${(speed / fastest) * 100}%` }} />
             </div>
-            <span class="soft">{t('{number} events', { number: figure(amount) })}</span>
+            <span class="soft">{t('dashboard.runs.events', { number: figure(amount) })}</span>
           </li>
         ))}
       </ol>

@@ -9,7 +9,7 @@ import './dashboard.css';
 await loadAllTexts();
 const { Dashboard } = await import('./dashboard.tsx');
 
-document.title = `${t('Machine room')} · Starling`;
+document.title = `${t('dashboard.title')} · Starling`;
 const root = document.getElementById('app')!;
 render(<Dashboard />, root);
 allowTranslators(root);

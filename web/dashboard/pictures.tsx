@@ -6,19 +6,19 @@ import { figure, size } from './format.ts';
 export function Pictures({ stored, store, away }: PictureStatus) {
   return (
     <section class="card pictures">
-      <h2>{t('Pictures')}</h2>
+      <h2>{t('media.images')}</h2>
       {stored && (
         <p>
-          {rich('{number} stored, {size}', {
+          {rich('dashboard.media.stored', {
             number: figure(stored.count),
             size: <bdi>{size(stored.bytes)}</bdi>,
           })}
         </p>
       )}
-      <p class="soft">{store ? <bdi translate={false}>{store}</bdi> : t('This gateway refuses them: STARLING_MEDIA names no store.')}</p>
+      <p class="soft">{store ? <bdi translate={false}>{store}</bdi> : t('dashboard.media.disabled')}</p>
       {away !== null && (
         <p class="away">
-          <b>{t('The store is away.')}</b> {away}
+          <b>{t('dashboard.media.unavailable')}</b> {away}
         </p>
       )}
     </section>

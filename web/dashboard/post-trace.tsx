@@ -10,14 +10,14 @@ export function PostTrace({ posts }: { readonly posts: readonly Trace[] }) {
   return (
     <section class="card post">
       <header>
-        <h2>{t('One post')}</h2>
+        <h2>{t('dashboard.trace.title')}</h2>
         {shown && (
           <button class="button small" aria-pressed={held !== null} onClick={() => hold(held === null ? shown : null)}>
-            {held === null ? t('Hold') : t('Go on::after a hold')}
+            {held === null ? t('common.pause') : t('dashboard.trace.resume')}
           </button>
         )}
       </header>
-      {shown ? <Steps key={shown.createdAt} trace={shown} /> : <p class="soft">{t('The next one that somebody writes.')}</p>}
+      {shown ? <Steps key={shown.createdAt} trace={shown} /> : <p class="soft">{t('dashboard.trace.empty')}</p>}
     </section>
   );
 }
@@ -26,15 +26,15 @@ function Steps({ trace }: { readonly trace: Trace }) {
   const created = Date.parse(trace.createdAt);
   const since = (time: string) => Math.max(0, Date.parse(time) - created);
   const steps = [
-    [t('created'), 0],
-    [t('in the log'), since(trace.committedAt)],
-    [t('can be read'), since(trace.projectedAt)],
-    [t('pushed'), since(trace.pushedAt)],
+    [t('dashboard.trace.created'), 0],
+    [t('dashboard.trace.committed'), since(trace.committedAt)],
+    [t('dashboard.trace.readable'), since(trace.projectedAt)],
+    [t('dashboard.trace.delivered'), since(trace.pushedAt)],
   ] as const;
   return (
     <>
       <blockquote dir="auto">
-        {trace.post ? trace.post.text || t('Pictures without a text.') : t('It was deleted, or cannot be read now.')}
+        {trace.post ? trace.post.text || t('dashboard.trace.imagesOnly') : t('dashboard.trace.unavailable')}
       </blockquote>
       <p class="soft">{trace.post?.author.name}</p>
       <ol class="way">

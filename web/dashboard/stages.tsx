@@ -1,14 +1,23 @@
-import { t, translated } from '../base/texts.ts';
+import { t } from '../base/texts.ts';
 import type { State } from './metrics.ts';
 import { milliseconds } from './format.ts';
 
+const labels: Readonly<Record<string, string>> = {
+  gateway: t('dashboard.latency.gateway'),
+  transport: t('dashboard.latency.transport'),
+  actor: t('dashboard.latency.actor'),
+  log: t('dashboard.latency.log'),
+  projection: t('dashboard.latency.projection'),
+  push: t('dashboard.latency.push'),
+};
+
 const descriptions: Readonly<Record<string, string>> = {
-  gateway: t('from the request to its answer'),
-  transport: t('to the actor and back'),
-  actor: t('the actor decides'),
-  log: t('until it is on disk'),
-  projection: t('until it can be read'),
-  push: t('until it is pushed'),
+  gateway: t('dashboard.latency.gatewayHint'),
+  transport: t('dashboard.latency.transportHint'),
+  actor: t('dashboard.latency.actorHint'),
+  log: t('dashboard.latency.logHint'),
+  projection: t('dashboard.latency.projectionHint'),
+  push: t('dashboard.latency.pushHint'),
 };
 
 /** How long a command takes, stage by stage. */
@@ -16,12 +25,12 @@ export function Stages({ stages }: Pick<State, 'stages'>) {
   const longest = Math.max(...stages.map(({ slowMs }) => slowMs ?? 0), 5);
   return (
     <section class="card stages">
-      <h2>{t('The way of a command')}</h2>
+      <h2>{t('dashboard.latency.title')}</h2>
       <dl>
         {stages.map(({ stage, medianMs, slowMs }) => (
           <div key={stage}>
             <dt>
-              {translated(stage)} <span class="soft">{descriptions[stage]}</span>
+              {labels[stage] ?? stage} <span class="soft">{descriptions[stage]}</span>
             </dt>
             <dd>{medianMs === null ? '–' : milliseconds(medianMs)}</dd>
             <dd class="bar">
@@ -31,7 +40,7 @@ export function Stages({ stages }: Pick<State, 'stages'>) {
           </div>
         ))}
       </dl>
-      <p class="soft">{t('Half of all are as fast as the bar, 95 of 100 as the thin line.')}</p>
+      <p class="soft">{t('dashboard.latency.legend')}</p>
     </section>
   );
 }

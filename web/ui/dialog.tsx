@@ -34,7 +34,7 @@ export function Dialog({ title, onClose, children }: DialogProps) {
       <div>
         <header role="none">
           <h2>{title}</h2>
-          <button class="round-button" type="button" aria-label={t('Close')} onClick={onClose}>
+          <button class="round-button" type="button" aria-label={t('common.close')} onClick={onClose}>
             <Icon name="close" />
           </button>
         </header>

@@ -53,7 +53,7 @@ const soon = new Intl.RelativeTimeFormat(locale);
 function sentenceOf({ message, retryAfterMs = 0 }: ApiError): string {
   const minutes = Math.ceil(retryAfterMs / 60_000);
   // Other rate limits have messages that name their cause.
-  return message === t('Too many attempts. Try again later.') && minutes > 0
-    ? t('Too many attempts. Try again {when}.', { when: soon.format(minutes, 'minute') })
+  return message === t('common.tooManyAttempts') && minutes > 0
+    ? t('common.tooManyAttemptsUntil', { when: soon.format(minutes, 'minute') })
     : message;
 }

@@ -12,7 +12,7 @@ export function HandleField({ hint, ...input }: HandleFieldProps) {
   const id = useId();
   return (
     <label class="field">
-      <span>{t('Handle')}</span>
+      <span>{t('login.username')}</span>
       <input
         class="input"
         name="handle"

@@ -9,8 +9,8 @@ import './language-picker.css';
 export function LanguagePicker() {
   return (
     <div class="language-picker">
-      <div role="group" aria-label={t('Language')}>
-        {Object.entries({ '': t('As the browser'), ...languageNames }).map(([tag, name]) => (
+      <div role="group" aria-label={t('settings.language')}>
+        {Object.entries({ '': t('settings.browserLanguage'), ...languageNames }).map(([tag, name]) => (
           <button
             key={tag}
             class={`button small${tag === chosenLanguage.value ? ' main' : ''}`}
@@ -23,7 +23,7 @@ export function LanguagePicker() {
           </button>
         ))}
       </div>
-      <small>{t('The translations were made by a model, and may have mistakes.')}</small>
+      <small>{t('settings.translationNote')}</small>
     </div>
   );
 }
@@ -33,11 +33,17 @@ export function LanguageButton() {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <button class="round-button" type="button" aria-label={t('Language')} title={t('Language')} onClick={() => setOpen(true)}>
+      <button
+        class="round-button"
+        type="button"
+        aria-label={t('settings.language')}
+        title={t('settings.language')}
+        onClick={() => setOpen(true)}
+      >
         <Icon name="globe" />
       </button>
       {isOpen && (
-        <Dialog title={t('Language')} onClose={() => setOpen(false)}>
+        <Dialog title={t('settings.language')} onClose={() => setOpen(false)}>
           <LanguagePicker />
         </Dialog>
       )}

@@ -39,9 +39,9 @@ function focusLateField(): void {
 function NotLoaded() {
   return (
     <div class="list-end" role="alert">
-      <p>{t('It cannot be shown here at the moment.')}</p>
+      <p>{t('common.loadFailed')}</p>
       <button class="button" type="button" onClick={() => void reloadIfReachable()}>
-        {t('Try again')}
+        {t('common.retry')}
       </button>
     </div>
   );

@@ -44,7 +44,7 @@ export function Murmuration({ beat = 0 }: MurmurationProps) {
       <button
         class="round-button murmuration-button"
         type="button"
-        aria-label={isFlying ? t('Let the birds rest') : t('Let the birds fly')}
+        aria-label={isFlying ? t('welcome.pause') : t('welcome.play')}
         onClick={change}
       >
         <Icon name={isFlying ? 'rest' : 'fly'} />

@@ -11,9 +11,9 @@ interface PasswordFieldProps {
 }
 
 /** What is typed can be looked at. */
-export function PasswordField({ name = 'password', label = t('Password'), isNew = false, hint }: PasswordFieldProps) {
+export function PasswordField({ name = 'password', label = t('password.title'), isNew = false, hint }: PasswordFieldProps) {
   const [isShown, setShown] = useState(false);
-  const does = isShown ? t('Hide') : t('Show');
+  const does = isShown ? t('common.hide') : t('common.show');
   const field = language === 'en' ? label.toLowerCase() : label;
   const id = useId();
   return (
@@ -32,7 +32,11 @@ export function PasswordField({ name = 'password', label = t('Password'), isNew 
           minLength={isNew ? 8 : undefined}
           aria-describedby={hint === undefined ? undefined : `${id}-hint`}
         />
-        <button type="button" aria-label={t(isShown ? 'Hide {field}' : 'Show {field}', { field })} onClick={() => setShown(!isShown)}>
+        <button
+          type="button"
+          aria-label={t(isShown ? 'common.hideField' : 'common.showField', { field })}
+          onClick={() => setShown(!isShown)}
+        >
           {does}
         </button>
       </span>

@@ -6,5 +6,5 @@ import { showToast } from './toast.tsx';
 export async function reloadIfReachable(): Promise<void> {
   const response = await fetch(home, { cache: 'no-store' }).catch(() => undefined);
   if (response?.ok) location.reload();
-  else showToast(t('The site cannot be reached. Check your connection.'));
+  else showToast(t('connection.check'));
 }

@@ -27,7 +27,7 @@ export function Time({ at }: { readonly at: string }) {
 
 function ageOf(date: Date, at: number): string {
   const minutes = Math.floor((at - date.getTime()) / 60_000);
-  if (minutes < 1) return t('now');
+  if (minutes < 1) return t('common.now');
   if (minutes < 60) return inMinutes.format(minutes);
   if (minutes < 24 * 60) return inHours.format(Math.floor(minutes / 60));
   return (date.getFullYear() === new Date(at).getFullYear() ? short : withYear).format(date);

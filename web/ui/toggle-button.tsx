@@ -28,7 +28,7 @@ export function ToggleButton({ name, isOn: wasOn, on, off, change }: ToggleProps
     <button
       type="button"
       class={`button small${isOn ? '' : ' main'}`}
-      aria-label={t('{action} {name}', { action, name })}
+      aria-label={t('common.actionOn', { action, name })}
       onClick={() => void press()}
     >
       {action}

@@ -1,5 +1,5 @@
 import { translatorOf } from '../../i18n/catalogue.ts';
-import { whatIsKept } from '../../i18n/privacy.ts';
+import { privacyParagraphs } from '../../i18n/privacy.ts';
 import { mailtoOf } from '../../text/contact.ts';
 import { html } from '../../platform/html.ts';
 import type { Content } from '../../platform/html.ts';
@@ -14,16 +14,16 @@ export function frontPage({ name, description, language }: About): PageContent {
   const t = translatorOf(language);
   return {
     title: name,
-    description: shortened(description) || t('A small network of people who write to each other.'),
+    description: shortened(description) || t('about.defaultDescription'),
     body: html`<h1>${name}</h1>
       ${paragraph(description)}
-      <p>${t('This page needs JavaScript. What people write can be read without it: their pages are at /@name.')}</p>`,
+      <p>${t('page.needsJavaScript')}</p>`,
   };
 }
 
 export function aboutPage(about: About): PageContent {
   const t = translatorOf(about.language);
-  const title = t('About {site}', { site: about.name });
+  const title = t('about.title', { site: about.name });
   const rules = about.rules.map((rule) => html`<li dir="auto">${linkedText(rule, '.')}</li>`);
   return {
     ...frontPage(about),
@@ -33,7 +33,7 @@ export function aboutPage(about: About): PageContent {
       ${
         rules.length > 0 &&
         section(
-          t('Rules'),
+          t('about.rules'),
           html`<ol>
             ${rules}
           </ol>`,
@@ -45,18 +45,19 @@ export function aboutPage(about: About): PageContent {
 
 export function privacyPage(about: About): PageContent {
   const t = translatorOf(about.language);
-  const kept = whatIsKept.map((text) => paragraph(t(text)));
+  const kept = privacyParagraphs.map((text) => paragraph(t(text)));
   return {
-    title: `${t('Privacy')} · ${about.name}`,
-    body: html`<h1>${t('Privacy')}</h1>
-      ${paragraph(about.privacy)} ${section(t('What this site keeps'), kept)} ${contactOf(about)}`,
+    title: `${t('privacy.title')} · ${about.name}`,
+    body: html`<h1>${t('privacy.title')}</h1>
+      ${paragraph(about.privacy)} ${section(t('privacy.heading'), kept)} ${contactOf(about)}`,
   };
 }
 
 function contactOf({ contact, language }: About): Content {
   const mailto = mailtoOf(contact);
   return (
-    contact && section(translatorOf(language)('Contact'), mailto ? html`<p><a href="${mailto}">${contact}</a></p>` : paragraph(contact))
+    contact &&
+    section(translatorOf(language)('about.contact'), mailto ? html`<p><a href="${mailto}">${contact}</a></p>` : paragraph(contact))
   );
 }
 

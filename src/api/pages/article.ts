@@ -32,18 +32,17 @@ async function article(context: Context, language: Language, post: PostRow): Pro
     quoted && html`<p>❝ <a href="${quoted}" dir="ltr">${quoted}</a></p>`,
   ];
   const pictures = media.map(
-    (each) =>
-      html`<a href="${imageUrl(context, each, 'original')}">${image(context, each, 'small', t('A picture without a description'))}</a>`,
+    (each) => html`<a href="${imageUrl(context, each, 'original')}">${image(context, each, 'small', t('media.undescribed'))}</a>`,
   );
-  const warning = contentWarning ?? (post.sensitive && media.length > 0 ? t('Marked as sensitive') : null);
+  const warning = contentWarning ?? (post.sensitive && media.length > 0 ? t('posts.sensitive') : null);
   // Links in the page are relative.
   const path = postUrl(context, post).split('/').slice(-2).join('/');
   return html`<article>
-    ${repostedBy && html`<p>${t('{names} reposted::{count}', { names: `\u2068${repostedBy.name}\u2069`, count: 1 })}</p>`}
+    ${repostedBy && html`<p>${t('posts.reposted', { names: `\u2068${repostedBy.name}\u2069`, count: 1 })}</p>`}
     <p>
       ${avatarOf(context, author)} <a href="./@${author.handle}">${isolatedName(author)}</a> ·
       <a href="./${path}"><time datetime="${createdAt.toISOString()}">${timeOf(createdAt, language)}</time></a>
-      ${edited && html`· ${t('Edited')} ${timeOf(edited.at, language)}`}
+      ${edited && html`· ${t('edits.edited')} ${timeOf(edited.at, language)}`}
     </p>
     ${contentWarning === null && text}
     ${

@@ -25,9 +25,7 @@ export async function postPage(context: Context, language: Language, url: string
   const shown = post.sensitive || post.contentWarning !== null ? undefined : media[0];
   return {
     title: nameOf(post.author),
-    description: shortened(
-      post.contentWarning ?? (post.text || shown?.description || t('A picture|{count} pictures', { count: media.length })),
-    ),
+    description: shortened(post.contentWarning ?? (post.text || shown?.description || t('media.count', { count: media.length }))),
     image: shown ? { ...previewOf(context, shown), isLarge: true } : avatarPreview(context, post.author),
     url: postUrl(context, post),
     kind: 'article',

@@ -24,7 +24,7 @@ export async function profilePage(context: Context, language: Language, handle: 
   );
   const t = translatorOf(language);
   const { bio, header } = user;
-  const counts = t('{posts} posts · {followers} followers · {following} following', {
+  const counts = t('profile.counts', {
     posts: user.postCount,
     followers: user.followerCount,
     following: user.followingCount,
@@ -40,6 +40,6 @@ export async function profilePage(context: Context, language: Language, handle: 
       <h1>${avatarOf(context, user)} ${isolatedName(user)}</h1>
       ${bio && html`<p class="text" dir="auto">${isolateMentions(bio)}</p>`}
       <p>${counts}</p>
-      ${timeline} ${hasNextPage && html`<p><a href="./@${user.handle}?after=${endCursor}">${t('Older posts')}</a></p>`}`,
+      ${timeline} ${hasNextPage && html`<p><a href="./@${user.handle}?after=${endCursor}">${t('profile.olderPosts')}</a></p>`}`,
   };
 }

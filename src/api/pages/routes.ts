@@ -57,12 +57,12 @@ const clientRoutes = [
 
 function notFoundPage({ language }: About): PageContent {
   const t = translatorOf(language);
-  const title = t('Nothing here');
+  const title = t('page.notFound');
   return {
     title,
     unlisted: true,
     body: html`<h1>${title}</h1>
-      <p>${t('Perhaps it was deleted, or the address is not complete.')}</p>`,
+      <p>${t('page.notFoundHint')}</p>`,
   };
 }
 

@@ -39,7 +39,7 @@ export function createSitePage(index: string): (path: string, content: PageConte
     const unscripted = html`<noscript><main class="plain">${content.body}${footerOf(site)}</main></noscript>`.markup;
     const image = content.image ?? {
       url: `${publicUrl}/preview.png`,
-      description: translatorOf(site.language)('A flock of starlings at dusk'),
+      description: translatorOf(site.language)('page.previewAlt'),
     };
     return index
       .replace('<html lang="en"', `<html lang="${site.language}" dir="${directionOf(site.language)}"`)
@@ -51,7 +51,7 @@ export function createSitePage(index: string): (path: string, content: PageConte
 
 function footerOf({ name, language }: About): Html {
   const t = translatorOf(language);
-  return html`<footer><a href="./about">${t('About {site}', { site: name })}</a> · <a href="./privacy">${t('Privacy')}</a></footer>`;
+  return html`<footer><a href="./about">${t('about.title', { site: name })}</a> · <a href="./privacy">${t('privacy.title')}</a></footer>`;
 }
 
 function headOf({ title, description, url, kind, unlisted }: PageContent, image: PreviewImage, site: About): Html {

@@ -154,7 +154,7 @@ describe('writing', () => {
     expect(idsOf((await nobody.get(`statuses/${thread.at(-1).id}/context`)).ancestors)).toEqual(idsOf(thread.slice(2, -1)));
     await gql(url, `mutation { hideAnswer(input: { id: "${second.uri.slice(-36)}" }) { post { id } } }`, {}, cat.token);
     const { descendants } = await amy.get(`statuses/${first.id}/context`);
-    expect([idsOf(descendants), descendants[0].spoiler_text]).toEqual([idsOf(thread.slice(1)), 'Hidden answer']);
+    expect([idsOf(descendants), descendants[0].spoiler_text]).toEqual([idsOf(thread.slice(1)), 'Hidden reply']);
     expect(await bea.refusal('DELETE', `statuses/${first.id}`)).toBe(notFound);
     expect(await cat.delete(`statuses/${first.id}`)).toMatchObject({ text: 'Once' });
     expect(await bea.get(`statuses/${second.id}`)).toMatchObject({ in_reply_to_id: null, in_reply_to_account_id: null });

@@ -34,7 +34,7 @@ export function messages(stage: () => Stage): void {
 
   test('a request from a profile becomes a talk, with a picture, a read mark, a deletion and a report', async () => {
     await desk.getByRole('link', { name: 'Message', exact: true }).press('Enter');
-    await desk.getByText('the operators of this server could read them').waitFor();
+    await desk.getByText('operators could read them').waitFor();
     await desk.keyboard.type('Reeds at six?\n');
     await phone.getByRole('link', { name: 'Messages 1 unread' }).tap();
     await button(phone, 'Requests 1 unread').tap();
@@ -42,7 +42,7 @@ export function messages(stage: () => Stage): void {
     await phone.getByText('Reeds at six?').tap();
     await field(phone).fill('Here?');
     await phone.locator('input[type=file]').setInputFiles({ name: 'a.jpg', mimeType: 'image/jpeg', buffer: sample('location.jpg') });
-    await phone.getByLabel('Description of picture 1').fill('The reed bed');
+    await phone.getByLabel('Alt text for image 1').fill('The reed bed');
     await button(phone, 'Send').tap();
     await eventually(
       () => desk.evaluate(`document.querySelector('[role=log] img[alt="The reed bed"]')?.naturalWidth`),
@@ -55,10 +55,10 @@ export function messages(stage: () => Stage): void {
     await desk.keyboard.type('Oops\n');
     await shown(phone, 'Oops').tap();
     await button(phone, 'Report').last().tap();
-    await phone.getByLabel('What is wrong?').fill('Rude');
+    await phone.getByLabel('Why are you reporting this?').fill('Rude');
     await phone.getByRole('dialog').getByRole('button', { name: 'Report' }).tap();
     await phone.getByText('Thank you.').waitFor();
-    await button(desk, 'Delete the message').last().press('Enter');
+    await button(desk, 'Delete message').last().press('Enter');
     await button(desk, 'Delete').press('Enter');
     await shown(phone, 'Oops').waitFor({ state: 'detached' });
   });
@@ -67,7 +67,7 @@ export function messages(stage: () => Stage): void {
     await phone.route('**/graphql', (route) => route.abort());
     await field(phone).fill('In a tunnel');
     await button(phone, 'Send').tap();
-    await phone.getByText('Sending …').waitFor();
+    await phone.getByText('Sending…').waitFor();
     await phone.unrouteAll();
     await phone.reload();
     await Promise.all([phone, desk].map((window) => shown(window, 'In a tunnel').waitFor()));
@@ -79,7 +79,7 @@ export function messages(stage: () => Stage): void {
     await desk.getByRole('link', { name: /^Messages/ }).press('Enter');
     await button(desk, 'New message').press('Enter');
     for (const handle of ['egret', 'stork']) {
-      await desk.getByLabel('To whom?').fill(handle);
+      await desk.getByLabel('Recipients').fill(handle);
       await button(desk, `${handle} @${handle}`).waitFor();
       await desk.keyboard.press('Enter');
     }

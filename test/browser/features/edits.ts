@@ -35,13 +35,13 @@ export function edits(stage: () => Stage): void {
 
   test('a correction appears by itself in the post and in its quote, which can be revoked', async () => {
     await choose(siskin, /frist/, 'Quote', 'Repost');
-    await siskin.getByRole('dialog').getByLabel('What is going on?').fill('Hear this');
+    await siskin.getByRole('dialog').getByLabel('What’s happening?').fill('Hear this');
     await siskin.keyboard.press('Control+Enter');
     await siskin.getByRole('link', { name: /My frist song/ }).waitFor();
 
     await choose(linnet, /frist/, 'Edit');
     await linnet.getByLabel('Text', { exact: true }).fill('My first song');
-    await linnet.getByLabel('Description of picture 1').fill('The stage');
+    await linnet.getByLabel('Alt text for image 1').fill('The stage');
     await linnet
       .locator('dialog input[type=file]')
       .setInputFiles({ name: 'a.png', mimeType: 'image/png', buffer: sample('transparent.png') });
@@ -54,14 +54,14 @@ export function edits(stage: () => Stage): void {
     expect(await objectionsOfAxe(siskin, 'dialog[open]')).toEqual([]);
     await siskin.keyboard.press('Escape');
 
-    await choose(linnet, /first/, 'Who quoted');
-    await choose(linnet, /Hear this/, 'Take my post out');
-    await press(linnet, 'Take my post out');
-    await siskin.getByText('The quoted post was taken out by its author.').waitFor();
+    await choose(linnet, /first/, 'Quotes');
+    await choose(linnet, /Hear this/, 'Detach my post');
+    await press(linnet, 'Detach my post');
+    await siskin.getByText('The quoted post was removed by its author.').waitFor();
   });
 
   test('a poll is asked, and answered by keyboard', async () => {
-    await siskin.getByLabel('What is going on?').fill('@linnet When do we sing?');
+    await siskin.getByLabel('What’s happening?').fill('@linnet When do we sing?');
     await press(siskin, 'Poll');
     for (const [at, text] of ['At dawn', 'At dusk', 'At dusk'].entries()) await siskin.getByLabel(`Option ${at + 1}`).fill(text);
     await siskin.getByText('2 to 4 different options').waitFor();

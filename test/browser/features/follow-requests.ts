@@ -23,25 +23,25 @@ export function privateAccounts(stage: () => Stage): void {
     const people = await signUp(url, 'dunnock', 'thrush');
     const dunnock = await open(people[0], 1280, '/settings');
     await press(dunnock, 'Make account private');
-    await dunnock.getByText('Your followers stay.').waitFor();
+    await dunnock.getByText('You keep your current followers.').waitFor();
     await expectUsable(dunnock, 'dialog[open]');
     await press(dunnock, 'Make account private');
-    await dunnock.getByText('You decide who follows you.').waitFor();
+    await dunnock.getByText('New followers need your approval.').waitFor();
     await dunnock.follow(url);
-    await dunnock.getByPlaceholder('What is going on?').fill('The nest is in the hedge');
-    expect(await dunnock.getByLabel('Who may read').inputValue()).toBe('FOLLOWERS');
+    await dunnock.getByPlaceholder('What’s happening?').fill('The nest is in the hedge');
+    expect(await dunnock.getByLabel('Post visibility').inputValue()).toBe('FOLLOWERS');
     await expectUsable(dunnock, '.composer');
     await dunnock.keyboard.press('Control+Enter');
     await dunnock.getByRole('article').getByText('Followers only').waitFor();
 
     const thrush = await open(people[1], 390, '/@dunnock');
-    await thrush.getByText('None that you can see here.').waitFor();
-    await press(thrush, 'Ask to follow dunnock');
+    await thrush.getByText('There are no posts to show here.').waitFor();
+    await press(thrush, 'Request to follow dunnock');
     await thrush.getByText('Requested').waitFor();
     await expectUsable(thrush, '.profile');
     await dunnock.getByRole('link', { name: 'Notifications 1 unread' }).click();
     await thrush.goto(url);
-    await dunnock.getByRole('link', { name: 'thrush asked to follow you' }).click();
+    await dunnock.getByRole('link', { name: 'thrush requested to follow you' }).click();
     await press(dunnock, 'Accept thrush');
     await dunnock.getByText('Follows you').waitFor();
 
@@ -58,7 +58,7 @@ export function privateAccounts(stage: () => Stage): void {
     await dunnock.getByRole('article', { name: 'I will not tell' }).getByText('Followers only').waitFor();
 
     await dunnock.follow(`${url}/@dunnock/followers`);
-    await press(dunnock, 'More about thrush');
+    await press(dunnock, 'More options for thrush');
     await dunnock.getByText('Remove follower').click();
     await dunnock.getByText('Does not follow you').waitFor();
     await post.waitFor({ state: 'detached' });

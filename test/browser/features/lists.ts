@@ -15,7 +15,7 @@ export function lists(stage: () => Stage): void {
   const button = (name: string) => window.getByRole('button', { name, exact: true });
   const press = (name: string) => button(name).press('Enter');
   const choose = async (about: string, name: string) => {
-    await press(`More about ${about}`);
+    await press(`More options for ${about}`);
     await window.getByRole('menuitem', { name }).press('Enter');
   };
   const showNew = () => window.getByRole('button', { name: /new post/ }).press('Enter');
@@ -41,7 +41,7 @@ export function lists(stage: () => Stage): void {
     await tern.post('Not listed');
     await window.follow(`${system.urls[0]}/lists`);
     await button('Following #ebb').waitFor();
-    await window.getByLabel('Name of the new list').fill('Quay');
+    await window.getByLabel('New list name').fill('Quay');
     await press('Create list');
     await press('Add gull');
     await button('Remove gull').waitFor();
@@ -55,7 +55,7 @@ export function lists(stage: () => Stage): void {
 
     const address = window.url();
     await window.follow(`${system.urls[0]}/@tern`);
-    await choose('tern', 'Add to a list');
+    await choose('tern', 'Add to list');
     await press('Add Quay');
     await button('Remove Quay').waitFor();
     await window.follow(address);

@@ -47,7 +47,7 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
     const photographer = await arrive('photographer', '/');
     const photo = sharp({ create: { width: 10_000, height: 7_500, channels: 3, background: 'teal' } }).withMetadata({ orientation: 6 });
     const buffer = Buffer.concat([await photo.jpeg({ optimiseCoding: false }).toBuffer(), Buffer.alloc(16 * 1024 * 1024)]);
-    const [chooser] = await Promise.all([photographer.waitForEvent('filechooser'), button(photographer, 'Add pictures').click()]);
+    const [chooser] = await Promise.all([photographer.waitForEvent('filechooser'), button(photographer, 'Add images').click()]);
     const [response] = await Promise.all([
       photographer.waitForResponse('**/media', { timeout: 60_000 }),
       chooser.setFiles({ name: 'photo.jpg', mimeType: 'image/jpeg', buffer }, { timeout: 60_000 }),
@@ -57,38 +57,38 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
 
   test('pictures are chosen, pasted, dropped and taken, described and put in order, and somebody else sees them', async () => {
     const [alba, boris] = await Promise.all([arrive('alba', '/'), arrive('boris', '/everyone', phone)]);
-    await choose(alba, 'Add pictures', 'orientation-6.jpg', 'photo.heic');
+    await choose(alba, 'Add images', 'orientation-6.jpg', 'photo.heic');
     await alba.getByText(/as JPEG/).waitFor();
     expect(await button(alba, 'Post').isDisabled()).toBe(true);
-    await hand(alba.getByLabel('What is going on?'), 'paste', 'transparent.png');
+    await hand(alba.getByLabel('What’s happening?'), 'paste', 'transparent.png');
     await hand(alba.getByRole('heading', { name: 'Home' }), 'drop', 'location.jpg');
-    await choose(alba, 'Add pictures', 'photo.avif');
-    await alba.getByText('A post takes up to 4 pictures.').waitFor();
+    await choose(alba, 'Add images', 'photo.avif');
+    await alba.getByText('You can attach up to 4 images.').waitFor();
     expect(await objectionsOfAxe(alba, '.composer')).toEqual([]);
-    await button(alba, 'Remove picture 2').click();
-    await alba.getByLabel('Description of picture 1').fill('Upright');
-    await alba.getByLabel('Description of picture 3').fill('x'.repeat(1_502));
+    await button(alba, 'Remove image 2').click();
+    await alba.getByLabel('Alt text for image 1').fill('Upright');
+    await alba.getByLabel('Alt text for image 3').fill('x'.repeat(1_502));
     await alba.getByText('too long by 2').waitFor();
-    await alba.getByLabel('Description of picture 3').fill('Dropped');
-    expect(await alba.getByText('No description').count()).toBe(1);
+    await alba.getByLabel('Alt text for image 3').fill('Dropped');
+    expect(await alba.getByText('No alt text').count()).toBe(1);
     // The focus moves with the picture.
-    await button(alba, 'Move picture 1 down').press('Enter');
+    await button(alba, 'Move image 1 down').press('Enter');
     await alba.keyboard.press('Enter');
     await button(alba, 'Post').click();
 
     await boris.getByRole('button', { name: '1 new post' }).click();
     const pictures = boris.getByRole('feed').getByRole('img');
-    await soon(() => loaded(pictures)).toEqual(['A picture without a description', 'Dropped', 'Upright']);
+    await soon(() => loaded(pictures)).toEqual(['Image without alt text', 'Dropped', 'Upright']);
     expect(await pictures.last().evaluate((image) => image.naturalHeight > image.naturalWidth)).toBe(true);
     await soon(() => storedFiles(alba)).toBe(0);
 
     await boris.getByRole('button', { name: 'Reply' }).first().click();
     // Giving up a choice leaves the dialog open.
     await boris.locator('input[capture]').dispatchEvent('cancel', { bubbles: true });
-    await choose(boris, 'Take a picture', 'display-p3.jpg');
+    await choose(boris, 'Take a photo', 'display-p3.jpg');
     await button(boris.getByRole('dialog'), 'Reply').click();
     await alba.getByRole('link', { name: 'Notifications 1 unread' }).click();
-    await soon(() => loaded(alba.getByRole('article', { name: 'boris: A picture' }).getByRole('img'))).toHaveLength(1);
+    await soon(() => loaded(alba.getByRole('article', { name: 'boris: An image' }).getByRole('img'))).toHaveLength(1);
   });
 
   test('what was chosen survives reloads, a lost connection and the end of its upload, and goes with a log-out', async () => {
@@ -96,11 +96,11 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
     const feed = carla.getByRole('feed');
     const cut = gate();
     await carla.route('**/media', (route) => cut.passed.then(() => route.abort()));
-    await choose(carla, 'Add pictures', 'location.jpg');
-    await carla.getByRole('progressbar', { name: 'Sending picture 1' }).waitFor();
+    await choose(carla, 'Add images', 'location.jpg');
+    await carla.getByRole('progressbar', { name: 'Uploading image 1' }).waitFor();
     cut.open();
-    await carla.getByLabel('Description of picture 1').fill('From a tunnel');
-    await carla.getByText('cannot be reached').waitFor();
+    await carla.getByLabel('Alt text for image 1').fill('From a tunnel');
+    await carla.getByText('Cannot connect').waitFor();
     await carla.reload();
     await soon(() => loaded(carla.locator('.thumbnail img'))).toHaveLength(1);
     await button(carla, 'Post').click();
@@ -108,7 +108,7 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
     await button(carla, 'Edit').click();
     await button(carla.getByRole('dialog'), 'Post').click();
     await carla.reload();
-    await carla.getByLabel('What is going on?').fill('Text goes on');
+    await carla.getByLabel('What’s happening?').fill('Text goes on');
     await button(carla, 'Post').click();
     await feed.getByText('Text goes on').waitFor();
     await carla.unroute('**/media');
@@ -116,18 +116,18 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
 
     // As after a day: the server does not know the upload.
     await carla.route('**/media', (route) => route.fulfill({ json: { id: '0'.repeat(32) } }), { times: 1 });
-    await choose(carla, 'Add pictures', 'location.jpg');
-    await carla.getByLabel('Description of picture 1').fill('From last week');
+    await choose(carla, 'Add images', 'location.jpg');
+    await carla.getByLabel('Alt text for image 1').fill('From last week');
     await button(carla, 'Post').click();
     await soon(() => loaded(feed.getByRole('img'))).toEqual(['From last week', 'From a tunnel']);
 
-    await hand(carla.getByLabel('What is going on?'), 'drop', 16 * 1024 * 1024 + 1);
+    await hand(carla.getByLabel('What’s happening?'), 'drop', 16 * 1024 * 1024 + 1);
     await carla.getByText('up to 16 MiB').waitFor();
-    await choose(carla, 'Add pictures', 'location.jpg');
+    await choose(carla, 'Add images', 'location.jpg');
     await soon(() => storedFiles(carla)).toBe(1);
     await carla.getByRole('link', { name: 'Settings' }).click();
     await button(carla, 'Log out').click();
-    await button(carla, 'Delete it and log out').click();
+    await button(carla, 'Discard and log out').click();
     await soon(() => storedFiles(carla)).toBe(0);
   });
 
@@ -155,7 +155,7 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
     const pictures = window.getByRole('feed').getByRole('img');
     await soon(() => loaded(pictures)).toEqual(['Moving', 'Tall', 'a', 'b', 'c', 'd']);
     expect(requests).toBe(6);
-    await button(window, 'Show picture').first().click();
+    await button(window, 'Show image').first().click();
     await button(window, 'Show').click();
     await soon(() => loaded(pictures)).toHaveLength(8);
     expect(await heights()).toEqual(before);
@@ -169,11 +169,11 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
   test('in full size there are keys, swipes and zoom, and going back closes it', async () => {
     const emil = await arrive('emil', '/', phone);
     const large = await blank(1_200, 900);
-    await emil.getByText('Quiet skies').waitFor();
+    await emil.getByText('Your timeline is empty').waitFor();
     const url = await publish(emil.token, { First: large, Second: large, Third: large });
     await emil.getByRole('feed').locator('time').click();
     await emil.locator('.focal').getByRole('link', { name: 'First' }).press('Enter');
-    const full = emil.getByRole('dialog', { name: 'Pictures in full size' });
+    const full = emil.getByRole('dialog', { name: 'Image viewer' });
     await soon(() => loaded(full.getByRole('img'))).toEqual(['First']);
     expect(await objectionsOfAxe(emil, '[role=dialog], dialog[open]')).toEqual([]);
     await emil.keyboard.press('h');
@@ -198,10 +198,10 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
     await button(felix, 'Edit profile').click();
     await choose(felix, 'Choose avatar', 'not-a-picture.jpg');
     await button(felix, 'Save').click();
-    await felix.getByText('The avatar was not taken.').waitFor();
+    await felix.getByText('Your avatar could not be saved.').waitFor();
     await choose(felix, 'Choose avatar', 'location.jpg');
-    await choose(felix, 'Choose header', 'orientation-6.jpg');
-    await felix.getByLabel('Move the header').press('Home');
+    await choose(felix, 'Choose header image', 'orientation-6.jpg');
+    await felix.getByLabel('Reposition header image').press('Home');
     expect(await objectionsOfAxe(felix, 'dialog[open]')).toEqual([]);
     await button(felix, 'Save').click();
     await felix.getByRole('dialog').waitFor({ state: 'detached' });

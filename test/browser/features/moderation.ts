@@ -42,23 +42,23 @@ export function moderation(stage: () => Stage): void {
 
   async function logIn(window: Window, handle: string): Promise<void> {
     await window.goto(`${system.urls[0]}/login`);
-    await window.getByLabel('Handle').fill(handle);
+    await window.getByLabel('Username').fill(handle);
     await window.getByLabel('Password', { exact: true }).fill(password);
     await window.keyboard.press('Enter');
   }
 
   test('a report is handled on a phone; the suspended person appeals and comes back', async () => {
-    await operator.getByRole('link', { name: 'To moderate: 5' }).click();
+    await operator.getByRole('link', { name: 'Awaiting review: 5' }).click();
     const card = operator.getByRole('link', { name: 'Something rude that stays' });
     await card.waitFor();
     await card.press('Enter');
-    await operator.getByLabel('Delete the post').press('Space');
+    await operator.getByLabel('Delete post').press('Space');
     for (const key of ['Tab', 'Tab', 'Space']) await operator.keyboard.press(key);
-    await operator.getByLabel('For how long').selectOption('3 days');
-    await operator.getByLabel('Broken rule').selectOption('Be kind');
-    await operator.getByLabel('Words for the person').fill(hostile);
+    await operator.getByLabel('Duration').selectOption('3 days');
+    await operator.getByLabel('Rule violated').selectOption('Be kind');
+    await operator.getByLabel('Message to the user').fill(hostile);
     await expectUsable(operator, 'main form');
-    await button(operator, 'Delete the post · Suspend').press('Enter');
+    await button(operator, 'Delete post · Suspend').press('Enter');
     await operator.getByRole('link', { name: 'pretends to be me' }).waitFor();
     expect(await card.count()).toBe(0);
 
@@ -67,18 +67,18 @@ export function moderation(stage: () => Stage): void {
     await jack.getByText(hostile).waitFor();
     expect(await jack.locator('main').innerText()).not.toMatch(/asha|nora/);
     await expectUsable(jack, 'main');
-    await button(jack, 'Appeal against this').click();
-    await jack.getByLabel('Why is the decision wrong?').fill('It was a quotation.');
-    await button(jack, 'Send the appeal').click();
-    await jack.getByText('An appeal is waiting.').waitFor();
+    await button(jack, 'Appeal this decision').click();
+    await jack.getByLabel('Why do you think the decision is wrong?').fill('It was a quotation.');
+    await button(jack, 'Submit appeal').click();
+    await jack.getByText('An appeal is awaiting review.').waitFor();
 
     await operator.reload();
-    await button(operator, 'Take the decision back').click();
-    await operator.getByLabel('Words for the person').fill('Sorry.');
-    await button(operator, 'Take the decision back').click();
-    await operator.getByText('Decision taken back').waitFor();
+    await button(operator, 'Approve appeal').click();
+    await operator.getByLabel('Message to the user').fill('Sorry.');
+    await button(operator, 'Approve appeal').click();
+    await operator.getByText('Appeal approved').waitFor();
     await logIn(jack, 'jack');
-    await jack.getByRole('link', { name: 'News from the moderators' }).click();
+    await jack.getByRole('link', { name: 'New notice from the moderators' }).click();
     await jack.getByText('Sorry.').waitFor();
     await jack.follow(`${system.urls[0]}/moderation`);
     await jack.getByText('This page is for moderators').waitFor();
@@ -86,18 +86,18 @@ export function moderation(stage: () => Stage): void {
 
   test('an operator hands out a link and a role; the moderator, in Arabic, decides first; the suspended person leaves', async () => {
     await operator.follow(`${system.urls[0]}/moderation/people`);
-    await operator.getByLabel('Handle').fill('@Hiro');
+    await operator.getByLabel('Username').fill('@Hiro');
     await operator.keyboard.press('Enter');
-    await button(operator, 'Link for a new password').click();
-    await button(operator, 'Make the link').click();
+    await button(operator, 'Password reset link').click();
+    await button(operator, 'Create link').click();
     await operator.getByText('/reset#').waitFor();
     await operator.keyboard.press('Escape');
-    await button(operator, 'Make a moderator').click();
-    await operator.getByText('Made a moderator').waitFor();
+    await button(operator, 'Make moderator').click();
+    await operator.getByText('Moderator role granted').waitFor();
 
     await operator.follow(`${system.urls[0]}/moderation/case?handle=hugo`);
     await operator.getByLabel('Warn').check();
-    await operator.getByLabel('Words for the person').fill('Please stop.');
+    await operator.getByLabel('Message to the user').fill('Please stop.');
     const hiro = await open('/moderation/case?handle=hugo', 'hiro', { width: 1280, locale: 'ar' });
     await hiro.getByText('هذه الحالة مفتوحة لدى @asha').waitFor();
     await hiro.getByLabel('إيقاف').check();
@@ -109,13 +109,13 @@ export function moderation(stage: () => Stage): void {
     await button(operator, 'Warn').click();
     await operator.getByText('Somebody else has decided meanwhile').waitFor();
     await operator.locator('form').getByText('By @hiro').waitFor();
-    expect(await operator.getByLabel('Words for the person').inputValue()).toBe('Please stop.');
+    expect(await operator.getByLabel('Message to the user').inputValue()).toBe('Please stop.');
 
     const hugo = await open();
     expect([...operator.complaints, ...hiro.complaints]).toEqual([]);
     await logIn(hugo, 'hugo');
     await button(hugo, 'Delete account').click();
-    await button(hugo, 'Delete for good').click();
-    await hugo.getByText('Your account is deleted.').waitFor();
+    await button(hugo, 'Delete permanently').click();
+    await hugo.getByText('Your account has been deleted.').waitFor();
   });
 }

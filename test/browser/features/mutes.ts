@@ -41,17 +41,17 @@ export function peace(stage: () => Stage): void {
     const window = await open(pipit, 390);
     await window.getByRole('link', { name: 'Notifications 10 unread' }).click();
     await window.getByText('you dodo').nth(9).waitFor();
-    await press(window, 'Keep strangers apart');
-    await window.getByText('Nothing yet').waitFor();
+    await press(window, 'Filter people you do not follow');
+    await window.getByText('Nothing here yet').waitFor();
 
     await insult();
     await post(serin, '@pipit I love it');
     await window.getByText('I love it').waitFor();
     expect(await window.getByText('dodo').count()).toBe(0);
-    await press(window, 'Strangers');
+    await press(window, 'Filtered');
     await window.getByText('you dodo').nth(19).waitFor();
 
-    await press(window, 'Too much?');
+    await press(window, 'Filters');
     await window.getByLabel('Word or phrase').fill('/do+do/');
     await press(window, 'Mute');
     await window.getByText('Regular expressions and wildcards do not work here.').waitFor();
@@ -61,10 +61,10 @@ export function peace(stage: () => Stage): void {
     await window.getByText('Muted until').waitFor();
     expect(await objectionsOfAxe(window, 'dialog[open]')).toEqual([]);
     await window.keyboard.press('Escape');
-    await window.getByText('Nothing yet').waitFor();
+    await window.getByText('Nothing here yet').waitFor();
 
     await window.goto(song.url);
-    await window.getByText('Has a word that you have muted').nth(9).waitFor();
+    await window.getByText('Contains a muted word').nth(9).waitFor();
     expect(await window.locator('#app').innerHTML()).not.toContain('you dodo');
     await window.getByRole('button', { name: 'Show', exact: true }).first().click();
     await window.getByText('you dodo').waitFor();
@@ -102,7 +102,7 @@ export function peace(stage: () => Stage): void {
     expect(await marked.count()).toBe(1);
 
     await marked.getByRole('button', { name: 'More' }).click();
-    await window.getByRole('menuitem', { name: 'Mute for a time' }).click();
+    await window.getByRole('menuitem', { name: 'Mute temporarily' }).click();
     await press(window, 'Mute');
     await window.getByText('good night').waitFor({ state: 'detached' });
     await window.getByRole('link', { name: 'Settings' }).click();

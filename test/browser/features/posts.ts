@@ -66,15 +66,15 @@ export function writing(stage: () => Stage): void {
     const [one, two] = ['Low tide. '.repeat(30).trim(), 'High tide. '.repeat(25).trim()];
     const long = `${one}\n\n${two}`;
     await page.goto(system.urls[0]);
-    await page.getByRole('textbox', { name: 'What is going on?' }).fill(long);
+    await page.getByRole('textbox', { name: 'What’s happening?' }).fill(long);
     expect(await page.locator('.composer mark').textContent()).toBe(long.slice(500));
     await button('Split into a thread').press('Enter');
     await button('Continue as a thread from here').click();
     await page.keyboard.type('Ebb.');
-    await button('Join with the one above').last().click();
+    await button('Merge with previous post').last().click();
     await button('Continue as a thread from here').click();
     await page.reload();
-    await page.getByLabel('Who may read').selectOption('FOLLOWERS');
+    await page.getByLabel('Post visibility').selectOption('FOLLOWERS');
     expect(await objectionsOfAxe(page, '.composer')).toEqual([]);
 
     await page.route('**/graphql', async (route) => {
@@ -98,7 +98,7 @@ export function writing(stage: () => Stage): void {
   });
 
   test('where a post of a thread is refused, it and the rest can be edited', async () => {
-    await page.getByRole('textbox', { name: 'What is going on?' }).fill('First');
+    await page.getByRole('textbox', { name: 'What’s happening?' }).fill('First');
     // The composer sends nothing that is too long, so the text grows on its way to the server.
     await page.route('**/graphql', (route) =>
       route.continue({ postData: route.request().postData()?.replace('Refused', 'x'.repeat(501)) }),
@@ -122,11 +122,11 @@ export function writing(stage: () => Stage): void {
     await act('wr_any', 'like', `id: "${root.id}"`);
     await act('wr_friend', 'repost', `id: "${root.id}"`, 'post { id }');
     await page.goto(root.url);
-    await button('Who liked').press('Enter');
+    await button('Liked by').press('Enter');
     await page.getByRole('dialog').getByText('@wr_any').waitFor();
     expect(await objectionsOfAxe(page, 'dialog[open]')).toEqual([]);
     await press('Escape');
-    await button('Who reposted').click();
+    await button('Reposted by').click();
     await page.getByRole('dialog').getByText('@wr_friend').click();
     await page.waitForURL('**/@wr_friend');
   });

@@ -76,12 +76,12 @@ export function threads(stage: () => Stage): void {
     await publish(hiro, 'It leaks', root);
     await Promise.all([maria.follow(root.url), ama.follow(root.url)]);
     await row(maria, 'It leaks').getByRole('button', { name: 'More' }).click();
-    await maria.getByRole('menuitem', { name: 'Hide answer' }).click();
+    await maria.getByRole('menuitem', { name: 'Hide reply' }).click();
     await act(hiro, 'deletePost', `id: "${gone.id}"`);
     const start = ['My boat', 'Deleted post', 'Never mind'];
-    await shows(ama, ...start, 'Hidden answer');
+    await shows(ama, ...start, 'Hidden reply');
     await button(ama, 'Show').press('Enter');
-    await shows(ama, ...start, 'Hidden answer', 'It leaks');
+    await shows(ama, ...start, 'Hidden reply', 'It leaks');
     await act(hiro, 'block', 'handle: "maria_t"');
     await button(maria, 'Show').waitFor({ state: 'detached' });
     expect(await objectionsOfAxe(maria, '.thread-gap')).toEqual([]);
@@ -102,16 +102,16 @@ export function threads(stage: () => Stage): void {
 
   test('a thread closes while one writes: the page says why, and nothing is lost', async () => {
     await maria.getByRole('link', { name: 'Home', exact: true }).click();
-    await maria.getByLabel('What is going on?').fill('Ask me');
-    await maria.getByLabel('Who may answer').selectOption('FOLLOWED');
+    await maria.getByLabel('What’s happening?').fill('Ask me');
+    await maria.getByLabel('Who can reply').selectOption('FOLLOWED');
     await button(maria, 'Post').click();
     await maria.getByRole('link', { name: 'View' }).click();
     await ama.follow(maria.url());
-    await ama.getByText('whom the first author follows').waitFor();
+    await ama.getByText('the thread’s author follows').waitFor();
     await ama.getByLabel('Reply to maria_t').fill('A long thought');
-    await maria.getByLabel('Who may answer').selectOption('NOBODY');
-    await ama.getByRole('alert').getByText('This thread is closed to answers').waitFor();
-    await button(ama, 'Make it a post of its own').click();
+    await maria.getByLabel('Who can reply').selectOption('NOBODY');
+    await ama.getByRole('alert').getByText('Replies to this thread are turned off').waitFor();
+    await button(ama, 'Turn into a new post').click();
     expect(await ama.getByRole('dialog').getByRole('textbox').inputValue()).toBe('A long thought');
 
     // Elsewhere one learns it by sending.
@@ -122,7 +122,7 @@ export function threads(stage: () => Stage): void {
     await ama.getByRole('link', { name: 'Show', exact: true }).click();
     await row(ama, 'Too late').getByText('has limited who may answer').waitFor();
     await button(ama, 'Edit').click();
-    await button(ama, 'Make it a post of its own').click();
+    await button(ama, 'Turn into a new post').click();
     await ama.getByRole('dialog').getByRole('button', { name: 'Post', exact: true }).click();
     await ama.getByRole('feed').getByText('Too late').waitFor();
     expect([maria, ama, hiro].flatMap(({ complaints }) => complaints)).toEqual([]);

@@ -72,7 +72,7 @@ describe('a reset', () => {
     const earlier = await ada.link();
     expect(await forgot('@M_Ada')).toBe('done');
     const { subject, links, token } = await smtp.next(ada.address);
-    expect([subject, links]).toEqual(['Ein neues Passwort für Starling', [`https://starling.example/reset#${token}`]]);
+    expect([subject, links]).toEqual(['Setze dein Passwort für Starling zurück', [`https://starling.example/reset#${token}`]]);
     expect(JSON.stringify(await sql('select * from starling.links'))).not.toContain(token);
     expect(await gql(url, `{ accountLink(token: "${token}") { handle } }`)).toEqual({ accountLink: { handle: 'm_ada' } });
     expect(await reset(token, 'short')).toBe('password-too-short');
@@ -218,5 +218,5 @@ test('mails bear the name that the site has now', async () => {
   await gql(url, `mutation { describeSite(input: { ${site} }) { userErrors { code } } }`, {}, await tokenOf(url, 'hiro'));
   await forgot('m_late');
   const { subject, parsed } = await smtp.next('late@example.org');
-  expect([subject, parsed.from!.value[0]!.name]).toEqual(['A new password for Vögel & Co', 'Vögel & Co']);
+  expect([subject, parsed.from!.value[0]!.name]).toEqual(['Reset your password for Vögel & Co', 'Vögel & Co']);
 });

@@ -173,7 +173,7 @@ describe('a passkey', () => {
     const { token } = await person('key_told');
     await smtp.giveAddress(system.urls[0], token, 'told@example.org');
     await addPasskey(token);
-    expect((await smtp.next('told@example.org')).subject).toContain('new way into your account');
+    expect((await smtp.next('told@example.org')).subject).toContain('login method was added');
   });
 
   test('costs a limited number of rows before it is shown', async () => {

@@ -95,7 +95,7 @@ test('reports of one post are one case and one mail; one decision closes all, an
   expect(await casesOf('rude', 'post { text } above { text } reports { by }')).toMatchObject([
     { post: { text: 'You fool' }, above: [{ text: 'Good morning' }], reports: [{ by: 'witness' }, { by: 'witness2' }] },
   ]);
-  await expect.poll(() => device.got).toMatchObject([{ body: 'A report is waiting.', path: 'moderation' }]);
+  await expect.poll(() => device.got).toMatchObject([{ body: 'A report is awaiting review.', path: 'moderation' }]);
   await act('mod', 'makeNote', { handle: 'rude', words: 'Watch him' });
   const words = 'No.\r\nBcc: other@example.org';
   const input = { handle: 'rude', postId, measures: ['DELETE', 'WARN'], rule: 'Be kind', words, commandId: 'once' };

@@ -6,7 +6,7 @@ import { apiError } from '../../../src/gateway/errors.ts';
 import { userErrorMessages } from '../../../src/network/errors.ts';
 import { catalogue, translationsOf, translatorOf } from '../../../src/i18n/catalogue.ts';
 import { recognise } from '../../../src/i18n/recognise.ts';
-import type { Texts } from '../../../src/i18n/text.ts';
+import type { Texts, Translation } from '../../../src/i18n/text.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const filesIn = (folder: string) =>
@@ -14,62 +14,51 @@ const filesIn = (folder: string) =>
     /\.(tsx?|js)$/.test(file) ? join(folder, file) : [],
   );
 const read = (file: string) => readFileSync(join(root, file), 'utf8');
-const holesOf = (text: string): string[] => text.match(/\{\w+\}/g) ?? [];
-const shownOf = (text: string) => text.replace(/::.*/, '');
+const placeholdersOf = (text: string): string[] => text.match(/\{\w+\}/g) ?? [];
+const formsOf = (translation: Translation) => (typeof translation === 'string' ? { other: translation } : translation);
 
-test.for(['de', 'es', 'fr', 'ja', 'ar'] as const)('%s lacks no text, hole or plural form', (language) => {
+test.for(['de', 'es', 'fr', 'ja', 'ar'] as const)('%s has every message, placeholder and plural form', (language) => {
   const rules = new Intl.PluralRules(language);
-  const needed = [...new Set([1, 2, 3, 11, 100].map((count) => rules.select(count)))];
-  const lacks = Object.entries(translationsOf(language)).flatMap(([text, translation]) => {
-    const forms = typeof translation === 'string' ? { other: translation } : translation;
-    const faults = Object.entries(forms).flatMap(([name, form]) => {
-      // "One" and "two" may be said in words.
-      const wanted = holesOf(shownOf(text)).filter((hole) => hole !== '{count}' || !['zero', 'one', 'two'].includes(name));
+  const categories = [...new Set([1, 2, 3, 11, 100].map((count) => rules.select(count)))];
+  const allProblems = Object.entries(catalogue as Texts).flatMap(([id, { en, [language]: translation }]) => {
+    const placeholders = placeholdersOf(formsOf(en).other);
+    const available = typeof en === 'string' ? placeholders : [...placeholders, '{count}'];
+    const problems = Object.entries(formsOf(translation)).flatMap(([category, form]) => {
+      // Small counts may be spelled out.
+      const required = placeholders.filter((name) => name !== '{count}' || !['zero', 'one', 'two'].includes(category));
       return [
-        ...(form.trim() === '' || /\||::/.test(form) ? ['is no sentence'] : []),
-        ...wanted.filter((hole) => !form.includes(hole)).map((hole) => `lacks ${hole}`),
-        ...holesOf(form).flatMap((hole) => (text.includes(hole) ? [] : `has no value for ${hole}`)),
+        ...(form.trim() === '' ? ['is empty'] : []),
+        ...required.filter((name) => !form.includes(name)).map((name) => `lacks ${name}`),
+        ...placeholdersOf(form).flatMap((name) => (available.includes(name) ? [] : `has no value for ${name}`)),
       ];
     });
-    const hasForms = typeof translation !== 'string';
-    if (hasForms) faults.push(...needed.filter((name) => !(name in forms)).map((name) => `lacks the form "${name}"`));
-    if ((hasForms || text.includes('|')) && !text.includes('{count}')) faults.push('has forms and no {count}');
-    return faults.map((fault) => `"${text}" ${fault}`);
-  });
-  expect(lacks).toEqual([]);
-});
-
-test('no text is translated twice differently: drop one, or tell them apart by "::"', async () => {
-  const first = new Map<string, { file: string; said: string }>();
-  const twice: string[] = [];
-  for (const file of filesIn('src/i18n/catalogue')) {
-    for (const [text, all] of Object.values<Texts>(await import(join(root, file))).flatMap((texts) => Object.entries(texts))) {
-      const [known, said] = [first.get(text), JSON.stringify(all)];
-      if (!known) first.set(text, { file, said });
-      else if (known.said !== said) twice.push(`"${text}" in ${known.file} and ${file}`);
+    if (typeof translation !== 'string') {
+      problems.push(...categories.filter((category) => !(category in translation)).map((category) => `lacks the form "${category}"`));
+      if (!available.includes('{count}')) problems.push('has plural forms but no count');
     }
-  }
-  expect(twice).toEqual([]);
+    return problems.map((problem) => `${id} ${problem}`);
+  });
+  expect(allProblems).toEqual([]);
 });
 
-test('each text is used', () => {
-  const sourceOf = (folder: string) =>
-    filesIn(folder)
-      .filter((file) => !file.startsWith('src/i18n/catalogue'))
-      .map(read)
-      .join('');
-  const [pages, server] = [sourceOf('web'), sourceOf('src')];
-  // The server puts its sentences together, so most of their pieces have to be there.
-  const isSaid = (text: string) => {
-    const pieces = shownOf(text)
-      .split(/\{\w+\}|[.:;|]/)
-      .map((piece) => piece.trim());
-    const found = pieces.filter((piece) => server.includes(piece));
-    return text.endsWith('::said') || (text.endsWith('.') && found.join('').length > pieces.join('').length / 2);
-  };
-  const isQuoted = (text: string) => [pages, server].some((source) => source.includes(`'${text}'`) || source.includes(`"${text}"`));
-  expect(Object.keys(catalogue).filter((text) => !isQuoted(text) && !isSaid(text))).toEqual([]);
+test('ids are unique, and have the form that the bundler looks for', async () => {
+  const modules = await Promise.all(filesIn('src/i18n/catalogue').map((file) => import(join(root, file))));
+  const ids = modules.flatMap((module) => Object.values<Texts>(module)).flatMap((texts) => Object.keys(texts));
+  expect(ids.filter((id, index) => ids.indexOf(id) !== index || !/^\w+(\.\w+)+$/.test(id))).toEqual([]);
 });
+
+test('every message is used', () => {
+  const files = ['web', 'src'].flatMap(filesIn).filter((file) => !file.startsWith('src/i18n/catalogue'));
+  const source = files.map(read).join('');
+  expect(Object.keys(catalogue).filter((id) => !source.includes(`'${id}'`))).toEqual([]);
+});
+
+test.for(['en', 'de', 'es', 'fr', 'ja', 'ar'] as const)(
+  'in %s, no message hard-codes the site name or uses Eastern Arabic digits',
+  (language) => {
+    expect(Object.entries(translationsOf(language)).filter(([, text]) => /Starling|[٠-٩]/.test(JSON.stringify(text)))).toEqual([]);
+  },
+);
 
 test('each refusal that the site can meet is translated', () => {
   const ofProgramsAlone = /track|source|command-id|-self$|^not-the-author$|^cannot-pin-others$/;
@@ -87,14 +76,15 @@ test('each refusal that the site can meet is translated', () => {
   expect(recognise('de', german, 'constructor')).toBe('constructor');
 });
 
-test('plurals and numbers follow the language, and a value is never taken for a hole', () => {
-  const text = '{count} new post|{count} new posts';
-  expect([1, 1_000].map((count) => translatorOf('de')(text, { count }))).toEqual(['1 neuer Beitrag', '1.000 neue Beiträge']);
-  expect(translatorOf('ar')(text, { count: 2 })).toBe('منشوران جديدان');
-  expect(translatorOf('en')('{name} and {other}', { name: '{other}', other: '$&' })).toBe('{other} and $&');
+test('plurals and numbers follow the language, and placeholders inside values are not expanded', () => {
+  const id = 'timelines.newPosts';
+  expect([1, 2].map((count) => translatorOf('en')(id, { count }))).toEqual(['1 new post', '2 new posts']);
+  expect([1, 1_000].map((count) => translatorOf('de')(id, { count }))).toEqual(['1 neuer Beitrag', '1.000 neue Beiträge']);
+  expect(translatorOf('ar')(id, { count: 2 })).toBe('منشوران جديدان');
+  expect(translatorOf('en')('common.twoNames', { name: '{other}', other: '$&' })).toBe('{other} and $&');
 });
 
-test('no English stands bare in a page', () => {
+test('pages contain no untranslated English', () => {
   const bad = `<p class="a b" title="One">Two {x ? 'Three' : t('Fine')} {x === 'fine' && \`Four \${x}\`}</p>; showToast('Five')`;
   expect(bareIn(parseAst(bad, { lang: 'tsx' }))).toEqual(['One', 'Two', 'Three', 'Four', 'Five']);
   const bare = filesIn('web').flatMap((file) =>

@@ -1,4 +1,5 @@
 import { useEffect, useLayoutEffect } from 'preact/hooks';
+import { site } from '../../base/site.ts';
 import { t } from '../../base/texts.ts';
 import { cannotSignIn, isSigningIn, viewer } from '../model/viewer.ts';
 import { Spinner } from '../../ui/spinner.tsx';
@@ -29,7 +30,7 @@ function SigningIn() {
   return (
     <main>
       <Spinner />
-      <p class="signing-in">{cannotSignIn.value ? t('Starling cannot be reached at the moment. Trying again …') : t('One moment …')}</p>
+      <p class="signing-in">{cannotSignIn.value ? t('connection.unreachableRetrying', { site: site.name }) : t('common.wait')}</p>
     </main>
   );
 }

@@ -25,10 +25,10 @@ export function Connection() {
     <div class="connection" role="status">
       {told.value === 'lost' && (
         <p>
-          {t('No connection.')} {waits ? t('What you wrote is sent as soon as it is back.') : t('Trying again …')}
+          {t('connection.lost')} {waits ? t('connection.willSend') : t('connection.retrying')}
         </p>
       )}
-      {told.value === 'back' && <p class="back">{t('Back again. Nothing was missed.')}</p>}
+      {told.value === 'back' && <p class="back">{t('connection.restored')}</p>}
     </div>
   );
 }

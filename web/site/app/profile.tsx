@@ -67,7 +67,7 @@ function useProfile(handle: string): ApiError | null {
       .then(({ user }) => {
         for (const post of user?.pins ?? []) storePost(post);
         if (user) storeUser(user);
-        else setError(new ApiError(t('Nobody is called @{handle}', { handle }), 'NOT_FOUND'));
+        else setError(new ApiError(t('profile.notFound', { handle }), 'NOT_FOUND'));
       })
       .catch((reason: unknown) => !stop.signal.aborted && setError(reason as ApiError));
     return () => stop.abort();
@@ -91,22 +91,22 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
         <UserAvatar handle={handle} size="l" />
         {isOwn && (
           <button class="button small" type="button" onClick={() => setEditing(true)}>
-            {t('Edit profile')}
+            {t('profile.edit')}
           </button>
         )}
         {!isOwn && viewer.value && (
           <Menu
-            label={t('More about {name}', { name })}
+            label={t('common.moreOptions', { name })}
             items={() => [
               ...relationshipMenuItems(handle),
-              ...(profile.viewerFollows ? [{ icon: 'list', text: t('Add to a list'), run: () => setListing(true) } as const] : []),
+              ...(profile.viewerFollows ? [{ icon: 'list', text: t('lists.addTo'), run: () => setListing(true) } as const] : []),
               ...moderatorItems(handle),
-              { icon: 'flag', text: t('Report'), run: () => report({ handle }, t('Report @{handle}', { handle })) },
+              { icon: 'flag', text: t('reports.report'), run: () => report({ handle }, t('reports.user', { handle })) },
             ]}
           />
         )}
         {!isOwn && viewer.value && !profile.viewerBlocks && (
-          <a class="button small" href={to(pathToWrite([handle]))} aria-label={t('Message')} title={t('Message')}>
+          <a class="button small" href={to(pathToWrite([handle]))} aria-label={t('messages.message')} title={t('messages.message')}>
             <Icon name="letter" />
           </a>
         )}
@@ -116,42 +116,42 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
         <bdi>{name}</bdi>
       </h2>
       <p class="profile-handle">
-        <bdi>@{handle}</bdi> {followsViewer && <span>{t('Follows you')}</span>}
+        <bdi>@{handle}</bdi> {followsViewer && <span>{t('profile.followsYou')}</span>}
       </p>
       {profile.locked && (
         <p class="profile-muted">
           <Icon name="lock" />
-          <span>{t('Private account')}</span>
+          <span>{t('privateAccount.title')}</span>
         </p>
       )}
       {!isOwn && viewerMutes && (
         <p class="profile-muted">
           <Icon name="mute" />
-          <span>{t('Muted: you see these posts only here.')}</span>
+          <span>{t('profile.muted')}</span>
           <RelationButton handle={handle} relation="mute" />
         </p>
       )}
       {bio !== '' && <LongText key={bio} text={bio} />}
       <p class="profile-counts">
-        <a href={to(`/@${handle}/following`)}>{rich('{number} Following::{count}', counted(followingCount))}</a>
-        <a href={to(`/@${handle}/followers`)}>{rich('{number} Follower|{number} Followers::{count}', counted(followerCount))}</a>
-        <span>{rich('{number} Post|{number} Posts::{count}', counted(postCount))}</span>
-        <span>{rich('Here since {month}', { month: <bdi>{since.format(new Date(createdAt))}</bdi> })}</span>
+        <a href={to(`/@${handle}/following`)}>{rich('profile.followingCount', counted(followingCount))}</a>
+        <a href={to(`/@${handle}/followers`)}>{rich('profile.followerCount', counted(followerCount))}</a>
+        <span>{rich('profile.postCount', counted(postCount))}</span>
+        <span>{rich('profile.joined', { month: <bdi>{since.format(new Date(createdAt))}</bdi> })}</span>
       </p>
       {!isOwn && viewer.value && <PrivateNote handle={handle} />}
       {isOwn && (
-        <nav class="profile-own" aria-label={t('Yours alone')}>
+        <nav class="profile-own" aria-label={t('profile.ownPages')}>
           <a class="button small" href={to('/bookmarks')}>
-            <Icon name="bookmark" /> {t('Bookmarks')}
+            <Icon name="bookmark" /> {t('posts.bookmarks')}
           </a>
           <a class="button small" href={to('/likes')}>
-            <Icon name="heart" /> {t('Likes')}
+            <Icon name="heart" /> {t('posts.likes')}
           </a>
           <a class="button small" href={to('/lists')}>
-            <Icon name="list" /> {t('Lists')}
+            <Icon name="list" /> {t('lists.title')}
           </a>
           <a class="button small" href={to('/settings')}>
-            <Icon name="settings" /> {t('Settings')}
+            <Icon name="settings" /> {t('settings.title')}
           </a>
         </nav>
       )}
@@ -169,26 +169,25 @@ function PostsOf({ handle }: { readonly handle: string }) {
     () => timelineOf(`@${handle} ${hasReplies} ${key}`, { query: userTimelineQuery, variables: { handle, replies: hasReplies } }),
     [handle, hasReplies, key],
   );
-  if (person?.viewerBlocks)
-    return <Empty title={t('@{handle} is blocked', { handle })} text={t('Neither of you sees what the other writes.')} />;
+  if (person?.viewerBlocks) return <Empty title={t('profile.blocked', { handle })} text={t('profile.blockedHint')} />;
   // Counts are the same for everybody, also for those who see nothing.
   const isSilent = person?.postCount === 0;
-  const others = isSilent ? t('@{handle} has not written anything.', { handle }) : t('None that you can see here.');
+  const others = isSilent ? t('profile.empty', { handle }) : t('profile.noVisiblePosts');
   const empty = (
-    <Empty title={isSilent ? t('Nothing here yet') : t('No posts')} text={isViewer(handle) ? t('What you write stands here.') : others} />
+    <Empty title={isSilent ? t('common.empty') : t('profile.noPosts')} text={isViewer(handle) ? t('profile.emptyOwn') : others} />
   );
   return (
     <>
-      <div class="tabs" role="group" aria-label={t('Which posts')}>
+      <div class="tabs" role="group" aria-label={t('profile.tabs')}>
         <button type="button" aria-pressed={!hasReplies} onClick={() => setReplies(false)}>
-          {t('Posts')}
+          {t('posts.title')}
         </button>
         <button type="button" aria-pressed={hasReplies} onClick={() => setReplies(true)}>
-          {t('Posts and replies')}
+          {t('profile.withReplies')}
         </button>
       </div>
       {!hasReplies && person?.pinnedPosts?.map(({ id }) => <PostRow key={id} id={id} isPinned showsMuted />)}
-      <TimelineView key={String(hasReplies)} label={t('Posts of {handle}', { handle })} timeline={timeline} empty={empty} showsMuted />
+      <TimelineView key={String(hasReplies)} label={t('profile.timeline', { handle })} timeline={timeline} empty={empty} showsMuted />
     </>
   );
 }

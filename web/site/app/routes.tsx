@@ -49,11 +49,11 @@ const own: Routes = {
   '/moderation/case': ModerationPage,
   '/moderation/people': ModerationPage,
   '/moderation/record': ModerationPage,
-  '/bookmarks': () => <Saved name="bookmarked" title={t('Bookmarks')} />,
+  '/bookmarks': () => <Saved name="bookmarked" title={t('posts.bookmarks')} />,
   '/settings/site': lazy(async () => (await import('../instance/about/edit.tsx')).EditSite),
   '/settings/joining': lazy(async () => (await import('../identity/registration/manage.tsx')).RegistrationSettings),
   '/lists': lazy(async () => (await import('../feeds/lists/overview.tsx')).Overview),
-  '/likes': () => <Saved name="liked" title={t('Likes')} />,
+  '/likes': () => <Saved name="liked" title={t('posts.likes')} />,
   '/settings': lazy(async () => (await import('./settings.tsx')).Settings),
 };
 
@@ -70,8 +70,8 @@ export function viewOf(path: string): ComponentChildren {
   if (!first.startsWith('@'))
     return (
       <>
-        <Head title={t('Nothing here')} hasBack />
-        <Empty title={t('There is nothing here')} text={t('The address may be mistyped.')} />
+        <Head title={t('page.notFound')} hasBack />
+        <Empty title={t('page.unavailable')} text={t('page.checkUrl')} />
       </>
     );
   const handle = normalizeHandle(first) ?? first.slice(1);

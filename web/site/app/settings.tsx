@@ -20,14 +20,14 @@ import { Sessions } from '../identity/accounts/sessions.tsx';
 import { MutedAndBlocked } from '../graph/blocks/settings.tsx';
 import './settings.css';
 
-const themes = { auto: t('As the device'), light: t('Light'), dark: t('Dark') } as const;
+const themes = { auto: t('settings.systemTheme'), light: t('settings.lightTheme'), dark: t('settings.darkTheme') } as const;
 
 export function Settings() {
   /** Of the password: each ends sessions. */
   const [changes, setChanges] = useState(0);
   return (
     <>
-      <Head title={t('Settings')} />
+      <Head title={t('settings.title')} />
       <div class="settings">
         <OwnProfile />
         <SiteSettings />
@@ -55,12 +55,12 @@ function OwnProfile() {
   if (!profile) return null;
   return (
     <section>
-      <h2>{t('Profile')}</h2>
+      <h2>{t('profile.title')}</h2>
       <div class="own-profile">
         <UserAvatar handle={profile.handle} />
-        <p>{t('Avatar, header, name and bio')}</p>
+        <p>{t('settings.profileHint')}</p>
         <button class="button" type="button" onClick={() => setEditing(true)}>
-          {t('Edit profile')}
+          {t('profile.edit')}
         </button>
       </div>
       {isEditing && <EditProfile profile={profile} onClose={() => setEditing(false)} />}
@@ -71,8 +71,8 @@ function OwnProfile() {
 function Appearance() {
   return (
     <section>
-      <h2>{t('Appearance')}</h2>
-      <div class="choice" role="group" aria-label={t('Appearance')}>
+      <h2>{t('settings.appearance')}</h2>
+      <div class="choice" role="group" aria-label={t('settings.appearance')}>
         {Object.entries(themes).map(([name, text]) => (
           <button key={name} type="button" aria-pressed={theme.value === name} onClick={() => (theme.value = name as keyof typeof themes)}>
             {text}
@@ -86,10 +86,10 @@ function Appearance() {
 function Shortcuts() {
   return (
     <section>
-      <h2>{t('Keys::of the keyboard')}</h2>
+      <h2>{t('shortcuts.title')}</h2>
       <label class="check">
         <input type="checkbox" checked={hasShortcuts.value} onChange={(event) => (hasShortcuts.value = event.currentTarget.checked)} />
-        {t('Keys do something while nobody is writing')}
+        {t('shortcuts.enable')}
       </label>
       {hasShortcuts.value && (
         <dl class="keys">
@@ -110,7 +110,7 @@ function Shortcuts() {
 function Language() {
   return (
     <section>
-      <h2>{t('Language')}</h2>
+      <h2>{t('settings.language')}</h2>
       <LanguagePicker />
     </section>
   );

@@ -6,7 +6,7 @@ import type { IconName } from '../../ui/icon.tsx';
 import { LanguageButton } from '../../ui/language-picker.tsx';
 import { lazy } from '../../ui/lazy.tsx';
 import { Toasts } from '../../ui/toast.tsx';
-import { site } from '../model/site.ts';
+import { site } from '../../base/site.ts';
 import { Connection } from './connection.tsx';
 import { unread, unreadMessages, unreadStanding } from '../model/unread.ts';
 import { viewer, formerViewer } from '../model/viewer.ts';
@@ -32,7 +32,7 @@ export function Shell({ children }: { readonly children: ComponentChildren }) {
   return (
     <>
       <button class="skip" type="button" onClick={() => document.getElementById('main')?.focus()}>
-        {t('Skip to the content')}
+        {t('nav.skip')}
       </button>
       <div class={`shell ${me ? 'signed-in' : 'signed-out'}`}>
         {me ? <Rail handle={me.handle} /> : <TopBar />}
@@ -56,7 +56,7 @@ export function Shell({ children }: { readonly children: ComponentChildren }) {
 
 export function Brand() {
   return (
-    <a class="brand" href={to('/')} aria-label={t('{site}, home', { site: site.name })}>
+    <a class="brand" href={to('/')} aria-label={t('nav.brand', { site: site.name })}>
       <img src={new URL('icon.svg', new URL(to('/'), location.origin)).href} alt="" width="36" height="36" />
       <span translate={false} dir="auto">
         {site.name}
@@ -71,10 +71,10 @@ function TopBar() {
       <Brand />
       <LanguageButton />
       <a class="button small" href={to('/login')}>
-        {t('Log in')}
+        {t('login.logIn')}
       </a>
       <a class="button main small" href={to('/join')}>
-        {t('Join')}
+        {t('signUp.submit')}
       </a>
     </header>
   );
@@ -85,24 +85,24 @@ const unfilled = new Set<IconName>(['flock', 'search', 'settings']);
 /** At the side; on phones below. */
 function Rail({ handle }: { readonly handle: string }) {
   return (
-    <nav class="rail" aria-label={t('Main')}>
+    <nav class="rail" aria-label={t('nav.main')}>
       <Brand />
-      <RailLink icon="home" text={t('Home')} path="/" />
-      <RailLink icon="flock" text={t('Everyone')} path="/everyone" />
-      <RailLink icon="search" text={t('Search')} path="/search" />
-      <RailLink icon="bell" text={t('Notifications')} path="/notifications" count={unread.value + unreadStanding.value} />
-      <RailLink icon="letter" text={t('Messages')} path="/messages" count={unreadMessages()} />
-      <RailLink icon="bookmark" text={t('Bookmarks')} path="/bookmarks" isMinor />
-      <RailLink icon="list" text={t('Lists')} path="/lists" isMinor />
-      {role.value && <RailLink icon="flag" text={t('Moderation')} path="/moderation" count={waiting.value} isMinor />}
-      <RailLink icon="settings" text={t('Settings')} path="/settings" isMinor />
+      <RailLink icon="home" text={t('nav.home')} path="/" />
+      <RailLink icon="flock" text={t('nav.everyone')} path="/everyone" />
+      <RailLink icon="search" text={t('search.title')} path="/search" />
+      <RailLink icon="bell" text={t('notifications.title')} path="/notifications" count={unread.value + unreadStanding.value} />
+      <RailLink icon="letter" text={t('messages.title')} path="/messages" count={unreadMessages()} />
+      <RailLink icon="bookmark" text={t('posts.bookmarks')} path="/bookmarks" isMinor />
+      <RailLink icon="list" text={t('lists.title')} path="/lists" isMinor />
+      {role.value && <RailLink icon="flag" text={t('moderation.title')} path="/moderation" count={waiting.value} isMinor />}
+      <RailLink icon="settings" text={t('settings.title')} path="/settings" isMinor />
       <a class="rail-link" href={to(`/@${handle}`)} aria-current={route.value.path === `/@${handle}` ? 'page' : undefined}>
         <UserAvatar handle={handle} size="s" />
-        <span>{t('Profile')}</span>
+        <span>{t('profile.title')}</span>
       </a>
       <button class="rail-write" type="button" onClick={() => write()}>
         <Icon name="feather" />
-        <span>{t('Write')}</span>
+        <span>{t('nav.newPost')}</span>
       </button>
     </nav>
   );
@@ -126,7 +126,7 @@ function RailLink({ icon, text, path, count = 0, isMinor = false }: RailLinkProp
       {count > 0 && (
         <b class="badge">
           <bdi dir="ltr">{count > 99 ? '99+' : count}</bdi>
-          <span class="unseen"> {t('unread')}</span>
+          <span class="unseen"> {t('nav.unread')}</span>
         </b>
       )}
     </a>

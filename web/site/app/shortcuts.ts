@@ -7,14 +7,14 @@ import { go } from '../navigation/router.ts';
 
 /** Keys for those who do not want to leave the keyboard. They are told under "Settings". */
 export const shortcuts: readonly (readonly [key: string, does: string])[] = [
-  ['j', t('next post')],
-  ['k', t('previous post')],
-  ['Enter', t('open it')],
-  ['l', t('like it')],
-  ['r', t('reply')],
-  ['b', t('bookmark it')],
-  ['n', t('write a post')],
-  ['h', t('home')],
+  ['j', t('shortcuts.next')],
+  ['k', t('shortcuts.previous')],
+  ['Enter', t('shortcuts.open')],
+  ['l', t('posts.like')],
+  ['r', t('posts.reply')],
+  ['b', t('posts.bookmark')],
+  ['n', t('composer.title')],
+  ['h', t('nav.home')],
 ];
 
 /** Who speaks to the computer, or types by accident, can switch them off. */

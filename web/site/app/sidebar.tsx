@@ -17,7 +17,7 @@ export function Sidebar() {
       .catch(() => undefined);
   }, []);
   return (
-    <aside class="nearby" aria-label={t('Around')}>
+    <aside class="nearby" aria-label={t('nav.sidebar')}>
       <div class="nearby-sky">
         <Murmuration />
       </div>
@@ -25,7 +25,7 @@ export function Sidebar() {
       <footer>
         <SiteLinks />
         <a href={to('/graphiql')}>API</a>
-        {mayWatch && <a href={to('/machine-room')}>{t('Machine room')}</a>}
+        {mayWatch && <a href={to('/machine-room')}>{t('dashboard.title')}</a>}
       </footer>
     </aside>
   );

@@ -2,7 +2,7 @@ import { to } from '../../base/urls.ts';
 import { t } from '../../base/texts.ts';
 import { Murmuration } from '../../ui/murmuration.tsx';
 import { SiteLinks } from '../instance/about/links.tsx';
-import { identity } from '../model/site.ts';
+import { identity } from '../../base/site.ts';
 import { useTitle } from '../components/head.tsx';
 import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
 import { DemoUsers } from '../identity/accounts/demo-users.tsx';
@@ -20,10 +20,10 @@ export function Welcome() {
       <section class="sky">
         <Murmuration beat={timeline.waiting.value.length} />
         <div>
-          <h1 dir="auto">{name === 'Starling' ? t('Many small voices, one moving sky.') : name}</h1>
-          <p dir="auto">{description || t('Say something short. Follow a few who fly well.')}</p>
+          <h1 dir="auto">{name === 'Starling' ? t('welcome.headline') : name}</h1>
+          <p dir="auto">{description || t('welcome.tagline')}</p>
           <a class="button main" href={to('/join')}>
-            {t('Join the flock')}
+            {t('welcome.createAccount')}
           </a>
           <div class="site-links">
             <SiteLinks />
@@ -31,11 +31,11 @@ export function Welcome() {
         </div>
       </section>
       <DemoUsers />
-      <h2 class="welcome-now">{t('In the air')}</h2>
+      <h2 class="welcome-now">{t('welcome.latest')}</h2>
       <TimelineView
-        label={t('Posts of everyone')}
+        label={t('timelines.public')}
         timeline={timeline}
-        empty={<Empty title={t('Nobody has written yet')} text={t('Be the first.')} />}
+        empty={<Empty title={t('timelines.empty')} text={t('welcome.beFirst')} />}
       />
     </>
   );

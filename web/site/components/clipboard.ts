@@ -7,11 +7,11 @@ export async function copy(text: string): Promise<void> {
     await navigator.clipboard.writeText(text);
   } catch {
     if (!copySelected(text)) {
-      prompt(t('Copy it from here:'), text);
+      prompt(t('common.copyManually'), text);
       return;
     }
   }
-  showToast(t('Copied.'));
+  showToast(t('common.copied'));
 }
 
 function copySelected(text: string): boolean {

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
 import { Icon } from '../../ui/icon.tsx';
-import { site } from '../model/site.ts';
+import { site } from '../../base/site.ts';
 import { unread, unreadMessages, unreadStanding } from '../model/unread.ts';
 import { goBack } from '../navigation/router.ts';
 
@@ -18,7 +18,7 @@ export function Head({ title, hasBack = false, children }: HeadProps) {
   return (
     <header class="head">
       {hasBack && (
-        <button class="round-button" type="button" aria-label={t('Back')} onClick={goBack}>
+        <button class="round-button" type="button" aria-label={t('common.back')} onClick={goBack}>
           <Icon name="back" />
         </button>
       )}

@@ -20,7 +20,7 @@ export function LongText({ text, language }: { readonly text: string; readonly l
       </p>
       {isLong && (
         <button type="button" class="button small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-          {isOpen ? t('Show less') : t('Show more')}
+          {isOpen ? t('common.showLess') : t('common.showMore')}
         </button>
       )}
     </>

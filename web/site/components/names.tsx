@@ -4,6 +4,6 @@ import type { UserName } from '../model/types.ts';
 /** "Ada", "Ada and Bob", "Ada and 2 others": each name in its own direction. */
 export function Names({ of: [first, second, ...others] }: { readonly of: readonly UserName[] }) {
   const name = <bdi>{first?.name}</bdi>;
-  if (others.length > 0) return <>{rich('{name} and {count} others', { name, count: others.length + 1 })}</>;
-  return second ? <>{rich('{name} and {other}', { name, other: <bdi>{second.name}</bdi> })}</> : name;
+  if (others.length > 0) return <>{rich('common.manyNames', { name, count: others.length + 1 })}</>;
+  return second ? <>{rich('common.twoNames', { name, other: <bdi>{second.name}</bdi> })}</> : name;
 }

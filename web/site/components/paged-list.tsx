@@ -46,13 +46,13 @@ export function PagedList<T>({ label, list, keyOf, show, empty }: PagedListProps
       <div class="list-end" ref={end}>
         {(state === 'loading' || state === 'more') && <Spinner />}
         {state === 'end' && pages.length === 0 && empty}
-        {state === 'end' && pages.length > 0 && <p class="list-bottom">{t('That is all.')}</p>}
+        {state === 'end' && pages.length > 0 && <p class="list-bottom">{t('common.endOfList')}</p>}
         {state instanceof ApiError && (
           <>
             <p>{state.message}</p>
             {state.code !== 'NOT_FOUND' && (
               <button class="button" type="button" onClick={() => void list.more()}>
-                {t('Try again')}
+                {t('common.retry')}
               </button>
             )}
           </>

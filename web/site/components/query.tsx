@@ -33,7 +33,7 @@ export function Query<Data, Variables>({ query, variables, forbidden, children }
         <div class="list-end" role="alert">
           <p>{problem.message}</p>
           <button class="button" type="button" onClick={() => void reload()}>
-            {t('Try again')}
+            {t('common.retry')}
           </button>
         </div>
       )}

@@ -63,7 +63,7 @@ export function createPagedBy<Page extends Connection, Variables extends PageVar
       const response = await execute(query, { ...variables, first: pageSize, after, ...(atLeast && { atLeast }) });
       if (asked !== beginning) return;
       const page = response.page ?? response.parent?.page;
-      if (!page) throw new ApiError(t('There is nothing here.'), 'NOT_FOUND');
+      if (!page) throw new ApiError(t('common.notFound'), 'NOT_FOUND');
       const { pageInfo } = page;
       end = pageInfo.endCursor ?? end;
       if (after === null) begin = pageInfo.position;

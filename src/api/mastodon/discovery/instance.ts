@@ -1,6 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
-import { whatIsKept } from '../../../i18n/privacy.ts';
+import { privacyParagraphs } from '../../../i18n/privacy.ts';
 import { mailtoOf } from '../../../text/contact.ts';
 import type { About } from '../../../network/instance/about/about.ts';
 import { pollSecondsMax, pollSecondsMin } from '../../../network/model/poll.ts';
@@ -27,7 +27,7 @@ export const instanceRoutes = [
   route(
     'GET instance/privacy_policy',
     null,
-    page(({ privacy, language }) => [privacy, ...whatIsKept.map((text) => translatorOf(language)(text))]),
+    page(({ privacy, language }) => [privacy, ...privacyParagraphs.map((text) => translatorOf(language)(text))]),
   ),
   route('GET instance/translation_languages', null, () => ({})),
   ...['peers', 'activity', 'languages', 'domain_blocks'].map((list) => route(`GET instance/${list}`, null, () => [])),

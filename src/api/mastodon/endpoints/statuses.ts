@@ -64,7 +64,7 @@ async function lineOf(post: PostRow, context: Context) {
   const [status, { hidden }] = await Promise.all([originalOf(post, context), getLine(context, post.id)]);
   if (!hidden) return status;
   const t = translatorOf((await context.services.about.read()).language);
-  return { ...status, sensitive: true, spoiler_text: `${t('Hidden answer')}${status.spoiler_text && `: ${status.spoiler_text}`}` };
+  return { ...status, sensitive: true, spoiler_text: `${t('threads.hiddenReply')}${status.spoiler_text && `: ${status.spoiler_text}`}` };
 }
 
 async function source(call: Call) {

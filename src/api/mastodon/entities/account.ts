@@ -27,7 +27,7 @@ export function accountOf(user: UserRow, context: Context): Promise<Account> {
 export async function unavailableAccountOf(id: UserId, context: Context): Promise<Account> {
   const t = translatorOf((await context.services.about.read()).language);
   const counts = { followerCount: 0, followingCount: 0, postCount: 0 };
-  const user: UserRow = { id, handle: '-' as Handle, name: t('Unavailable account'), bio: '', createdAt: 0, ...counts };
+  const user: UserRow = { id, handle: '-' as Handle, name: t('profile.unavailable'), bio: '', createdAt: 0, ...counts };
   return { ...shape(user, { place: '0', locked: false, posted_at: null }, context), id: numberOfHex(id) };
 }
 

@@ -49,7 +49,7 @@ const publicAudience = 'https://www.w3.org/ns/activitystreams#Public';
 
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
   const dates = dateFormatOf(source);
-  yield* renderPages(source, 'posts', source.t('Posts'), postsOf(source), (post) => renderPost(source, post, dates));
+  yield* renderPages(source, 'posts', source.t('posts.title'), postsOf(source), (post) => renderPost(source, post, dates));
   async function* activities(): AsyncGenerator<(Post | ExportedAction)[]> {
     yield* postsOf(source);
     yield* batchesOf<ExportedAction>(source, actionsIn('reposts'));
@@ -71,8 +71,8 @@ function renderPost(source: ExportSource, post: Post, dates: Intl.DateTimeFormat
   const parentUrl = otherUrlOf(source, post);
   return [
     html`<a href="${urlOf(source, source.user.handle, post.place)}">${dates.format(post.time)}</a>`,
-    post.closed ? ` · ${source.t('Followers only')}` : null,
-    parentUrl && html` · <a href="${parentUrl}">${source.t('An answer to @{handle}', { handle: post.other_handle! })}</a>`,
+    post.closed ? ` · ${source.t('posts.followersOnly')}` : null,
+    parentUrl && html` · <a href="${parentUrl}">${source.t('export.replyTo', { handle: post.other_handle! })}</a>`,
     post.content_warning && html`<p dir="auto"><strong>${post.content_warning}</strong></p>`,
     html`<p dir="auto">${linkedText(post.text, source.publicUrl)}</p>`,
     post.tally &&

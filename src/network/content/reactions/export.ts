@@ -14,7 +14,7 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
   const link = (entry: ExportedAction) => otherUrlOf(source, entry)!;
   const renderRow = (entry: ExportedAction) =>
     html`<a href="${link(entry)}"><bdi>@${entry.other_handle}</bdi> · ${dates.format(entry.time)}</a>`;
-  for (const [table, title] of Object.entries({ reposts: t('Reposts'), likes: t('Likes'), bookmarks: t('Bookmarks') }))
+  for (const [table, title] of Object.entries({ reposts: t('posts.reposts'), likes: t('posts.likes'), bookmarks: t('posts.bookmarks') }))
     yield* renderPages(source, table, title, read(table), renderRow);
   yield collectionOf('likes.json', read('likes'), link);
   yield collectionOf('bookmarks.json', read('bookmarks'), link);

@@ -39,7 +39,7 @@ export async function buildPushMessage(
     countNotifications(database, recipient, positionOrNull(position.logId, await readMarkers.find(recipient)), unreadMax);
   if (notification?.kind === 'FOLLOW_REQUEST' && mentions) {
     const { actor } = notification;
-    const title = t('{name} would like to follow you', { name: actor.name });
+    const title = t('push.followRequest', { name: actor.name });
     return { title, body: `@${actor.handle}`, path: 'notifications', tag: actor.id, unread: await countUnread() };
   }
   if (!notification?.postId || !(notification.kind === 'MENTION' || notification.kind === 'QUOTE' ? mentions : answers)) return undefined;
@@ -48,10 +48,7 @@ export async function buildPushMessage(
   const { name, handle } = post.author;
   const [thread = post.id] = await findThreadIds(database, [post.id]);
   return {
-    title: t(
-      notification.kind === 'MENTION' ? '{name} mentioned you' : notification.kind === 'QUOTE' ? '{name} quoted you' : '{name} answered',
-      { name },
-    ),
+    title: t(notification.kind === 'MENTION' ? 'push.mention' : notification.kind === 'QUOTE' ? 'push.quote' : 'push.reply', { name }),
     body: bodyOf(post, await findNotificationWarning(database, recipient, post), t),
     path: `@${handle}/${numberOf(post.position)}`,
     tag: thread,
@@ -61,8 +58,8 @@ export async function buildPushMessage(
 
 /** Text behind a content warning or a filter must not appear on the lock screen. */
 export function bodyOf(post: PostRow, filterTitle: string | undefined, t: Translate): string {
-  if (filterTitle !== undefined) return t('Filtered: {title}', { title: filterTitle });
-  return post.contentWarning || post.text || t('A picture|{count} pictures', { count: post.media?.length ?? 1 });
+  if (filterTitle !== undefined) return t('filters.matched', { title: filterTitle });
+  return post.contentWarning || post.text || t('media.count', { count: post.media?.length ?? 1 });
 }
 
 /** The payload that `web/public/service-worker.js` reads. */

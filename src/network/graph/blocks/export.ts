@@ -9,8 +9,8 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
   const { t } = source;
   const blocked = () => relatedUsers(source, 'blocks', 'blocker', 'blocked');
   const muted = () => relatedUsers(source, 'mutes', 'muter', 'muted');
-  yield* renderPages(source, 'blocked', t('Blocked'), blocked(), userLink(source));
-  yield* renderPages(source, 'muted', t('Muted'), muted(), userLink(source));
+  yield* renderPages(source, 'blocked', t('blocks.blocked'), blocked(), userLink(source));
+  yield* renderPages(source, 'muted', t('mutes.muted'), muted(), userLink(source));
   yield { name: 'blocked_accounts.csv', content: linesOf(blocked(), addressLine(source)) };
   yield { name: 'muted_accounts.csv', content: linesOf(muted(), addressLine(source, ',true'), 'Account address,Hide notifications') };
 }

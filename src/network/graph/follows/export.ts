@@ -7,8 +7,8 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
   const { t, user } = source;
   const following = () => relatedUsers(source, 'follows', 'follower', 'followee');
   const followers = () => relatedUsers(source, 'follows', 'followee', 'follower');
-  yield* renderPages(source, 'following', t('People you follow'), following(), userLink(source));
-  yield* renderPages(source, 'followers', t('People who follow you'), followers(), userLink(source));
+  yield* renderPages(source, 'following', t('follows.youFollow'), following(), userLink(source));
+  yield* renderPages(source, 'followers', t('follows.yourFollowers'), followers(), userLink(source));
   yield {
     name: 'following_accounts.csv',
     content: linesOf(following(), addressLine(source, ',true,false,'), 'Account address,Show boosts,Notify on new posts,Languages'),

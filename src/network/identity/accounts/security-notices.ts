@@ -27,42 +27,38 @@ export async function sendSecurityNotice(services: NetworkServices, userId: User
 }
 
 function contentFor(change: SecurityChange, t: Translate, site: string, handle: string): MailContent {
-  const advice = t('If this was not you, change your password and review your settings:');
+  const advice = t('mail.securityAdvice');
   switch (change.kind) {
     case 'passkey-added':
     case 'provider-linked':
     case 'recovery-code-created':
       return {
-        subject: t('There is a new way into your account'),
-        text: [
-          t(
-            'A passkey, a recovery code or a provider was added. If that was not you, change your password, then remove or replace it in the settings.',
-          ),
-        ],
+        subject: t('mail.methodAdded.subject'),
+        text: [t('mail.methodAdded.body')],
         path: 'settings',
       };
     case 'method-removed':
       return {
-        subject: t('A sign-in method was removed from your account'),
-        text: [t('A password, passkey or provider was removed from the account {handle}.', { handle }), advice],
+        subject: t('mail.methodRemoved.subject'),
+        text: [t('mail.methodRemoved.body', { handle }), advice],
         path: 'settings',
       };
     case 'password-changed':
     case 'password-reset':
     case 'account-recovered':
       return {
-        subject: t('Your password on {site} was changed', { site }),
+        subject: t('mail.passwordChanged.subject', { site }),
         text: [
-          ...(change.kind === 'account-recovered' ? [t('Your recovery code was used.')] : []),
-          t('The account {handle} has a new password, and was logged out everywhere else.', { handle }),
-          t('If that was not you, choose another one at once:'),
+          ...(change.kind === 'account-recovered' ? [t('mail.passwordChanged.recovered')] : []),
+          t('mail.passwordChanged.body', { handle }),
+          t('mail.passwordChanged.advice'),
         ],
         path: 'forgot',
       };
     case 'app-authorized':
       return {
-        subject: t('An app was given access to your account'),
-        text: [t('The app “{app}” can now access the account {handle}.', { app: change.app, handle }), advice],
+        subject: t('mail.appAuthorized.subject'),
+        text: [t('mail.appAuthorized.body', { app: change.app, handle }), advice],
         path: 'settings',
       };
   }

@@ -34,12 +34,8 @@ export async function proposeAddress(
     const link = await createLink(session, services.random, { purpose: 'confirm', userId, recipient, ttlMs });
     if (link === undefined) return;
     await send({ ...recipient, userId }, (t, site) => ({
-      subject: t('Confirm your address for {site}', { site }),
-      text: [
-        t('Is {handle} your account on {site}? Then confirm this address within a day:', { handle, site }),
-        link,
-        t('If you did not ask for this, ignore this mail. Nothing changes.'),
-      ],
+      subject: t('mail.confirm.subject', { site }),
+      text: [t('mail.confirm.body', { handle, site }), link, t('mail.ignore')],
       ttlMs,
     }));
   });
@@ -125,10 +121,10 @@ export function restoreAddress({ mail, random }: NetworkServices, undo: Link): P
 
 function addressChanged(handle: string, undo?: { readonly path: string }): MailTemplate {
   return (t, site) => ({
-    subject: t('Your address on {site} was changed', { site }),
+    subject: t('mail.addressChanged.subject', { site }),
     text: [
-      t('The account {handle} on {site} no longer uses this address.', { handle, site }),
-      ...(undo ? [t('If that was not you, undo it within a week:'), undo] : [t('If this was not you, contact the operators of the site.')]),
+      t('mail.addressChanged.body', { handle, site }),
+      ...(undo ? [t('mail.addressChanged.undo'), undo] : [t('mail.addressChanged.contact')]),
     ],
     ttlMs: limits.undoLinkMs,
   });

@@ -31,11 +31,8 @@ function mailTo({ mail, random }: NetworkServices, owners: readonly OwnedAddress
     }
     if (links.length === 0) return;
     await send(owners[0]!, (t, site) => ({
-      subject: t('A new password for {site}', { site }),
-      text: [
-        ...links.flatMap(({ handle, path }) => [t('Choose a new password for {handle} within an hour:', { handle }), { path }]),
-        t('If you did not ask for this, ignore this mail. Nothing changes.'),
-      ],
+      subject: t('mail.reset.subject', { site }),
+      text: [...links.flatMap(({ handle, path }) => [t('mail.reset.body', { handle }), { path }]), t('mail.ignore')],
       ttlMs,
     }));
   });

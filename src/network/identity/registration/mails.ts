@@ -34,8 +34,8 @@ export async function notifyOfApproval(services: NetworkServices, id: UserId, ap
   if (mailbox === null) return;
   await bestEffort(services, () =>
     services.mail.toAddress(mailbox, (t, site) => ({
-      subject: t('Welcome to {site}', { site }),
-      text: [t('Your request was approved. You can log in as {handle} now.', { handle })],
+      subject: t('mail.approved.subject', { site }),
+      text: [t('mail.approved.body', { handle })],
       path: 'login',
     })),
   );
@@ -49,15 +49,15 @@ export function notifyStaffOfApplication(services: NetworkServices, { handle }: 
     if (oldest?.handle !== handle) return;
     const staff = await staffOf(services);
     await services.mail.toUsers(staff, (t, site) => ({
-      subject: t('Somebody would like to join {site}', { site }),
-      text: [t('Requests wait for a week. You get no further mail until all are decided.')],
+      subject: t('mail.joinRequest.subject', { site }),
+      text: [t('mail.joinRequest.body')],
       path: 'settings/joining',
     }));
     const { name: site } = await services.about.read();
     // The applicant does not wait for push services.
     void bestEffort(services, () =>
       services.pushNotifier.push(staff, (t) => ({
-        title: t('Somebody would like to join {site}', { site }),
+        title: t('mail.joinRequest.subject', { site }),
         body: `@${handle}`,
         path: 'settings/joining',
         tag: 'joining',

@@ -52,7 +52,7 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
       ${contentWarning ? html`<p dir="auto"><b>${contentWarning}</b></p>` : []}
       <p dir="auto">${linkedText(text, source.publicUrl)}</p>
       ${media.map((image) => imageTagOf(source, image))}`;
-  yield* renderPages(source, 'messages', source.t('Messages'), all(), render);
+  yield* renderPages(source, 'messages', source.t('messages.title'), all(), render);
   const lineOf = ({ conversation, at, from, to, text, media, contentWarning, sensitive, liked }: Message) =>
     JSON.stringify({
       conversation,

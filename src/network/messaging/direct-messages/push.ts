@@ -18,5 +18,5 @@ export async function pushOfMessage(
   const conversation = message && (await findConversation(database, recipient, message.conversationId));
   if (!message || !conversation?.unread || !shouldNotify(conversation, message.sender.id)) return undefined;
   // The text is omitted, because anyone can read a lock screen and a notification cannot be recalled.
-  return { title: message.sender.name, body: t('New message'), path: `messages/${conversation.id}`, tag: conversation.id };
+  return { title: message.sender.name, body: t('messages.new'), path: `messages/${conversation.id}`, tag: conversation.id };
 }

@@ -42,7 +42,7 @@ export async function* renderPages<Row>(
     batch = await batches.next();
     const content = renderPage(source, title, [
       entries,
-      !batch.done && html`<p><a href="${baseName}-${number + 1}.html">${source.t('Older entries')}</a></p>`,
+      !batch.done && html`<p><a href="${baseName}-${number + 1}.html">${source.t('common.olderEntries')}</a></p>`,
     ]);
     yield number === 1 ? { name: `${baseName}.html`, title, content } : { name: `${baseName}-${number}.html`, content };
   }

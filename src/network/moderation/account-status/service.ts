@@ -78,7 +78,7 @@ export async function appealDecision(context: Context, input: AppealInput): Prom
   const decisionId = parseDecisionId(input.decisionId);
   if (decisionId === undefined) return fail('cannot-appeal', 'decisionId');
   const reply = await sendCommand(context, { type: 'Appeal', decisionId, words }, input.commandId, userId);
-  if (reply.accepted && !reply.repeated) await notifyStaff(context.services, 'An appeal is waiting.', [userId]);
+  if (reply.accepted && !reply.repeated) await notifyStaff(context.services, 'appeals.pending', [userId]);
   return resultOf(reply, 'decisionId');
 }
 

@@ -4,7 +4,7 @@ import type { NetworkServices } from '../../model/context.ts';
 import { outcomeOf } from './events.ts';
 import type { Measure } from './events.ts';
 import { staffOf } from '../../identity/roles/roles.ts';
-import { headlineOf, outcomeSentences } from '../../../i18n/moderation.ts';
+import { headlineOf, outcomeMessages } from '../../../i18n/moderation.ts';
 import type { ModerationNotice } from '../../../i18n/moderation.ts';
 
 // Emails and Web Push notifications only link to a page that is built from the log, so a failed delivery loses nothing.
@@ -23,19 +23,19 @@ export async function notifyUser(
   if (kind === 'DECISION' && measures?.length === 0) return;
   await notify(services, [user], 'standing', (t) => [
     headlineOf(notice, t),
-    ...(rule ? [t('Rule: {rule}', { rule })] : []),
+    ...(rule ? [t('moderationLog.rule', { rule })] : []),
     ...(words ? [words] : []),
   ]);
 }
 
 export function notifyReporters(services: NotificationServices, reporters: readonly UserId[], measures: readonly Measure[]): Promise<void> {
-  return notify(services, [...new Set(reporters)], 'standing', (t) => [t(outcomeSentences[outcomeOf(measures)])]);
+  return notify(services, [...new Set(reporters)], 'standing', (t) => [t(outcomeMessages[outcomeOf(measures)])]);
 }
 
 /** Leaves out names and texts, which must not appear on a lock screen. `except` lists the users who are involved. */
 export async function notifyStaff(
   services: NetworkServices,
-  sentence: 'A report is waiting.' | 'An appeal is waiting.',
+  sentence: 'reports.pending' | 'appeals.pending',
   except: readonly UserId[],
 ): Promise<void> {
   const staff = (await staffOf(services)).filter((id) => !except.includes(id));
@@ -53,5 +53,5 @@ async function notify(
   if (users.length === 0) return;
   const warn = (cause: unknown) => logger.warn({ error: String(cause) }, 'news of moderation could not be sent: the site shows them');
   await mail.toUsers(users, (t, site) => ({ subject: `${site}: ${paragraphs(t)[0]}`, text: paragraphs(t), path })).catch(warn);
-  await pushNotifier.push(users, (t) => ({ title: t('Moderation'), body: paragraphs(t)[0], path, tag: path })).catch(warn);
+  await pushNotifier.push(users, (t) => ({ title: t('moderation.title'), body: paragraphs(t)[0], path, tag: path })).catch(warn);
 }

@@ -17,6 +17,6 @@ export function indexPage(source: ExportSource, titles: ReadonlyMap<string, stri
     <ul>
       ${[...names].map((name) => html`<li><a href="${name}">${titles.get(name)}</a></li>`)}
     </ul>
-    <p>${t('The JSON and CSV files in this folder are for other networks.')}</p>`;
+    <p>${t('export.filesHint')}</p>`;
   return { name: 'index.html', content: renderPage(source, user.name, body) };
 }

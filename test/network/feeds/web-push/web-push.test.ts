@@ -76,7 +76,7 @@ describe.concurrent('Web Push', () => {
     await act(shy, 'lockAccount');
     await act(late, 'follow(input: { handle: "p_shy" })');
     expect(await finallyAt(device)).toEqual(['@p_asks']);
-    expect(device.got[0]).toMatchObject({ title: 'p_asks would like to follow you', path: 'notifications' });
+    expect(device.got[0]).toMatchObject({ title: 'p_asks requested to follow you', path: 'notifications' });
   });
 
   test('only what the notifications show: no muted word or person, no stranger who is kept apart, nothing of oneself', async () => {

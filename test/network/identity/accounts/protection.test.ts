@@ -40,7 +40,7 @@ describe('a security notice', () => {
     const token = await withAddress('changer');
     const change = `changePassword(${input({ newPassword: 'another password', commandId: 'once' })})`;
     expect([await outcome(change, token), await outcome(change, token)]).toEqual(['ok', 'ok']);
-    expect(await mailsTo('changer@example.org')).toEqual([expect.stringContaining('has a new password')]);
+    expect(await mailsTo('changer@example.org')).toEqual([expect.stringContaining('was changed, and all other sessions')]);
   });
 
   test('reports the use of a recovery code', async () => {

@@ -67,7 +67,7 @@ describe('an email undo link', () => {
     const token = await signUp('brief');
     await smtp.giveAddress(url(), token, 'brief@example.org');
     await outcome('removeEmail(input: {})', token);
-    expect(await smtp.next('brief@example.org')).toMatchObject({ subject: 'Your address on Starling was changed', links: [] });
+    expect(await smtp.next('brief@example.org')).toMatchObject({ subject: 'Your email address on Starling was changed', links: [] });
   });
 
   test('is listed with the sign-in methods', async () => {
@@ -79,7 +79,7 @@ describe('an email undo link', () => {
 
   test('notifies the address that it displaces', async () => {
     expect(await undo((await withUndoLink('displaced')).link)).toBe('ok');
-    expect(await smtp.next('displaced@new.example')).toMatchObject({ subject: 'Your address on Starling was changed', links: [] });
+    expect(await smtp.next('displaced@new.example')).toMatchObject({ subject: 'Your email address on Starling was changed', links: [] });
   });
 
   test.each<[string, (handle: string) => Promise<unknown>]>([
@@ -177,7 +177,7 @@ test('an address that an operator removes is notified, without a link', async ()
   // Another mail wakes the sender, which otherwise polls slowly.
   await smtp.giveAddress(url(), await signUp('next_member'), 'next_member@old.example');
   expect(await smtp.next('wiped_out@old.example')).toMatchObject({
-    text: expect.stringContaining('no longer uses this address'),
+    text: expect.stringContaining('no longer uses this email address'),
     links: [],
   });
 });

@@ -36,7 +36,7 @@ export function EditDialog(props: PostDialogProps) {
   const post = usePost(postToEditQuery, props);
   if (!post) return null;
   return (
-    <Dialog title={t('Edit post')} onClose={props.onClose}>
+    <Dialog title={t('edits.title')} onClose={props.onClose}>
       <Editor post={post} onSaved={props.onClose} />
     </Dialog>
   );
@@ -67,22 +67,22 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
     const { post: current } = await execute(postToEditQuery, { id });
     if (current && Object.keys(changedFields(lastSeen.current, current)).some((name) => name in changed)) {
       lastSeen.current = current;
-      throw new Error(t('This post was edited elsewhere in the meantime. Save again to overwrite those changes.'));
+      throw new Error(t('edits.conflict'));
     }
     const { options, seconds, ...content } = changed;
     await changePost(editPostMutation, { id, ...content, ...((options || seconds) && { poll: { options, seconds } }) });
     unsaved.delete(version);
     onSaved();
-    showToast(t('Saved.'));
+    showToast(t('common.saved'));
   };
   const onKeyDown = ({ key, ctrlKey, metaKey, target }: KeyboardEvent) => {
     if (key === 'Enter' && (ctrlKey || metaKey)) (target as Element).closest('form')!.requestSubmit();
   };
   const languages = [...new Set([post.language ?? [], navigator.language.split('-')[0]!, knownLanguages].flat())];
   return (
-    <Form submit={t('Save')} onSubmit={save}>
+    <Form submit={t('common.save')} onSubmit={save}>
       <div class="composer editor" onKeyDown={onKeyDown} onPaste={(event) => takePasted(event, onFiles)}>
-        <TextField label={t('Text')} describedBy={counter} text={text} onText={(typed) => change({ text: typed })} />
+        <TextField label={t('edits.text')} describedBy={counter} text={text} onText={(typed) => change({ text: typed })} />
         {media.length > 0 && <KeptPictures media={media} onChange={(kept) => change({ media: kept })} />}
         <Attachments pictures={pictures} onChange={(changed) => saveDraft(about, { pictures: changed })} />
         {leftOut && (
@@ -91,16 +91,16 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
           </p>
         )}
         {poll && <PollEditor poll={poll} onChange={(changed) => change({ poll: changed })} />}
-        {quote && <div class="quote">{quote.post ? <Quoted post={quote.post} /> : t('The quoted post is not available.')}</div>}
+        {quote && <div class="quote">{quote.post ? <Quoted post={quote.post} /> : t('quotes.unavailable')}</div>}
         <footer role="none">
-          <FilePicker class="round-button" label={t('Add pictures')} from="many" onFiles={onFiles}>
+          <FilePicker class="round-button" label={t('media.add')} from="many" onFiles={onFiles}>
             <Icon name="picture" />
           </FilePicker>
           <Counter id={counter} text={text} />
         </footer>
       </div>
       <label class="field">
-        <span>{t('Content warning')}</span>
+        <span>{t('composer.warning')}</span>
         <input
           class="input"
           dir="auto"
@@ -109,9 +109,9 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
         />
       </label>
       <label class="field">
-        <span>{t('Language')}</span>
+        <span>{t('settings.language')}</span>
         <select class="input" value={language ?? ''} onChange={(event) => change({ language: event.currentTarget.value || null })}>
-          <option value="">{t('Not stated')}</option>
+          <option value="">{t('edits.noLanguage')}</option>
           {languages.map((tag) => (
             <option key={tag} value={tag}>
               {nameOf(tag)}
@@ -119,7 +119,7 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
           ))}
         </select>
       </label>
-      <p class="editor-note">{t('Earlier versions stay readable. To take something back, delete the post.')}</p>
+      <p class="editor-note">{t('edits.historyNote')}</p>
     </Form>
   );
 }
@@ -130,7 +130,7 @@ function KeptPictures({ media, onChange }: { readonly media: readonly Picture[];
     onChange(media.toSpliced(at, 1));
   };
   return (
-    <ol class="attachments" aria-label={t('Pictures')}>
+    <ol class="attachments" aria-label={t('media.images')}>
       {media.map((picture, at) => (
         <li key={picture.id}>
           <div class="thumbnail" data-state="done">
@@ -139,8 +139,8 @@ function KeptPictures({ media, onChange }: { readonly media: readonly Picture[];
           <textarea
             rows={2}
             dir="auto"
-            aria-label={t('Description of picture {number}', { number: at + 1 })}
-            placeholder={t('Describe it for those who cannot see it')}
+            aria-label={t('media.altText', { number: at + 1 })}
+            placeholder={t('media.altTextHint')}
             value={picture.description ?? ''}
             onInput={(event) => onChange(media.with(at, { ...picture, description: event.currentTarget.value }))}
           />
@@ -148,7 +148,7 @@ function KeptPictures({ media, onChange }: { readonly media: readonly Picture[];
             <button
               class="round-button"
               type="button"
-              aria-label={t('Remove picture {number}', { number: at + 1 })}
+              aria-label={t('media.remove', { number: at + 1 })}
               onClick={(event) => remove(at, event.currentTarget)}
             >
               <Icon name="close" />
@@ -164,7 +164,7 @@ async function uploaded({ key, description }: Attachment) {
   await upload(key);
   const sent = uploadOf(key);
   if (sent.state === 'done') return { id: sent.id, description };
-  throw new Error('why' in sent ? sent.why : t('Try again'));
+  throw new Error('why' in sent ? sent.why : t('common.retry'));
 }
 
 /** Browsers refuse to name some tags that are valid. */

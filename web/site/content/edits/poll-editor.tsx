@@ -6,14 +6,14 @@ import type { EditablePoll } from './fields.ts';
 export function PollEditor({ poll, onChange }: { readonly poll: EditablePoll; readonly onChange: (poll: EditablePoll) => void }) {
   const { options, ended, endsAt, seconds } = poll;
   return (
-    <div class="poll-draft" role="group" aria-label={t('Poll')}>
+    <div class="poll-draft" role="group" aria-label={t('polls.poll')}>
       {options.map(({ text }, at) => (
         <input
           key={at}
           dir="auto"
           required
           readOnly={ended}
-          aria-label={t('Option {number}', { number: at + 1 })}
+          aria-label={t('polls.option', { number: at + 1 })}
           value={text}
           onInput={(event) => onChange({ ...poll, options: options.with(at, { text: event.currentTarget.value }) })}
         />
@@ -21,16 +21,16 @@ export function PollEditor({ poll, onChange }: { readonly poll: EditablePoll; re
       {!ended && (
         <select
           class="answer-rule"
-          aria-label={t('Duration')}
+          aria-label={t('common.duration')}
           value={seconds ?? ''}
           onChange={(event) => onChange({ ...poll, seconds: Number(event.currentTarget.value) || undefined })}
         >
-          <option value="">{t('Open until {when}', { when: fullTime(endsAt) })}</option>
+          <option value="">{t('polls.openUntil', { when: fullTime(endsAt) })}</option>
           <DurationOptions />
         </select>
       )}
       <p class="editor-note">
-        {ended && t('This poll has ended.')} {t('Votes are kept. If you change the wording, everyone who voted is notified.')}
+        {ended && t('polls.ended')} {t('edits.pollNote')}
       </p>
     </div>
   );

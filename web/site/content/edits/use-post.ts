@@ -15,7 +15,7 @@ export function usePost<Fields>(
   useEffect(() => {
     const fail = (why: string) => (showToast(why), onClose());
     execute(query, { id }).then(
-      ({ post }) => (post ? setFields(post) : fail(t('There is no such post.'))),
+      ({ post }) => (post ? setFields(post) : fail(t('posts.notFound'))),
       ({ message }: ApiError) => fail(message),
     );
   }, [id]);

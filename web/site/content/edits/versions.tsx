@@ -14,7 +14,7 @@ export function VersionsDialog(props: PostDialogProps) {
   const post = usePost(postVersionsQuery, props);
   if (!post) return null;
   return (
-    <Dialog title={t('Versions')} onClose={props.onClose}>
+    <Dialog title={t('edits.history')} onClose={props.onClose}>
       <ol class="versions">
         {post.edits.map((version, at) => (
           <li key={at}>
@@ -51,10 +51,10 @@ function Content({ text, language, media, pollOptions, removedMediaCount }: Vers
       {media.map(({ previewUrl, description }) => (
         <a key={previewUrl} href={previewUrl} target="_blank" rel="noreferrer">
           <Icon name="picture" />
-          <bdi>{description ?? t('A picture without a description')}</bdi>
+          <bdi>{description ?? t('media.undescribed')}</bdi>
         </a>
       ))}
-      {removedMediaCount > 0 && <small>{t('Pictures that are not shown: {number}', { number: removedMediaCount })}</small>}
+      {removedMediaCount > 0 && <small>{t('edits.imagesNotShown', { number: removedMediaCount })}</small>}
     </>
   );
 }

@@ -22,7 +22,7 @@ export async function setPinned(id: string, isOn: boolean): Promise<void> {
       id,
     });
     if (post) changeViewer(post.author);
-    showToast(isOn ? t('Pinned to your profile.') : t('Unpinned.'));
+    showToast(isOn ? t('posts.pinnedToast') : t('posts.unpinnedToast'));
   } catch (error) {
     showToast((error as ApiError).message);
   }

@@ -35,7 +35,14 @@ export function PollToggle({ about }: { readonly about: string }) {
   const { poll } = draftOf(about);
   const toggle = () => saveDraft(about, { poll: poll ? undefined : { options: ['', ''], seconds: secondsOf.day } });
   return (
-    <button class="round-button" type="button" aria-label={t('Poll')} title={t('Poll')} aria-pressed={poll !== undefined} onClick={toggle}>
+    <button
+      class="round-button"
+      type="button"
+      aria-label={t('polls.poll')}
+      title={t('polls.poll')}
+      aria-pressed={poll !== undefined}
+      onClick={toggle}
+    >
       <Icon name="poll" />
     </button>
   );
@@ -54,9 +61,9 @@ export function PollOfDraft({ about }: { readonly about: string }) {
     </label>
   );
   return (
-    <div class="poll-draft" role="group" aria-label={t('Poll')}>
+    <div class="poll-draft" role="group" aria-label={t('polls.poll')}>
       {options.map((text, at) => {
-        const label = t('Option {number}', { number: at + 1 });
+        const label = t('polls.option', { number: at + 1 });
         return (
           <input
             key={at}
@@ -70,17 +77,17 @@ export function PollOfDraft({ about }: { readonly about: string }) {
       })}
       <select
         class="answer-rule"
-        aria-label={t('Duration')}
+        aria-label={t('common.duration')}
         value={poll.seconds}
         onChange={(event) => change({ seconds: Number(event.currentTarget.value) })}
       >
         <DurationOptions />
       </select>
-      {flag('multiple', t('Several choices'))}
-      {flag('hidesTotals', t('Results only at the end'))}
+      {flag('multiple', t('polls.multiple'))}
+      {flag('hidesTotals', t('polls.hideResults'))}
       {filledPoll(poll).options.length >= 2 && !isValidPoll(poll) && (
         <p class="wrong" role="alert">
-          {t('A poll has 2 to {options} different options, each of 1 to {max} characters.', { options: optionsMax, max: graphemesMax })}
+          {t('polls.invalid', { options: optionsMax, max: graphemesMax })}
         </p>
       )}
     </div>

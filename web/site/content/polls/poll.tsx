@@ -40,7 +40,7 @@ export function PollCard({ id, poll }: { readonly id: string; readonly poll: Pol
   return (
     // A click in here does not open the post.
     <form class="poll" ref={form} tabIndex={-1} onSubmit={(event) => void vote(event)} onClick={(event) => event.stopPropagation()}>
-      <div role="group" aria-label={t('Poll')}>
+      <div role="group" aria-label={t('polls.poll')}>
         {options.map(({ text, voteCount }, at) => {
           const share = (voteCount ?? 0) / Math.max(1, voterCount);
           return mayVote && !isPeeking ? (
@@ -52,7 +52,7 @@ export function PollCard({ id, poll }: { readonly id: string; readonly poll: Pol
             <p key={at} style={{ '--share': `${share * 100}%` }}>
               <bdi>{text}</bdi>
               {viewerChoices.includes(at) && (
-                <span role="img" aria-label={t('Your vote')}>
+                <span role="img" aria-label={t('polls.yourVote')}>
                   <Icon name="check" />
                 </span>
               )}
@@ -63,20 +63,19 @@ export function PollCard({ id, poll }: { readonly id: string; readonly poll: Pol
       </div>
       {mayVote && (
         <button class="button main small" type="submit" aria-disabled={!isReady}>
-          {t('Vote')}
+          {t('polls.vote')}
         </button>
       )}
       {mayVote && !isSecret && (
         <button class="button small" type="button" aria-pressed={isPeeking} onClick={() => (setPeeking(!isPeeking), void refreshPost(id))}>
-          {t('Results')}
+          {t('polls.results')}
         </button>
       )}
       <small>
-        {t('Voters: {number}', { number: voterCount })} ·{' '}
-        {ended ? t('This poll has ended.') : t('Open until {when}', { when: fullTime(endsAt) })}
-        {isSecret && ` · ${t('Results only at the end')}`}
+        {t('polls.voters', { number: voterCount })} · {ended ? t('polls.ended') : t('polls.openUntil', { when: fullTime(endsAt) })}
+        {isSecret && ` · ${t('polls.hideResults')}`}
       </small>
-      {poll.changedAfterVoting && <small class="poll-changed">{t('The question or options were changed after voting began.')}</small>}
+      {poll.changedAfterVoting && <small class="poll-changed">{t('polls.changed')}</small>}
     </form>
   );
 }

@@ -16,8 +16,8 @@ export function DeleteDialog({ id, onClose }: PostDialogProps) {
     return deletePost(id);
   };
   return (
-    <Dialog title={t('Delete this post?')} onClose={onClose}>
-      <Form submit={t('Delete')} kind="danger" onSubmit={remove}>
+    <Dialog title={t('posts.confirmDelete')} onClose={onClose}>
+      <Form submit={t('common.delete')} kind="danger" onSubmit={remove}>
         <blockquote class="answered" dir="auto">
           {post && summaryOf(post)}
         </blockquote>
@@ -33,7 +33,7 @@ async function deletePost(id: string): Promise<void> {
   try {
     await mutate(deletePostMutation, { id });
     markDeleted(id);
-    showToast(t('Deleted.'));
+    showToast(t('posts.deleted'));
   } catch (error) {
     known.value = post;
     showToast((error as ApiError).message);

@@ -18,7 +18,7 @@ export function FocalPost({ post, joins, more }: { readonly post: Post; readonly
       class={`focal${joins ? ' joins-above' : ''}`}
       tabIndex={-1}
       data-post={post.id}
-      aria-label={t('Post by {name}', { name: author.name })}
+      aria-label={t('posts.by', { name: author.name })}
     >
       <header>
         <a href={to(`/@${author.handle}`)}>
@@ -40,8 +40,8 @@ export function FocalPost({ post, joins, more }: { readonly post: Post; readonly
         <time dateTime={post.createdAt} dir="auto">
           {fullTime(post.createdAt)}
         </time>
-        {post.visibility === 'FOLLOWERS' && <span> · {t('Followers only')}</span>}
-        {post.visibility === 'UNLISTED' && <span title={t('Not in public lists')}> · {t('Unlisted')}</span>}
+        {post.visibility === 'FOLLOWERS' && <span> · {t('posts.followersOnly')}</span>}
+        {post.visibility === 'UNLISTED' && <span title={t('posts.unlistedHint')}> · {t('posts.unlisted')}</span>}
       </p>
       <PostActions post={post} more={more} />
       <WhoReacted post={post} />

@@ -19,14 +19,14 @@ export function leaving({ id, isReply, replyCount, author, inReplyTo, text }: Po
   const mentioned = textParts(text).flatMap((part) => (part.type === 'mention' ? part.handle : []));
   const takesPart = route.peek().path === '/notifications' || [author.handle, inReplyTo?.author.handle ?? '', ...mentioned].some(isViewer);
   const canLeave = takesPart && (isReply || replyCount > 0);
-  return canLeave ? [{ icon: 'leave', text: t('Leave thread'), run: () => void leaveThread(id) }] : [];
+  return canLeave ? [{ icon: 'leave', text: t('threads.leave'), run: () => void leaveThread(id) }] : [];
 }
 
 export function postMenuItems(post: Post): readonly MenuItem[] {
   const { handle } = post.author;
   const link: MenuItem = {
     icon: 'link',
-    text: t('Copy link'),
+    text: t('common.copyLink'),
     run: () => void copy(new URL(to(pathOfPost(post)), location.origin).href),
   };
   if (!viewer.peek()) return [link];
@@ -34,10 +34,10 @@ export function postMenuItems(post: Post): readonly MenuItem[] {
     const isOn = isPinned(post);
     return [
       link,
-      { icon: 'feather', text: t('Edit'), run: () => openPostDialog('edit', post.id) },
+      { icon: 'feather', text: t('common.edit'), run: () => openPostDialog('edit', post.id) },
       ...quoting(post),
-      { icon: 'pin', text: isOn ? t('Unpin') : t('Pin to profile'), run: () => void setPinned(post.id, !isOn) },
-      { icon: 'trash', text: t('Delete'), isDanger: true, run: () => openPostDialog('delete', post.id) },
+      { icon: 'pin', text: isOn ? t('posts.unpin') : t('posts.pin'), run: () => void setPinned(post.id, !isOn) },
+      { icon: 'trash', text: t('common.delete'), isDanger: true, run: () => openPostDialog('delete', post.id) },
     ];
   }
   return [
@@ -47,8 +47,8 @@ export function postMenuItems(post: Post): readonly MenuItem[] {
     ...moderatorItems(handle, post.id),
     {
       icon: 'flag',
-      text: t('Report'),
-      run: () => report({ postId: post.id, author: handle }, t('Report the post of @{handle}', { handle })),
+      text: t('reports.report'),
+      run: () => report({ postId: post.id, author: handle }, t('reports.post', { handle })),
     },
   ];
 }
@@ -57,8 +57,8 @@ function quoting({ id, author, visibility, quote }: Post): readonly MenuItem[] {
   const { handle } = viewer.peek()!;
   const items: MenuItem[] = [];
   if (visibility !== 'FOLLOWERS' && author.handle === handle)
-    items.push({ icon: 'search', text: t('Who quoted'), run: () => openPostDialog('quotes', id) });
+    items.push({ icon: 'search', text: t('quotes.title'), run: () => openPostDialog('quotes', id) });
   if (quote?.post?.author.handle === handle)
-    items.push({ icon: 'close', text: t('Take my post out'), run: () => openPostDialog('revoke', id) });
+    items.push({ icon: 'close', text: t('quotes.revoke'), run: () => openPostDialog('revoke', id) });
   return items;
 }

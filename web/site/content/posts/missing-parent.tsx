@@ -8,7 +8,7 @@ export function MissingParent({ post }: { readonly post: Post }) {
   return (
     <p class="post-answers">
       <Icon name="reply" />
-      <span>{t('Reply to an unavailable post')}</span>
+      <span>{t('posts.parentUnavailable')}</span>
     </p>
   );
 }

@@ -20,29 +20,29 @@ export function PostActions({ post, more }: { readonly post: Post; readonly more
   const act = (reaction: Reaction) => () => (viewer.peek() ? react(reaction, post.id) : go('/join'));
   return (
     <div class="post-actions">
-      <Action icon="reply" label={t('Reply')} count={post.replyCount} onClick={() => write(post.id)} />
+      <Action icon="reply" label={t('posts.reply')} count={post.replyCount} onClick={() => write(post.id)} />
       {viewer.value && post.visibility !== 'FOLLOWERS' ? (
         <RepostMenu post={post} />
       ) : (
         <Action
           icon="repost"
-          label={t('Repost')}
+          label={t('posts.repost')}
           count={post.repostCount}
           onClick={post.visibility === 'FOLLOWERS' ? undefined : act('repost')}
         />
       )}
-      <Action icon="heart" label={t('Like')} count={post.likeCount} isOn={post.viewerLikes} onClick={act('like')} />
-      <Action icon="bookmark" label={t('Bookmark')} isOn={post.viewerBookmarked} onClick={act('bookmark')} />
-      <Menu label={t('More')} items={() => [...postMenuItems(post), ...(more ? more() : leaving(post))]} />
+      <Action icon="heart" label={t('posts.like')} count={post.likeCount} isOn={post.viewerLikes} onClick={act('like')} />
+      <Action icon="bookmark" label={t('posts.bookmark')} isOn={post.viewerBookmarked} onClick={act('bookmark')} />
+      <Menu label={t('common.more')} items={() => [...postMenuItems(post), ...(more ? more() : leaving(post))]} />
     </div>
   );
 }
 
 function RepostMenu({ post: { id, repostCount, viewerReposted } }: { readonly post: Post }) {
-  const label = viewerReposted ? t('Undo repost') : t('Repost');
+  const label = viewerReposted ? t('posts.undoRepost') : t('posts.repost');
   const items = (): MenuItem[] => [
     { icon: 'repost', text: label, run: () => react('repost', id) },
-    { icon: 'quote', text: t('Quote'), run: () => writeQuote(id) },
+    { icon: 'quote', text: t('quotes.quote'), run: () => writeQuote(id) },
   ];
   return (
     <Menu

@@ -22,7 +22,7 @@ export function PostText({ post, isFocal = false }: { readonly post: Post; reado
   const isShown = contentWarning === null || isOpen;
   const filtered = filterWarningOf(post.viewerFilters);
   if (filtered && !isWanted) return <FilteredPost warning={filtered} onShow={() => setWanted(true)} />;
-  const warning = contentWarning ?? (sensitive && media.length > 0 ? t('Marked as sensitive') : null);
+  const warning = contentWarning ?? (sensitive && media.length > 0 ? t('posts.sensitive') : null);
   const words = text !== '' && <LongText text={text} language={post.language} />;
   return (
     <>
@@ -31,7 +31,7 @@ export function PostText({ post, isFocal = false }: { readonly post: Post; reado
         <p class="post-warning">
           <bdi>{warning}</bdi>
           <button type="button" class="button small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-            {isOpen ? t('Hide') : t('Show')}
+            {isOpen ? t('common.hide') : t('common.show')}
           </button>
         </p>
       )}
@@ -41,7 +41,7 @@ export function PostText({ post, isFocal = false }: { readonly post: Post; reado
       {isShown && post.quote && <QuoteCard quote={post.quote} />}
       {post.editedAt && (
         <button class="post-edited" type="button" aria-haspopup="dialog" onClick={() => openPostDialog('versions', post.id)}>
-          {t('Edited')} · <Time at={post.editedAt} />
+          {t('edits.edited')} · <Time at={post.editedAt} />
         </button>
       )}
     </>

@@ -56,14 +56,14 @@ export function PostRow({
       {isPinned && (
         <p class="post-why">
           <Icon name="pin" />
-          <span>{t('Pinned')}</span>
+          <span>{t('posts.pinned')}</span>
         </p>
       )}
       {reposters.length > 0 && (
         <p class="post-why">
           <Icon name="repost" />
           <a href={to(`/@${reposters[0]!.handle}`)}>
-            {rich('{names} reposted::{count}', { names: <Names of={reposters} />, count: reposters.length })}
+            {rich('posts.reposted', { names: <Names of={reposters} />, count: reposters.length })}
           </a>
         </p>
       )}
@@ -86,14 +86,14 @@ export function PostRow({
         {folded > 0 && (
           <p class="post-answers">
             <Icon name="up" />
-            <a href={to(path)}>{t('{count} earlier post|{count} earlier posts', { count: folded })}</a>
+            <a href={to(path)}>{t('posts.earlier', { count: folded })}</a>
           </p>
         )}
         {inReplyTo && !isInThread && folded === 0 && (
           <p class="post-answers">
             <Icon name="reply" />
             <a href={to(pathOfPost(inReplyTo))}>
-              {rich('to {name}', { name: <bdi>{inReplyTo.author.name}</bdi> })}
+              {rich('posts.replyingTo', { name: <bdi>{inReplyTo.author.name}</bdi> })}
               {recalled && (
                 <>
                   {' '}
@@ -115,7 +115,7 @@ function FollowersOnlyLabel() {
   return (
     <p class="post-answers">
       <Icon name="lock" />
-      {t('Followers only')}
+      {t('posts.followersOnly')}
     </p>
   );
 }

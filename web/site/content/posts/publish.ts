@@ -38,7 +38,7 @@ export function inputOf({ input, commandId, pictures = [] }: PendingPost): Creat
 
 function refuse(pending: PendingPost, why: string): void {
   markFailed(pending, why);
-  showToast(t('Not posted. What you wrote is kept.'), { text: t('Show'), href: to('/') });
+  showToast(t('composer.failed'), { text: t('common.show'), href: to('/') });
 }
 
 const unsent = () => outbox.peek().filter(({ refusal }) => refusal === undefined);
@@ -66,7 +66,7 @@ async function deliver(): Promise<void> {
       if (!posted) continue;
       storePost(posted);
       if (posted.inReplyTo) recordReply(posted);
-      if (!pending.further?.length) showToast(t('Posted.'), { text: t('View'), href: to(pathOfPost(posted)) });
+      if (!pending.further?.length) showToast(t('composer.posted'), { text: t('common.view'), href: to(pathOfPost(posted)) });
     } catch (error) {
       if (token.peek() === null) break;
       const { code, isTransient, message, retryAfterMs = retryMs } = error as ApiError;
@@ -92,7 +92,7 @@ function advance({ commandId, author, input, further: [next, ...further] = [] }:
     author,
     input: { ...shared, text: next.text, ...(posted && { inReplyTo: posted.id }) },
     further,
-    ...(!posted && { refusal: t('What you answered is gone. This becomes a post of its own.') }),
+    ...(!posted && { refusal: t('composer.parentDeleted') }),
   };
   pendingPosts.value = pendingPosts.peek().map((pending) => (pending.commandId === commandId ? following : pending));
 }

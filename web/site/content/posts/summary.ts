@@ -6,5 +6,5 @@ import { filterWarningOf } from '../../graph/filters/filter-warning.ts';
 export function summaryOf({ contentWarning, text, media, sensitive, viewerFilters }: QuotedPost): string {
   const filtered = filterWarningOf(viewerFilters);
   if (filtered) return filtered;
-  return contentWarning || text || (!sensitive && media[0]?.description) || t('A picture|{count} pictures', { count: media.length });
+  return contentWarning || text || (!sensitive && media[0]?.description) || t('media.count', { count: media.length });
 }

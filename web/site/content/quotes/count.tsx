@@ -16,7 +16,7 @@ export function QuoteCount({ id }: { readonly id: string }) {
   if (count === 0) return null;
   return (
     <button type="button" aria-haspopup="dialog" onClick={() => openPostDialog('quotes', id)}>
-      {t('{count} quote|{count} quotes', { count })}
+      {t('quotes.count', { count })}
     </button>
   );
 }

@@ -13,8 +13,8 @@ export function QuoteOfDraft({ about }: { readonly about: string }) {
   if (!quote) return null;
   return (
     <div class="quote">
-      {post ? <Quoted post={post} /> : <div>{t('The quoted post is not available.')}</div>}
-      <button class="round-button" type="button" aria-label={t('Remove the quote')} onClick={() => saveDraft(about, { quote: undefined })}>
+      {post ? <Quoted post={post} /> : <div>{t('quotes.unavailable')}</div>}
+      <button class="round-button" type="button" aria-label={t('quotes.remove')} onClick={() => saveDraft(about, { quote: undefined })}>
         <Icon name="close" />
       </button>
     </div>

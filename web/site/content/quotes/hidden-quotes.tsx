@@ -13,11 +13,11 @@ export function HiddenQuotes({ id, onDone }: { readonly id: string; readonly onD
   const revoke = async () => {
     await send(revokeHiddenQuotesMutation, { id });
     onDone();
-    showToast(t('Your post was removed from any hidden quotes.'));
+    showToast(t('quotes.hiddenRevoked'));
   };
   return (
-    <Form submit={t('Remove from hidden quotes')} kind="" onSubmit={revoke}>
-      <p>{t('Some quotes may be hidden from you, such as followers-only posts. You can permanently remove your post from them.')}</p>
+    <Form submit={t('quotes.revokeHidden')} kind="" onSubmit={revoke}>
+      <p>{t('quotes.hiddenHint')}</p>
     </Form>
   );
 }

@@ -17,11 +17,7 @@ export function QuoteCard({ quote: { state, post } }: { readonly quote: Quote })
         <Quoted post={post} />
       </a>
     );
-  return (
-    <p class="quote gone">
-      {state === 'REVOKED' ? t('The quoted post was taken out by its author.') : t('The quoted post is not available.')}
-    </p>
-  );
+  return <p class="quote gone">{state === 'REVOKED' ? t('quotes.revoked') : t('quotes.unavailable')}</p>;
 }
 
 /** Without what it hides. */
@@ -42,12 +38,12 @@ export function Quoted({ post }: { readonly post: QuotedPost }) {
         </p>
         {post.poll && (
           <small class="quote-poll">
-            <Icon name="poll" /> {post.poll.ended ? t('This poll has ended.') : t('Poll')}
+            <Icon name="poll" /> {post.poll.ended ? t('polls.ended') : t('polls.poll')}
           </small>
         )}
         {editedAt && (
           <small>
-            {t('Edited')} · <Time at={editedAt} />
+            {t('edits.edited')} · <Time at={editedAt} />
           </small>
         )}
       </div>

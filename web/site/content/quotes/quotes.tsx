@@ -13,14 +13,14 @@ import './quotes.css';
 export function QuotesDialog({ id, onClose }: PostDialogProps) {
   const list = useMemo(() => createPaged(quotesQuery, { id }, ({ node }) => (storePost(node), node.id)), [id]);
   return (
-    <Dialog title={t('Who quoted')} onClose={onClose}>
+    <Dialog title={t('quotes.title')} onClose={onClose}>
       <div class="quotes">
         <PagedList
-          label={t('Who quoted')}
+          label={t('quotes.title')}
           list={list}
           keyOf={(each) => `quote ${each}`}
           show={(each) => <PostRow key={each} id={each} showsMuted />}
-          empty={<p>{t('Nothing yet')}</p>}
+          empty={<p>{t('common.empty')}</p>}
         />
       </div>
       <HiddenQuotes id={id} onDone={onClose} />

@@ -7,9 +7,9 @@ import { revokeQuoteMutation } from './operations.generated.ts';
 
 export function RevokeQuoteDialog({ id, onClose }: PostDialogProps) {
   return (
-    <Dialog title={t('Remove the quote')} onClose={onClose}>
-      <Form submit={t('Take my post out')} kind="danger" onSubmit={() => changePost(revokeQuoteMutation, { id }).then(onClose)}>
-        <p>{t('Take your post out of this one? That cannot be undone.')}</p>
+    <Dialog title={t('quotes.remove')} onClose={onClose}>
+      <Form submit={t('quotes.revoke')} kind="danger" onSubmit={() => changePost(revokeQuoteMutation, { id }).then(onClose)}>
+        <p>{t('quotes.confirmRevoke')}</p>
       </Form>
     </Dialog>
   );

@@ -13,7 +13,7 @@ import './who-reacted.css';
 const whoReacted = { likeCount: likedByQuery, repostCount: repostedByQuery };
 type Count = keyof typeof whoReacted;
 
-const titles: Record<Count, string> = { repostCount: t('Who reposted'), likeCount: t('Who liked') };
+const titles: Record<Count, string> = { repostCount: t('posts.repostedBy'), likeCount: t('posts.likedBy') };
 
 export function WhoReacted({ post }: { readonly post: Post }) {
   const [open, setOpen] = useState<Count>();
@@ -43,7 +43,7 @@ function People({ id, count }: { readonly id: string; readonly count: Count }) {
       list={list}
       keyOf={({ handle }) => `${id} ${count} ${handle}`}
       show={({ handle, bio }) => <UserRow key={handle} handle={handle} bio={bio} />}
-      empty={<p>{t('Nobody yet')}</p>}
+      empty={<p>{t('common.noUsers')}</p>}
     />
   );
 }

@@ -8,25 +8,25 @@ import type { WhoMayAnswer } from './participation.generated.ts';
 import './audience.css';
 
 const choices: Readonly<Record<WhoMayAnswer, string>> = {
-  EVERYBODY: t('Everybody may answer'),
-  FOLLOWED: t('Only whom I follow or mention'),
-  MENTIONED: t('Only whom I mention'),
-  NOBODY: t('Nobody may answer'),
+  EVERYBODY: t('threads.allowEveryone'),
+  FOLLOWED: t('threads.allowFollowed'),
+  MENTIONED: t('threads.allowMentioned'),
+  NOBODY: t('threads.allowNobody'),
 };
 
 /** The same, as others are told. */
 export const replyControlLabels: typeof choices = {
   ...choices,
-  FOLLOWED: t('Only people whom the first author follows or mentions may answer'),
-  MENTIONED: t('Only people whom the first post mentions may answer'),
-  NOBODY: t('This thread is closed to answers'),
+  FOLLOWED: t('threads.onlyFollowed'),
+  MENTIONED: t('threads.onlyMentioned'),
+  NOBODY: t('threads.closed'),
 };
 
 export function ReplyControlPicker({ rule, onChange }: { readonly rule: WhoMayAnswer; readonly onChange: (rule: WhoMayAnswer) => void }) {
   return (
     <select
       class="answer-rule"
-      aria-label={t('Who may answer')}
+      aria-label={t('threads.whoCanReply')}
       value={rule}
       onChange={(event) => onChange(event.currentTarget.value as WhoMayAnswer)}
     >
@@ -48,8 +48,8 @@ export function Addressees({ to, about }: { readonly to: string; readonly about:
   const toggle = (id: string) =>
     saveDraft(about, { without: without.includes(id) ? without.filter((each) => each !== id) : [...without, id] });
   return (
-    <div class="addressees" role="group" aria-label={t('Also told')}>
-      <span aria-hidden="true">{t('Also told')}</span>
+    <div class="addressees" role="group" aria-label={t('threads.alsoReplyingTo')}>
+      <span aria-hidden="true">{t('threads.alsoReplyingTo')}</span>
       {others.map(({ id, handle }) => (
         <button key={id} type="button" translate={false} aria-pressed={!without.includes(id)} onClick={() => toggle(id)}>
           <bdi>@{handle}</bdi>
@@ -57,8 +57,8 @@ export function Addressees({ to, about }: { readonly to: string; readonly about:
         </button>
       ))}
       <span>
-        {isForFollowers(about) && `${t('Followers only')} · `}
-        {t('Add others with @')}
+        {isForFollowers(about) && `${t('posts.followersOnly')} · `}
+        {t('threads.addOthers')}
       </span>
     </div>
   );

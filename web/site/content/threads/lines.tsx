@@ -31,7 +31,7 @@ export function LineRow({ line, joins, isPlain }: LineRowProps) {
         <Gap line={line}>
           {!absent && (
             <button class="button small" type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-              {isOpen ? t('Close') : t('Show')}
+              {isOpen ? t('common.close') : t('common.show')}
             </button>
           )}
         </Gap>
@@ -45,14 +45,14 @@ export function LineRow({ line, joins, isPlain }: LineRowProps) {
 
 export function Gap({ line, children }: { readonly line: Line; readonly children?: ComponentChildren }) {
   const { id, deleted, hidden, viewerMayUnhide } = line;
-  const unseen = hidden ? t('Hidden answer') : t('A post that is not shown to you');
+  const unseen = hidden ? t('threads.hiddenReply') : t('threads.unavailablePost');
   return (
     <p class="thread-gap">
       <Icon name={deleted ? 'trash' : 'mute'} />
-      <span>{deleted ? t('Deleted post') : unseen}</span>
+      <span>{deleted ? t('threads.deletedPost') : unseen}</span>
       {viewerMayUnhide && (
         <button class="button small" type="button" onClick={() => void changeThread(unhideReplyMutation, { id })}>
-          {t('Unhide')}
+          {t('threads.unhide')}
         </button>
       )}
       {children}
@@ -66,10 +66,10 @@ export function menuOfLine({ id, hidden, viewerMayHide }: Line): MenuItem[] {
   return [
     {
       icon: 'quiet',
-      text: t('Hide answer'),
-      run: () => void changeThread(hideReplyMutation, { id }, t('Hidden. Anybody can still open it.')),
+      text: t('threads.hide'),
+      run: () => void changeThread(hideReplyMutation, { id }, t('threads.hidden')),
     },
-    { icon: 'block', text: t('Block and hide all their answers'), isDanger: true, run: () => void blockAndHideReplies(handle) },
+    { icon: 'block', text: t('threads.blockAndHide'), isDanger: true, run: () => void blockAndHideReplies(handle) },
   ];
 }
 
@@ -77,7 +77,7 @@ async function blockAndHideReplies(handle: string): Promise<void> {
   if (!(await relate('block', handle))) return;
   try {
     while ((await send(hideRepliesOfMutation, { handle })).count > 0);
-    showToast(t('@{handle} is blocked.', { handle }));
+    showToast(t('blocks.done', { handle }));
   } catch (error) {
     showToast((error as ApiError).message);
   }

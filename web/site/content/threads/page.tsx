@@ -50,14 +50,14 @@ export function Thread({ path }: { readonly path: string }) {
   if (id === undefined || (!post && ids.length <= 1 && isEmpty(draftOf(id)))) {
     return (
       <>
-        <Head title={t('Post::noun')} hasBack />
+        <Head title={t('posts.post')} hasBack />
         {error || lines ? <MissingPost error={error} /> : <Spinner />}
       </>
     );
   }
   return (
     <>
-      <Head title={t('Thread')} hasBack />
+      <Head title={t('threads.title')} hasBack />
       <NewReplies thread={thread} />
       {above.map((line) => (
         <LineRow key={line.id} line={line} joins isPlain />
@@ -75,7 +75,7 @@ export function Thread({ path }: { readonly path: string }) {
         {error && <p>{error.message}</p>}
         {(state === 'more' || error) && (
           <button class="button" type="button" onClick={() => thread.more()}>
-            {error ? t('Try again') : t('Show more answers')}
+            {error ? t('common.retry') : t('threads.more')}
           </button>
         )}
       </div>
@@ -86,12 +86,12 @@ export function Thread({ path }: { readonly path: string }) {
 
 /** Suggests logging in for every missing post, so that the page does not reveal whether a followers-only post exists. */
 function MissingPost({ error }: { readonly error: ApiError | undefined }) {
-  const title = error?.message ?? t('This post is gone');
+  const title = error?.message ?? t('posts.gone');
   if (viewer.value || error?.code !== 'NOT_FOUND') return <Empty title={title} />;
   return (
-    <Empty title={title} text={t('It may have been deleted, or you may need to log in to see it.')}>
+    <Empty title={title} text={t('posts.unavailableHint')}>
       <a class="button main" href={to('/login')}>
-        {t('Log in')}
+        {t('login.logIn')}
       </a>
     </Empty>
   );
@@ -119,7 +119,7 @@ function Replies({ focal, below }: ThreadLines) {
   };
   const starts = below.flatMap((_, index) => (index % partLength === 0 ? index : []));
   return (
-    <section class="answers" aria-label={t('Answers')}>
+    <section class="answers" aria-label={t('threads.replies')}>
       {starts.map((start) => (
         <Windowed key={start} name={`below ${focal.id} ${start}`}>
           {() => below.slice(start, start + partLength).map((_, index) => show(start + index))}
@@ -150,7 +150,7 @@ function NewReplies({ thread: { waiting, lines } }: { readonly thread: OpenThrea
       {ids.length > 0 && (
         <button type="button" onClick={show}>
           <Icon name="up" />
-          {t('{count} new post|{count} new posts', { count: ids.length })}
+          {t('timelines.newPosts', { count: ids.length })}
         </button>
       )}
     </div>

@@ -44,5 +44,5 @@ export function changeThread<Input extends ThreadInput>(
 }
 
 export function leaveThread(id: string): Promise<void> {
-  return changeThread(leaveThreadMutation, { id }, t('You hear no more of this thread.'));
+  return changeThread(leaveThreadMutation, { id }, t('threads.left'));
 }

@@ -22,7 +22,7 @@ export function ThreadBar({ id }: { readonly id: string }) {
           type="button"
           onClick={() => void (hasLeft ? changeThread(rejoinThreadMutation, { id }) : leaveThread(id))}
         >
-          {hasLeft ? t('Rejoin thread') : t('Leave thread')}
+          {hasLeft ? t('threads.rejoin') : t('threads.leave')}
         </button>
       )}
     </div>

@@ -65,7 +65,7 @@ export function createThread(path: string, readAt: () => string | undefined): Th
   function requirePost<Found>({ postByUrl }: { readonly postByUrl: Found | null }): Found {
     if (postByUrl) return postByUrl;
     if (tree.peek()[0]) postOf(tree.peek()[0]!.id).value = null;
-    throw new ApiError(t('This post is not available'), 'NOT_FOUND');
+    throw new ApiError(t('posts.unavailable'), 'NOT_FOUND');
   }
 
   async function readFirstPage(): Promise<void> {

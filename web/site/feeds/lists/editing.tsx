@@ -22,9 +22,9 @@ export function NewList({ onMade }: { readonly onMade: (id: string) => void | Pr
     if (list) await onMade(list.id);
   };
   return (
-    <Form submit={t('Create list')} onSubmit={create}>
+    <Form submit={t('lists.create')} onSubmit={create}>
       <label class="field">
-        <span>{t('Name of the new list')}</span>
+        <span>{t('lists.newName')}</span>
         <input class="input" name="title" dir="auto" autocomplete="off" required />
       </label>
     </Form>
@@ -32,5 +32,5 @@ export function NewList({ onMade }: { readonly onMade: (id: string) => void | Pr
 }
 
 export function MemberButton(props: ToggleProps) {
-  return <ToggleButton {...props} on={t('Remove')} off={t('Add')} />;
+  return <ToggleButton {...props} on={t('common.remove')} off={t('common.add')} />;
 }

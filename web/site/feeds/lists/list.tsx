@@ -31,8 +31,8 @@ export function ListPage({ id }: { readonly id: string }) {
           <ListView list={(known.list = found.list)} />
         ) : (
           <>
-            <Head title={t('Lists')} hasBack />
-            <Empty title={t('You have no such list.')} />
+            <Head title={t('lists.title')} hasBack />
+            <Empty title={t('lists.notFound')} />
           </>
         )
       }
@@ -67,33 +67,29 @@ function ListView({ list }: { readonly list: List }) {
       <Head title={title} hasBack>
         <div class="head-end">
           <Menu
-            label={t('More about {name}', { name: title })}
+            label={t('common.moreOptions', { name: title })}
             items={() => [
-              { icon: 'feather', text: t('Rename list'), run: () => setDialog('rename') },
-              { icon: 'reply', text: t('Replies in this list'), run: () => setDialog('replies') },
-              { icon: 'trash', text: t('Delete list'), isDanger: true, run: () => setDialog('delete') },
+              { icon: 'feather', text: t('lists.rename'), run: () => setDialog('rename') },
+              { icon: 'reply', text: t('lists.replies'), run: () => setDialog('replies') },
+              { icon: 'trash', text: t('lists.delete'), isDanger: true, run: () => setDialog('delete') },
             ]}
           />
         </div>
       </Head>
       <div class="tabs" role="group" aria-label={title}>
         <button type="button" aria-pressed={!showsPeople} onClick={() => setShowsPeople(false)}>
-          {t('Posts')}
+          {t('posts.title')}
         </button>
         <button type="button" aria-pressed={showsPeople} onClick={() => setShowsPeople(true)}>
-          {t('People')}
+          {t('common.people')}
         </button>
       </div>
-      {showsPeople ? (
-        <Members id={id} />
-      ) : (
-        <TimelineView label={title} timeline={timeline} empty={<Empty title={t('Nothing here yet')} />} />
-      )}
+      {showsPeople ? <Members id={id} /> : <TimelineView label={title} timeline={timeline} empty={<Empty title={t('common.empty')} />} />}
       {dialog === 'rename' && (
-        <Dialog title={t('Rename list')} onClose={close}>
-          <Form submit={t('Save')} onSubmit={rename}>
+        <Dialog title={t('lists.rename')} onClose={close}>
+          <Form submit={t('common.save')} onSubmit={rename}>
             <label class="field">
-              <span>{t('Name')}</span>
+              <span>{t('common.name')}</span>
               <input class="input" name="title" dir="auto" autocomplete="off" defaultValue={title} required />
             </label>
           </Form>
@@ -101,9 +97,9 @@ function ListView({ list }: { readonly list: List }) {
       )}
       {dialog === 'replies' && <ReplyPolicyDialog id={id} onClose={close} />}
       {dialog === 'delete' && (
-        <Dialog title={t('Delete list')} onClose={close}>
-          <Form submit={t('Delete')} kind="danger" onSubmit={remove}>
-            <p>{t('You go on following the people in it.')}</p>
+        <Dialog title={t('lists.delete')} onClose={close}>
+          <Form submit={t('common.delete')} kind="danger" onSubmit={remove}>
+            <p>{t('lists.deleteHint')}</p>
           </Form>
         </Dialog>
       )}

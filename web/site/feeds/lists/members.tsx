@@ -27,8 +27,8 @@ export function Members({ id }: { readonly id: string }) {
       />
     );
   };
-  const empty = <Empty title={t('Nothing here yet')} text={t('Only people whom you follow can be in your lists.')} />;
-  return <PagedList label={t('People')} list={list} keyOf={({ handle }) => handle} show={show} empty={empty} />;
+  const empty = <Empty title={t('common.empty')} text={t('lists.followedOnly')} />;
+  return <PagedList label={t('common.people')} list={list} keyOf={({ handle }) => handle} show={show} empty={empty} />;
 }
 
 type Candidate = User & { isMember: boolean };
@@ -49,7 +49,7 @@ function candidatesOf(id: string) {
 /** From a profile: in which lists that person is. */
 export function ListsDialog({ handle, onClose }: { readonly handle: string; readonly onClose: () => void }) {
   return (
-    <Dialog title={t('Lists with @{handle}', { handle })} onClose={onClose}>
+    <Dialog title={t('lists.memberships', { handle })} onClose={onClose}>
       <Query query={listsWithUserQuery} variables={{ handle }}>
         {({ lists, having }, reload) => (
           <>

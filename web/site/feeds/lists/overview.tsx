@@ -12,19 +12,19 @@ import { listsAndTagsQuery } from './operations.generated.ts';
 export function Overview() {
   return (
     <>
-      <Head title={t('Lists')} hasBack />
+      <Head title={t('lists.title')} hasBack />
       <Query query={listsAndTagsQuery}>
         {({ lists, followedTags }) => (
           <>
             <section class="chosen">
-              <p>{t('A list shows the posts of people you choose. Only you see it, and nobody is told.')}</p>
+              <p>{t('lists.intro')}</p>
               <ul class="chosen-rows">
                 {lists.map(({ id, title, memberCount }) => (
                   <li key={id}>
                     <a href={to(`/lists/${id}`)}>
                       <Icon name="list" />
                       <bdi>{title}</bdi>
-                      <small>{t('{count} member|{count} members', { count: memberCount })}</small>
+                      <small>{t('lists.memberCount', { count: memberCount })}</small>
                     </a>
                   </li>
                 ))}
@@ -32,8 +32,8 @@ export function Overview() {
               <NewList onMade={(id) => go(`/lists/${id}`)} />
             </section>
             <section class="chosen">
-              <h2>{t('Hashtags you follow')}</h2>
-              <p>{t('Follow a hashtag on its page, and its public posts land in your home timeline.')}</p>
+              <h2>{t('lists.hashtags')}</h2>
+              <p>{t('lists.hashtagsHint')}</p>
               <ul class="chosen-rows">
                 {followedTags.map((tag) => (
                   <li key={tag}>

@@ -10,19 +10,23 @@ import { setListReplyPolicyMutation, listReplyPolicyQuery } from './operations.g
 
 /** Reads the policy when it opens, because an app may have changed it since the list was loaded. */
 export function ReplyPolicyDialog({ id, onClose }: { readonly id: string; readonly onClose: () => void }) {
-  const labels: Record<ListReplyPolicy, string> = { FOLLOWED: t('Anyone you follow'), LIST: t('Members of the list'), NONE: t('No one') };
+  const labels: Record<ListReplyPolicy, string> = {
+    FOLLOWED: t('lists.repliesToFollowed'),
+    LIST: t('lists.repliesToMembers'),
+    NONE: t('lists.repliesToNobody'),
+  };
   const save = async ({ replyPolicy }: FormValues) => {
     await mutate(setListReplyPolicyMutation, { id, replyPolicy: replyPolicy as keyof typeof labels });
     listsVersion.value += 1;
     onClose();
   };
   return (
-    <Dialog title={t('Replies in this list')} onClose={onClose}>
+    <Dialog title={t('lists.replies')} onClose={onClose}>
       <Query query={listReplyPolicyQuery} variables={{ id }}>
         {({ list }) => (
-          <Form submit={t('Save')} onSubmit={save}>
+          <Form submit={t('common.save')} onSubmit={save}>
             <label class="field">
-              <span>{t('Show replies to')}</span>
+              <span>{t('lists.showRepliesTo')}</span>
               <select class="input" name="replyPolicy">
                 {Object.entries(labels).map(([policy, label]) => (
                   <option key={policy} value={policy} selected={policy === list?.replyPolicy}>

@@ -26,12 +26,12 @@ import { NotificationRow } from './row.tsx';
 import { changePrivacyMutation } from '../../identity/privacy/operations.generated.ts';
 import { readMarkerQuery } from './operations.generated.ts';
 
-const tabs = { ALL: t('All::notifications'), MENTIONS: t('Mentions'), STRANGERS: t('Strangers') };
+const tabs = { ALL: t('notifications.all'), MENTIONS: t('notifications.mentions'), STRANGERS: t('notifications.filtered') };
 
 const whatComes = {
-  ALL: t('Who follows you, answers or likes what you write stands here.'),
-  MENTIONS: t('What people write to you stands here.'),
-  STRANGERS: t('What comes from people you do not follow waits silently in a tab of its own. They are not told.'),
+  ALL: t('notifications.empty'),
+  MENTIONS: t('notifications.emptyMentions'),
+  STRANGERS: t('notifications.filterHint'),
 };
 
 /** From so many strangers with something new to say, the page offers to keep them apart. */
@@ -56,13 +56,13 @@ export function Notifications() {
   const tab = offered.includes(chosen) ? chosen : 'ALL';
   return (
     <>
-      <Head title={t('Notifications')}>
+      <Head title={t('notifications.title')}>
         <button class="button small news-peace" type="button" onClick={() => setChoosing(true)}>
           <Icon name="mute" />
-          {t('Too much?')}
+          {t('filters.title')}
         </button>
       </Head>
-      <div class="tabs" role="group" aria-label={t('Notifications')}>
+      <div class="tabs" role="group" aria-label={t('notifications.title')}>
         {offered.map((name) => (
           <button key={name} type="button" aria-pressed={tab === name} onClick={() => choose(name)}>
             {tabs[name]}
@@ -79,7 +79,7 @@ export function Notifications() {
         <Lines key={tab} tab={tab} since={since.value} />
       )}
       {isChoosing && (
-        <Dialog title={t('Peace and quiet')} onClose={() => setChoosing(false)}>
+        <Dialog title={t('settings.filtersAndPrivacy')} onClose={() => setChoosing(false)}>
           <FilterSettings />
         </Dialog>
       )}
@@ -94,7 +94,7 @@ function Lines({ tab, since }: { readonly tab: Tab; readonly since: string | nul
   useEffect(() => (tab === 'ALL' ? markRead(newest) : undefined), [newest]);
   const show = (group: NotificationGroup) => (
     <div key={group.id} class={group.isNew && tab !== 'STRANGERS' ? 'news-line new' : 'news-line'}>
-      {group.isNew && tab !== 'STRANGERS' && <span class="unseen">{t('New::notification')}</span>}
+      {group.isNew && tab !== 'STRANGERS' && <span class="unseen">{t('notifications.new')}</span>}
       {isWritten(group) ? group.post && <PostRow id={group.post.id} /> : <NotificationRow group={group} />}
     </div>
   );
@@ -102,11 +102,11 @@ function Lines({ tab, since }: { readonly tab: Tab; readonly since: string | nul
     <>
       {preferences.value?.privacy.strangersApart === false && <FilterSuggestion lines={list.pages.value[0] ?? []} />}
       <PagedList
-        label={t('Notifications')}
+        label={t('notifications.title')}
         list={list}
         keyOf={({ id }) => `${tab} ${id}`}
         show={show}
-        empty={<Empty title={t('Nothing yet')} text={whatComes[tab]} />}
+        empty={<Empty title={t('common.empty')} text={whatComes[tab]} />}
       />
     </>
   );
@@ -125,9 +125,9 @@ function FilterSuggestion({ lines }: { readonly lines: readonly NotificationGrou
   };
   return (
     <div class="news-offer">
-      <p>{t('Several people whom you do not follow are writing to you. You do not have to read it.')}</p>
+      <p>{t('notifications.filterOffer')}</p>
       <button class="button main" type="button" onClick={() => void keepApart().catch(({ message }: ApiError) => showToast(message))}>
-        {t('Keep strangers apart')}
+        {t('notifications.filter')}
       </button>
     </div>
   );

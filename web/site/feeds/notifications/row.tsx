@@ -13,15 +13,15 @@ import { Excerpt } from '../../components/rich-text.tsx';
 import { leadsTo } from '../../navigation/router.ts';
 
 const did = {
-  FOLLOW: { icon: 'person', text: '{names} followed you::{count}' },
-  FOLLOW_REQUEST: { icon: 'person', text: '{names} asked to follow you::{count}' },
-  LIKE: { icon: 'heart', text: '{names} liked your post::{count}' },
-  REPOST: { icon: 'repost', text: '{names} reposted your post::{count}' },
-  EDIT: { icon: 'feather', text: '{names} edited a post that you shared' },
-  POLL: { icon: 'poll', text: 'A poll by {names} has ended' },
+  FOLLOW: { icon: 'person', text: 'notifications.follow' },
+  FOLLOW_REQUEST: { icon: 'person', text: 'notifications.followRequest' },
+  LIKE: { icon: 'heart', text: 'notifications.like' },
+  REPOST: { icon: 'repost', text: 'notifications.repost' },
+  EDIT: { icon: 'feather', text: 'notifications.edit' },
+  POLL: { icon: 'poll', text: 'notifications.pollEnded' },
 } as const;
 
-const editedPoll = { icon: 'poll', text: '{names} edited a poll that you voted in' } as const;
+const editedPoll = { icon: 'poll', text: 'notifications.pollEdited' } as const;
 
 export function NotificationRow({ group }: { readonly group: NotificationGroup }) {
   const kind = group.kind as keyof typeof did;
@@ -49,11 +49,7 @@ export function NotificationRow({ group }: { readonly group: NotificationGroup }
             {rich(text, {
               names: (
                 <b>
-                  {count > 2 ? (
-                    rich('{name} and {count} others', { name: <bdi>{actors[0]!.name}</bdi>, count: count - 1 })
-                  ) : (
-                    <Names of={actors} />
-                  )}
+                  {count > 2 ? rich('common.manyNames', { name: <bdi>{actors[0]!.name}</bdi>, count: count - 1 }) : <Names of={actors} />}
                 </b>
               ),
               count,

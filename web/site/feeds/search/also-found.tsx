@@ -33,14 +33,14 @@ export function AlsoFound({ text, onPeople }: { readonly text: string; readonly 
   const found = useViewCache('also found', () => look(text)).value;
   if (!found || found.handles.length + found.tags.length === 0) return null;
   return (
-    <section class="also-found" aria-label={t('People and hashtags')}>
+    <section class="also-found" aria-label={t('search.peopleAndHashtags')}>
       {found.handles.map((handle) => (
         <UserRow key={handle} handle={handle} />
       ))}
       <p>
         {found.handles.length > 0 && (
           <button class="button small" type="button" onClick={onPeople}>
-            {t('All people')}
+            {t('search.allPeople')}
           </button>
         )}
         {found.tags.map((tag) => (

@@ -19,7 +19,7 @@ import { storeUser } from '../../model/users.ts';
 import { searchUsersQuery, searchPostsQuery, searchHashtagsQuery } from './operations.generated.ts';
 import './search.css';
 
-const kinds = { posts: t('Posts'), people: t('People'), hashtags: t('Hashtags') } as const;
+const kinds = { posts: t('posts.title'), people: t('common.people'), hashtags: t('search.hashtags') } as const;
 type Kind = keyof typeof kinds;
 
 const count = new Intl.NumberFormat(locale, { notation: 'compact' });
@@ -33,21 +33,21 @@ export function Search() {
   const kind = Object.hasOwn(kinds, asked) ? (asked as Kind) : 'posts';
   const search = (next: string, what: Kind) =>
     go(`/search?${new URLSearchParams({ q: next, ...(what !== 'posts' && { in: what }) }).toString()}`, { replace: true });
-  useTitle(text === '' ? t('Search') : `${text} · ${t('Search')}`);
+  useTitle(text === '' ? t('search.title') : `${text} · ${t('search.title')}`);
   return (
     <>
       <header class="head">
-        <h1 class="unseen">{t('Search')}</h1>
+        <h1 class="unseen">{t('search.title')}</h1>
         <SearchField text={text} onSearch={(next) => search(next, kind)} />
       </header>
       {text === '' ? (
         <>
-          <Empty title={t('Who, what, where?')} text={t('Words of a post, a name, or a hashtag. from:ada finds what Ada wrote.')} />
+          <Empty title={t('search.intro')} text={t('search.hint')} />
           <SuggestedUsers />
         </>
       ) : (
         <>
-          <div class="tabs" role="group" aria-label={t('What to find')}>
+          <div class="tabs" role="group" aria-label={t('search.tabs')}>
             {Object.entries(kinds).map(([name, label]) => (
               <button key={name} type="button" aria-pressed={kind === name} onClick={() => search(text, name as Kind)}>
                 {label}
@@ -75,8 +75,8 @@ function SearchField({ text, onSearch }: { readonly text: string; readonly onSea
       <Icon name="search" />
       <input
         type="search"
-        aria-label={t('Search')}
-        placeholder={t('Search')}
+        aria-label={t('search.title')}
+        placeholder={t('search.title')}
         maxLength={200}
         dir="auto"
         defaultValue={text}
@@ -100,7 +100,7 @@ function Found({ text, kind }: { readonly text: string; readonly kind: Kind }) {
 
 function Users({ text }: { readonly text: string }) {
   const create = () => createPaged(searchUsersQuery, { text }, ({ node }) => storeUser(expectType(node, 'User')));
-  return <UserList name="users" create={create} label={t('People')} empty={t('Nobody found')} />;
+  return <UserList name="users" create={create} label={t('common.people')} empty={t('search.noPeople')} />;
 }
 
 function Posts({ text }: { readonly text: string }) {
@@ -111,8 +111,10 @@ function Posts({ text }: { readonly text: string }) {
       return post;
     }),
   );
-  const empty = <Empty title={t('Nothing found')} text={t('Posts are found by whole words. Fewer of them find more.')} />;
-  return <PagedList label={t('Posts')} list={list} keyOf={({ id }) => id} show={({ id }) => <PostRow key={id} id={id} />} empty={empty} />;
+  const empty = <Empty title={t('search.noResults')} text={t('search.noResultsHint')} />;
+  return (
+    <PagedList label={t('posts.title')} list={list} keyOf={({ id }) => id} show={({ id }) => <PostRow key={id} id={id} />} empty={empty} />
+  );
 }
 
 type Hashtag = Extract<SearchHashtagsQuery['page']['edges'][number]['node'], { __typename: 'Hashtag' }>;
@@ -126,11 +128,17 @@ function Hashtags({ text }: { readonly text: string }) {
         <b>
           <bdi>{tag}</bdi>
         </b>
-        <span>{rich('{number} post|{number} posts::{count}', { count: postCount, number: <bdi>{count.format(postCount)}</bdi> })}</span>
+        <span>{rich('posts.count', { count: postCount, number: <bdi>{count.format(postCount)}</bdi> })}</span>
       </a>
     </article>
   );
   return (
-    <PagedList label={t('Hashtags')} list={list} keyOf={({ tag }) => tag} show={show} empty={<Empty title={t('No such hashtag')} />} />
+    <PagedList
+      label={t('search.hashtags')}
+      list={list}
+      keyOf={({ tag }) => tag}
+      show={show}
+      empty={<Empty title={t('search.noHashtags')} />}
+    />
   );
 }

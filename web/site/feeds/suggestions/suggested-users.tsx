@@ -8,12 +8,12 @@ export function SuggestedUsers() {
   if (people.length === 0) return null;
   return (
     <section class="people-nearby">
-      <h2>{t('Birds nearby')}</h2>
+      <h2>{t('follows.suggestions')}</h2>
       {people.map(({ user: { handle }, followedBy }) => (
         <UserRow
           key={handle}
           handle={handle}
-          note={followedBy.length > 0 && rich('Followed by {names}', { names: <Names of={followedBy} /> })}
+          note={followedBy.length > 0 && rich('follows.followedBy', { names: <Names of={followedBy} /> })}
         />
       ))}
     </section>

@@ -26,14 +26,14 @@ export function Home() {
   const timeline = timelineOf('home', { query: homeQuery, live: homeChangesSubscription });
   return (
     <>
-      <Head title={t('Home')} />
+      <Head title={t('nav.home')} />
       <div class="home-composer">
         <Composer />
       </div>
       <AddressPrompt />
       <Outbox />
       <NobodyYet timeline={timeline} />
-      <TimelineView label={t('Home timeline')} timeline={timeline} empty={null} />
+      <TimelineView label={t('timelines.home')} timeline={timeline} empty={null} />
     </>
   );
 }
@@ -49,7 +49,7 @@ function NobodyYet({ timeline }: { readonly timeline: Timeline }) {
   }, [isEmpty, isWriting]);
   if (!isEmpty && !(isOpen && hasFollowedSuggestion.value)) return null;
   return (
-    <Empty title={t('Quiet skies')} text={t('Follow a few people, and what they write lands here.')}>
+    <Empty title={t('timelines.homeEmpty')} text={t('timelines.homeEmptyHint')}>
       <SuggestedUsers />
     </Empty>
   );
@@ -59,8 +59,8 @@ export function Everyone() {
   const timeline = publicTimeline();
   return (
     <>
-      <Head title={t('Everyone')} />
-      <TimelineView label={t('Posts of everyone')} timeline={timeline} empty={<Empty title={t('Nobody has written yet')} />} />
+      <Head title={t('nav.everyone')} />
+      <TimelineView label={t('timelines.public')} timeline={timeline} empty={<Empty title={t('timelines.empty')} />} />
     </>
   );
 }
@@ -75,9 +75,9 @@ export function Hashtag({ tag }: { readonly tag: string }) {
         {viewer.value && <FollowTag tag={tag} />}
       </Head>
       <TimelineView
-        label={t('Posts with #{tag}', { tag })}
+        label={t('timelines.hashtag', { tag })}
         timeline={timeline}
-        empty={<Empty title={t('Nobody writes about #{tag} yet', { tag })} />}
+        empty={<Empty title={t('timelines.hashtagEmpty', { tag })} />}
       />
     </>
   );
@@ -88,11 +88,11 @@ export function Saved({ name, title }: { readonly name: 'liked' | 'bookmarked'; 
   const { key } = route.value;
   const query = name === 'liked' ? likedPostsQuery : bookmarkedPostsQuery;
   const timeline = useMemo(() => timelineOf(`${name} ${key}`, { query }), [name, key]);
-  const text = name === 'liked' ? t('What you like is kept here.') : t('Keep a post for later: nobody else sees it.');
+  const text = name === 'liked' ? t('timelines.likesEmpty') : t('timelines.bookmarksEmpty');
   return (
     <>
       <Head title={title} hasBack />
-      <TimelineView label={title} timeline={timeline} empty={<Empty title={t('Nothing here yet')} text={text} />} showsMuted />
+      <TimelineView label={title} timeline={timeline} empty={<Empty title={t('common.empty')} text={text} />} showsMuted />
     </>
   );
 }

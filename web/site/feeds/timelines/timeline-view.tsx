@@ -69,7 +69,7 @@ function NewPosts({ timeline }: { readonly timeline: Timeline }) {
               <UserAvatar key={handle} handle={handle} size="s" />
             ))}
           </span>
-          {t('{count} new post|{count} new posts', { count: waiting.length })}
+          {t('timelines.newPosts', { count: waiting.length })}
         </button>
       )}
     </div>

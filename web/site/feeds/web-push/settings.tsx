@@ -8,18 +8,16 @@ import { turnPushOff, turnPushOn } from './subscription.ts';
 import './settings.css';
 
 const labels = [
-  ['mentions', t('When somebody mentions me')],
-  ['answers', t('When somebody answers')],
-  ['messages', t('When somebody sends me a message')],
+  ['mentions', t('push.onMention')],
+  ['answers', t('push.onReply')],
+  ['messages', t('push.onMessage')],
 ] as const;
 
 export function PushSettings() {
-  const whyNot = isSecureContext
-    ? t('This browser has no push. On an iPhone, choose Share and Add to Home Screen, and open the site from there.')
-    : t('Push needs a site that is served over HTTPS.');
+  const whyNot = isSecureContext ? t('push.unsupported') : t('push.needsHttps');
   return (
     <section class="push-settings">
-      <h2>{t('Push on this device')}</h2>
+      <h2>{t('push.title')}</h2>
       {'serviceWorker' in navigator && 'PushManager' in window ? <Choices /> : <p>{whyNot}</p>}
     </section>
   );
@@ -37,20 +35,20 @@ function Choices() {
     try {
       // At once: Safari asks only while the click is fresh.
       if (next && Notification.permission !== 'granted' && (await Notification.requestPermission()) !== 'granted') {
-        throw new ApiError(t('The browser does not let this site notify you. Allow it in the settings of the browser.'), 'FORBIDDEN');
+        throw new ApiError(t('push.denied'), 'FORBIDDEN');
       }
       const apply = () => (next ? turnPushOn(next) : turnPushOff());
       await (last.current = last.current.then(apply, apply));
     } catch (error) {
-      setProblem(error instanceof ApiError ? error.message : t('The browser cannot reach its push service. Try again later.'));
+      setProblem(error instanceof ApiError ? error.message : t('push.unreachable'));
     }
     setWished((latest) => (latest === next ? undefined : latest));
   };
   return (
     <div aria-busy={wished !== undefined}>
-      <p>{t('Hear of mentions and answers while the site is closed. It ends when you log out.')}</p>
+      <p>{t('push.intro')}</p>
       <button class="button" type="button" onClick={() => void change(kinds ? null : { mentions: true, answers: true, messages: true })}>
-        <Icon name="bell" /> {kinds ? t('Turn push off') : t('Turn push on')}
+        <Icon name="bell" /> {kinds ? t('push.disable') : t('push.enable')}
       </button>
       {kinds &&
         labels.map(([kind, label]) => (

@@ -7,10 +7,10 @@ const seconds = { hour: 3_600, day: 86_400, week: 7 * 86_400, month: 30 * 86_400
 export function DurationField({ atFirst, current }: { readonly atFirst?: keyof typeof seconds; readonly current?: string | undefined }) {
   return (
     <label class="field">
-      <span>{t('Duration::of a mute')}</span>
+      <span>{t('common.duration')}</span>
       <select class="input" name="seconds">
         {current && <option value="keep">{current}</option>}
-        <option value="">{t('For good')}</option>
+        <option value="">{t('mutes.forever')}</option>
         {Object.entries(seconds).map(([unit, value]) => (
           <option key={unit} value={value} {...(unit === atFirst && { selected: true })}>
             {(1).toLocaleString(locale, { style: 'unit', unit, unitDisplay: 'long' })}

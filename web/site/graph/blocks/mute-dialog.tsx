@@ -14,11 +14,11 @@ export function MuteDialog({ handle, onClose }: { readonly handle: string; reado
     const known = userOf(handle).peek();
     if (known) storeUser({ ...known, ...user });
     onClose();
-    showToast(t('@{handle} is muted, and is not told.', { handle }));
+    showToast(t('mutes.done', { handle }));
   };
   return (
-    <Dialog title={t('Mute @{handle}', { handle })} onClose={onClose}>
-      <Form submit={t('Mute')} onSubmit={mute}>
+    <Dialog title={t('mutes.muteUser', { handle })} onClose={onClose}>
+      <Form submit={t('mutes.mute')} onSubmit={mute}>
         <DurationField atFirst="day" />
       </Form>
     </Dialog>

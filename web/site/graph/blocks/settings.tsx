@@ -12,7 +12,7 @@ function Hidden({ title, relation }: { readonly title: string; readonly relation
   return (
     <details class="unfolding" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>{title}</summary>
-      {isOpen && <UserList name={relation} create={create} label={title} empty={t('Nobody')} relation={relation} />}
+      {isOpen && <UserList name={relation} create={create} label={title} empty={t('blocks.empty')} relation={relation} />}
     </details>
   );
 }
@@ -20,9 +20,9 @@ function Hidden({ title, relation }: { readonly title: string; readonly relation
 export function MutedAndBlocked() {
   return (
     <section>
-      <h2>{t('Muted and blocked')}</h2>
-      <Hidden title={t('Muted')} relation="mute" />
-      <Hidden title={t('Blocked')} relation="block" />
+      <h2>{t('blocks.title')}</h2>
+      <Hidden title={t('mutes.muted')} relation="mute" />
+      <Hidden title={t('blocks.blocked')} relation="block" />
     </section>
   );
 }

@@ -48,14 +48,14 @@ export function SuspendedAccounts({ among }: { readonly among: SuspendedRelation
   if (accounts.length === 0) return null;
   return (
     <details class="suspended-accounts">
-      <summary>{t('Suspended accounts')}</summary>
-      <p>{t('These accounts will return to this list if their suspension is lifted.')}</p>
+      <summary>{t('follows.suspendedAccounts')}</summary>
+      <p>{t('follows.suspendedHint')}</p>
       {accounts.map((account) => (
         <SuspendedRow key={account.handle} initial={account} />
       ))}
       {hasMore && (
         <button class="button small" type="button" onClick={() => void load()}>
-          {t('Show more')}
+          {t('common.showMore')}
         </button>
       )}
     </details>
@@ -69,7 +69,7 @@ export function SuspendedProfile({ handle, children }: { readonly handle: string
       {({ account }) =>
         account ? (
           <div class="suspended-accounts">
-            <p>{t('This account is suspended.')}</p>
+            <p>{t('follows.suspended')}</p>
             <SuspendedRow initial={account} />
           </div>
         ) : (
@@ -101,13 +101,13 @@ function SuspendedRow({ initial }: { readonly initial: SuspendedAccount }) {
       <b translate={false}>
         <bdi>@{handle}</bdi>
       </b>
-      {account.followsViewer && button(t('Remove follower'), 'remove')}
-      {account.requestedViewer && button(t('Decline'), 'remove')}
-      {(account.viewerFollows || account.viewerRequested) && button(t('Unfollow::account'), 'unfollow')}
-      {account.viewerMutes ? button(t('Unmute'), 'unmute') : button(t('Mute'), 'mute')}
-      {account.viewerBlocks ? button(t('Unblock'), 'unblock') : button(t('Block'), 'block')}
-      <button type="button" class="button small" onClick={() => report({ handle }, t('Report @{handle}', { handle }))}>
-        {t('Report')}
+      {account.followsViewer && button(t('follows.removeFollower'), 'remove')}
+      {account.requestedViewer && button(t('common.decline'), 'remove')}
+      {(account.viewerFollows || account.viewerRequested) && button(t('follows.unfollow'), 'unfollow')}
+      {account.viewerMutes ? button(t('mutes.unmute'), 'unmute') : button(t('mutes.mute'), 'mute')}
+      {account.viewerBlocks ? button(t('blocks.unblock'), 'unblock') : button(t('blocks.block'), 'block')}
+      <button type="button" class="button small" onClick={() => report({ handle }, t('reports.user', { handle }))}>
+        {t('reports.report')}
       </button>
     </div>
   );

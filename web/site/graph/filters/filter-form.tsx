@@ -12,14 +12,14 @@ import type { FilterKeywordInput, FilterContext, FilterAction } from './operatio
 import type { FormValues } from '../../../ui/form.tsx';
 import { updateFilterMutation, deleteFilterMutation, createFilterMutation } from './operations.generated.ts';
 
-export const actionLabels = (): Record<Filter['action'], string> => ({ WARN: t('Hide with a warning'), HIDE: t('Hide completely') });
+export const actionLabels = (): Record<Filter['action'], string> => ({ WARN: t('filters.warn'), HIDE: t('filters.hide') });
 
 export const contextLabels = (): Record<FilterContext, string> => ({
-  HOME: t('Home and lists'),
-  NOTIFICATIONS: t('Notifications'),
-  PUBLIC: t('Public timelines and search'),
-  THREAD: t('Threads'),
-  ACCOUNT: t('Profiles'),
+  HOME: t('filters.inHome'),
+  NOTIFICATIONS: t('notifications.title'),
+  PUBLIC: t('filters.inPublic'),
+  THREAD: t('filters.inThreads'),
+  ACCOUNT: t('filters.inProfiles'),
 });
 
 /** A keyword has no id until it is saved. */
@@ -35,14 +35,14 @@ export function FilterForm({ filter, onClose }: { readonly filter: Filter | unde
     changePreferences(deleteFilterMutation, { id }).then(onClose, ({ message }: ApiError) => showToast(message));
   return (
     <>
-      <Form submit={t('Save')} onSubmit={(entered) => save(filter, entered, keywords).then(onClose)}>
+      <Form submit={t('common.save')} onSubmit={(entered) => save(filter, entered, keywords).then(onClose)}>
         <label class="field">
-          <span>{t('Title')}</span>
+          <span>{t('filters.name')}</span>
           <input ref={title} class="input" name="title" dir="auto" autocomplete="off" defaultValue={filter?.title ?? ''} required />
         </label>
         <Keywords keywords={keywords} onChange={setKeywords} />
         <fieldset>
-          <legend>{t('Matching posts')}</legend>
+          <legend>{t('filters.action')}</legend>
           {Object.entries(actionLabels()).map(([action, label]) => (
             <label class="check" key={action}>
               <input type="radio" name="filterAction" value={action} defaultChecked={action === (filter?.action ?? 'WARN')} />
@@ -51,7 +51,7 @@ export function FilterForm({ filter, onClose }: { readonly filter: Filter | unde
           ))}
         </fieldset>
         <fieldset>
-          <legend>{t('Where to filter')}</legend>
+          <legend>{t('filters.contexts')}</legend>
           {Object.entries(contextLabels()).map(([context, label]) => (
             <label class="check" key={context}>
               <input type="checkbox" name={context} defaultChecked={filter?.contexts.includes(context as FilterContext) ?? true} />
@@ -63,11 +63,11 @@ export function FilterForm({ filter, onClose }: { readonly filter: Filter | unde
       </Form>
       <div class="filter-buttons">
         <button class="button" type="button" onClick={onClose}>
-          {t('Cancel')}
+          {t('common.cancel')}
         </button>
         {filter && (
           <button class="button danger" type="button" onClick={() => void remove(filter.id)}>
-            {t('Delete filter')}
+            {t('filters.delete')}
           </button>
         )}
       </div>
@@ -80,25 +80,25 @@ function Keywords({ keywords, onChange }: { readonly keywords: readonly Keyword[
     onChange(keywords.map((each, at) => (at === index ? { ...each, ...fields } : each)));
   return (
     <fieldset>
-      <legend>{t('Keywords')}</legend>
+      <legend>{t('filters.keywords')}</legend>
       {keywords.map(({ keyword, wholeWord }, index) => (
         <div class="filter-keyword" key={index}>
           <input
             class="input"
             dir="auto"
             autocapitalize="none"
-            aria-label={t('Keyword {number}', { number: index + 1 })}
+            aria-label={t('filters.keyword', { number: index + 1 })}
             value={keyword}
             onInput={(event) => set(index, { keyword: event.currentTarget.value })}
           />
           <label class="check">
             <input type="checkbox" checked={wholeWord} onChange={(event) => set(index, { wholeWord: event.currentTarget.checked })} />
-            {t('Whole word')}
+            {t('filters.wholeWord')}
           </label>
           <button
             class="round-button"
             type="button"
-            aria-label={t('{action} {name}', { action: t('Remove'), name: keyword })}
+            aria-label={t('common.actionOn', { action: t('common.remove'), name: keyword })}
             onClick={() => onChange(keywords.filter((_, at) => at !== index))}
           >
             <Icon name="close" />
@@ -106,7 +106,7 @@ function Keywords({ keywords, onChange }: { readonly keywords: readonly Keyword[
         </div>
       ))}
       <button class="button small" type="button" onClick={() => onChange([...keywords, blankKeyword])}>
-        {t('Add keyword')}
+        {t('filters.addKeyword')}
       </button>
     </fieldset>
   );

@@ -8,8 +8,8 @@ export function filterWarningOf(matches: Post['viewerFilters']): string | undefi
   const applying = matches?.filter(({ contexts }) => contexts.includes(contextOf(route.value.path)));
   if (!applying?.length) return undefined;
   // The title of a muted word is the word itself, which its reader does not want to see.
-  if (applying.some(({ action }) => action === 'HIDE')) return t('Has a word that you have muted');
-  return t('Filtered: {title}', { title: applying.map(({ title }) => title).join(', ') });
+  if (applying.some(({ action }) => action === 'HIDE')) return t('filters.hasMutedWord');
+  return t('filters.matched', { title: applying.map(({ title }) => title).join(', ') });
 }
 
 function contextOf(path: string): FilterContext {

@@ -11,7 +11,7 @@ export function FilteredPost({ warning, onShow }: { readonly warning: string; re
     <p class="post-warning">
       <span>{warning}</span>
       <button type="button" class="button small" onClick={show}>
-        {t('Show')}
+        {t('common.show')}
       </button>
     </p>
   );

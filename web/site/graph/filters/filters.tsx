@@ -15,9 +15,9 @@ export function Filters({ filters }: { readonly filters: readonly Filter[] }) {
   return (
     <div class="filters">
       <h3 ref={heading} tabIndex={-1}>
-        {t('Filters')}
+        {t('filters.title')}
       </h3>
-      <small>{t('Hide posts about a topic, or show them behind a warning. Your apps use the same filters.')}</small>
+      <small>{t('filters.intro')}</small>
       {edited ? (
         <FilterForm filter={edited === 'new' ? undefined : edited} onClose={close} />
       ) : (
@@ -28,7 +28,7 @@ export function Filters({ filters }: { readonly filters: readonly Filter[] }) {
             ))}
           </ul>
           <button class="button" type="button" onClick={() => setEdited('new')}>
-            {t('Add filter')}
+            {t('filters.add')}
           </button>
         </>
       )}
@@ -45,8 +45,13 @@ function FilterRow({ filter, onEdit }: { readonly filter: Filter; readonly onEdi
         <small>{[actionLabels()[action], ...contexts.map((context) => contextLabels()[context])].join(' · ')}</small>
         {expiresAt && <small>{describeExpiry(expiresAt)}</small>}
       </span>
-      <button class="button small" type="button" aria-label={t('{action} {name}', { action: t('Edit'), name: title })} onClick={onEdit}>
-        {t('Edit')}
+      <button
+        class="button small"
+        type="button"
+        aria-label={t('common.actionOn', { action: t('common.edit'), name: title })}
+        onClick={onEdit}
+      >
+        {t('common.edit')}
       </button>
     </li>
   );

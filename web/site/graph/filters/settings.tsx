@@ -17,7 +17,7 @@ import './settings.css';
 export function FilterSettingsSection() {
   return (
     <section>
-      <h2>{t('Peace and quiet')}</h2>
+      <h2>{t('settings.filtersAndPrivacy')}</h2>
       <FilterSettings />
     </section>
   );
@@ -30,13 +30,9 @@ export function FilterSettings() {
   if (!preferences.value) return problem === '' ? <Spinner /> : <p role="alert">{problem}</p>;
   return (
     <div class="peace">
-      <Choice
-        name="strangersApart"
-        label={t('Keep strangers apart')}
-        hint={t('What comes from people you do not follow waits silently in a tab of its own. They are not told.')}
-      />
-      <Choice name="notSuggested" label={t('Do not suggest me to others')} />
-      <Choice name="hidesReadMarks" label={t('Hide read marks of messages')} hint={t('Then you do not see those of others either.')} />
+      <Choice name="strangersApart" label={t('notifications.filter')} hint={t('notifications.filterHint')} />
+      <Choice name="notSuggested" label={t('settings.notSuggested')} />
+      <Choice name="hidesReadMarks" label={t('settings.noReadReceipts')} hint={t('settings.noReadReceiptsHint')} />
       <MutedWords words={preferences.value.filters.filter(({ isMutedWord }) => isMutedWord)} />
       <Filters filters={preferences.value.filters.filter(({ isMutedWord }) => !isMutedWord)} />
     </div>
@@ -74,17 +70,17 @@ function MutedWords({ words }: { readonly words: Preferences['filters'] }) {
   return (
     <>
       <h3 ref={heading} tabIndex={-1}>
-        {t('Muted words')}
+        {t('filters.mutedWords')}
       </h3>
-      <small>{t('Posts with them leave your timelines, notifications and searches. Whole words count; capitals do not matter.')}</small>
+      <small>{t('filters.mutedWordsHint')}</small>
       <Form
-        submit={t('Mute')}
+        submit={t('mutes.mute')}
         kind=""
         onSubmit={(entered) => changePreferences(muteWordMutation, { word: entered['word'] ?? '', seconds: secondsOf(entered) })}
       >
         <div class="peace-word">
           <label class="field">
-            <span>{t('Word or phrase')}</span>
+            <span>{t('filters.wordOrPhrase')}</span>
             <input class="input" name="word" dir="auto" autocomplete="off" autocapitalize="none" required />
           </label>
           <DurationField />
@@ -95,12 +91,12 @@ function MutedWords({ words }: { readonly words: Preferences['filters'] }) {
           <li key={id}>
             <span>
               <bdi translate={false}>{word}</bdi>
-              <small>{until === null ? t('For good') : mutedUntil(until)}</small>
+              <small>{until === null ? t('mutes.forever') : mutedUntil(until)}</small>
             </span>
             <button
               class="round-button"
               type="button"
-              aria-label={t('{action} {name}', { action: t('Unmute'), name: word })}
+              aria-label={t('common.actionOn', { action: t('mutes.unmute'), name: word })}
               onClick={() => void unmute(id)}
             >
               <Icon name="close" />

@@ -12,19 +12,19 @@ import './requests.css';
 /** The menu of a row in the viewer's own list of followers. */
 export function FollowerMenu({ handle }: { readonly handle: string }) {
   const person = userOf(handle).value;
-  if (!person?.followsViewer) return <span class="request-decision">{t('Does not follow you')}</span>;
+  if (!person?.followsViewer) return <span class="request-decision">{t('follows.notFollower')}</span>;
   return (
     <Menu
-      label={t('More about {name}', { name: person.name })}
-      items={() => [{ icon: 'leave', text: t('Remove follower'), run: () => void remove(handle) }]}
+      label={t('common.moreOptions', { name: person.name })}
+      items={() => [{ icon: 'leave', text: t('follows.removeFollower'), run: () => void remove(handle) }]}
     />
   );
 }
 
 export async function remove(handle: string): Promise<void> {
   if (!(await changeFollower(removeFollowerMutation, handle))) return;
-  const done = t('@{handle} no longer follows you, and is not told.', { handle });
-  showToast(viewer.peek()?.locked ? done : `${done} ${t('Anybody can follow you without asking.')}`);
+  const done = t('follows.followerRemoved', { handle });
+  showToast(viewer.peek()?.locked ? done : `${done} ${t('privateAccount.off')}`);
 }
 
 export type FollowerMutation = typeof removeFollowerMutation;

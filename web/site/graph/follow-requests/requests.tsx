@@ -20,14 +20,14 @@ export function Requests() {
   const [list] = useState(() => createPaged(followRequestsQuery, {}, ({ node }) => storeUser(node)));
   return (
     <>
-      <Head title={t('Follow requests')} hasBack />
+      <Head title={t('follows.requests')} hasBack />
       <SuspendedAccounts among="REQUESTS" />
       <PagedList
-        label={t('Follow requests')}
+        label={t('follows.requests')}
         list={list}
         keyOf={({ id }) => id}
         show={(person) => <UserRow key={person.id} handle={person.handle} bio={person.bio} actions={<Decision person={person} />} />}
-        empty={<Empty title={t('Nobody is waiting')} />}
+        empty={<Empty title={t('follows.noRequests')} />}
       />
     </>
   );
@@ -46,21 +46,21 @@ function Decision({ person: { handle, name } }: { readonly person: User }) {
     <button
       type="button"
       class={`button small ${kind}`}
-      aria-label={t('{action} {name}', { action, name })}
+      aria-label={t('common.actionOn', { action, name })}
       onClick={() => void decide(document)}
     >
       {action}
     </button>
   );
-  const outcome = userOf(handle).value?.followsViewer ? t('Follows you') : t('Does not follow you');
+  const outcome = userOf(handle).value?.followsViewer ? t('profile.followsYou') : t('follows.notFollower');
   return (
     <div class="request-decision" ref={place} tabIndex={-1} aria-live="polite">
       {isDecided ? (
         outcome
       ) : (
         <>
-          {button(t('Accept'), acceptFollowerMutation, 'main')}
-          {button(t('Decline'), removeFollowerMutation)}
+          {button(t('follows.accept'), acceptFollowerMutation, 'main')}
+          {button(t('common.decline'), removeFollowerMutation)}
         </>
       )}
     </div>
@@ -81,7 +81,7 @@ export function RequestsLink() {
   return (
     <p class="requests-link">
       <a class="button small main" href={to('/requests')}>
-        {t('Follow requests')}
+        {t('follows.requests')}
       </a>
     </p>
   );

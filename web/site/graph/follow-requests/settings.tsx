@@ -10,17 +10,15 @@ import { unlockAccountMutation, lockAccountMutation } from './operations.generat
 import './requests.css';
 
 const locking = {
-  now: t('Anybody can follow you without asking.'),
-  action: t('Make account private'),
-  means: t(
-    'People must ask to follow you, and new posts are for followers. Your followers stay. Your profile, follows, likes and earlier public posts stay public.',
-  ),
+  now: t('privateAccount.off'),
+  action: t('privateAccount.enable'),
+  means: t('privateAccount.enableHint'),
   document: lockAccountMutation,
 };
 const unlocking = {
-  now: t('You decide who follows you.'),
-  action: t('Make account public'),
-  means: t('All who are waiting become followers. Anybody can then follow you, and read your earlier posts for followers too.'),
+  now: t('privateAccount.on'),
+  action: t('privateAccount.disable'),
+  means: t('privateAccount.disableHint'),
   document: unlockAccountMutation,
 };
 
@@ -35,7 +33,7 @@ export function LockSettings() {
   };
   return (
     <section>
-      <h2>{t('Private account')}</h2>
+      <h2>{t('privateAccount.title')}</h2>
       <p aria-live="polite">{now}</p>
       <div class="lock-buttons">
         <button class="button" type="button" onClick={() => setAsking(true)}>
@@ -43,12 +41,12 @@ export function LockSettings() {
         </button>
         {locked && (
           <a class="button" href={to('/requests')}>
-            {t('Follow requests')}
+            {t('follows.requests')}
           </a>
         )}
         {locked && (
           <a class="button" href={to(`/@${handle}/followers`)}>
-            {t('People who follow you')}
+            {t('follows.yourFollowers')}
           </a>
         )}
       </div>

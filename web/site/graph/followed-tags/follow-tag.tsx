@@ -8,7 +8,7 @@ import { unfollowTagMutation, followsTagQuery, followTagMutation } from './opera
 
 export function TagButton({ tag, isOn }: { readonly tag: string; readonly isOn: boolean }) {
   const change = (wanted: boolean) => mutate(wanted ? followTagMutation : unfollowTagMutation, { tag });
-  return <ToggleButton name={`#${tag}`} isOn={isOn} on={t('Following')} off={t('Follow')} change={change} />;
+  return <ToggleButton name={`#${tag}`} isOn={isOn} on={t('follows.following')} off={t('follows.follow')} change={change} />;
 }
 
 /** The button in the header of a hashtag's page. */

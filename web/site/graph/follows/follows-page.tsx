@@ -8,7 +8,7 @@ import { followingQuery, followersQuery } from './operations.generated.ts';
 import { storeUser } from '../../model/users.ts';
 
 export function FollowsPage({ handle, list }: { readonly handle: string; readonly list: 'followers' | 'following' }) {
-  const title = list === 'followers' ? t('Followers of @{handle}', { handle }) : t('Followed by @{handle}', { handle });
+  const title = list === 'followers' ? t('follows.followersOf', { handle }) : t('follows.followingOf', { handle });
   const create = () => createPaged(list === 'followers' ? followersQuery : followingQuery, { handle }, ({ node }) => storeUser(node));
   return (
     <>

@@ -17,7 +17,7 @@ interface UserListProps {
   readonly relation?: 'block' | 'mute';
 }
 
-export function UserList({ name, create, label, empty = t('Nobody yet'), relation, mayRemove }: UserListProps) {
+export function UserList({ name, create, label, empty = t('common.noUsers'), relation, mayRemove }: UserListProps) {
   const list = useViewCache(name, create);
   return (
     <PagedList

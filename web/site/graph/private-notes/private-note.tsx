@@ -29,22 +29,22 @@ function EditableNote({ handle, note, onSaved }: { readonly handle: string; read
     <div class="private-note">
       {note !== '' && (
         <figure>
-          <figcaption>{t('Private note')}</figcaption>
+          <figcaption>{t('privateNotes.title')}</figcaption>
           <p dir="auto" translate={false}>
             {note}
           </p>
         </figure>
       )}
       <button class="button small" type="button" onClick={() => setEditing(true)}>
-        {note === '' ? t('Add private note') : t('Edit private note')}
+        {note === '' ? t('privateNotes.add') : t('privateNotes.edit')}
       </button>
       {isEditing && (
-        <Dialog title={t('Private note')} onClose={() => setEditing(false)}>
-          <Form submit={t('Save')} onSubmit={save}>
+        <Dialog title={t('privateNotes.title')} onClose={() => setEditing(false)}>
+          <Form submit={t('common.save')} onSubmit={save}>
             <label class="field">
-              <span>{t('Note')}</span>
+              <span>{t('common.note')}</span>
               <textarea class="input" name="text" dir="auto" rows={5} defaultValue={note} />
-              <small>{t('This note is shown only to you. Leave it empty to delete it.')}</small>
+              <small>{t('privateNotes.hint')}</small>
             </label>
           </Form>
         </Dialog>

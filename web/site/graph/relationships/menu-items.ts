@@ -12,25 +12,25 @@ export function relationshipMenuItems(handle: string): readonly MenuItem[] {
     void relate(relation, handle).then((isDone) => isDone && showToast(done));
   return [
     person?.viewerMutes
-      ? { icon: 'mute', text: t('Unmute @{handle}', { handle }), run: change('mute', t('You hear @{handle} again.', { handle })) }
-      : { icon: 'mute', text: t('Mute @{handle}', { handle }), run: change('mute', t('@{handle} is muted, and is not told.', { handle })) },
-    { icon: 'quiet', text: t('Mute for a time'), run: () => (muting.value = handle) },
+      ? { icon: 'mute', text: t('mutes.unmuteUser', { handle }), run: change('mute', t('mutes.undone', { handle })) }
+      : { icon: 'mute', text: t('mutes.muteUser', { handle }), run: change('mute', t('mutes.done', { handle })) },
+    { icon: 'quiet', text: t('mutes.temporary'), run: () => (muting.value = handle) },
     ...(person?.followsViewer
       ? [
           {
             icon: 'leave',
-            text: t('Remove follower'),
+            text: t('follows.removeFollower'),
             run: () => void import('../follow-requests/followers.tsx').then(({ remove }) => remove(handle)),
           } as const,
         ]
       : []),
     person?.viewerBlocks
-      ? { icon: 'block', text: t('Unblock @{handle}', { handle }), run: change('block', t('@{handle} is no longer blocked.', { handle })) }
+      ? { icon: 'block', text: t('blocks.unblockUser', { handle }), run: change('block', t('blocks.undone', { handle })) }
       : {
           icon: 'block',
-          text: t('Block @{handle}', { handle }),
+          text: t('blocks.blockUser', { handle }),
           isDanger: true,
-          run: change('block', t('@{handle} is blocked.', { handle })),
+          run: change('block', t('blocks.done', { handle })),
         },
   ];
 }

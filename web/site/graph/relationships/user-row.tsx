@@ -51,12 +51,12 @@ export function FollowButton({ handle }: { readonly handle: string }) {
 }
 
 const relations = {
-  follow: { flag: 'viewerFollows', on: t('Following'), off: t('Follow') },
-  block: { flag: 'viewerBlocks', on: t('Unblock'), off: t('Block') },
-  mute: { flag: 'viewerMutes', on: t('Unmute'), off: t('Mute') },
+  follow: { flag: 'viewerFollows', on: t('follows.following'), off: t('follows.follow') },
+  block: { flag: 'viewerBlocks', on: t('blocks.unblock'), off: t('blocks.block') },
+  mute: { flag: 'viewerMutes', on: t('mutes.unmute'), off: t('mutes.mute') },
 } as const;
 
-const request = { flag: 'viewerRequested', on: t('Requested'), off: t('Ask to follow') } as const;
+const request = { flag: 'viewerRequested', on: t('follows.requested'), off: t('follows.request') } as const;
 
 interface RelationButtonProps {
   readonly handle: string;
@@ -73,7 +73,7 @@ export function RelationButton({ handle, relation }: RelationButtonProps) {
     <button
       type="button"
       class={`button small follow${relation === 'follow' && !person[flag] ? ' main' : ''}`}
-      aria-label={t('{action} {name}', { action: text, name: person.name })}
+      aria-label={t('common.actionOn', { action: text, name: person.name })}
       onClick={() => (viewer.peek() ? void relate(relation, handle) : go('/join'))}
     >
       {text}

@@ -19,23 +19,19 @@ export function DeleteAccount() {
     if (!(await withReauthentication(() => deleteAccount(password).then(() => true)))) return;
     discardAllDrafts(handle);
     go('/', { replace: true });
-    showToast(t('Your account is deleted. Fly well.'));
+    showToast(t('deleteAccount.done'));
   };
   return (
     <section>
-      <h2>{t('Delete account')}</h2>
-      <p>
-        {t(
-          'What you wrote disappears from view at once, and nobody can take your handle again. Those who run this place still have it in their log and backups.',
-        )}
-      </p>
+      <h2>{t('deleteAccount.title')}</h2>
+      <p>{t('deleteAccount.intro')}</p>
       <button class="button danger" type="button" onClick={() => setAsking(true)}>
-        {t('Delete account …')}
+        {t('deleteAccount.start')}
       </button>
       {isAsking && (
-        <Dialog title={t('Delete @{handle}?', { handle: viewer.peek()?.handle ?? '' })} onClose={() => setAsking(false)}>
-          <Form submit={t('Delete for good')} kind="danger" onSubmit={leave}>
-            <p>{t('Your posts, likes and followers are gone at once. There is no way back.')}</p>
+        <Dialog title={t('deleteAccount.confirm', { handle: viewer.peek()?.handle ?? '' })} onClose={() => setAsking(false)}>
+          <Form submit={t('deleteAccount.submit')} kind="danger" onSubmit={leave}>
+            <p>{t('deleteAccount.warning')}</p>
             {signInMethods.value?.password !== false && <PasswordField />}
           </Form>
         </Dialog>

@@ -36,8 +36,8 @@ export function DemoUsers() {
       .then(returnAfterSignIn)
       .catch((error: unknown) => showToast((error as ApiError).message));
   return (
-    <section class="demo-people" aria-label={t('Try it as somebody of the demo')}>
-      <h2>{t('Just looking? Be somebody for a while.')}</h2>
+    <section class="demo-people" aria-label={t('welcome.demoLabel')}>
+      <h2>{t('welcome.demoTitle')}</h2>
       <div>
         {people.value.map(({ handle, name }) => (
           <button key={handle} type="button" onClick={borrow(handle)}>
@@ -46,7 +46,7 @@ export function DemoUsers() {
           </button>
         ))}
       </div>
-      <p>{t('This town is made up. A language model wrote its texts.')}</p>
+      <p>{t('welcome.demoNote')}</p>
     </section>
   );
 }

@@ -2,8 +2,8 @@ import { t } from '../../../base/texts.ts';
 
 /** The server keeps it in English: "Firefox on Windows". */
 export function deviceName(device: string | null): string {
-  if (device === null) return t('Unknown device');
+  if (device === null) return t('sessions.unknownDevice');
   const [, name = device, system] = /^(.+) on (\w+)$/.exec(device) ?? [];
-  const program = name === 'Browser' ? t('Browser') : name;
-  return system === undefined ? program : t('{program} on {system}', { program, system });
+  const program = name === 'Browser' ? t('sessions.browser') : name;
+  return system === undefined ? program : t('sessions.device', { program, system });
 }

@@ -18,18 +18,18 @@ import './edit-profile.css';
 const sizes = { header: { width: 1500, height: 500 }, avatar: { width: 400, height: 400 } } as const;
 const words = {
   header: {
-    chosen: t('New header'),
-    choose: t('Choose header'),
-    remove: t('Remove header'),
-    move: t('Move the header'),
-    refused: t('The header was not taken.'),
+    chosen: t('profile.newHeader'),
+    choose: t('profile.chooseHeader'),
+    remove: t('profile.removeHeader'),
+    move: t('profile.moveHeader'),
+    refused: t('profile.headerFailed'),
   },
   avatar: {
-    chosen: t('New avatar'),
-    choose: t('Choose avatar'),
-    remove: t('Remove avatar'),
-    move: t('Move the avatar'),
-    refused: t('The avatar was not taken.'),
+    chosen: t('profile.newAvatar'),
+    choose: t('profile.chooseAvatar'),
+    remove: t('profile.removeAvatar'),
+    move: t('profile.moveAvatar'),
+    refused: t('profile.avatarFailed'),
   },
 };
 const middle = 0.5;
@@ -71,8 +71,8 @@ export function EditProfile({ profile, onClose }: { readonly profile: Profile; r
     onClose();
   };
   return (
-    <Dialog title={t('Edit profile')} onClose={onClose}>
-      <Form submit={t('Save')} onSubmit={save}>
+    <Dialog title={t('profile.edit')} onClose={onClose}>
+      <Form submit={t('common.save')} onSubmit={save}>
         <div>
           {purposes.map((purpose) => (
             <PictureField key={purpose} purpose={purpose} profile={profile} chosen={changes[purpose]} onChange={change(purpose)} />
@@ -82,14 +82,14 @@ export function EditProfile({ profile, onClose }: { readonly profile: Profile; r
           ))}
         </div>
         <label class="field">
-          <span>{t('Name')}</span>
+          <span>{t('common.name')}</span>
           <input class="input" name="name" dir="auto" defaultValue={profile.name} />
         </label>
         <label class="field">
-          <span>{t('Bio')}</span>
+          <span>{t('profile.bio')}</span>
           <textarea class="input" name="bio" dir="auto" rows={3} defaultValue={profile.bio} />
         </label>
-        {sent !== undefined && <progress class="progress" aria-label={t('Sending the picture')} value={sent} />}
+        {sent !== undefined && <progress class="progress" aria-label={t('profile.uploading')} value={sent} />}
       </Form>
     </Dialog>
   );

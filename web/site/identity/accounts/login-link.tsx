@@ -15,12 +15,12 @@ export function LoginLink() {
     token.value = session.token;
   };
   return (
-    <SignInPage title={t('Welcome back')}>
+    <SignInPage title={t('login.title')}>
       {handle === '' ? (
-        <p>{t('This log-in is too old, or was used already. Begin again.')}</p>
+        <p>{t('login.expired')}</p>
       ) : (
-        <Form submit={t('Log in')} onSubmit={logIn}>
-          <p>{rich('This link logs you in as {handle}. Go on only if you made it yourself.', { handle: <bdi>@{handle}</bdi> })}</p>
+        <Form submit={t('login.logIn')} onSubmit={logIn}>
+          <p>{rich('login.linkWarning', { handle: <bdi>@{handle}</bdi> })}</p>
         </Form>
       )}
     </SignInPage>

@@ -17,7 +17,7 @@ import './login.css';
 /** Logging in. */
 export function Login() {
   const [handle, setHandle] = useState('');
-  useTitle(t('Log in'));
+  useTitle(t('login.logIn'));
 
   const submit = async ({ password = '' }: FormValues) => {
     await logIn(handle, password);
@@ -28,10 +28,10 @@ export function Login() {
     <div class="enter">
       <div>
         <Avatar handle={normalizeHandle(handle) ?? ''} size="l" />
-        <h1>{t('Welcome back')}</h1>
-        <Form submit={t('Log in')} onSubmit={submit}>
+        <h1>{t('login.title')}</h1>
+        <Form submit={t('login.logIn')} onSubmit={submit}>
           <label class="field">
-            <span>{t('Handle or e-mail address')}</span>
+            <span>{t('login.usernameOrEmail')}</span>
             <input
               class="input"
               name="username"
@@ -48,10 +48,10 @@ export function Login() {
         </Form>
         <PasswordlessLogin hasNameField />
         <p>
-          <a href={to('/forgot')}>{t('Forgot your password?')}</a>
+          <a href={to('/forgot')}>{t('password.forgot')}</a>
         </p>
         <p>
-          {t('New here?')} <a href={to('/join')}>{t('Join')}</a>
+          {t('login.newHere')} <a href={to('/join')}>{t('signUp.submit')}</a>
         </p>
       </div>
       <DemoUsers />

@@ -27,7 +27,7 @@ export function PasswordlessLogin({ hasNameField = false }: { readonly hasNameFi
   return (
     <div class="ways">
       <ProviderButton />
-      {canUsePasskeys && <Action text={t('Use a passkey')} run={byPasskey} />}
+      {canUsePasskeys && <Action text={t('passkeys.use')} run={byPasskey} />}
     </div>
   );
 }

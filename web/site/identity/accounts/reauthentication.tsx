@@ -24,23 +24,24 @@ async function reauthenticate(): Promise<boolean> {
   const signInMethods = await loadSignInMethods();
   const byPasskey = canUsePasskeys && signInMethods.passkeys.length > 0;
   const linked = signInMethods.provider && provider.peek();
-  return showDialog(t('Confirm that it is you'), (done) => (
+  return showDialog(t('login.reauthenticate'), (done) => (
     <>
       {signInMethods.password && (
-        <Form submit={t('Confirm')} onSubmit={({ password = '' }) => send(proveByPasswordMutation, { input: { password } }).then(done)}>
+        <Form
+          submit={t('common.confirm')}
+          onSubmit={({ password = '' }) => send(proveByPasswordMutation, { input: { password } }).then(done)}
+        >
           <PasswordField />
         </Form>
       )}
       {byPasskey && (
         <Action
-          text={t('Use a passkey')}
+          text={t('passkeys.use')}
           run={async () => send(proveByPasskeyMutation, { input: { credential: await sign(beginPasskeyProofMutation) } }).then(done)}
         />
       )}
-      {linked && <Action text={t('Continue with {provider}', { provider: linked })} run={() => goToProvider('Proof')} />}
-      {!signInMethods.password && !byPasskey && !linked && (
-        <p>{t('None of your ways in works here. Try another device, or ask those who run this place.')}</p>
-      )}
+      {linked && <Action text={t('oidc.continue', { provider: linked })} run={() => goToProvider('Proof')} />}
+      {!signInMethods.password && !byPasskey && !linked && <p>{t('login.noMethod')}</p>}
     </>
   ));
 }

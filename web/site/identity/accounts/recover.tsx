@@ -13,14 +13,14 @@ import { send } from '../../model/mutate.ts';
 
 export function Recover() {
   return (
-    <SignInPage title={t('Come back with your code')}>
-      <Form submit={t('Log in')} onSubmit={recover}>
+    <SignInPage title={t('recoveryCode.recover')}>
+      <Form submit={t('login.logIn')} onSubmit={recover}>
         <HandleField autofocus autocomplete="username" />
         <label class="field">
-          <span>{t('Recovery code')}</span>
+          <span>{t('recoveryCode.title')}</span>
           <input class="input" name="code" dir="ltr" autocomplete="off" autocapitalize="characters" spellcheck={false} required />
         </label>
-        <PasswordField name="newPassword" label={t('New password')} isNew hint={t('At least 8 characters. All other sessions end.')} />
+        <PasswordField name="newPassword" label={t('password.new')} isNew hint={t('password.changeHint')} />
       </Form>
     </SignInPage>
   );
@@ -30,6 +30,6 @@ async function recover({ handle = '', code = '', newPassword = '' }: FormValues)
   const session = await send(recoverAccountMutation, { input: { handle, code, newPassword } });
   returnAfterSignIn();
   token.value = session.token;
-  showToast(t('Your password is changed. All other sessions have ended.'));
+  showToast(t('password.changed'));
   await offerRecoveryCode();
 }

@@ -22,12 +22,12 @@ export async function offerMissingRecoveryCode(): Promise<void> {
 
 export function CodeCard({ code, onSaved }: { readonly code: string; readonly onSaved: () => void }) {
   return (
-    <section class="card code-card" aria-label={t('Your recovery code')}>
-      <h2>{t('Your recovery code')}</h2>
-      <p>{t('It lets you in when your password and passkeys are lost. Write it down: it is not shown again.')}</p>
+    <section class="card code-card" aria-label={t('recoveryCode.yours')}>
+      <h2>{t('recoveryCode.yours')}</h2>
+      <p>{t('recoveryCode.hint')}</p>
       <Secret text={code} />
       <button class="button main" type="button" onClick={onSaved}>
-        {t('I have written it down')}
+        {t('recoveryCode.saved')}
       </button>
     </section>
   );

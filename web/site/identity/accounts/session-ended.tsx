@@ -21,11 +21,11 @@ export function SessionEnded() {
   };
   const comeBack = ({ password = '' }: FormValues) => logIn(former.handle, password);
   return (
-    <Dialog title={t('Your session has ended')} onClose={forgetViewer}>
-      <Form submit={t('Log in')} onSubmit={comeBack}>
-        <p>{t('Log in again to go on here. What you were writing is kept.')}</p>
+    <Dialog title={t('sessions.ended')} onClose={forgetViewer}>
+      <Form submit={t('login.logIn')} onSubmit={comeBack}>
+        <p>{t('sessions.endedHint')}</p>
         <label class="field">
-          <span>{t('Handle')}</span>
+          <span>{t('login.username')}</span>
           <span class="as-whom">
             <UserAvatar handle={former.handle} />
             <input class="input" name="username" autocomplete="username" value={former.handle} readOnly />
@@ -35,11 +35,11 @@ export function SessionEnded() {
       </Form>
       <PasswordlessLogin />
       <a class="button small stay-out" href={to('/forgot')}>
-        {t('Forgot your password?')}
+        {t('password.forgot')}
       </a>
       {hasUnsentDrafts(former.handle) && (
         <button class="button small stay-out" type="button" onClick={leave}>
-          {t('Delete what I was writing, and stay out')}
+          {t('sessions.stayLoggedOut')}
         </button>
       )}
     </Dialog>

@@ -37,18 +37,20 @@ export function Sessions() {
   };
   return (
     <section>
-      <h2>{t('Sessions')}</h2>
+      <h2>{t('sessions.title')}</h2>
       <ul class="sessions">
         {sessions.map((session) => (
           <li key={session.id}>
             <span>
-              <b>{session.app ? t('App: {name}', { name: session.app.name }) : deviceName(session.device)}</b>
+              <b>{session.app ? t('sessions.app', { name: session.app.name }) : deviceName(session.device)}</b>
               {session.app && <small>{describeScopes(session.app).join(' · ')}</small>}
-              <small>{session.current ? t('This one') : rich('Last used: {time}', { time: <Time at={session.lastUsedAt} /> })}</small>
+              <small>
+                {session.current ? t('sessions.current') : rich('sessions.lastUsed', { time: <Time at={session.lastUsedAt} /> })}
+              </small>
             </span>
             {!session.current && (
               <button class="button small" type="button" onClick={() => void end(session)}>
-                {t('End')}
+                {t('sessions.revoke')}
               </button>
             )}
           </li>
@@ -70,7 +72,7 @@ function LogOut({ isElsewhere }: { readonly isElsewhere: boolean }) {
       discardAllDrafts(handle);
       go('/');
       offerProviderLogout();
-      if (everywhere) showToast(t('You are logged out everywhere.'));
+      if (everywhere) showToast(t('sessions.loggedOutEverywhere'));
     } catch (error) {
       showToast((error as ApiError).message);
     }
@@ -79,19 +81,19 @@ function LogOut({ isElsewhere }: { readonly isElsewhere: boolean }) {
   return (
     <div class="row">
       <button class="button" type="button" onClick={begin(false)}>
-        <Icon name="leave" /> {t('Log out')}
+        <Icon name="leave" /> {t('sessions.logOut')}
       </button>
       {isElsewhere && (
         <button class="button" type="button" onClick={begin(true)}>
-          {t('Log out everywhere')}
+          {t('sessions.logOutEverywhere')}
         </button>
       )}
       {asked && (
-        <Dialog title={t('Log out?')} onClose={() => setAsked(null)}>
+        <Dialog title={t('sessions.confirmLogOut')} onClose={() => setAsked(null)}>
           <div class="form">
-            <p>{t('You have written something that is not posted. Logging out deletes it.')}</p>
+            <p>{t('sessions.draftsWarning')}</p>
             <button class="button danger" type="button" onClick={() => void leave(asked.everywhere)}>
-              {t('Delete it and log out')}
+              {t('sessions.discardAndLogOut')}
             </button>
           </div>
         </Dialog>

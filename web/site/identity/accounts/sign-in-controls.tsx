@@ -37,7 +37,7 @@ export function Secret({ text }: { readonly text: string }) {
         {text}
       </code>
       <button class="button small" type="button" onClick={() => void copy(text)}>
-        {t('Copy')}
+        {t('common.copy')}
       </button>
     </div>
   );

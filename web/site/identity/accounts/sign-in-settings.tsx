@@ -34,8 +34,8 @@ export function SignInSettings({ onChanged }: Props) {
           {provider.value !== null && <ProviderSettings name={provider.value} isLinked={known.provider} />}
           <RecoveryCode {...known} />
           <section>
-            <h2>{t('Another device')}</h2>
-            <Action text={t('Make a link that logs it in')} run={showLoginLink} />
+            <h2>{t('login.otherDevice')}</h2>
+            <Action text={t('login.createLink')} run={showLoginLink} />
           </section>
         </>
       )}
@@ -47,20 +47,16 @@ function Password({ onChanged }: Props) {
   const { password = true, passkeys = [], provider: isLinked = false } = signInMethods.value ?? {};
   const hasOther = passkeys.some(({ domain }) => domain === location.hostname) || (isLinked && provider.value !== null);
   const set = ({ oldPassword, newPassword = '' }: FormValues) =>
-    changeSignIn(
-      () => mutate(changePasswordMutation, { oldPassword, newPassword }).then(onChanged),
-      t('Your password is changed. All other sessions have ended.'),
-    );
-  const remove = () =>
-    changeSignIn(() => send(removePasswordMutation).then(onChanged), t('Your password is removed. All other sessions have ended.'));
+    changeSignIn(() => mutate(changePasswordMutation, { oldPassword, newPassword }).then(onChanged), t('password.changed'));
+  const remove = () => changeSignIn(() => send(removePasswordMutation).then(onChanged), t('password.removed'));
   return (
     <section class="way">
-      <h2>{t('Password')}</h2>
-      <Form submit={password ? t('Change password') : t('Set a password')} kind="" onSubmit={set}>
-        {password && <PasswordField name="oldPassword" label={t('Old password')} />}
-        <PasswordField name="newPassword" label={t('New password')} isNew hint={t('At least 8 characters. All other sessions end.')} />
+      <h2>{t('password.title')}</h2>
+      <Form submit={password ? t('password.change') : t('password.set')} kind="" onSubmit={set}>
+        {password && <PasswordField name="oldPassword" label={t('password.current')} />}
+        <PasswordField name="newPassword" label={t('password.new')} isNew hint={t('password.changeHint')} />
       </Form>
-      {password && hasOther && <Action text={t('Do without a password')} run={remove} />}
+      {password && hasOther && <Action text={t('password.remove')} run={remove} />}
     </section>
   );
 }
@@ -74,13 +70,9 @@ function RecoveryCode({ recoveryCodeMadeAt: madeAt }: SignInMethods) {
   };
   return (
     <section class="way">
-      <h2>{t('Recovery code')}</h2>
-      <p>
-        {madeAt === null
-          ? t('You have none. It lets you in when your password and passkeys are lost.')
-          : t('Yours was made on {date}. A new one replaces it.', { date: fullTime(madeAt) })}
-      </p>
-      <Action text={t('Make a new code')} run={() => withReauthentication(make)} />
+      <h2>{t('recoveryCode.title')}</h2>
+      <p>{madeAt === null ? t('recoveryCode.none') : t('recoveryCode.created', { date: fullTime(madeAt) })}</p>
+      <Action text={t('recoveryCode.create')} run={() => withReauthentication(make)} />
       <div aria-live="polite">{code && <CodeCard code={code} onSaved={() => setCode(null)} />}</div>
     </section>
   );
@@ -89,9 +81,9 @@ function RecoveryCode({ recoveryCodeMadeAt: madeAt }: SignInMethods) {
 async function showLoginLink(): Promise<void> {
   const url = (await withReauthentication(() => send(makeLoginLinkMutation)))?.url;
   if (!url) return;
-  await showDialog(t('Another device'), () => (
+  await showDialog(t('login.otherDevice'), () => (
     <>
-      <p>{t('Whoever opens this link is logged in as you. It works once, for 5 minutes.')}</p>
+      <p>{t('login.linkHint')}</p>
       <Secret text={url} />
     </>
   ));

@@ -47,7 +47,7 @@ function Opened({ token }: { readonly token: string }) {
     return (
       <StepPage title={link.message}>
         <button class="button main" type="button" onClick={() => void load()}>
-          {t('Try again')}
+          {t('common.retry')}
         </button>
       </StepPage>
     );
@@ -63,17 +63,17 @@ function Reset({ handle, redeem }: StepProps) {
     // Whoever changed the address may have added a passkey too.
     const isUndone = route.peek().query.has('undone');
     go(isUndone ? '/settings' : '/', { replace: true });
-    if (isUndone) showToast(t('Your password is changed. Remove every way in that is not yours, and make a new recovery code.'));
-    else showToast(t('Your password is changed. All other sessions have ended.'));
+    if (isUndone) showToast(t('password.changedAfterUndo'));
+    else showToast(t('password.changed'));
   };
   return (
-    <StepPage title={t('Choose a new password')} handle={handle}>
-      <Form submit={t('Save and log in')} onSubmit={choose}>
+    <StepPage title={t('password.choose')} handle={handle}>
+      <Form submit={t('password.saveAndLogIn')} onSubmit={choose}>
         <label class="field">
-          <span>{t('Handle')}</span>
+          <span>{t('login.username')}</span>
           <input class="input" name="username" dir="ltr" autocomplete="username" value={handle} readOnly />
         </label>
-        <PasswordField label={t('New password')} isNew hint={t('At least 8 characters. All other sessions end.')} />
+        <PasswordField label={t('password.new')} isNew hint={t('password.changeHint')} />
       </Form>
     </StepPage>
   );
@@ -82,15 +82,15 @@ function Reset({ handle, redeem }: StepProps) {
 function Confirm({ handle, address, redeem }: StepProps) {
   const [isDone, setDone] = useState(false);
   return (
-    <StepPage title={isDone ? t('Your address is confirmed') : t('Confirm your address')} handle={handle}>
-      <p>{rich('If you forget the password of {handle}, a link goes to {address}.', named(handle, address))}</p>
+    <StepPage title={isDone ? t('email.confirmedTitle') : t('email.confirmTitle')} handle={handle}>
+      <p>{rich('email.confirmHint', named(handle, address))}</p>
       {isDone ? (
         <a class="button main" href={to('/')}>
-          {t('Continue')}
+          {t('common.continue')}
         </a>
       ) : (
         <Form
-          submit={t('Confirm')}
+          submit={t('common.confirm')}
           onSubmit={() => redeem((token) => send(confirmEmailMutation, { input: { token } })).then(() => setDone(true))}
         >
           {null}
@@ -106,14 +106,9 @@ function Undo({ handle, address, redeem }: StepProps) {
     go(`/reset?undone#${resetToken}`, { replace: true });
   };
   return (
-    <StepPage title={t('Was that not you?')} handle={handle}>
-      <p>
-        {rich(
-          'The account {handle} gets the address {address} back, and is logged out everywhere. Then you choose a new password.',
-          named(handle, address),
-        )}
-      </p>
-      <Form submit={t('Undo the change')} onSubmit={undo}>
+    <StepPage title={t('email.undoTitle')} handle={handle}>
+      <p>{rich('email.undoHint', named(handle, address))}</p>
+      <Form submit={t('email.undo')} onSubmit={undo}>
         {null}
       </Form>
     </StepPage>
@@ -122,10 +117,10 @@ function Undo({ handle, address, redeem }: StepProps) {
 
 function Dead() {
   return (
-    <StepPage title={t('This link no longer works')}>
-      <p>{t('This link is used, too old or incomplete.')}</p>
+    <StepPage title={t('email.invalidLink')}>
+      <p>{t('email.invalidLinkHint')}</p>
       <a class="button main" href={to(route.value.path === '/confirm' ? '/settings' : '/forgot')}>
-        {t('Get a new link')}
+        {t('email.newLink')}
       </a>
     </StepPage>
   );

@@ -18,9 +18,9 @@ export function AddressForm({ onSent }: { readonly onSent: () => void }) {
     if (await propose(address)) onSent();
   };
   return (
-    <Form submit={t('Send me a link')} onSubmit={submit}>
+    <Form submit={t('email.sendLink')} onSubmit={submit}>
       <label class="field">
-        <span>{t('E-mail address')}</span>
+        <span>{t('email.address')}</span>
         <input
           class="input"
           ref={field}
@@ -43,6 +43,6 @@ export async function propose(address: string): Promise<boolean> {
   const sent = await withReauthentication(() => send(changeEmailMutation, { input: { address, language } }));
   if (sent === undefined) return false;
   awaitingConfirmation.value = viewer.peek()?.handle ?? '';
-  showToast(t('Open the link that is on its way to {address}.', { address }));
+  showToast(t('email.linkSent', { address }));
   return true;
 }

@@ -13,19 +13,19 @@ interface Props {
 
 export function PromptCard({ unconfirmed, onSent, onDismiss }: Props) {
   const [isEditing, setEditing] = useState(false);
-  const title = unconfirmed ? t('Change address') : t('Add an address');
+  const title = unconfirmed ? t('email.change') : t('email.add');
   const sent = () => {
     setEditing(false);
     onSent();
   };
   return (
-    <section class="card address-prompt" aria-label={t('E-mail')}>
+    <section class="card address-prompt" aria-label={t('email.title')}>
       <p>
         {unconfirmed
-          ? rich('Confirm {address} with the link in the confirmation e-mail. Until then, you cannot use it to reset your password.', {
+          ? rich('email.confirmPrompt', {
               address: <bdi>{unconfirmed}</bdi>,
             })
-          : t('With an e-mail address you get back in if you forget your password. It is shown to nobody.')}
+          : t('email.intro')}
       </p>
       {unconfirmed && (
         <button
@@ -33,7 +33,7 @@ export function PromptCard({ unconfirmed, onSent, onDismiss }: Props) {
           type="button"
           onClick={() => void propose(unconfirmed).catch((error: Error) => showToast(error.message))}
         >
-          {t('Send again')}
+          {t('email.resend')}
         </button>
       )}
       <button class={unconfirmed ? 'button small' : 'button small main'} type="button" onClick={() => setEditing(true)}>
@@ -41,7 +41,7 @@ export function PromptCard({ unconfirmed, onSent, onDismiss }: Props) {
       </button>
       {!unconfirmed && (
         <button class="button small" type="button" onClick={onDismiss}>
-          {t('Not now')}
+          {t('common.notNow')}
         </button>
       )}
       {isEditing && (

@@ -41,24 +41,24 @@ function CurrentAddress({ known, load }: { readonly known: Addresses; readonly l
   return (
     <section class="addresses">
       <h2 ref={heading} tabIndex={-1}>
-        {t('E-mail')}
+        {t('email.title')}
       </h2>
-      <p>{t('With an e-mail address you get back in if you forget your password. It is shown to nobody.')}</p>
+      <p>{t('email.intro')}</p>
       {email && (
-        <Address {...email} state={t('Confirmed')}>
-          {button(t('Remove'), () => withReauthentication(() => send(removeEmailMutation, { input: {} })))}
+        <Address {...email} state={t('email.confirmed')}>
+          {button(t('common.remove'), () => withReauthentication(() => send(removeEmailMutation, { input: {} })))}
         </Address>
       )}
       {unconfirmedEmail && (
-        <Address {...unconfirmedEmail} state={t('Not confirmed yet')}>
-          {button(t('Send again'), () => propose(unconfirmedEmail.address))}
-          {button(t('Cancel'), () => send(cancelEmailChangeMutation))}
+        <Address {...unconfirmedEmail} state={t('email.unconfirmed')}>
+          {button(t('email.resend'), () => propose(unconfirmedEmail.address))}
+          {button(t('common.cancel'), () => send(cancelEmailChangeMutation))}
         </Address>
       )}
       {isEditing && <AddressForm onSent={changed} />}
       {sendsMail && !isEditing && (
         <button class="button" type="button" onClick={() => setEditing(true)}>
-          {email || unconfirmedEmail ? t('Change address') : t('Add an address')}
+          {email || unconfirmedEmail ? t('email.change') : t('email.add')}
         </button>
       )}
     </section>
@@ -70,7 +70,7 @@ function Address({ address, refused, state, children }: Email & { readonly state
     <div class="address">
       <div>
         <bdi>{address}</bdi>
-        <small class={refused ? 'wrong' : undefined}>{refused ? t('The last mail to this address was refused.') : state}</small>
+        <small class={refused ? 'wrong' : undefined}>{refused ? t('email.bounced') : state}</small>
       </div>
       <div class="row">{children}</div>
     </div>

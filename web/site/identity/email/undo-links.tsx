@@ -19,17 +19,13 @@ export function UndoLinks({ current }: { readonly current: string | undefined })
   if (links.length === 0) return null;
   return (
     <section class="addresses">
-      <h2>{t('Previous e-mail addresses')}</h2>
-      <p>
-        {t(
-          'These addresses received a link that undoes the change and gives access to your account. If one is not yours, ask an operator to reset your password.',
-        )}
-      </p>
+      <h2>{t('email.previous')}</h2>
+      <p>{t('email.previousHint')}</p>
       {links.map(({ address, expiresAt }) => (
         <div class="address" key={expiresAt}>
           <div>
             <bdi>{address}</bdi>
-            <small>{t('Until {time}', { time: fullTime(expiresAt) })}</small>
+            <small>{t('common.until', { time: fullTime(expiresAt) })}</small>
           </div>
         </div>
       ))}

@@ -35,7 +35,7 @@ export function Authorize() {
   if (request === undefined) return <Spinner />;
   if (request instanceof Error)
     return (
-      <SignInPage title={t('That did not work')}>
+      <SignInPage title={t('common.failed')}>
         <p role="alert" dir="auto">
           {request.message}
         </p>
@@ -44,7 +44,7 @@ export function Authorize() {
   if (viewer.value && token.value !== passedOver.value) return <Permission {...request} handle={viewer.value.handle} />;
   return (
     <>
-      <p class="app-waits">{rich('Log in to connect {app}.', { app: <bdi>{request.app.name}</bdi> })}</p>
+      <p class="app-waits">{rich('oauth.logIn', { app: <bdi>{request.app.name}</bdi> })}</p>
       <Login />
     </>
   );
@@ -69,12 +69,12 @@ function Permission({ app, refusalUrl, handle }: Request & { readonly handle: st
   if (decision) return <Decided {...decision} app={app} />;
   return (
     <div class="permission">
-      <SignInPage title={t('Allow {app} to use your account?', { app: app.name })}>
+      <SignInPage title={t('oauth.title', { app: app.name })}>
         <div class="whose">
           <UserAvatar handle={handle} />
           <bdi>@{handle}</bdi>
           <button class="button small" type="button" onClick={() => (passedOver.value = token.peek())}>
-            {t('Use another account')}
+            {t('oauth.switchAccount')}
           </button>
         </div>
         <ul>
@@ -82,16 +82,16 @@ function Permission({ app, refusalUrl, handle }: Request & { readonly handle: st
             <li key={power}>{power}</li>
           ))}
         </ul>
-        {refusalUrl && <p>{rich('Access goes to {place}.', { place: <bdi>{receiverOf(refusalUrl)}</bdi> })}</p>}
+        {refusalUrl && <p>{rich('oauth.redirect', { place: <bdi>{receiverOf(refusalUrl)}</bdi> })}</p>}
         <div class="ways">
-          <Form submit={t('Allow')} onSubmit={allow}>
+          <Form submit={t('oauth.allow')} onSubmit={allow}>
             {null}
           </Form>
           <button class="button" type="button" onClick={() => give({ code: null, url: refusalUrl })}>
-            {t('Do not allow')}
+            {t('oauth.deny')}
           </button>
         </div>
-        <p>{t('Apps choose their own names. Allow only one that you have just opened. You can end its session in the settings.')}</p>
+        <p>{t('oauth.warning')}</p>
       </SignInPage>
     </div>
   );
@@ -101,15 +101,15 @@ function Permission({ app, refusalUrl, handle }: Request & { readonly handle: st
 function Decided({ app, code, url }: Decision & { readonly app: App }) {
   useEffect(() => document.getElementById('main')?.focus(), []);
   return (
-    <SignInPage title={code ? t('You have allowed it') : t('The app gets no access')}>
+    <SignInPage title={code ? t('oauth.granted') : t('oauth.denied')}>
       {url && (
         <p>
-          <a href={url}>{t('Back to {app}', { app: app.name })}</a>
+          <a href={url}>{t('oauth.back', { app: app.name })}</a>
         </p>
       )}
       {!url && code && (
         <>
-          <p>{t('Copy this code into {app}. Give it to nobody else.', { app: app.name })}</p>
+          <p>{t('oauth.copyCode', { app: app.name })}</p>
           <Secret text={code} />
         </>
       )}

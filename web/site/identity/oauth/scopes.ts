@@ -4,28 +4,28 @@ import type { AppRequestQuery } from './operations.generated.ts';
 export type App = AppRequestQuery['appRequest']['app'];
 
 const coarse: Readonly<Record<string, string>> = {
-  read: t('Read all that you can see, also your messages'),
-  write: t('Post, change and delete in your name'),
-  follow: t('Follow, mute and block people'),
-  push: t('Receive your notifications and messages by push'),
-  profile: t('See your profile'),
+  read: t('oauth.scope.read'),
+  write: t('oauth.scope.write'),
+  follow: t('oauth.scope.follow'),
+  push: t('oauth.scope.push'),
+  profile: t('oauth.scope.profile'),
 };
 
 const subjects: Readonly<Record<string, string>> = {
-  accounts: t('Profile'),
-  blocks: t('Blocked people::scope'),
-  bookmarks: t('Bookmarks'),
-  conversations: t('Your conversations::scope'),
-  favourites: t('Likes'),
-  filters: t('Muted words'),
-  follows: t('Whom you follow::scope'),
-  lists: t('Your lists::scope'),
-  media: t('Your pictures::scope'),
-  mutes: t('Muted people::scope'),
-  notifications: t('Notifications'),
-  reports: t('Your reports::scope'),
-  search: t('Search'),
-  statuses: t('Posts and messages::scope'),
+  accounts: t('profile.title'),
+  blocks: t('oauth.scope.blocks'),
+  bookmarks: t('posts.bookmarks'),
+  conversations: t('oauth.scope.conversations'),
+  favourites: t('posts.likes'),
+  filters: t('filters.mutedWords'),
+  follows: t('follows.youFollow'),
+  lists: t('oauth.scope.lists'),
+  media: t('oauth.scope.media'),
+  mutes: t('oauth.scope.mutes'),
+  notifications: t('notifications.title'),
+  reports: t('reports.yours'),
+  search: t('search.title'),
+  statuses: t('oauth.scope.statuses'),
 };
 
 /** What its scopes let an app do, in words. */
@@ -37,7 +37,7 @@ export function describeScopes({ scopes }: App): string[] {
   const [read, written] = [below('read:'), below('write:')];
   return [
     ...scopes.filter((scope) => !scope.includes(':')).map((scope) => coarse[scope] ?? scope),
-    ...(read ? [t('Read: {subjects}', { subjects: read })] : []),
-    ...(written ? [t('Change: {subjects}', { subjects: written })] : []),
+    ...(read ? [t('oauth.canRead', { subjects: read })] : []),
+    ...(written ? [t('oauth.canChange', { subjects: written })] : []),
   ];
 }

@@ -8,7 +8,7 @@ import { Form } from '../../../ui/form.tsx';
 import { HandleField } from '../../../ui/handle-field.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { Rules } from '../../instance/about/about.tsx';
-import { site } from '../../model/site.ts';
+import { site } from '../../../base/site.ts';
 import { savedInvitation } from '../registration/invitation.ts';
 import { go } from '../../navigation/router.ts';
 import { loadProvider, provider } from '../accounts/sign-in-methods.ts';
@@ -39,10 +39,10 @@ export function ProviderCallback() {
   if (outcome === undefined) return <Spinner />;
   if (!(outcome instanceof Error)) return <Join {...outcome} />;
   return (
-    <SignInPage title={t('That did not work')}>
+    <SignInPage title={t('common.failed')}>
       <p role="alert">{outcome.message}</p>
       <p>
-        <a href={to(token.value === null ? '/login' : (redirect?.from ?? '/'))}>{t('Back')}</a>
+        <a href={to(token.value === null ? '/login' : (redirect?.from ?? '/'))}>{t('common.back')}</a>
       </p>
     </SignInPage>
   );
@@ -50,18 +50,14 @@ export function ProviderCallback() {
 
 /** Goes on to where the person was, unless they are new. */
 async function finish(redirect: PendingRedirect | null): Promise<Arrival | undefined> {
-  if (redirect === null) throw new Error(t('This log-in is too old, or was used already. Begin again.'));
+  if (redirect === null) throw new Error(t('login.expired'));
   const input = { ticket: redirect.ticket, answer: location.search };
   await loadProvider();
   const name = provider.peek() ?? '';
   if (redirect.purpose !== 'Login') {
     await send(redirect.purpose === 'Link' ? linkProviderMutation : proveByProviderMutation, { input });
     go(redirect.from, { replace: true });
-    showToast(
-      redirect.purpose === 'Link'
-        ? t('You can log in with {provider}.', { provider: name })
-        : t('It is you. Now make your change once more.'),
-    );
+    showToast(redirect.purpose === 'Link' ? t('oidc.linked', { provider: name }) : t('oidc.reauthenticated'));
     return undefined;
   }
   const { newcomer, logoutUrl, ...session } = await send(loginByProviderMutation, { input });
@@ -93,22 +89,19 @@ function Join({ redirect, newcomer, about }: Arrival) {
     }
   };
   return (
-    <SignInPage title={t('Join {site}', { site: site.name })}>
+    <SignInPage title={t('signUp.title', { site: site.name })}>
       {hindrance ? (
         <p role="alert">{hindrance}</p>
       ) : (
-        <Form submit={way === 'APPROVAL' ? t('Ask to join') : t('Join')} onSubmit={join}>
-          <HandleField
-            defaultValue={newcomer.handle ?? ''}
-            hint={t('Letters, digits and _. It is yours for good, and chooses your bird.')}
-          />
+        <Form submit={way === 'APPROVAL' ? t('signUp.request') : t('signUp.submit')} onSubmit={join}>
+          <HandleField defaultValue={newcomer.handle ?? ''} hint={t('signUp.usernameHint')} />
           <label class="field">
-            <span>{t('Name')}</span>
+            <span>{t('common.name')}</span>
             <input class="input" name="name" dir="auto" defaultValue={newcomer.name ?? ''} />
           </label>
           {way === 'APPROVAL' && (
             <label class="field">
-              <span>{t('Why would you like to join?')}</span>
+              <span>{t('signUp.reason')}</span>
               <textarea class="input" name="reason" dir="auto" rows={3} required />
             </label>
           )}
@@ -116,17 +109,15 @@ function Join({ redirect, newcomer, about }: Arrival) {
         </Form>
       )}
       <p>
-        <a href={to('/settings')}>{t('You have an account here? Log in, and link it in the settings.')}</a>
+        <a href={to('/settings')}>{t('oidc.haveAccount')}</a>
       </p>
     </SignInPage>
   );
 }
 
 function hindranceOf(way: Joining, application: string | null): string | undefined {
-  if (way === 'CLOSED') return t('New accounts cannot be opened at the moment.');
-  if (way === 'INVITED') return t('You need an invitation to join.');
+  if (way === 'CLOSED') return t('signUp.closed');
+  if (way === 'INVITED') return t('signUp.needsInvitation');
   if (way === 'OPEN' || application === null) return undefined;
-  return application === 'refused'
-    ? t('Your request to join was declined.')
-    : t('Your request is waiting for approval. You can log in once it is approved.');
+  return application === 'refused' ? t('signUp.declined') : t('signUp.pending');
 }

@@ -9,7 +9,7 @@ export function ProviderButton({ invitation }: { readonly invitation?: string | 
   if (provider.value === null) return null;
   return (
     <div class="ways">
-      <Action text={t('Continue with {provider}', { provider: provider.value })} run={() => goToProvider('Login', invitation)} />
+      <Action text={t('oidc.continue', { provider: provider.value })} run={() => goToProvider('Login', invitation)} />
     </div>
   );
 }

@@ -43,9 +43,9 @@ export function offerProviderLogout(): void {
   const { name, url } = providerLogout.peek() ?? {};
   providerLogout.value = null;
   if (name === undefined) return;
-  void showDialog(t('You are logged out here'), () => (
+  void showDialog(t('oidc.loggedOut'), () => (
     <a class="button main" href={url}>
-      {t('Log out of {provider} too', { provider: name })}
+      {t('oidc.logOut', { provider: name })}
     </a>
   ));
 }

@@ -8,15 +8,15 @@ import { unlinkProviderMutation } from './operations.generated.ts';
 
 export function ProviderSettings({ name, isLinked }: { readonly name: string; readonly isLinked: boolean }) {
   const named = { provider: name };
-  const unlinked = t('Your account is not linked with {provider}.', named);
+  const unlinked = t('oidc.notLinked', named);
   return (
     <section>
       <h2>{name}</h2>
-      <p>{isLinked ? t('You can log in with {provider}.', named) : unlinked}</p>
+      <p>{isLinked ? t('oidc.linked', named) : unlinked}</p>
       {isLinked ? (
-        <Action text={t('Unlink')} run={() => changeSignIn(() => send(unlinkProviderMutation), unlinked)} />
+        <Action text={t('oidc.unlink')} run={() => changeSignIn(() => send(unlinkProviderMutation), unlinked)} />
       ) : (
-        <Action text={t('Link with {provider}', named)} run={() => withReauthentication(() => goToProvider('Link'))} />
+        <Action text={t('oidc.link', named)} run={() => withReauthentication(() => goToProvider('Link'))} />
       )}
     </section>
   );

@@ -11,13 +11,13 @@ import { send } from '../../model/mutate.ts';
 
 export function PasskeySettings({ passkeys }: SignInMethods) {
   const remove = (id: string) =>
-    changeSignIn(() => send(removePasskeyMutation, { input: { id } }), t('The passkey is removed.')).catch((error: Error) =>
+    changeSignIn(() => send(removePasskeyMutation, { input: { id } }), t('passkeys.removed')).catch((error: Error) =>
       showToast(error.message),
     );
   return (
     <section>
-      <h2>{t('Passkeys')}</h2>
-      <p>{t('Log in with your fingerprint, your face or the PIN of your device.')}</p>
+      <h2>{t('passkeys.title')}</h2>
+      <p>{t('passkeys.intro')}</p>
       <ul class="passkeys">
         {passkeys.map(({ id, name, domain, createdAt }) => (
           <li key={id}>
@@ -25,18 +25,18 @@ export function PasskeySettings({ passkeys }: SignInMethods) {
               <b>
                 <bdi>{deviceName(name)}</bdi>
               </b>
-              <small>{domain === location.hostname ? fullTime(createdAt) : t('Works at {domain} only.', { domain })}</small>
+              <small>{domain === location.hostname ? fullTime(createdAt) : t('passkeys.otherDomain', { domain })}</small>
             </span>
             <button class="button small" type="button" aria-describedby={`passkey-${id}`} onClick={() => void remove(id)}>
-              {t('Remove')}
+              {t('common.remove')}
             </button>
           </li>
         ))}
       </ul>
       {canUsePasskeys ? (
-        <Action text={t('Add a passkey')} run={() => changeSignIn(makePasskey, t('The passkey is added.'))} />
+        <Action text={t('passkeys.add')} run={() => changeSignIn(makePasskey, t('passkeys.added'))} />
       ) : (
-        <p>{t('Passkeys need a recent browser, and a domain with HTTPS or localhost.')}</p>
+        <p>{t('passkeys.unsupported')}</p>
       )}
     </section>
   );

@@ -48,11 +48,7 @@ function textOf(credential: Credential | null): string {
 }
 
 function explain({ name }: DOMException): never {
-  throw new Error(
-    name === 'InvalidStateError'
-      ? t('This device has a passkey for you already.')
-      : t('Your device gave no passkey. Try again, or take another way in.'),
-  );
+  throw new Error(name === 'InvalidStateError' ? t('passkeys.duplicate') : t('passkeys.failed'));
 }
 
 const withBytes = (named: { readonly id: string }) => ({ ...named, id: bytesOf(named.id) });

@@ -28,25 +28,25 @@ export function Forgot() {
   if (sendsMail === undefined) return <Spinner />;
   if (asked)
     return (
-      <StepPage title={t('Check your mail')}>
+      <StepPage title={t('password.checkEmail')}>
         <p>
-          {rich('If {account} belongs to an account with a confirmed address, a link is on its way. It works for an hour.', {
+          {rich('password.resetSent', {
             account: <bdi>{asked}</bdi>,
           })}
         </p>
-        <p>{t('Nothing there, and nothing in spam? Moderators can give you a link too.')}</p>
+        <p>{t('password.resetNotReceived')}</p>
         <button class="button" type="button" onClick={() => setAsked('')}>
-          {t('Try again')}
+          {t('common.retry')}
         </button>
         <OtherOptions />
       </StepPage>
     );
   return (
-    <StepPage title={t('Forgot your password?')}>
+    <StepPage title={t('password.forgot')}>
       {sendsMail ? (
-        <Form submit={t('Send me a link')} onSubmit={request}>
+        <Form submit={t('email.sendLink')} onSubmit={request}>
           <label class="field">
-            <span>{t('Handle or e-mail address')}</span>
+            <span>{t('login.usernameOrEmail')}</span>
             <input
               class="input"
               name="account"
@@ -60,7 +60,7 @@ export function Forgot() {
           </label>
         </Form>
       ) : (
-        <p>{t('This site sends no mail. Its moderators can give you a link for a new password.')}</p>
+        <p>{t('password.resetWithoutEmail')}</p>
       )}
       <OtherOptions />
     </StepPage>
@@ -71,10 +71,10 @@ function OtherOptions() {
   return (
     <>
       <p>
-        <a href={to('/recover')}>{t('Use a recovery code')}</a>
+        <a href={to('/recover')}>{t('recoveryCode.use')}</a>
       </p>
       <p>
-        <a href={to('/about')}>{t('Contact the people who run this site')}</a>
+        <a href={to('/about')}>{t('password.contact')}</a>
       </p>
     </>
   );

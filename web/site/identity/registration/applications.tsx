@@ -38,7 +38,7 @@ export function Applications() {
   const after = cursors.at(-1);
   return (
     <section>
-      <h2>{t('Requests to join')}</h2>
+      <h2>{t('registration.requests')}</h2>
       <Query key={after ?? ''} query={applicationsQuery} variables={{ first, after }}>
         {(pending, reload) => (
           <Page
@@ -63,16 +63,16 @@ function Page({ applications, applicationCount, onChange, onNext, onPrevious }: 
   useEffect(() => {
     if (shown.length === 0) onPrevious?.();
   }, [shown.length]);
-  if (applicationCount === 0) return <p>{t('Nobody is waiting.')}</p>;
+  if (applicationCount === 0) return <p>{t('follows.noRequests')}</p>;
   return (
     <>
       {applicationCount > 1 && (
         <div class="joining-toolbar">
           <label class="joining-select">
             <input type="checkbox" checked={areAllSelected} onChange={() => setChecked(areAllSelected ? [] : ids)} />
-            {t('Select all on this page')}
+            {t('registration.selectAll')}
           </label>
-          <small>{t('Selected: {selected} of {total}', { selected: selected.length, total: applicationCount })}</small>
+          <small>{t('registration.selected', { selected: selected.length, total: applicationCount })}</small>
           <div class="about-row">
             <button
               class="button danger small"
@@ -80,19 +80,19 @@ function Page({ applications, applicationCount, onChange, onNext, onPrevious }: 
               aria-disabled={selected.length === 0}
               onClick={() =>
                 selected.length > 0 &&
-                reportOutcome(send(refuseApplicationsMutation, { ids: selected }), t('Requests to join declined'), onChange)
+                reportOutcome(send(refuseApplicationsMutation, { ids: selected }), t('registration.declinedMany'), onChange)
               }
             >
-              {t('Decline selected')}
+              {t('registration.declineSelected')}
             </button>
             {onPrevious && (
               <button class="button small" type="button" onClick={onPrevious}>
-                {t('Previous page')}
+                {t('registration.previousPage')}
               </button>
             )}
             {applications.length > pageSize && (
               <button class="button small" type="button" onClick={() => onNext(shown.at(-1)!.cursor)}>
-                {t('Next page')}
+                {t('registration.nextPage')}
               </button>
             )}
           </div>
@@ -128,21 +128,21 @@ function ApplicationCard({ id, handle, name, reason, createdAt, refusedAt, isSel
       <p class="site-text" dir="auto">
         {reason}
       </p>
-      {refusedAt && <small>{t('Declined before: {time}', { time: fullTime(refusedAt) })}</small>}
+      {refusedAt && <small>{t('registration.declinedBefore', { time: fullTime(refusedAt) })}</small>}
       <div class="about-row">
         <button
           class="button main small"
           type="button"
-          onClick={() => reportOutcome(send(approveApplicationMutation, { id }), t('@{handle} can log in now.', { handle }), onChange)}
+          onClick={() => reportOutcome(send(approveApplicationMutation, { id }), t('registration.approved', { handle }), onChange)}
         >
-          {t('Let in')}
+          {t('registration.approve')}
         </button>
         <button
           class="button danger small"
           type="button"
-          onClick={() => reportOutcome(send(refuseApplicationMutation, { id }), t('The request is declined.'), onChange)}
+          onClick={() => reportOutcome(send(refuseApplicationMutation, { id }), t('registration.declined'), onChange)}
         >
-          {t('Decline')}
+          {t('common.decline')}
         </button>
       </div>
     </article>

@@ -9,7 +9,7 @@ import { PasswordField } from '../../../ui/password-field.tsx';
 import { Contact, Rules } from '../../instance/about/about.tsx';
 import { Query } from '../../components/query.tsx';
 import { SiteLinks } from '../../instance/about/links.tsx';
-import { site } from '../../model/site.ts';
+import { site } from '../../../base/site.ts';
 import { mutate } from '../../model/mutate.ts';
 import { useTitle } from '../../components/head.tsx';
 import { offerRecoveryCode } from '../accounts/recovery-code.tsx';
@@ -33,7 +33,7 @@ interface RegistrationProps extends SignUpQuery {
 
 export function Join() {
   const [handle, setHandle] = useState('');
-  useTitle(t('Join'));
+  useTitle(t('signUp.submit'));
   const { key } = route.value;
   const code = useMemo(() => location.hash.slice(1) || savedInvitation.peek(), [key]);
   useLayoutEffect(() => void (savedInvitation.value = code), [code]);
@@ -41,12 +41,12 @@ export function Join() {
     <div class="enter joining">
       <div>
         <Avatar handle={normalizeHandle(handle) ?? ''} size="l" />
-        <h1>{rich('Join {site}', { site: <bdi>{site.name}</bdi> })}</h1>
+        <h1>{rich('signUp.title', { site: <bdi>{site.name}</bdi> })}</h1>
         <Query key={key} query={signUpQuery} variables={{ code }}>
           {(data) => <Registration {...data} code={code} handle={handle} onHandle={setHandle} />}
         </Query>
         <p>
-          {t('You have an account?')} <a href={to('/login')}>{t('Log in')}</a>
+          {t('signUp.haveAccount')} <a href={to('/login')}>{t('login.logIn')}</a>
         </p>
         <div class="site-links">
           <SiteLinks />
@@ -69,11 +69,11 @@ function Registration(data: RegistrationProps) {
   if (hasApplied) return <Applied />;
   return (
     <>
-      {isInvited && <div class="joining-note">{t('You are invited.')}</div>}
+      {isInvited && <div class="joining-note">{t('signUp.invited')}</div>}
       {mode !== 'OPEN' && (
         <div class="joining-note">
           <p>{registrationModeTexts[mode]}</p>
-          {code !== '' && mode !== 'CLOSED' && <p>{t('This invitation has ended or is used up. Ask for a new one.')}</p>}
+          {code !== '' && mode !== 'CLOSED' && <p>{t('signUp.invalidInvitation')}</p>}
         </div>
       )}
       {mode === 'CLOSED' || mode === 'INVITED' ? (
@@ -114,9 +114,9 @@ function SignUp({
     await offerRecoveryCode();
   };
   return (
-    <Form submit={mustApply ? t('Ask to join') : t('Join')} onSubmit={submit}>
+    <Form submit={mustApply ? t('signUp.request') : t('signUp.submit')} onSubmit={submit}>
       <label class="field">
-        <span>{t('Handle')}</span>
+        <span>{t('login.username')}</span>
         <input
           ref={first}
           class="input"
@@ -130,23 +130,23 @@ function SignUp({
           value={handle}
           onInput={(event) => onHandle(event.currentTarget.value)}
         />
-        <small id={id}>{t('Letters, digits and _. It is yours for good, and chooses your bird.')}</small>
+        <small id={id}>{t('signUp.usernameHint')}</small>
       </label>
       <label class="field">
-        <span>{t('Name')}</span>
+        <span>{t('common.name')}</span>
         <input class="input" name="name" autocomplete="name" placeholder={handle} />
       </label>
-      <PasswordField isNew hint={t('At least 8 characters.')} />
+      <PasswordField isNew hint={t('password.hint')} />
       {sendsMail && (
         <label class="field">
-          <span>{t('E-mail address (optional)')}</span>
+          <span>{t('signUp.email')}</span>
           <input class="input" name="email" type="email" dir="ltr" autocomplete="email" />
-          <small>{t('It stays private. Once you confirm it, you can use it to reset your password.')}</small>
+          <small>{t('signUp.emailHint')}</small>
         </label>
       )}
       {mustApply && (
         <label class="field">
-          <span>{t('Why would you like to join?')}</span>
+          <span>{t('signUp.reason')}</span>
           <textarea class="input" name="reason" dir="auto" rows={3} required />
         </label>
       )}
@@ -157,8 +157,8 @@ function SignUp({
 function Applied() {
   return (
     <div class="joining-note" role="status" tabIndex={-1} ref={useFocus<HTMLDivElement>()}>
-      <p>{t('Your request is waiting for approval. You can log in once it is approved.')}</p>
-      <p>{t('Your handle is kept for you for a week.')}</p>
+      <p>{t('signUp.pending')}</p>
+      <p>{t('signUp.reserved')}</p>
     </div>
   );
 }

@@ -23,17 +23,17 @@ interface Changing {
 }
 
 const modeNames: Readonly<Record<Joining, string>> = {
-  OPEN: t('Open to all'),
-  INVITED: t('By invitation'),
-  APPROVAL: t('By approval'),
-  CLOSED: t('Closed to all'),
+  OPEN: t('registration.open'),
+  INVITED: t('registration.byInvitation'),
+  APPROVAL: t('registration.byApproval'),
+  CLOSED: t('registration.closed'),
 };
 
 /** For operators and moderators. */
 export function RegistrationSettings() {
   return (
     <>
-      <Head title={t('Invitations and requests')} hasBack />
+      <Head title={t('registration.title')} hasBack />
       <Query query={registrationSettingsQuery}>{(data, reload) => <Sections {...data} onChange={() => void reload()} />}</Query>
     </>
   );
@@ -47,7 +47,7 @@ function Sections({ viewerRole, about: { joining }, invitations, applicationCoun
       // An operator who selects "By invitation" and then creates a link expects both to take effect.
       if (chosen !== joining && (chosen === 'INVITED' || chosen === 'APPROVAL')) {
         await send(setJoiningMutation, { way: chosen });
-        showToast(t('Setting saved: {setting}', { setting: modeNames[chosen] }));
+        showToast(t('registration.saved', { setting: modeNames[chosen] }));
       }
       await send(createInvitationMutation, { input: { note, uses: Number(uses), days: Number(days) } });
     } finally {
@@ -58,7 +58,7 @@ function Sections({ viewerRole, about: { joining }, invitations, applicationCoun
     <div class="about">
       {(joining === 'APPROVAL' || applicationCount > 0) && <Applications />}
       <section>
-        <h2>{t('Who may join')}</h2>
+        <h2>{t('registration.mode')}</h2>
         {viewerRole === 'OPERATOR' ? (
           <ModePicker mode={joining} chosen={chosen} choose={choose} onChange={onChange} />
         ) : (
@@ -66,9 +66,9 @@ function Sections({ viewerRole, about: { joining }, invitations, applicationCoun
         )}
       </section>
       <section>
-        <h2>{t('Invitations')}</h2>
-        {joining === 'CLOSED' && <p class="joining-note">{t('While the site is closed, invitations let nobody in.')}</p>}
-        {joining === 'OPEN' && <p class="joining-note">{t('The site is open, so anyone can join without an invitation.')}</p>}
+        <h2>{t('invitations.title')}</h2>
+        {joining === 'CLOSED' && <p class="joining-note">{t('invitations.whileClosed')}</p>}
+        {joining === 'OPEN' && <p class="joining-note">{t('invitations.whileOpen')}</p>}
         <NewInvitation onSubmit={invite} />
         {invitations.map((each) => (
           <InvitationCard key={each.code} {...each} onChange={onChange} />
@@ -87,7 +87,7 @@ function ModePicker({
 }: Changing & { readonly mode: Joining; readonly chosen: Joining; readonly choose: (mode: Joining) => void }) {
   return (
     <>
-      <div class="joining-ways" role="radiogroup" aria-label={t('Who may join')}>
+      <div class="joining-ways" role="radiogroup" aria-label={t('registration.mode')}>
         {(Object.keys(modeNames) as Joining[]).map((each) => (
           <label key={each}>
             <input type="radio" name="way" checked={each === chosen} onChange={() => choose(each)} />
@@ -105,9 +105,9 @@ function ModePicker({
             chosen !== mode && reportOutcome(send(setJoiningMutation, { way: chosen }), registrationModeTexts[chosen], onChange)
           }
         >
-          {t('Save')}
+          {t('common.save')}
         </button>
-        <span aria-live="polite">{chosen !== mode && t('Not saved yet. Current setting: {setting}', { setting: modeNames[mode] })}</span>
+        <span aria-live="polite">{chosen !== mode && t('registration.unsaved', { setting: modeNames[mode] })}</span>
       </div>
     </>
   );
@@ -115,18 +115,18 @@ function ModePicker({
 
 function NewInvitation({ onSubmit }: { readonly onSubmit: (entered: FormValues) => Promise<void> }) {
   return (
-    <Form submit={t('Make a link')} kind="" onSubmit={onSubmit}>
+    <Form submit={t('invitations.create')} kind="" onSubmit={onSubmit}>
       <label class="field">
-        <span>{t('Whom it is for')}</span>
+        <span>{t('invitations.note')}</span>
         <input class="input" name="note" dir="auto" autocomplete="off" />
       </label>
       <div class="joining-numbers">
         <label class="field">
-          <span>{t('How many people')}</span>
+          <span>{t('invitations.uses')}</span>
           <input class="input" name="uses" type="number" required min={1} defaultValue="1" />
         </label>
         <label class="field">
-          <span>{t('How many days')}</span>
+          <span>{t('invitations.days')}</span>
           <input class="input" name="days" type="number" required min={1} defaultValue="7" />
         </label>
       </div>
@@ -143,18 +143,18 @@ function InvitationCard({ code, url, note, uses, used, expiresAt, createdBy, onC
         </h3>
       )}
       <code dir="ltr">{url}</code>
-      <small>{t('Used: {used} of {uses} · Ends: {time}', { used, uses, time: fullTime(expiresAt) })}</small>
-      {createdBy && <small>{rich('By {name}', { name: <bdi dir="ltr">@{createdBy}</bdi> })}</small>}
+      <small>{t('invitations.usage', { used, uses, time: fullTime(expiresAt) })}</small>
+      {createdBy && <small>{rich('common.by', { name: <bdi dir="ltr">@{createdBy}</bdi> })}</small>}
       <div class="about-row">
         <button class="button main small" type="button" onClick={() => void copy(url)}>
-          {t('Copy link')}
+          {t('common.copyLink')}
         </button>
         <button
           class="button danger small"
           type="button"
-          onClick={() => reportOutcome(send(endInvitationMutation, { code }), t('The link no longer works.'), onChange)}
+          onClick={() => reportOutcome(send(endInvitationMutation, { code }), t('moderationLog.invitationRevoked'), onChange)}
         >
-          {t('Withdraw')}
+          {t('invitations.revoke')}
         </button>
       </div>
     </article>

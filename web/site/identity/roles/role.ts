@@ -12,5 +12,5 @@ export function casePath(handle: string, postId?: string): string {
 
 /** The items that moderators see in the menu of a post or profile. */
 export function moderatorItems(handle: string, postId?: string): MenuItem[] {
-  return role.value ? [{ icon: 'warning', text: t('Moderate'), run: () => go(casePath(handle, postId)) }] : [];
+  return role.value ? [{ icon: 'warning', text: t('moderation.moderate'), run: () => go(casePath(handle, postId)) }] : [];
 }

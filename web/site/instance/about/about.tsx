@@ -1,4 +1,4 @@
-import { whatIsKept } from '../../../../src/i18n/privacy.ts';
+import { privacyParagraphs } from '../../../../src/i18n/privacy.ts';
 import { mailtoOf } from '../../../../src/text/contact.ts';
 import { to } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
@@ -6,7 +6,7 @@ import { Head } from '../../components/head.tsx';
 import { registrationModeTexts } from './registration-modes.ts';
 import { RichText } from '../../components/rich-text.tsx';
 import { Query } from '../../components/query.tsx';
-import { site } from '../../model/site.ts';
+import { site } from '../../../base/site.ts';
 import type { About } from './operations.generated.ts';
 import { aboutQuery } from './operations.generated.ts';
 import './about.css';
@@ -14,26 +14,26 @@ import './about.css';
 export function AboutPage() {
   return (
     <>
-      <Head title={t('About {site}', { site: site.name })} hasBack />
+      <Head title={t('about.title', { site: site.name })} hasBack />
       <Query query={aboutQuery}>
         {({ about, viewerRole }) => (
           <div class="about">
             <div class="about-lead">
-              <Paragraph text={about.description || t('A small network of people who write to each other.')} />
+              <Paragraph text={about.description || t('about.defaultDescription')} />
             </div>
             <Rules rules={about.rules} />
             <section>
-              <h2>{t('Who may join')}</h2>
+              <h2>{t('registration.mode')}</h2>
               <p>{registrationModeTexts[about.joining]}</p>
             </section>
             <Contact contact={about.contact} />
             <div class="about-row">
               <a class="button" href={to('/privacy')}>
-                {t('Privacy')}
+                {t('privacy.title')}
               </a>
               {viewerRole === 'OPERATOR' && (
                 <a class="button" href={to('/settings/site')}>
-                  {t('Edit the site')}
+                  {t('about.edit')}
                 </a>
               )}
             </div>
@@ -47,14 +47,14 @@ export function AboutPage() {
 export function PrivacyPage() {
   return (
     <>
-      <Head title={t('Privacy')} hasBack />
+      <Head title={t('privacy.title')} hasBack />
       <Query query={aboutQuery}>
         {({ about }) => (
           <div class="about">
             <Paragraph text={about.privacy} />
             <section>
-              <h2>{t('What this site keeps')}</h2>
-              {whatIsKept.map((text) => (
+              <h2>{t('privacy.heading')}</h2>
+              {privacyParagraphs.map((text) => (
                 <p key={text}>{t(text)}</p>
               ))}
             </section>
@@ -70,7 +70,7 @@ export function Rules({ rules }: Pick<About, 'rules'>) {
   if (rules.length === 0) return null;
   return (
     <section class="site-rules">
-      <h2>{t('Rules')}</h2>
+      <h2>{t('about.rules')}</h2>
       <ol>
         {rules.map((rule, index) => (
           <li key={index}>
@@ -87,7 +87,7 @@ export function Contact({ contact }: Pick<About, 'contact'>) {
   if (contact === '') return null;
   return (
     <section>
-      <h2>{t('Contact')}</h2>
+      <h2>{t('about.contact')}</h2>
       {mailto ? (
         <p class="site-text">
           <a href={mailto} dir="ltr">

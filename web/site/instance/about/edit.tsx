@@ -8,7 +8,7 @@ import { go } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
 import { Contact, Paragraph, Rules } from './about.tsx';
 import { Query } from '../../components/query.tsx';
-import { identity } from '../../model/site.ts';
+import { identity } from '../../../base/site.ts';
 import type { About } from './operations.generated.ts';
 import type { FormValues } from '../../../ui/form.tsx';
 import { describeSiteMutation, aboutQuery } from './operations.generated.ts';
@@ -16,14 +16,10 @@ import { describeSiteMutation, aboutQuery } from './operations.generated.ts';
 export function EditSite() {
   return (
     <>
-      <Head title={t('Edit the site')} hasBack />
+      <Head title={t('about.edit')} hasBack />
       <Query query={aboutQuery}>
         {({ about, viewerRole }) =>
-          viewerRole === 'OPERATOR' ? (
-            <Editor about={about} />
-          ) : (
-            <Empty title={t('There is nothing here')} text={t('Only operators edit the site.')} />
-          )
+          viewerRole === 'OPERATOR' ? <Editor about={about} /> : <Empty title={t('page.unavailable')} text={t('about.operatorsOnly')} />
         }
       </Query>
     </>
@@ -47,9 +43,9 @@ function Editor({ about }: { readonly about: About }) {
   };
   return (
     <div class="about">
-      <Form submit={t('Save')} onSubmit={save}>
+      <Form submit={t('common.save')} onSubmit={save}>
         <label class="field">
-          <span>{t('Name')}</span>
+          <span>{t('common.name')}</span>
           <input
             class="input"
             name="name"
@@ -62,36 +58,30 @@ function Editor({ about }: { readonly about: About }) {
         </label>
         <Field
           name="description"
-          label={t('What the site is for')}
-          hint={t('Shown on the front page and in previews of links.')}
+          label={t('about.description')}
+          hint={t('about.descriptionHint')}
           rows={3}
 
           defaultValue={about.description}
         />
-        <Field
-          name="rules"
-          label={t('Rules')}
-          hint={t('One on each line. People see them before they join.')}
-          rows={6}
-          defaultValue={about.rules.join('\n')}
-        />
+        <Field name="rules" label={t('about.rules')} hint={t('about.rulesHint')} rows={6} defaultValue={about.rules.join('\n')} />
         <Field
           name="contact"
-          label={t('Contact')}
-          hint={t('An e-mail address or a link. Everybody can see it.')}
+          label={t('about.contact')}
+          hint={t('about.contactHint')}
 
           defaultValue={about.contact}
         />
         <Field
           name="privacy"
-          label={t('Privacy')}
-          hint={t('Say who is responsible, where the server stands and how long backups are kept.')}
+          label={t('privacy.title')}
+          hint={t('about.privacyHint')}
           rows={6}
 
           defaultValue={about.privacy}
         />
         <label class="field">
-          <span>{t('Language')}</span>
+          <span>{t('settings.language')}</span>
           <select class="input" name="language" value={chosen} onChange={(event) => choose(event.currentTarget.value)}>
             {Object.entries(languageNames).map(([tag, name]) => (
               <option key={tag} value={tag} lang={tag}>

@@ -4,8 +4,8 @@ import { t } from '../../../base/texts.ts';
 export function SiteLinks() {
   return (
     <>
-      <a href={to('/about')}>{t('About this site')}</a>
-      <a href={to('/privacy')}>{t('Privacy')}</a>
+      <a href={to('/about')}>{t('about.link')}</a>
+      <a href={to('/privacy')}>{t('privacy.title')}</a>
     </>
   );
 }

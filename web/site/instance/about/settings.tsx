@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { to } from '../../../base/urls.ts';
 import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
-import { site } from '../../model/site.ts';
+import { site } from '../../../base/site.ts';
 import type { Role } from './operations.generated.ts';
 import { viewerRoleQuery } from './operations.generated.ts';
 
@@ -22,19 +22,19 @@ export function SiteSettings() {
       </h2>
       <div class="row">
         <a class="button" href={to('/about')}>
-          {t('About this site')}
+          {t('about.link')}
         </a>
         <a class="button" href={to('/privacy')}>
-          {t('Privacy')}
+          {t('privacy.title')}
         </a>
         {role === 'OPERATOR' && (
           <a class="button" href={to('/settings/site')}>
-            {t('Edit the site')}
+            {t('about.edit')}
           </a>
         )}
         {role && (
           <a class="button" href={to('/settings/joining')}>
-            {t('Invitations and requests')}
+            {t('registration.title')}
           </a>
         )}
       </div>

@@ -36,15 +36,15 @@ export function Attachments({ pictures, onChange }: AttachmentsProps) {
   };
   if (pictures.length === 0) return null;
   return (
-    <ol class="attachments" aria-label={t('Pictures')}>
+    <ol class="attachments" aria-label={t('media.images')}>
       {pictures.map((picture, index) => (
         <li key={picture.key}>
           <Thumbnail picture={picture} number={index + 1} />
           <textarea
             rows={2}
             dir="auto"
-            aria-label={t('Description of picture {number}', { number: index + 1 })}
-            placeholder={t('Describe it for those who cannot see it')}
+            aria-label={t('media.altText', { number: index + 1 })}
+            placeholder={t('media.altTextHint')}
             hidden={uploadOf(picture.key).state === 'refused'}
             value={picture.description}
             onInput={(event) => onChange(pictures.with(index, { ...picture, description: event.currentTarget.value }))}
@@ -57,23 +57,19 @@ export function Attachments({ pictures, onChange }: AttachmentsProps) {
               <>
                 <Tool
                   icon="up"
-                  label={t('Move picture {number} up', { number: index + 1 })}
+                  label={t('media.moveUp', { number: index + 1 })}
                   isOff={index === 0}
                   onClick={() => move(index, index - 1)}
                 />
                 <Tool
                   icon="down"
-                  label={t('Move picture {number} down', { number: index + 1 })}
+                  label={t('media.moveDown', { number: index + 1 })}
                   isOff={index === pictures.length - 1}
                   onClick={() => move(index, index + 1)}
                 />
               </>
             )}
-            <Tool
-              icon="close"
-              label={t('Remove picture {number}', { number: index + 1 })}
-              onClick={() => onChange(pictures.toSpliced(index, 1))}
-            />
+            <Tool icon="close" label={t('media.remove', { number: index + 1 })} onClick={() => onChange(pictures.toSpliced(index, 1))} />
           </div>
         </li>
       ))}
@@ -97,9 +93,7 @@ export function Thumbnail({ picture: { key }, number }: { readonly picture: Atta
       ) : (
         <Icon name={upload.state === 'refused' ? 'warning' : 'picture'} />
       )}
-      {upload.state === 'sending' && (
-        <progress class="progress" aria-label={t('Sending picture {number}', { number })} value={upload.part} />
-      )}
+      {upload.state === 'sending' && <progress class="progress" aria-label={t('media.uploading', { number })} value={upload.part} />}
     </div>
   );
 }
@@ -112,19 +106,19 @@ function State({ picture: { key, description } }: { readonly picture: Attachment
       <p class="wrong">
         {upload.why}{' '}
         <button type="button" onClick={() => uploadAgain(key)}>
-          {t('Try again')}
+          {t('common.retry')}
         </button>
       </p>
     );
   }
-  if (excess > 0) return <p class="wrong">{t('The description is too long by {excess}.', { excess })}</p>;
+  if (excess > 0) return <p class="wrong">{t('media.altTextTooLong', { count: excess })}</p>;
   if (upload.state === 'waiting')
     return (
       <p>
-        {upload.why} {t('Trying again …')}
+        {upload.why} {t('connection.retrying')}
       </p>
     );
-  return description.trim() === '' ? <span>{t('No description')}</span> : null;
+  return description.trim() === '' ? <span>{t('media.noAltText')}</span> : null;
 }
 
 interface ToolProps {

@@ -23,7 +23,7 @@ export function attach(about: string, files: readonly File[], picturesElsewhere 
     return { key, description: '' };
   });
   saveDraft(about, { pictures: [...pictures, ...added] });
-  if (added.length < fitting.length) return t('A post takes up to {max} pictures. The others were left out.', { max: picturesMax });
+  if (added.length < fitting.length) return t('media.tooMany', { max: picturesMax });
   return fitting.length < files.length ? tooLarge : undefined;
 }
 

@@ -12,7 +12,7 @@ export function showFullSize(media: readonly Media[], index: number, tiles: read
   const dialog = Object.assign(document.createElement('dialog'), {
     className: 'full-size',
     dir: 'ltr',
-    ariaLabel: t('Pictures in full size'),
+    ariaLabel: t('media.viewer'),
   });
   const caption = Object.assign(document.createElement('p'), {
     className: 'pswp__hide-on-close',
@@ -29,7 +29,7 @@ export function showFullSize(media: readonly Media[], index: number, tiles: read
       msrc: previewUrl,
       width,
       height,
-      alt: description || t('A picture without a description'),
+      alt: description || t('media.undescribed'),
       element: tiles[at]!,
       thumbCropped: true,
     })),
@@ -40,11 +40,11 @@ export function showFullSize(media: readonly Media[], index: number, tiles: read
     wheelToZoom: true,
     trapFocus: false,
     returnFocus: false,
-    closeTitle: t('Close'),
-    zoomTitle: t('Zoom'),
-    arrowPrevTitle: t('Previous'),
-    arrowNextTitle: t('Next'),
-    errorMsg: t('This picture cannot be loaded at the moment.'),
+    closeTitle: t('common.close'),
+    zoomTitle: t('media.zoom'),
+    arrowPrevTitle: t('media.previous'),
+    arrowNextTitle: t('media.next'),
+    errorMsg: t('media.loadFailed'),
     paddingFn: (_size, _data, at) => ({ top: 0, left: 0, right: 0, bottom: media[at]?.description ? 56 : 0 }),
   });
   // While it opens, it takes no notice of `close`.

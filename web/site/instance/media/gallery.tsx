@@ -33,7 +33,7 @@ export function Gallery({ media, isHidden, onShow, isSharp }: GalleryProps) {
     void import('./full-size.ts').then(
       ({ showFullSize }) => gallery.current && showFullSize(media, index, [...gallery.current.querySelectorAll('a')]),
       // No connection, or the gateway has a newer version of the scripts.
-      () => showToast(t('It cannot be shown here at the moment.'), { text: t('Open the picture'), href: media[index]!.url }),
+      () => showToast(t('common.loadFailed'), { text: t('media.open'), href: media[index]!.url }),
     );
   };
   const show = () => {
@@ -60,7 +60,7 @@ export function Gallery({ media, isHidden, onShow, isSharp }: GalleryProps) {
       ))}
       {isHidden && (
         <button class="gallery-cover" type="button" onClick={show}>
-          <span class="on-picture">{t('Show picture|Show {count} pictures', { count: media.length })}</span>
+          <span class="on-picture">{t('media.show', { count: media.length })}</span>
         </button>
       )}
     </div>
@@ -85,21 +85,26 @@ function Picture({ picture: { url, previewUrl, width, height, animated, descript
     <>
       <a class={state} href={url} draggable={false} aria-haspopup="dialog" onClick={onOpen}>
         {state === 'failed' ? (
-          <span dir="auto">{description || t('This picture cannot be loaded at the moment.')}</span>
+          <span dir="auto">{description || t('media.loadFailed')}</span>
         ) : (
           <img
             loading="lazy"
             decoding="async"
             draggable={false}
             src={source}
-            alt={description || t('A picture without a description')}
+            alt={description || t('media.undescribed')}
             onLoad={() => setState('loaded')}
             onError={() => setState('failed')}
           />
         )}
       </a>
       {animated && (
-        <button class="on-picture" type="button" aria-label={isPlaying ? t('Pause') : t('Play')} onClick={() => setPlaying(!isPlaying)}>
+        <button
+          class="on-picture"
+          type="button"
+          aria-label={isPlaying ? t('common.pause') : t('media.play')}
+          onClick={() => setPlaying(!isPlaying)}
+        >
           <Icon name={isPlaying ? 'rest' : 'fly'} />
         </button>
       )}

@@ -6,7 +6,7 @@ import { pictureBytesMax, scalePicture } from './scale-picture.ts';
 /** Asked for these and no others, an iPhone hands its photos over as JPEG. */
 export const pictureTypes = ['image/jpeg', 'image/png', 'image/webp', 'image/gif', 'image/avif'];
 
-export const tooLarge = t('A picture may have up to 16 MiB. Choose a smaller one.');
+export const tooLarge = t('media.tooLarge');
 
 /** A connection may die without a word. The server may take a while too, when many pictures wait. */
 const silenceMsMax = 120_000;
@@ -59,6 +59,6 @@ function idOf(request: XMLHttpRequest): string {
   }
   if (error) throw new ApiError(error.message, error.code);
   // A proxy with a lower limit than ours.
-  if (status === 413) throw new ApiError(t('This picture is too large for this place. Choose a smaller one.'), 'TOO_LARGE');
+  if (status === 413) throw new ApiError(t('media.tooLargeForSite'), 'TOO_LARGE');
   throw unreachable();
 }

@@ -58,7 +58,7 @@ async function sendWithRetries(key: string, stopped: AbortSignal): Promise<void>
   const file = await fileOf(key);
   while (!stopped.aborted) {
     try {
-      if (!file) throw new ApiError(t('This browser cannot read the picture. Remove it, and choose it again.'), 'UNREADABLE');
+      if (!file) throw new ApiError(t('media.unreadable'), 'UNREADABLE');
       end({ state: 'done', id: await sendPicture(file, { signal: stopped, onProgress: (part) => tell({ state: 'sending', part }) }) });
     } catch (error) {
       if (stopped.aborted) return;

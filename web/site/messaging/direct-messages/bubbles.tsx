@@ -42,7 +42,7 @@ export function Bubbles({ chat, about }: { readonly chat: Chat; readonly about: 
   };
   return (
     <>
-      <div class="bubbles" role="log" aria-label={t('Messages')}>
+      <div class="bubbles" role="log" aria-label={t('messages.title')}>
         {messages.map((message, at) => {
           const { id, createdAt, sender } = message;
           const before = messages[at - 1];
@@ -60,7 +60,7 @@ export function Bubbles({ chat, about }: { readonly chat: Chat; readonly about: 
               )}
               <Bubble message={message} isRequest={about.isRequest} onChange={chat.replace} onDelete={() => setDoomed(message)} />
               {message === lastOwn && readers.length > 0 && (
-                <p class="bubble-state">{isGroup(about) ? t('Read by {names}', { names: namesOf(readers) }) : t('Read::message')}</p>
+                <p class="bubble-state">{isGroup(about) ? t('messages.readBy', { names: namesOf(readers) }) : t('messages.read')}</p>
               )}
             </Fragment>
           );
@@ -70,10 +70,10 @@ export function Bubbles({ chat, about }: { readonly chat: Chat; readonly about: 
         {unsent.value.map((one) => one.conversationId === about.id && !hasArrived(one) && <PendingBubble key={one.commandId} one={one} />)}
       </div>
       {doomed && (
-        <Dialog title={t('Delete this message for everybody?')} onClose={() => setDoomed(undefined)}>
-          <Form submit={t('Delete')} kind="danger" onSubmit={() => remove(doomed)}>
+        <Dialog title={t('messages.confirmDelete')} onClose={() => setDoomed(undefined)}>
+          <Form submit={t('common.delete')} kind="danger" onSubmit={() => remove(doomed)}>
             <p class="bubble-text" dir="auto">
-              {doomed.text || t('A picture|{count} pictures', { count: doomed.media.length })}
+              {doomed.text || t('media.count', { count: doomed.media.length })}
             </p>
           </Form>
         </Dialog>
@@ -95,8 +95,8 @@ function Bubble({ message, isRequest, onChange, onDelete }: BubbleProps) {
   const { id, text, media, sender, createdAt, contentWarning, sensitive, likeCount, viewerLikes } = message;
   const [isShown, setShown] = useState(false);
   const isOwn = isViewer(sender.handle);
-  const label = isOwn ? t('Delete the message') : t('Report');
-  const onReport = () => report({ messageId: id, author: sender.handle }, t('Show this one message to the moderators'));
+  const label = isOwn ? t('messages.delete') : t('reports.report');
+  const onReport = () => report({ messageId: id, author: sender.handle }, t('messages.report'));
   const toggleLike = () =>
     void mutate(viewerLikes ? unlikeMessageMutation : likeMessageMutation, { id }).then(
       (result) => result.message && onChange(result.message),
@@ -109,7 +109,7 @@ function Bubble({ message, isRequest, onChange, onDelete }: BubbleProps) {
           <p class="post-warning">
             <bdi>{contentWarning}</bdi>
             <button type="button" class="button small" aria-expanded={isShown} onClick={() => setShown(!isShown)}>
-              {isShown ? t('Hide') : t('Show')}
+              {isShown ? t('common.hide') : t('common.show')}
             </button>
           </p>
         )}
@@ -125,7 +125,7 @@ function Bubble({ message, isRequest, onChange, onDelete }: BubbleProps) {
       <button
         class={`round-button bubble-like${likeCount > 0 ? ' has-likes' : ''}`}
         type="button"
-        aria-label={likeCount > 0 ? `${t('Like')}, ${likeCount}` : t('Like')}
+        aria-label={likeCount > 0 ? `${t('posts.like')}, ${likeCount}` : t('posts.like')}
         aria-pressed={viewerLikes}
         onClick={toggleLike}
       >
@@ -146,20 +146,20 @@ function PendingBubble({ one }: { readonly one: Unsent }) {
       <div class="bubble is-own is-unsent">
         <div>
           <p class="bubble-text" dir="auto">
-            {text.trim() || t('A picture|{count} pictures', { count: pictures.length })}
+            {text.trim() || t('media.count', { count: pictures.length })}
           </p>
         </div>
       </div>
       {one.refusal === undefined ? (
-        <p class="bubble-state">{t('Sending …')}</p>
+        <p class="bubble-state">{t('composer.sending')}</p>
       ) : (
         <p class="bubble-state" role="alert">
           <span>{one.refusal}</span>
           <button class="button small" type="button" onClick={() => sendAgain(one)}>
-            {t('Try again')}
+            {t('common.retry')}
           </button>
           <button class="button small" type="button" onClick={() => forget(one)}>
-            {t('Delete')}
+            {t('common.delete')}
           </button>
         </p>
       )}

@@ -32,8 +32,8 @@ export function ConversationPage({ named }: { readonly named: Named }) {
   if (about) return <Open chat={chat} about={about} />;
   return (
     <>
-      <Head title={t('Messages')} hasBack />
-      {about === null && <Empty title={named.id ? t('You have no such conversation.') : t('There is no such user.')} />}
+      <Head title={t('messages.title')} hasBack />
+      {about === null && <Empty title={named.id ? t('messages.notFound') : t('profile.userNotFound')} />}
       {about === undefined && (chat.problem.value ? <Problem chat={chat} /> : <Spinner />)}
     </>
   );
@@ -53,7 +53,7 @@ function Open({ chat, about }: { readonly chat: Chat; readonly about: Conversati
   return (
     <div class="chat" style={useSpaceAboveKeyboard()}>
       <Head title={titleOf(about)} hasBack>
-        <Menu label={t('More')} items={() => itemsOf(about, newest)} />
+        <Menu label={t('common.more')} items={() => itemsOf(about, newest)} />
       </Head>
       <div class="chat-scroller" ref={scroller} onScroll={({ currentTarget }) => setAtEnd(currentTarget.scrollTop > -nearEndPixels)}>
         <div>
@@ -65,14 +65,14 @@ function Open({ chat, about }: { readonly chat: Chat; readonly about: Conversati
             ))}
             {Array.from({ length: about.unavailableCount }, (_, at) => (
               <span key={at}>
-                <UnavailableAvatar /> {t('Unavailable account')}
+                <UnavailableAvatar /> {t('profile.unavailable')}
               </span>
             ))}
           </p>
           <WhoReads />
           {chat.older.value && (
             <button class="button small chat-older" type="button" onClick={chat.loadOlder}>
-              {t('Older messages')}
+              {t('messages.older')}
             </button>
           )}
           <Bubbles chat={chat} about={about} />
@@ -80,21 +80,15 @@ function Open({ chat, about }: { readonly chat: Chat; readonly about: Conversati
       </div>
       <div class="chat-foot">
         {!isAtEnd && (
-          <button class="round-button chat-down" type="button" aria-label={t('To the newest message')} onClick={toEnd}>
+          <button class="round-button chat-down" type="button" aria-label={t('messages.jumpToLatest')} onClick={toEnd}>
             <Icon name="down" />
             {about.unread > 0 && <b class="badge">{about.unread}</b>}
           </button>
         )}
         {chat.problem.value && <Problem chat={chat} />}
         {about.isRequest && <AboutRequests />}
-        {about.viewerMayWrite && about.unavailableCount > 0 && (
-          <p class="messages-note">{t('Members do not receive messages sent while their account is unavailable.')}</p>
-        )}
-        {about.viewerMayWrite ? (
-          <WritingBar about={about.id} onSend={onSend} />
-        ) : (
-          <p class="messages-note">{t('You cannot write here, because of a block or because the others are gone.')}</p>
-        )}
+        {about.viewerMayWrite && about.unavailableCount > 0 && <p class="messages-note">{t('messages.unavailableMembers')}</p>}
+        {about.viewerMayWrite ? <WritingBar about={about.id} onSend={onSend} /> : <p class="messages-note">{t('messages.cannotSend')}</p>}
       </div>
     </div>
   );
@@ -105,7 +99,7 @@ function Problem({ chat }: { readonly chat: Chat }) {
     <p class="messages-note" role="alert">
       {chat.problem.value}{' '}
       <button class="button small" type="button" onClick={chat.reload}>
-        {t('Try again')}
+        {t('common.retry')}
       </button>
     </p>
   );
@@ -118,15 +112,15 @@ function itemsOf(about: Conversation, newest: string | undefined): MenuItem[] {
   const archive = async () => {
     await send(archiveConversationMutation, { input: { id, upTo: newest } });
     go('/messages', { replace: true });
-    showToast(t('Archived. To find it again, write to the same people.'));
+    showToast(t('messages.archived'));
   };
   const marks: MenuItem[] = [
     {
       icon: 'bell',
-      text: muted ? t('Unmute conversation') : t('Mute conversation'),
+      text: muted ? t('messages.unmute') : t('messages.mute'),
       run: () => void send(muteConversationMutation, { id, muted: !muted }).catch(showError),
     },
-    { icon: 'leave', text: t('Archive'), run: () => void archive().catch(showError) },
+    { icon: 'leave', text: t('messages.archive'), run: () => void archive().catch(showError) },
   ];
   return [
     ...others.map(({ handle }): MenuItem => ({ icon: 'person', text: `\u2066@${handle}\u2069`, run: () => go(`/@${handle}`) })),

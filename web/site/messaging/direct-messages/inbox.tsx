@@ -26,26 +26,26 @@ export function Inbox() {
   useEffect(() => void list.startAgain(), [list, counts]);
   return (
     <>
-      <Head title={t('Messages')}>
+      <Head title={t('messages.title')}>
         <button class="button small main" type="button" onClick={() => setChoosing(true)}>
-          {t('New message')}
+          {t('messages.new')}
         </button>
       </Head>
-      <div class="tabs" role="group" aria-label={t('Messages')}>
+      <div class="tabs" role="group" aria-label={t('messages.title')}>
         <button type="button" aria-pressed={!requests} onClick={() => setRequests(false)}>
-          {t('Conversations')} <Unread count={counts.conversations} />
+          {t('messages.conversations')} <Unread count={counts.conversations} />
         </button>
         <button type="button" aria-pressed={requests} onClick={() => setRequests(true)}>
-          {t('Requests')} <Unread count={counts.requests} />
+          {t('messages.requests')} <Unread count={counts.requests} />
         </button>
       </div>
       {requests && <AboutRequests />}
       <PagedList
-        label={t('Conversations')}
+        label={t('messages.conversations')}
         list={list}
         keyOf={({ id }) => id}
         show={(conversation) => <Row key={conversation.id} {...conversation} />}
-        empty={<Empty title={requests ? t('Nobody is waiting') : t('No messages yet')} />}
+        empty={<Empty title={requests ? t('follows.noRequests') : t('messages.empty')} />}
       />
       <WhoReads />
       {isChoosing && <Recipients onClose={() => setChoosing(false)} />}
@@ -61,7 +61,7 @@ function read({ node }: { readonly node: ListedConversation }): ListedConversati
 function Row(conversation: ListedConversation) {
   const { id, others, unavailableCount, unread, muted, lastMessage: last } = conversation;
   const size = isGroup(conversation) ? 's' : 'm';
-  const who = last && (isViewer(last.sender.handle) ? t('You') : isGroup(conversation) && last.sender.name);
+  const who = last && (isViewer(last.sender.handle) ? t('messages.you') : isGroup(conversation) && last.sender.name);
   const refusal = unsent.value.find((one) => one.conversationId === id && one.refusal)?.refusal;
   return (
     <article>
@@ -85,12 +85,10 @@ function Row(conversation: ListedConversation) {
               <bdi>{who}</bdi>:
             </span>
           )}
-          <bdi>
-            {refusal ?? (last && (last.contentWarning || last.text || t('A picture|{count} pictures', { count: last.media.length })))}
-          </bdi>
+          <bdi>{refusal ?? (last && (last.contentWarning || last.text || t('media.count', { count: last.media.length })))}</bdi>
         </span>
         {muted ? (
-          <span role="img" aria-label={t('Muted')}>
+          <span role="img" aria-label={t('mutes.muted')}>
             <Icon name="mute" />
           </span>
         ) : (
@@ -105,7 +103,7 @@ function Unread({ count }: { readonly count: number }) {
   return count === 0 ? null : (
     <b class="badge inbox-count">
       <bdi dir="ltr">{count > 99 ? '99+' : count}</bdi>
-      <span class="unseen"> {t('unread')}</span>
+      <span class="unseen"> {t('nav.unread')}</span>
     </b>
   );
 }

@@ -20,7 +20,7 @@ export const isGroup = ({ others, unavailableCount }: Members): boolean => other
 
 /** Includes the suspended and deleted members, so that a group never looks like a conversation of two. */
 export function titleOf({ others, unavailableCount }: Members): string {
-  return namesOf([...others, ...Array.from({ length: unavailableCount }, () => ({ name: t('Unavailable account') }))]);
+  return namesOf([...others, ...Array.from({ length: unavailableCount }, () => ({ name: t('profile.unavailable') }))]);
 }
 
 export function UnavailableAvatar({ size = 'm' }: { readonly size?: 's' | 'm' }) {
@@ -32,17 +32,9 @@ export function UnavailableAvatar({ size = 'm' }: { readonly size?: 's' | 'm' })
 }
 
 export function WhoReads() {
-  return (
-    <p class="messages-note">
-      {t(
-        'Only the people in a conversation get its messages. They are not encrypted end to end: the operators of this server could read them.',
-      )}
-    </p>
-  );
+  return <p class="messages-note">{t('privacy.messages')}</p>;
 }
 
 export function AboutRequests() {
-  return (
-    <p class="messages-note">{t('People you do not follow wait silently until you answer. They do not see that you have read it.')}</p>
-  );
+  return <p class="messages-note">{t('messages.requestsHint')}</p>;
 }

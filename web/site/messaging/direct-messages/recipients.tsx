@@ -35,10 +35,10 @@ export function Recipients({ onClose }: { readonly onClose: () => void }) {
     else if (offered?.[0]) choose([...chosen, offered[0].handle]);
   };
   return (
-    <Dialog title={t('New message')} onClose={onClose}>
+    <Dialog title={t('messages.new')} onClose={onClose}>
       <form class="recipients" onSubmit={onSubmit}>
         <label class="field">
-          <span>{t('To whom?')}</span>
+          <span>{t('messages.recipients')}</span>
           <input
             class="input"
             ref={field}
@@ -50,19 +50,17 @@ export function Recipients({ onClose }: { readonly onClose: () => void }) {
           />
           <small role="status">
             {problem ??
-              (offered?.length === 0 && text && !isFull
-                ? t('Nobody found')
-                : t('A message goes to 1 to {max} other people.', { max: othersMax }))}
+              (offered?.length === 0 && text && !isFull ? t('search.noPeople') : t('messages.recipientsHint', { max: othersMax }))}
           </small>
         </label>
         <p>
           {chosen.map((handle) => (
             <button key={handle} class="button small" type="button" onClick={() => choose(chosen.filter((other) => other !== handle))}>
-              <span class="unseen">{t('Remove')}</span> <bdi>@{handle}</bdi> <Icon name="close" />
+              <span class="unseen">{t('common.remove')}</span> <bdi>@{handle}</bdi> <Icon name="close" />
             </button>
           ))}
           <button class="button small main" type="button" aria-disabled={chosen.length === 0} onClick={proceed}>
-            {t('Continue')}
+            {t('common.continue')}
           </button>
         </p>
         <ul>

@@ -21,8 +21,7 @@ export function WritingBar({ about, onSend }: { readonly about: string; readonly
   const canSend = (text.trim() !== '' || pictures.length > 0) && !isTooLong && pictures.every(isPostable);
   const onFiles = (files: readonly File[]) => {
     const why = attach(about, files);
-    if (why)
-      showToast(pictures.length + files.length > picturesMax ? t('A message has at most {max} pictures.', { max: picturesMax }) : why);
+    if (why) showToast(pictures.length + files.length > picturesMax ? t('messages.tooManyImages', { max: picturesMax }) : why);
   };
   const isDropping = useDrop(form, onFiles);
   useLayoutEffect(() => void (touch.matches || field.current!.focus()), []);
@@ -44,11 +43,9 @@ export function WritingBar({ about, onSend }: { readonly about: string; readonly
     <form class="writing-bar" ref={form} onSubmit={submit}>
       <div>
         <Attachments pictures={pictures} onChange={(changed) => saveDraft(about, { pictures: changed })} />
-        {isTooLong && (
-          <p role="alert">{t('A message has at most {max} characters, and {bytes} bytes.', { max: graphemesMax, bytes: bytesMax })}</p>
-        )}
+        {isTooLong && <p role="alert">{t('messages.tooLong', { max: graphemesMax, bytes: bytesMax })}</p>}
       </div>
-      <FilePicker class="round-button" label={t('Add pictures')} from="many" onFiles={onFiles}>
+      <FilePicker class="round-button" label={t('media.add')} from="many" onFiles={onFiles}>
         <Icon name="picture" />
       </FilePicker>
       <textarea
@@ -56,8 +53,8 @@ export function WritingBar({ about, onSend }: { readonly about: string; readonly
         ref={field}
         rows={1}
         dir={text ? 'auto' : undefined}
-        aria-label={t('Message')}
-        placeholder={isDropping ? t('Drop pictures to add them') : t('Message')}
+        aria-label={t('messages.message')}
+        placeholder={isDropping ? t('media.drop') : t('messages.message')}
         value={text}
         onInput={(event) => saveDraft(about, { text: event.currentTarget.value })}
         onKeyDown={onKeyDown}
@@ -66,7 +63,7 @@ export function WritingBar({ about, onSend }: { readonly about: string; readonly
       <button
         class="button main"
         type="submit"
-        aria-label={t('Send')}
+        aria-label={t('messages.send')}
         aria-disabled={!canSend}
         onMouseDown={(event) => event.preventDefault()}
       >

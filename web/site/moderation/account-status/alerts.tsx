@@ -12,12 +12,12 @@ export function ModerationAlerts() {
     <div class="moderation-news">
       {unreadStanding.value > 0 && (
         <a class="button" href={to('/standing')}>
-          {t('News from the moderators')}
+          {t('accountStatus.alert')}
         </a>
       )}
       {waiting.value > 0 && (
         <a class="button on-phones" href={to('/moderation')}>
-          {t('To moderate: {count}', { count: waiting.value })}
+          {t('moderation.pendingCount', { count: waiting.value })}
         </a>
       )}
     </div>

@@ -34,7 +34,7 @@ export function ModerationNotices() {
             <Icon name="warning" />
             <div>
               <p class="news-faces">
-                {t('Moderation')} <Time at={notice.at} />
+                {t('moderation.title')} <Time at={notice.at} />
               </p>
               <p>
                 <a href={to('/standing')}>

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { outcomeSentences } from '../../../../src/i18n/moderation.ts';
+import { outcomeMessages } from '../../../../src/i18n/moderation.ts';
 import { to } from '../../../base/urls.ts';
 import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
@@ -31,7 +31,7 @@ export function AccountStatusPage() {
   }, []);
   return (
     <>
-      <Head title={t('Your standing')} hasBack />
+      <Head title={t('accountStatus.title')} hasBack />
       <Query query={accountStatusQuery} variables={{ pass: pass.value }}>
         {({ standing }, reload) => <AccountStatus standing={standing} reload={reload} />}
       </Query>
@@ -48,19 +48,19 @@ function AccountStatus({ standing, reload }: { readonly standing: AccountStatusQ
         () => undefined,
       );
   }, [standing]);
-  const reach = limited ? t('Your account is limited: only your followers see your posts.') : t('Your account has no restrictions.');
+  const reach = limited ? t('accountStatus.limited') : t('accountStatus.unrestricted');
   return (
     <div class="mod-page">
-      <p class="mod-hint">{suspended ? t('Your account is suspended. You can read why, appeal, or delete it.') : reach}</p>
+      <p class="mod-hint">{suspended ? t('accountStatus.suspended') : reach}</p>
       {history.map((entry) => (
         <RecordEntry key={entry.id} entry={entry} where="standing">
           {entry.appealable && entry.decisionId && <AppealButton decisionId={entry.decisionId} reload={reload} />}
         </RecordEntry>
       ))}
-      {reports.length > 0 && <h2>{t('Your reports')}</h2>}
+      {reports.length > 0 && <h2>{t('reports.yours')}</h2>}
       {reports.map((report) => (
         <article key={report.id} class="card mod-card">
-          <b>{t(outcomeSentences[report.outcome])}</b>
+          <b>{t(outcomeMessages[report.outcome])}</b>
           <p class="mod-meta">
             <Handle of={report.handle} /> <Time at={report.at} />
           </p>
@@ -82,12 +82,12 @@ function AppealButton({ decisionId, reload }: { readonly decisionId: string; rea
   return (
     <div>
       <button class="button" type="button" onClick={() => setOpen(true)}>
-        {t('Appeal against this')}
+        {t('appeals.start')}
       </button>
       {isOpen && (
-        <Dialog title={t('Appeal')} onClose={() => setOpen(false)}>
-          <Form submit={t('Send the appeal')} onSubmit={appeal}>
-            <WordsField label={t('Why is the decision wrong?')} hint={t('Each decision against you can be appealed once.')} required />
+        <Dialog title={t('appeals.appeal')} onClose={() => setOpen(false)}>
+          <Form submit={t('appeals.submit')} onSubmit={appeal}>
+            <WordsField label={t('appeals.reason')} hint={t('appeals.hint')} required />
           </Form>
         </Dialog>
       )}
@@ -101,20 +101,20 @@ function Leave({ handle }: { readonly handle: string }) {
     await mutate(deleteSuspendedAccountMutation, { pass: pass.peek() ?? '' });
     discardAllDrafts(handle);
     go('/', { replace: true });
-    showToast(t('Your account is deleted. Fly well.'));
+    showToast(t('deleteAccount.done'));
   };
   return (
     <div class="mod-row mod-foot">
       <a class="button" href={to('/')}>
-        {t('Log out')}
+        {t('sessions.logOut')}
       </a>
       <button class="button danger" type="button" onClick={() => setAsking(true)}>
-        {t('Delete account')}
+        {t('deleteAccount.title')}
       </button>
       {isAsking && (
-        <Dialog title={t('Delete account')} onClose={() => setAsking(false)}>
-          <Form submit={t('Delete for good')} kind="danger" onSubmit={leave}>
-            <p>{t('Your posts, likes and followers are gone at once. There is no way back.')}</p>
+        <Dialog title={t('deleteAccount.title')} onClose={() => setAsking(false)}>
+          <Form submit={t('deleteAccount.submit')} kind="danger" onSubmit={leave}>
+            <p>{t('deleteAccount.warning')}</p>
           </Form>
         </Dialog>
       )}

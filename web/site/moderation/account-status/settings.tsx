@@ -6,14 +6,14 @@ import { role } from '../../identity/roles/role.ts';
 export function ModerationLinks() {
   return (
     <section>
-      <h2>{t('Moderation')}</h2>
+      <h2>{t('moderation.title')}</h2>
       <div class="row">
         <a class="button" href={to('/standing')}>
-          {t('Your standing')}
+          {t('accountStatus.title')}
         </a>
         {role.value && (
           <a class="button" href={to('/moderation')}>
-            {t('Moderate')}
+            {t('moderation.moderate')}
           </a>
         )}
       </div>

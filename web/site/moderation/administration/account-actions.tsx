@@ -33,19 +33,19 @@ export function AccountActions({
     <div class="mod-row mod-foot">
       {role === null && !suspended && (
         <button class="button" type="button" onClick={() => setLink('')}>
-          {t('Link for a new password')}
+          {t('moderation.resetLink')}
         </button>
       )}
       {isOperator && role !== 'OPERATOR' && (
         <button class="button" type="button" onClick={() => void setRole()}>
-          {role ? t('Take the role away') : t('Make a moderator')}
+          {role ? t('moderation.revokeRole') : t('moderation.grantRole')}
         </button>
       )}
       {link !== undefined && (
-        <Dialog title={t('Link for a new password')} onClose={() => setLink(undefined)}>
-          <Form submit={link ? t('Copy link') : t('Make the link')} onSubmit={() => (link ? copy(link) : makeLink())}>
+        <Dialog title={t('moderation.resetLink')} onClose={() => setLink(undefined)}>
+          <Form submit={link ? t('common.copyLink') : t('moderation.createLink')} onSubmit={() => (link ? copy(link) : makeLink())}>
             <p>
-              {rich('It opens the account once, within a day. Hand it over only if you are sure that you are talking to {name}.', {
+              {rich('moderation.resetLinkHint', {
                 name: <Handle of={handle} />,
               })}
             </p>

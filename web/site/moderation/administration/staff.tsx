@@ -11,14 +11,14 @@ import { staffQuery } from './operations.generated.ts';
 
 export function Staff() {
   return (
-    <Query query={staffQuery} forbidden={t('This page is for moderators')}>
+    <Query query={staffQuery} forbidden={t('moderation.forbidden')}>
       {({ moderation: { staff } }) => (
         <>
-          <Form submit={t('Look up')} onSubmit={async ({ handle = '' }) => go(casePath(handle.trim()))}>
-            <HandleField autocomplete="off" hint={t('For their history, measures, or a link for a new password.')} />
+          <Form submit={t('moderation.lookUp')} onSubmit={async ({ handle = '' }) => go(casePath(handle.trim()))}>
+            <HandleField autocomplete="off" hint={t('moderation.lookUpHint')} />
           </Form>
-          <h2>{t('Who moderates')}</h2>
-          {role.value === 'OPERATOR' && <p class="mod-meta">{t('To make somebody a moderator, look them up.')}</p>}
+          <h2>{t('moderation.staff')}</h2>
+          {role.value === 'OPERATOR' && <p class="mod-meta">{t('moderation.staffHint')}</p>}
           {staff.map((person) => (
             <a key={person.handle} class="card" href={to(isViewer(person.handle) ? '/standing' : casePath(person.handle))}>
               <UserSummary person={person} />

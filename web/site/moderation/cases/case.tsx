@@ -25,11 +25,11 @@ interface Named {
 
 /** One post or person: the evidence, the decision, and what was before. */
 export function CasePage({ handle, postId }: Named) {
-  const missing = isViewer(handle) ? t('This is about you, so somebody else has to do it.') : t('There is no such user.');
+  const missing = isViewer(handle) ? t('moderation.ownAccount') : t('profile.userNotFound');
   return (
     <>
-      <Head title={t('Moderation')} hasBack />
-      <Query query={caseQuery} forbidden={t('This page is for moderators')} variables={{ handle, postId }}>
+      <Head title={t('moderation.title')} hasBack />
+      <Query query={caseQuery} forbidden={t('moderation.forbidden')} variables={{ handle, postId }}>
         {({ viewerRole, about, moderation: { case: found } }, reload) =>
           found === null ? (
             <Empty title={missing} />
@@ -38,11 +38,11 @@ export function CasePage({ handle, postId }: Named) {
               <Reported {...found} />
               <AlsoLooking handle={handle} postId={postId} />
               {found.person.role && viewerRole !== 'OPERATOR' ? (
-                <p class="mod-hint">{t('Only operators decide about moderators and operators.')}</p>
+                <p class="mod-hint">{t('moderation.staffAccount')}</p>
               ) : (
                 <Decide found={found} rules={about.rules} reload={reload} />
               )}
-              <Reports title={t('Other reports')} reports={found.otherReports} />
+              <Reports title={t('moderation.otherReports')} reports={found.otherReports} />
               <History person={found.person} reload={reload} />
               {!found.person.deleted && <AccountActions person={found.person} isOperator={viewerRole === 'OPERATOR'} reload={reload} />}
             </div>
@@ -61,8 +61,8 @@ function Reported({ person, post, above, quoted, profiles, reports }: Case) {
         <UserSummary person={person} />
       </a>
       <p class="mod-meta">
-        {t('Account opened: {time}', { time: fullTime(person.createdAt) })}
-        {strikes.length > 0 && <span class="mod-tag grave">{t('Earlier measures: {count}', { count: strikes.length })}</span>}
+        {t('moderation.accountCreated', { time: fullTime(person.createdAt) })}
+        {strikes.length > 0 && <span class="mod-tag grave">{t('moderation.previousActions', { count: strikes.length })}</span>}
       </p>
       {above.map((each) => (
         <PostEvidence key={each.postId} post={each} />
@@ -72,22 +72,22 @@ function Reported({ person, post, above, quoted, profiles, reports }: Case) {
           <PostEvidence post={post} />
         </div>
       )}
-      {post?.isQuote && <p class="mod-meta">{quoted ? t('Quoted post') : t('The quoted post is not available.')}</p>}
+      {post?.isQuote && <p class="mod-meta">{quoted ? t('moderation.quotedPost') : t('quotes.unavailable')}</p>}
       {quoted && <PostEvidence post={quoted} />}
       {profiles.map((profile, index) => (
         <blockquote key={index} class="mod-quote">
-          <p class="mod-meta">{t('The profile as it was reported')}</p>
+          <p class="mod-meta">{t('moderation.reportedProfile')}</p>
           <PlainText text={`${profile.name}\n${profile.bio}`} />
           <Pictures {...profile} />
         </blockquote>
       ))}
       {(person.avatar ?? person.header) && (
         <details class="mod-quote">
-          <summary>{t('Current profile pictures')}</summary>
+          <summary>{t('moderation.currentImages')}</summary>
           <Pictures {...person} />
         </details>
       )}
-      <Reports title={t('Reports: {count}', { count: reports.length })} reports={reports} />
+      <Reports title={t('moderation.reportCount', { count: reports.length })} reports={reports} />
     </>
   );
 }
@@ -95,8 +95,8 @@ function Reported({ person, post, above, quoted, profiles, reports }: Case) {
 function Pictures({ avatar, header }: Pick<Case['person'], 'avatar' | 'header'>) {
   return (
     <div class="mod-row mod-profile-pictures">
-      {avatar && <img src={avatar.url} alt={t('Avatar')} width={160} height={160} loading="lazy" />}
-      {header && <img src={header.url} alt={t('Header image')} width={480} height={160} loading="lazy" />}
+      {avatar && <img src={avatar.url} alt={t('profile.avatar')} width={160} height={160} loading="lazy" />}
+      {header && <img src={header.url} alt={t('profile.header')} width={480} height={160} loading="lazy" />}
     </div>
   );
 }
@@ -109,7 +109,7 @@ function Reports({ title, reports }: { readonly title: string; readonly reports:
       {reports.map(({ id, by, at, reason }) => (
         <div key={id}>
           <p class="mod-meta">
-            {by ? <Handle of={by} /> : t('Account deleted')} <Time at={at} />
+            {by ? <Handle of={by} /> : t('moderationLog.accountDeleted')} <Time at={at} />
           </p>
           <PlainText text={reason} />
         </div>
@@ -136,7 +136,7 @@ function AlsoLooking(named: Named) {
     <>
       {others.map((other) => (
         <p key={other} class="mod-hint" role="status">
-          {rich('{name} is looking at this too.', { name: <Handle of={other} /> })}
+          {rich('moderation.alsoViewing', { name: <Handle of={other} /> })}
         </p>
       ))}
     </>
@@ -146,14 +146,18 @@ function AlsoLooking(named: Named) {
 function History({ person: { handle, history, deleted }, reload }: { readonly person: Case['person']; readonly reload: Reload }) {
   return (
     <>
-      <h2>{t('History')}</h2>
-      {history.length === 0 && <p class="mod-meta">{t('Nothing so far')}</p>}
+      <h2>{t('moderation.history')}</h2>
+      {history.length === 0 && <p class="mod-meta">{t('common.empty')}</p>}
       {history.map((entry) => (
         <RecordEntry key={entry.id} entry={entry} where="case" />
       ))}
       {!deleted && (
-        <Form submit={t('Add the note')} kind="" onSubmit={({ words = '' }) => mutate(makeNoteMutation, { handle, words }).then(reload)}>
-          <WordsField label={t('Note')} hint={t('Only moderators read it.')} required />
+        <Form
+          submit={t('moderation.addNote')}
+          kind=""
+          onSubmit={({ words = '' }) => mutate(makeNoteMutation, { handle, words }).then(reload)}
+        >
+          <WordsField label={t('common.note')} hint={t('moderation.noteHint')} required />
         </Form>
       )}
     </>

@@ -9,9 +9,9 @@ import { RecordPage } from '../record/page.tsx';
 import { Staff } from '../administration/staff.tsx';
 
 const tabs = [
-  { path: '/moderation', name: 'Queue', View: Queue },
-  { path: '/moderation/record', name: 'Record', View: RecordPage },
-  { path: '/moderation/people', name: 'People', View: Staff },
+  { path: '/moderation', name: 'moderation.queue', View: Queue },
+  { path: '/moderation/record', name: 'moderation.log', View: RecordPage },
+  { path: '/moderation/people', name: 'common.people', View: Staff },
 ] as const;
 
 /** Where moderators work. */
@@ -21,8 +21,8 @@ export function ModerationPage() {
   const chosen = tabs.find((tab) => tab.path === path) ?? tabs[0];
   return (
     <>
-      <Head title={t('Moderation')} />
-      <div class="tabs" role="group" aria-label={t('Moderation')}>
+      <Head title={t('moderation.title')} />
+      <div class="tabs" role="group" aria-label={t('moderation.title')}>
         {tabs.map((tab) => (
           <button key={tab.path} type="button" aria-pressed={tab === chosen} onClick={() => go(tab.path, { replace: true })}>
             {t(tab.name)}
@@ -41,11 +41,11 @@ function SiteLinks() {
   return (
     <div class="mod-row mod-foot">
       <a class="button" href={to('/settings/joining')}>
-        {t('Invitations and requests')}
+        {t('registration.title')}
       </a>
       {role.value === 'OPERATOR' && (
         <a class="button" href={to('/settings/site')}>
-          {t('Edit the site')}
+          {t('about.edit')}
         </a>
       )}
     </div>

@@ -17,7 +17,7 @@ type Application = QueueQuery['applications'][number];
 
 export function Queue() {
   return (
-    <Query query={queueQuery} forbidden={t('This page is for moderators')}>
+    <Query query={queueQuery} forbidden={t('moderation.forbidden')}>
       {(data, reload) => <Lists {...data} reload={reload} />}
     </Query>
   );
@@ -30,7 +30,7 @@ function Lists({ moderation: queued, applications, reload }: QueueQuery & { read
     waiting.value = queued.waiting;
     return waiting.subscribe((count) => void (count !== queued.waiting && reload()));
   }, [queued]);
-  if (queued.waiting === 0 && appeals.length === 0) return <Empty title={t('Nothing is waiting')} />;
+  if (queued.waiting === 0 && appeals.length === 0) return <Empty title={t('moderation.queueEmpty')} />;
   return (
     <>
       {cases.map((each) => (
@@ -39,7 +39,7 @@ function Lists({ moderation: queued, applications, reload }: QueueQuery & { read
       {applications.map((application) => (
         <ApplicationCard key={application.id} {...application} />
       ))}
-      {appeals.length > 0 && <h2>{t('Appeals')}</h2>}
+      {appeals.length > 0 && <h2>{t('appeals.title')}</h2>}
       {appeals.map((appeal) => (
         <AppealCard key={appeal.decision.id} appeal={appeal} reload={reload} />
       ))}
@@ -54,12 +54,12 @@ function CaseCard({ person, post, reports }: QueuedCase) {
       <UserSummary person={person} />
       {post && (
         <div class="mod-quote">
-          <PlainText text={post.text || t('Pictures: {count}', { count: post.pictures.length })} />
+          <PlainText text={post.text || t('moderation.imageCount', { count: post.pictures.length })} />
         </div>
       )}
       <p class="mod-meta">
-        <span class="mod-tag">{t('Reports: {count}', { count: reports.length })}</span>
-        {post?.isMessage && <span class="mod-tag">{t('Private message')}</span>}
+        <span class="mod-tag">{t('moderation.reportCount', { count: reports.length })}</span>
+        {post?.isMessage && <span class="mod-tag">{t('moderation.directMessage')}</span>}
         {first && <Time at={first.at} />}
       </p>
       <PlainText text={first?.reason ?? ''} />
@@ -71,7 +71,7 @@ function ApplicationCard({ handle, reason, createdAt }: Application) {
   return (
     <a class="card mod-card" href={to('/settings/joining')}>
       <p class="mod-meta">
-        <span class="mod-tag">{t('Request to join')}</span> <Handle of={handle} /> <Time at={createdAt} />
+        <span class="mod-tag">{t('registration.request')}</span> <Handle of={handle} /> <Time at={createdAt} />
       </p>
       <PlainText text={reason} />
     </a>

@@ -22,19 +22,19 @@ export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readon
     if (decisionId === null || granted === undefined) return;
     try {
       await mutate(answerAppealMutation, { handle, decisionId, granted, words });
-      showToast(granted ? t('Decision taken back') : t('Decision kept'));
+      showToast(granted ? t('appeals.approved') : t('appeals.rejected'));
     } catch (error) {
       if ((error as ApiError).code !== 'already-decided') throw error;
-      showToast((error as ApiError).message, { text: t('History'), href: to(casePath(handle)) });
+      showToast((error as ApiError).message, { text: t('moderation.history'), href: to(casePath(handle)) });
     }
     setGranted(undefined);
     await reload();
   };
-  const [takeBack, keep] = [t('Take the decision back'), t('Keep the decision')];
+  const [takeBack, keep] = [t('appeals.approve'), t('appeals.reject')];
   return (
     <RecordEntry entry={{ ...appeal.decision, appeal: null }} where="record">
       <div class="mod-hint">
-        <b>{t('Appeal')}</b> · <Time at={appeal.at} />
+        <b>{t('appeals.appeal')}</b> · <Time at={appeal.at} />
         <PlainText text={appeal.words} />
       </div>
       {appeal.viewerMayDecide ? (
@@ -47,13 +47,13 @@ export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readon
           </button>
         </div>
       ) : (
-        <p class="mod-meta">{t('Another staff member has to decide this appeal.')}</p>
+        <p class="mod-meta">{t('appeals.needsOtherStaff')}</p>
       )}
       {granted !== undefined && (
-        <Dialog title={t('Appeal')} onClose={() => setGranted(undefined)}>
+        <Dialog title={t('appeals.appeal')} onClose={() => setGranted(undefined)}>
           <Form submit={granted ? takeBack : keep} onSubmit={answer}>
-            {granted && measures.includes('DELETE') && <p>{t('A deleted post does not come back.')}</p>}
-            <WordsField label={t('Words for the person')} hint={t('Your name is not shown.')} />
+            {granted && measures.includes('DELETE') && <p>{t('decisions.deleteHint')}</p>}
+            <WordsField label={t('decisions.message')} hint={t('decisions.messageHint')} />
           </Form>
         </Dialog>
       )}

@@ -15,21 +15,21 @@ import type { Measure } from './operations.generated.ts';
 import { decideMutation } from './operations.generated.ts';
 
 const verbs = {
-  MESSAGE: 'Send a message',
-  WARN: 'Warn',
-  DELETE: 'Delete the post',
-  REMOVE_AVATAR: 'Remove avatar',
-  REMOVE_HEADER: 'Remove header image',
-  LIMIT: 'Limit',
-  SUSPEND: 'Suspend',
-  UNLIMIT: 'Lift the limit',
-  RESTORE: 'Lift the suspension',
+  MESSAGE: 'decisions.sendMessage',
+  WARN: 'decisions.warn',
+  DELETE: 'decisions.deletePost',
+  REMOVE_AVATAR: 'profile.removeAvatar',
+  REMOVE_HEADER: 'profile.removeHeader',
+  LIMIT: 'decisions.limit',
+  SUSPEND: 'decisions.suspend',
+  UNLIMIT: 'decisions.liftLimit',
+  RESTORE: 'decisions.liftSuspension',
 } as const;
 
 const effects = {
-  DELETE: 'A deleted post does not come back.',
-  LIMIT: 'Only followers see the posts of a limited account.',
-  SUSPEND: 'Nobody sees a suspended account, and it cannot be used.',
+  DELETE: 'decisions.deleteHint',
+  LIMIT: 'decisions.limitHint',
+  SUSPEND: 'decisions.suspendHint',
 } as const;
 
 const days = new Intl.NumberFormat(locale, { style: 'unit', unit: 'day', unitDisplay: 'long' });
@@ -54,14 +54,14 @@ export function Decide({ found, rules, reload }: { readonly found: Case; readonl
     showToast(headlineOf({ kind: 'DECISION', measures, post }, t));
     go('/moderation', { replace: true });
   };
-  const verbOf = (measure: Measure) => t(measure === 'DELETE' && post?.isMessage ? 'Delete the message' : verbs[measure]);
+  const verbOf = (measure: Measure) => t(measure === 'DELETE' && post?.isMessage ? 'messages.delete' : verbs[measure]);
   const toggle = (measure: Measure) =>
     setTicked(ticked.includes(measure) ? ticked.filter((other) => other !== measure) : [...ticked, measure]);
   return (
     <section class="card">
-      <Form submit={measures.map(verbOf).join(' · ') || t('Close without measures')} onSubmit={decide}>
-        <h2>{t('Your decision')}</h2>
-        <div class="mod-row" role="group" aria-label={t('Your decision')}>
+      <Form submit={measures.map(verbOf).join(' · ') || t('decisions.dismiss')} onSubmit={decide}>
+        <h2>{t('decisions.title')}</h2>
+        <div class="mod-row" role="group" aria-label={t('decisions.title')}>
           {offered.map((measure) => (
             <label key={measure} class="button mod-measure">
               <input type="checkbox" checked={measures.includes(measure)} onChange={() => toggle(measure)} />
@@ -69,9 +69,7 @@ export function Decide({ found, rules, reload }: { readonly found: Case; readonl
             </label>
           ))}
         </div>
-        {!person.viewerMayChangeSuspension && (
-          <p class="mod-meta">{t('An operator suspended this account, so only an operator can change that.')}</p>
-        )}
+        {!person.viewerMayChangeSuspension && <p class="mod-meta">{t('decisions.suspendedByOperator')}</p>}
         {measures.length > 0 && <Particulars measures={measures} rules={rules} />}
         {person.lastDecision !== knownAtFirst && meanwhile && <RecordEntry entry={meanwhile} where="case" />}
       </Form>
@@ -86,9 +84,9 @@ function Particulars({ measures, rules }: { readonly measures: readonly Measure[
       {explained.length > 0 && <p class="mod-meta">{explained.map(([, effect]) => t(effect)).join(' ')}</p>}
       {(measures.includes('LIMIT') || measures.includes('SUSPEND')) && (
         <label class="field">
-          <span>{t('For how long')}</span>
+          <span>{t('common.duration')}</span>
           <select class="input" name="hours">
-            <option value="">{t('Until it is lifted')}</option>
+            <option value="">{t('decisions.indefinite')}</option>
             {[1, 3, 7, 30].map((count) => (
               <option key={count} value={count * 24}>
                 {days.format(count)}
@@ -99,9 +97,9 @@ function Particulars({ measures, rules }: { readonly measures: readonly Measure[
       )}
       {rules.length > 0 && (
         <label class="field">
-          <span>{t('Broken rule')}</span>
+          <span>{t('decisions.rule')}</span>
           <select class="input" name="rule">
-            <option value="">{t('None in particular')}</option>
+            <option value="">{t('decisions.noRule')}</option>
             {rules.map((rule) => (
               <option key={rule} value={rule}>
                 {rule}
@@ -110,7 +108,7 @@ function Particulars({ measures, rules }: { readonly measures: readonly Measure[
           </select>
         </label>
       )}
-      <WordsField label={t('Words for the person')} hint={t('Your name is not shown.')} />
+      <WordsField label={t('decisions.message')} hint={t('decisions.messageHint')} />
     </>
   );
 }

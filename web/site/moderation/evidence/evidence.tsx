@@ -12,10 +12,10 @@ export function UserSummary({ person }: { readonly person: ModeratedUser }) {
       {person.avatar ? <img class="avatar m" src={person.avatar.url} alt="" loading="lazy" /> : <Avatar handle={handle} />}
       <p>
         {name && <b dir="auto">{name}</b>} <Handle of={handle} />
-        {role && <span class="mod-tag">{role === 'OPERATOR' ? t('Operator') : t('Moderator')}</span>}
-        {limited && <span class="mod-tag grave">{t('Account limited')}</span>}
-        {suspended && <span class="mod-tag grave">{t('Account suspended')}</span>}
-        {deleted && <span class="mod-tag grave">{t('Account deleted')}</span>}
+        {role && <span class="mod-tag">{role === 'OPERATOR' ? t('moderation.operator') : t('moderation.moderator')}</span>}
+        {limited && <span class="mod-tag grave">{t('moderationLog.limited')}</span>}
+        {suspended && <span class="mod-tag grave">{t('moderationLog.suspended')}</span>}
+        {deleted && <span class="mod-tag grave">{t('moderationLog.accountDeleted')}</span>}
       </p>
     </div>
   );
@@ -27,14 +27,16 @@ export function PostEvidence({ post }: { readonly post: Evidence }) {
     <blockquote class="mod-quote">
       <p class="mod-meta">
         <Handle of={post.handle} /> <Time at={post.createdAt} />
-        {post.isMessage && <span class="mod-tag">{t('Private message')}</span>}
-        {post.deleted && <span class="mod-tag grave">{post.isMessage ? t('Message deleted') : t('Post deleted')}</span>}
-        {post.url && <a href={to(post.url.slice(post.url.lastIndexOf('/@')))}>{t('View post')}</a>}
+        {post.isMessage && <span class="mod-tag">{t('moderation.directMessage')}</span>}
+        {post.deleted && (
+          <span class="mod-tag grave">{post.isMessage ? t('moderationLog.messageDeleted') : t('moderationLog.postDeleted')}</span>
+        )}
+        {post.url && <a href={to(post.url.slice(post.url.lastIndexOf('/@')))}>{t('moderation.viewPost')}</a>}
       </p>
       <PlainText text={[post.contentWarning, post.text].filter(Boolean).join('\n')} />
       {post.edits.length > 0 && (
         <details>
-          <summary>{t('Versions')}</summary>
+          <summary>{t('edits.history')}</summary>
           {post.edits.map(({ text, contentWarning, createdAt }, at) => (
             <PlainText key={at} text={[fullTime(createdAt), contentWarning, text].filter(Boolean).join('\n')} />
           ))}
@@ -42,7 +44,7 @@ export function PostEvidence({ post }: { readonly post: Evidence }) {
       )}
       {post.pictures.length > 0 && (
         <details>
-          <summary>{t('Pictures: {count}', { count: post.pictures.length })}</summary>
+          <summary>{t('moderation.imageCount', { count: post.pictures.length })}</summary>
           {post.pictures.map(({ url, description }) => (
             <figure key={url}>
               <img src={url} alt="" loading="lazy" />

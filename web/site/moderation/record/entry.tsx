@@ -16,7 +16,7 @@ interface EntryProps {
   readonly children?: ComponentChildren;
 }
 
-const appealStates = { OPEN: 'An appeal is waiting.', GRANTED: 'Decision taken back', DECLINED: 'Decision kept' } as const;
+const appealStates = { OPEN: 'appeals.pending', GRANTED: 'appeals.approved', DECLINED: 'appeals.rejected' } as const;
 
 export function RecordEntry({ entry, where, children }: EntryProps) {
   const { kind, handle, by, rule, until, post, appeal } = entry;
@@ -31,15 +31,15 @@ export function RecordEntry({ entry, where, children }: EntryProps) {
               <Handle of={handle} />
             </a>
           )}
-          {hasDoer && <span>{by ? rich('By {name}', { name: <Handle of={by} /> }) : t('On the command line')}</span>}
+          {hasDoer && <span>{by ? rich('common.by', { name: <Handle of={by} /> }) : t('moderationLog.viaCommandLine')}</span>}
           <Time at={entry.at} />
           {appeal && <span class="mod-tag">{t(appealStates[appeal])}</span>}
         </p>
       </header>
-      {rule && <p>{rich('Rule: {rule}', { rule: <bdi>{rule}</bdi> })}</p>}
+      {rule && <p>{rich('moderationLog.rule', { rule: <bdi>{rule}</bdi> })}</p>}
       <PlainText text={entry.words} />
-      {entry.people !== null && <p>{t('People: {count}', { count: entry.people })}</p>}
-      {until && <p class="mod-meta">{t('Until {time}', { time: fullTime(until) })}</p>}
+      {entry.people !== null && <p>{t('moderationLog.people', { count: entry.people })}</p>}
+      {until && <p class="mod-meta">{t('common.until', { time: fullTime(until) })}</p>}
       {post && <PostEvidence post={post} />}
       {children}
     </article>

@@ -10,17 +10,17 @@ const recordPageSize = 30;
 export function RecordPage({ after }: { readonly after?: string }) {
   const [goesOn, setGoesOn] = useState(false);
   return (
-    <Query query={recordQuery} forbidden={t('This page is for moderators')} variables={{ first: recordPageSize, after }}>
+    <Query query={recordQuery} forbidden={t('moderation.forbidden')} variables={{ first: recordPageSize, after }}>
       {({ moderation: { record } }) => (
         <>
-          {record.length === 0 && !after && <Empty title={t('Nothing so far')} />}
+          {record.length === 0 && !after && <Empty title={t('common.empty')} />}
           {record.map((entry) => (
             <RecordEntry key={entry.id} entry={entry} where="record" />
           ))}
           {goesOn && <RecordPage after={record.at(-1)!.id} />}
           {!goesOn && record.length === recordPageSize && (
             <button class="button" type="button" onClick={() => setGoesOn(true)}>
-              {t('Older entries')}
+              {t('common.olderEntries')}
             </button>
           )}
         </>

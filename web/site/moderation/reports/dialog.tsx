@@ -16,15 +16,15 @@ export function ReportDialog() {
     await mutate(reportMutation, { ...value.about, reason });
     neverSuggest('messageId' in value.about ? { handle: value.about.author } : value.about);
     close();
-    showToast(t('Thank you. Those who run this place will look at it.'));
+    showToast(t('reports.sent'));
   };
   return (
     <Dialog title={value.title} onClose={close}>
-      <Form submit={t('Report')} onSubmit={send}>
+      <Form submit={t('reports.report')} onSubmit={send}>
         <label class="field">
-          <span>{t('What is wrong?')}</span>
+          <span>{t('reports.reason')}</span>
           <textarea class="input" name="reason" dir="auto" rows={4} required />
-          <small>{t('Only those who run this place read it.')}</small>
+          <small>{t('reports.reasonHint')}</small>
         </label>
       </Form>
     </Dialog>

@@ -18,9 +18,9 @@ export function ExportData() {
   };
   return (
     <section>
-      <h2>{t('Your data')}</h2>
-      <p>{t('A ZIP with your posts, pictures and lists: as pages for your browser, and as files for other networks.')}</p>
-      <Form submit={isPacking ? t('One moment …') : t('Export my data')} kind="" onSubmit={save}>
+      <h2>{t('export.title')}</h2>
+      <p>{t('export.intro')}</p>
+      <Form submit={isPacking ? t('common.wait') : t('export.start')} kind="" onSubmit={save}>
         {null}
       </Form>
     </section>
@@ -41,5 +41,5 @@ async function download(): Promise<Blob> {
 }
 
 function brokeOff(): never {
-  throw new ApiError(t('The export broke off. Try again.'), 'OFFLINE');
+  throw new ApiError(t('export.interrupted'), 'OFFLINE');
 }

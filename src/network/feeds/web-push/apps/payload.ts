@@ -23,16 +23,16 @@ interface NotificationKey {
 }
 
 const titles = {
-  FOLLOW: '{name} follows you now',
-  FOLLOW_REQUEST: '{name} would like to follow you',
-  MENTION: '{name} mentioned you',
-  REPLY: '{name} answered',
-  CONVERSATION: '{name} answered',
-  REPOST: '{name} reposted your post',
-  LIKE: '{name} liked your post',
-  QUOTE: '{name} quoted you',
-  EDIT: '{name} edited a post',
-  POLL: 'A poll of {name} has ended',
+  FOLLOW: 'push.follow',
+  FOLLOW_REQUEST: 'push.followRequest',
+  MENTION: 'push.mention',
+  REPLY: 'push.reply',
+  CONVERSATION: 'push.reply',
+  REPOST: 'push.repost',
+  LIKE: 'push.like',
+  QUOTE: 'push.quote',
+  EDIT: 'push.edit',
+  POLL: 'push.pollEnded',
 } as const;
 
 /**

@@ -78,7 +78,7 @@ async function file(context: Context, target: ReportTarget, reason: string, comm
   const [earlier] = await readOpenReports(services.database, { postId: null, ...subject }, 1);
   const reply = await sendCommand(context, { type: 'MakeReport', reportId, ...subject, reason }, commandId);
   // All reports about one post form one case, so only the first notifies the staff.
-  if (reply.accepted && !reply.repeated && !earlier) await notifyStaff(services, 'A report is waiting.', [viewerId, subject.userId]);
+  if (reply.accepted && !reply.repeated && !earlier) await notifyStaff(services, 'reports.pending', [viewerId, subject.userId]);
   return resultOf(reply, 'commandId');
 }
 

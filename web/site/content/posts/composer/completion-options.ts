@@ -49,7 +49,7 @@ async function hashtags(text: string, signal: AbortSignal): Promise<Completion[]
   const found = search.edges.map(({ node }) => expectType(node, 'Hashtag'));
   return found.map(({ tag, postCount }) => ({
     text: `#${tag}`,
-    note: t('{number} post|{number} posts::{count}', { count: postCount, number: postCount.toLocaleString(locale) }),
+    note: t('posts.count', { count: postCount, number: postCount.toLocaleString(locale) }),
   }));
 }
 

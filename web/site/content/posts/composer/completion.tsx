@@ -78,10 +78,10 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
     list: (
       <>
         <span class="unseen" aria-live="polite">
-          {isOpen && t('Suggestions: {count}. Choose with the arrow keys.', { count: offers.length })}
+          {isOpen && t('composer.suggestionCount', { count: offers.length })}
         </span>
         {isOpen && (
-          <div id={id} class="offers" role="listbox" aria-label={t('Suggestions')} onMouseDown={(event) => event.preventDefault()}>
+          <div id={id} class="offers" role="listbox" aria-label={t('composer.suggestions')} onMouseDown={(event) => event.preventDefault()}>
             {offers.map((offer, index) => (
               <div key={offer.text} id={`${id}-${index}`} role="option" aria-selected={index === at} onClick={() => take(offer)}>
                 {offer.handle && <UserAvatar handle={offer.handle} size="s" />}

@@ -103,7 +103,7 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
     saveDraft(about, { warning: warning === null ? '' : null });
   };
   const parent = inReplyTo === undefined ? null : postOf(inReplyTo).value;
-  const label = parent ? t('Reply to {name}', { name: parent.author.name }) : t('What is going on?');
+  const label = parent ? t('composer.replyTo', { name: parent.author.name }) : t('composer.placeholder');
   return (
     <form
       class="composer"
@@ -113,7 +113,7 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
       onMouseDown={onMouseDown}
       onPaste={(event) => takePasted(event, onFiles)}
     >
-      {isDropping && <p class="composer-drop">{t('Drop pictures to add them')}</p>}
+      {isDropping && <p class="composer-drop">{t('media.drop')}</p>}
       <UserAvatar handle={viewer.value?.handle ?? ''} />
       <div>
         {warning !== null && (
@@ -122,8 +122,8 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
             ref={goOnIn}
             data-secondary
             dir="auto"
-            aria-label={t('Content warning')}
-            placeholder={t('What should people know before they read?')}
+            aria-label={t('composer.warning')}
+            placeholder={t('composer.warningHint')}
             value={warning}
             onInput={(event) => saveDraft(about, { warning: event.currentTarget.value })}
           />
@@ -153,29 +153,29 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
             </span>
             {isBegun && (
               <button class="button small" type="button" onClick={() => onApart?.(about)}>
-                {t('Make it a post of its own')}
+                {t('composer.detach')}
               </button>
             )}
           </p>
         )}
         <footer>
-          <FilePicker class="round-button" label={t('Add pictures')} from="many" onFiles={onFiles}>
+          <FilePicker class="round-button" label={t('media.add')} from="many" onFiles={onFiles}>
             <Icon name="picture" />
           </FilePicker>
-          <FilePicker class="round-button composer-camera" label={t('Take a picture')} from="camera" onFiles={onFiles}>
+          <FilePicker class="round-button composer-camera" label={t('media.camera')} from="camera" onFiles={onFiles}>
             <Icon name="camera" />
           </FilePicker>
           <PollToggle about={about} />
-          <Toggle icon="warning" label={t('Content warning')} isOn={warning !== null} onClick={toggleWarning} />
+          <Toggle icon="warning" label={t('composer.warning')} isOn={warning !== null} onClick={toggleWarning} />
           <Toggle
             icon="quiet"
-            label={t('Unlisted: not in public lists')}
+            label={t('composer.unlisted')}
             isOn={isUnlisted}
             onClick={() => saveDraft(about, { isUnlisted: !isUnlisted })}
           />
           <Counter id={`${id}-left`} text={text} />
           <button class="button main small" type="submit" aria-disabled={!canPost}>
-            {further.length > 0 ? t('Post all') : inReplyTo === undefined ? t('Post') : t('Reply')}
+            {further.length > 0 ? t('composer.postAll') : inReplyTo === undefined ? t('composer.post') : t('posts.reply')}
           </button>
         </footer>
         <VisibilityPicker about={about} />

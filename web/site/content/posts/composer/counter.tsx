@@ -10,7 +10,7 @@ export function Counter({ id, text }: { readonly id: string; readonly text: stri
     <span class={`counter ${state}`}>
       <span id={id} class={left <= 50 ? '' : 'unseen'}>
         <bdi dir="ltr">{left}</bdi>
-        <span class="unseen"> {t('characters left')}</span>
+        <span class="unseen"> {t('composer.remaining')}</span>
       </span>
       <svg viewBox="0 0 24 24" aria-hidden="true">
         <circle cx="12" cy="12" r="9" />

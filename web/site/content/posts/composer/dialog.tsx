@@ -12,7 +12,7 @@ export function WritingDialog() {
   const close = () => (writing.value = null);
   if (to !== undefined) return <ReplyDialog to={to} about={about} onClose={close} />;
   return (
-    <Dialog title={t('Write a post')} onClose={close}>
+    <Dialog title={t('composer.title')} onClose={close}>
       <Composer about={about} isFocused onPosted={close} />
     </Dialog>
   );
@@ -33,14 +33,14 @@ function ReplyDialog({ to, about, onClose }: ReplyDialogProps) {
   const post = postOf(to).value;
   if (isGone) {
     return (
-      <Dialog title={t('Write a post')} onClose={onClose}>
-        <p class="answered">{t('What you answered is gone. This becomes a post of its own.')}</p>
+      <Dialog title={t('composer.title')} onClose={onClose}>
+        <p class="answered">{t('composer.parentDeleted')}</p>
         <Composer about={about} isFocused onPosted={onClose} />
       </Dialog>
     );
   }
   return (
-    <Dialog title={post ? t('Reply to {name}', { name: post.author.name }) : t('Reply')} onClose={onClose}>
+    <Dialog title={post ? t('composer.replyTo', { name: post.author.name }) : t('posts.reply')} onClose={onClose}>
       {post && (
         <blockquote class="answered">
           <PostText post={post} />

@@ -44,13 +44,13 @@ export function FurtherPosts({ about, inReplyTo }: { readonly about: string; rea
   return (
     <div class="further-posts" ref={box}>
       {further.map((each, index) => {
-        const label = t('Post {number} of {all}', { number: index + 2, all: texts.length });
+        const label = t('composer.position', { number: index + 2, all: texts.length });
         return (
           <div key={index}>
             <p class="further-head">
               <b aria-hidden="true">{label}</b>
               <button type="button" onClick={() => joinWithNext(index)}>
-                {each.trim() === '' ? t('Remove') : t('Join with the one above')}
+                {each.trim() === '' ? t('common.remove') : t('composer.merge')}
               </button>
               <Counter id={`${id}-${index}`} text={each} />
             </p>
@@ -66,18 +66,18 @@ export function FurtherPosts({ about, inReplyTo }: { readonly about: string; rea
       })}
       {isTooLong && (
         <p class="wrong" role="alert">
-          {unsplit === texts.join() ? t('A link is longer than a post. Take a shorter one.') : t('The marked part is too long.')}
+          {unsplit === texts.join() ? t('composer.linkTooLong') : t('composer.tooLong')}
         </p>
       )}
       {texts.some((each) => each.trim() !== '') && (
         <p>
           {isTooLong && (
             <button type="button" onClick={split}>
-              {t('Split into a thread')}
+              {t('composer.split')}
             </button>
           )}
           <button type="button" onClick={cut}>
-            {t('Continue as a thread from here')}
+            {t('composer.splitHere')}
           </button>
         </p>
       )}

@@ -41,19 +41,19 @@ function Waiting({ pending }: { readonly pending: PendingPost }) {
           </div>
         )}
         <p class="waiting-why" role="status">
-          <span>{refusal ?? (delay ? `${delay.why} ${t('Trying again …')}` : t('Sending …'))}</span>
+          <span>{refusal ?? (delay ? `${delay.why} ${t('connection.retrying')}` : t('composer.sending'))}</span>
           {refusal === undefined && !inputOf(pending) && (
-            <button class="button small" type="button" onClick={() => markFailed(pending, t('Not posted.'))}>
-              {t('Stop')}
+            <button class="button small" type="button" onClick={() => markFailed(pending, t('composer.notPosted'))}>
+              {t('composer.stop')}
             </button>
           )}
           {refusal !== undefined && (
             <>
               <button class="button small" type="button" onClick={() => writeAgain(pending)}>
-                {t('Edit')}
+                {t('common.edit')}
               </button>
               <button class="button small" type="button" onClick={() => discardDraft(commandId)}>
-                {t('Delete')}
+                {t('common.delete')}
               </button>
             </>
           )}

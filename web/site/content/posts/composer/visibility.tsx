@@ -20,12 +20,12 @@ export function VisibilityPicker({ about }: { readonly about: string }) {
   return (
     <select
       class={isClosed ? 'answer-rule readers closed' : 'answer-rule readers'}
-      aria-label={t('Who may read')}
+      aria-label={t('composer.visibility')}
       value={isClosed ? 'FOLLOWERS' : 'PUBLIC'}
       onChange={(event) => saveDraft(about, { isForFollowers: event.currentTarget.value === 'FOLLOWERS' })}
     >
-      <option value="PUBLIC">{t('Everybody may read')}</option>
-      <option value="FOLLOWERS">{t('Followers only')}</option>
+      <option value="PUBLIC">{t('composer.public')}</option>
+      <option value="FOLLOWERS">{t('posts.followersOnly')}</option>
     </select>
   );
 }
@@ -34,7 +34,7 @@ export function VisibilityNote({ about }: { readonly about: string }) {
   if (!isForFollowers(about) || isEmpty(draftOf(about))) return null;
   return (
     <p class="readers-note">
-      {t('People you answer or mention can read it too.')} {!viewer.value?.locked && t('Anybody can follow you without asking.')}
+      {t('composer.followersOnlyHint')} {!viewer.value?.locked && t('privateAccount.off')}
     </p>
   );
 }
