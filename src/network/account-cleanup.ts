@@ -7,22 +7,23 @@ import type { CleanUp } from '../projections/projection.ts';
 import { takeAway } from '../projections/tables/row-fold.ts';
 import type { Table } from '../projections/tables/table.ts';
 
-// Everybody stops seeing a deleted account at once (identity/accounts/inactive-accounts.ts). Its rows, which may be many, go in steps between the batches of the log: each step
-// does what events would that take back a part of what the user did, and of what others did to the user.
+// A deleted account is hidden immediately (identity/accounts/inactive-accounts.ts). Its rows may be numerous, so they are removed in steps
+// between event batches. Each step applies synthetic events, such as PostUnliked, that undo some of the user's actions and other users'
+// interactions with them.
 
-/** Rows of one step: others wait for their events for so long. */
+/** Steps are small, because they delay the projection of other users' events. */
 const rowsPerStep = 100;
 
-interface Found {
+interface UndoRow {
   readonly type: UserEvent['type'];
   readonly user_id: UserId;
-  /** The post, or the other user. */
+  /** The id of the post or of the other user. */
   readonly about: string;
   readonly author_id: UserId | null;
 }
 
-/** What the user did with posts, and others with the user's oldest ones. */
-const marks = (type: string, table: string) =>
+/** Selects the user's reactions, and other users' reactions to the user's oldest posts. */
+const reactions = (type: string, table: string) =>
   ['user_id = $1', 'post_id in (select id from oldest)']
     .map(
       (which) => `(select '${type}', user_id, post_id, (select author_id from schema.posts where id = post_id)
@@ -34,26 +35,26 @@ const relations = (type: string, table: string, from: string, to: string) =>
     .map((column) => `(select '${type}', ${from}, ${to}, null::uuid from schema.${table} where ${column} = $1 limit ${rowsPerStep})`)
     .join(' union ');
 
-/** The end of a post takes all that others did with it. That may be very much, so it goes first. */
-const found = `
+/** Deleting a post cascades to all of its reactions, which could be too many for one step. The reactions are therefore removed first. */
+const selectRowsToUndo = `
   with oldest as materialized (select id from schema.posts where author_id = $1 order by place limit ${rowsPerStep})
   select * from (
     (select 'PostDeleted' as type, $1::uuid as user_id, id as about, null::uuid as author_id from oldest
       where ${['likes', 'reposts', 'bookmarks'].map((table) => `not exists (select from schema.${table} where post_id = id)`).join(' and ')}
       and not exists (select from schema.notifications where about = id and kind not in ('REPLY', 'CONVERSATION', 'QUOTE')))
-    union ${marks('PostUnliked', 'likes')}
-    union ${marks('RepostUndone', 'reposts')}
-    union ${marks('BookmarkRemoved', 'bookmarks')}
+    union ${reactions('PostUnliked', 'likes')}
+    union ${reactions('RepostUndone', 'reposts')}
+    union ${reactions('BookmarkRemoved', 'bookmarks')}
     union ${relations('UserUnfollowed', 'follows', 'follower', 'followee')}
     union ${relations('UserUnfollowed', 'follow_requests', 'follower', 'followee')}
     union ${relations('UserUnblocked', 'blocks', 'blocker', 'blocked')}
     union ${relations('UserUnmuted', 'mutes', 'muter', 'muted')}
   ) rows limit ${rowsPerStep}`;
 
-const someNotifications = `delete from schema.notifications where ctid = any(array(
+const deleteSomeNotifications = `delete from schema.notifications where ctid = any(array(
   select ctid from schema.notifications where recipient = $1 limit ${rowsPerStep})) returning 1`;
 
-function eventOf({ type, about, author_id: authorId }: Found): UserEvent {
+function eventOf({ type, about, author_id: authorId }: UndoRow): UserEvent {
   const post = { postId: about as PostId, authorId: authorId! };
   const other = about as UserId;
   if (type === 'UserUnfollowed') return { type, followeeId: other };
@@ -63,13 +64,13 @@ function eventOf({ type, about, author_id: authorId }: Found): UserEvent {
   return { type: type as 'PostDeleted' | 'BookmarkRemoved', postId: post.postId };
 }
 
-/** One account after the other, in the order of the log: so a replay ends with the same rows. */
+/** Processes one account at a time in log order, so that a replay produces the same rows. */
 export function accountCleanup(tables: readonly Table[]): CleanUp {
-  const leaving = `from schema.absences where state = 'leaving'`;
+  const pendingDeletions = `from schema.absences where state = 'leaving'`;
   return {
     after: 'AccountDeleted',
 
-    isNeeded: async (session, schema) => (await session.query({ text: inSchema(`select ${leaving} limit 1`, schema) })).length > 0,
+    isNeeded: async (session, schema) => (await session.query({ text: inSchema(`select ${pendingDeletions} limit 1`, schema) })).length > 0,
 
     async step(session, schema) {
       const statement = (name: string, sql: string, ...values: string[]) => ({
@@ -78,15 +79,18 @@ export function accountCleanup(tables: readonly Table[]): CleanUp {
         values,
       });
       const query = <Row extends object>(...parts: Parameters<typeof statement>) => session.query<Row>(statement(...parts));
-      const [first] = await query<{ user_id: UserId; place: string }>('leaving', `select user_id, place ${leaving} order by place limit 1`);
+      const [first] = await query<{ user_id: UserId; place: string }>(
+        'leaving',
+        `select user_id, place ${pendingDeletions} order by place limit 1`,
+      );
       if (first === undefined) return false;
       const { user_id: user, place } = first;
-      const rows = await query<Found>('rows of leaving', found, user);
+      const rows = await query<UndoRow>('rows of leaving', selectRowsToUndo, user);
       const events = rows.map((row) => ({ event: eventOf(row), about: { user: row.user_id, time: 0, place: Number(place) } }));
       await takeAway(session, schema, tables, events);
-      // Its answer is waited for only in the end, since the events of others wait meanwhile.
-      if (rows.length > 0) await runAll(session, [statement('notifications of leaving', someNotifications, user)]);
-      else if ((await query('notifications of leaving', someNotifications, user)).length === 0)
+      // Pipeline this statement instead of waiting for its result, to avoid delaying other users' events.
+      if (rows.length > 0) await runAll(session, [statement('notifications of leaving', deleteSomeNotifications, user)]);
+      else if ((await query('notifications of leaving', deleteSomeNotifications, user)).length === 0)
         await query('gone', `update schema.absences set state = 'gone' where user_id = $1`, user);
       return true;
     },

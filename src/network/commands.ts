@@ -7,7 +7,7 @@ import type { DeclaredConcern } from './model/feature.ts';
 
 const concerns = features.flatMap(({ commands = [] }) => commands);
 
-/** What a user's decisions depend on, and nothing else: no name, no text, no password hash. */
+/** Contains only what is needed to decide commands. It has no names, post text or password hashes. */
 export type UserState = ActorState & AllOf<DeclaredConcern['initial']>;
 type AllOf<Union> = (Union extends unknown ? (each: Union) => void : never) extends (all: infer All) => void ? All : never;
 

@@ -6,13 +6,13 @@ import { mailsState } from './instance/mail/feature.ts';
 import { stateTables } from './state-tables.ts';
 import type { StateTable } from './model/state-table.ts';
 
-// No event reaches the tables that are kept beside the log. So what has expired in them, or belongs to a deleted account, is deleted here.
+// Events do not update state tables, so this job deletes their expired rows and the rows of deleted accounts.
 
 type Ports = Pick<GatewayServices, 'database' | 'clock' | 'logger' | 'metrics'>;
 
-/** Returns what stops it. */
+/** Returns a function that stops the job. */
 export function startRetention(ports: Ports): () => Promise<void> {
-  const failure = 'what has expired, or belongs to deleted accounts, could not be deleted: it is tried every minute';
+  const failure = 'could not delete expired data and data of deleted accounts; retrying every minute';
   return repeat(ports, { firstMs: 1_000, everyMs: 60_000, failure }, () => applyRetention(ports));
 }
 
@@ -22,11 +22,11 @@ export async function applyRetention(ports: Ports): Promise<void> {
     const count = await deleteExpired(ports, table);
     if (table !== mailsState) continue;
     metrics.mails.inc({ outcome: 'expired' }, count);
-    if (count > 0) logger.warn({ count }, 'mails were given up: the server of STARLING_MAIL did not take them in time');
+    if (count > 0) logger.warn({ count }, 'dropped emails that expired before the mail server (STARLING_MAIL) accepted them');
   }
   await deleteIdleApps(database);
 
-  // A backup may come before the read model is made.
+  // A backup can run this before the read model exists.
   if ((await database.query({ text: `select where to_regclass('${live}.absences') is null` })).length > 0) return;
   for (const { name, onAccountDeletion } of stateTables) {
     if (typeof onAccountDeletion === 'string') continue;

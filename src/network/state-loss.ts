@@ -20,7 +20,7 @@ export const stateOriginTable: StateTableSql = {
     single boolean primary key default true check (single),
     -- When the tables were found empty beside a log with content.
     lost_at timestamptz,
-    -- Whether the picture store has been searched for files that lack a row in uploads.
+    -- Whether the media store has been searched for files that lack a row in uploads.
     store_scanned boolean not null default false);
   -- A database with checkpoints is being upgraded, and is not new.
   insert into starling.state_origin (single) select true where exists (select from starling.checkpoints) on conflict do nothing`,

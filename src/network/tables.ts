@@ -11,7 +11,7 @@ import type { StateTableSql } from '../projections/migrate.ts';
 
 const tables = inWriteOrder(features.flatMap((feature) => feature.tables ?? []));
 
-/** Users, the graph between them, posts and what people do with them: what timelines join, so one projection and one checkpoint. */
+/** Users, the social graph, posts and reactions. Timelines join these tables, so they share one projection and one checkpoint. */
 export const networkProjection = projectionOf({
   name: 'network',
   schema: live,
@@ -22,7 +22,6 @@ export const networkProjection = projectionOf({
   cleanUp: accountCleanup(tables),
 });
 
-/** All read models that a node of the network has. */
 export const projections: NonEmpty<Projection> = [networkProjection, statisticsProjection];
 
 export const projectionNames = projections.map(({ name }) => name);

@@ -149,8 +149,8 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
 function startDashboard(ports: GatewayPorts, stack: ShutdownStack): Dashboard {
   const room = new Dashboard(ports);
   const stopping = new AbortController();
-  const watching = room.happenings.watch(stopping.signal);
-  const reports = subscribeActivity(ports, (activity) => room.activities.hear(activity));
+  const watching = room.nodeEvents.watch(stopping.signal);
+  const reports = subscribeActivity(ports, (activity) => room.activities.record(activity));
   reports.catch((error: unknown) => ports.logger.warn({ err: error }, 'no reports of the nodes come: the machine room lacks them'));
   stack.push('machine room', async () => {
     stopping.abort();

@@ -12,7 +12,7 @@ import type { CommandContext } from '../command.ts';
 import { NotRunning, requestJob } from '../../operations/control/client.ts';
 import { duration } from '../terminal/progress.ts';
 import type { LogStatus, NodeStatus, StatusReport } from '../../operations/status/node-status.ts';
-import type { PictureStatus } from '../../network/reporting/dashboard/picture-status.ts';
+import type { MediaStatus } from '../../network/reporting/dashboard/media-status.ts';
 
 /** This is longer than a node needs to detect that its log or database is unavailable. */
 const statusTimeoutMs = 30_000;
@@ -118,7 +118,7 @@ function describeLog({ commits, position, copies }: LogStatus): string {
   return `${count(commits)} commits${position ? `, at ${position}` : ''}${replicas}`;
 }
 
-function describeImages({ stored, store, away }: PictureStatus): string {
+function describeImages({ stored, store, away }: MediaStatus): string {
   const amount = stored ? `${count(stored.count)} (${count(Math.ceil(stored.bytes / 1e6))} MB)` : 'not counted';
   if (store === null) return `${amount}; STARLING_MEDIA is not set`;
   return `${amount}, in ${store}${away === null ? '' : ', which is UNAVAILABLE'}`;

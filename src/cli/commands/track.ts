@@ -1,7 +1,7 @@
 import { readConfig } from '../../config/config.ts';
 import { Matcher, keywordLengthMax, keywordsMax, parseKeywords } from '../../network/reporting/trackers/matcher.ts';
 import type { Message, Source } from '../../network/reporting/trackers/message.ts';
-import { openOutsideSource } from '../../network/reporting/trackers/sources/sources.ts';
+import { openExternalSource } from '../../network/reporting/trackers/sources/sources.ts';
 import type { CommandContext } from '../command.ts';
 import { checkReachable } from '../../operations/load/target.ts';
 import { parseGatewayUrl } from '../terminal/gateway-url.ts';
@@ -73,7 +73,7 @@ async function findSource({ text, flags }: Arguments, clock: CommandContext['clo
     throw new UsageError(
       `STARLING_SOURCES has no source "${name}" (available: ${sources.map((source) => source.name).join(', ') || 'none'})`,
     );
-  return openOutsideSource(found, clock);
+  return openExternalSource(found, clock);
 }
 
 async function showRate(rate: RateLine, terminal: Terminal, { clock, signal }: Running): Promise<void> {

@@ -29,7 +29,7 @@ export async function watchStatus(
       exitCode = 1;
     }
     if (nodeEvents === undefined && nodes !== undefined) nodeEvents = new NodeEvents(clock, () => (nodes ?? []).map(toWatchedNode));
-    nodeEvents?.look();
+    nodeEvents?.poll();
     const latest = nodeEvents?.latest.slice(0, eventsShown) ?? [];
     if (latest.length > 0)
       lines.push(

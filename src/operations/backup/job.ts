@@ -10,7 +10,7 @@ import type { LmdbEventLog } from '../../events/lmdb/log.ts';
 import { logFileName } from '../../events/lmdb/log.ts';
 import type { Node } from '../../node/node.ts';
 import { applyRetention } from '../../network/retention.ts';
-import { forgetDeletedOwners } from '../../network/reporting/trackers/deleted-owners.ts';
+import { deleteOrphanedTrackers } from '../../network/reporting/trackers/deleted-owners.ts';
 import { createPauser } from '../../platform/throttle.ts';
 import { truncateGradually, syncWhileWriting } from './share-disk.ts';
 import { assertReplaceable, draftOf, pack, refuseToReplace } from './archive.ts';
@@ -19,7 +19,7 @@ import { createManifest, formatFor, manifestName } from './manifest.ts';
 import { withStagingFolder } from './partial.ts';
 import { requireSpace } from './require-space.ts';
 import { copiedTablesName } from '../log-copy/copied-tables.ts';
-import { readPictureStatus } from '../../network/reporting/dashboard/picture-status.ts';
+import { readMediaStatus } from '../../network/reporting/dashboard/media-status.ts';
 import { saveSessions, savedSessionsName } from './saved-sessions.ts';
 import { backUpInBackground } from '../jobs/background.ts';
 import { pathArg, booleanArg, job, readSideOf } from '../jobs/job.ts';
@@ -52,9 +52,9 @@ export const backupJob = job('backup', parameters, async (node, { file, force: r
     const { database } = readSideOf(node);
     await requireSpace(file, node.directory.path, {
       logBytes: (await stat(join(node.directory.inside(logFolder), logFileName))).size,
-      imageBytes: withoutMedia ? 0 : ((await readPictureStatus(database, undefined, node.clock)).stored?.bytes ?? 0),
+      imageBytes: withoutMedia ? 0 : ((await readMediaStatus(database, undefined, node.clock)).stored?.bytes ?? 0),
     });
-    await forgetDeletedOwners(database);
+    await deleteOrphanedTrackers(database);
     await applyRetention({ ...node, database });
     const sessionsFile = await open(join(folder, savedSessionsName), 'wx', 0o600);
     const { sessions, others } = await saveSessions(database, sessionsFile).finally(() => sessionsFile.close());

@@ -22,7 +22,7 @@ import {
   warningsOf,
 } from './node-status.ts';
 import type { NodeStatus, ReadModelStatus, StatusReport } from './node-status.ts';
-import { readPictureStatus } from '../../network/reporting/dashboard/picture-status.ts';
+import { readMediaStatus } from '../../network/reporting/dashboard/media-status.ts';
 
 /** The status of a cluster, read by a process that is not a member. */
 export interface ClusterReport extends Pick<StatusReport, 'pictures' | 'rateLimitExemptions' | 'dependencyFailures'> {
@@ -59,7 +59,7 @@ export async function readClusterStatus(
       watchMembers({ ...ports, transport, space }, signal),
       logStatusOf(log),
       database ? readProjectionStatuses(database, log, network.projections) : null,
-      database ? readPictureStatus(database, config.media, ports.clock) : null,
+      database ? readMediaStatus(database, config.media, ports.clock) : null,
     ]);
     const dependencyFailures = await dependencyFailuresOf(database, pictures);
     signal.throwIfAborted();

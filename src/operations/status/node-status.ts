@@ -13,8 +13,8 @@ import type { ProjectionStatus } from '../../projections/runner/statuses.ts';
 import { shardCount } from '../../transport/subjects.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/context.ts';
-import { readPictureStatus } from '../../network/reporting/dashboard/picture-status.ts';
-import type { PictureStatus } from '../../network/reporting/dashboard/picture-status.ts';
+import { readMediaStatus } from '../../network/reporting/dashboard/media-status.ts';
+import type { MediaStatus } from '../../network/reporting/dashboard/media-status.ts';
 import { readExemptions } from '../../network/instance/rate-limits/exemptions.ts';
 import type { Exemptions } from '../../network/instance/rate-limits/exemptions.ts';
 
@@ -42,7 +42,7 @@ export interface StatusReport {
   readonly nodes: readonly NodeStatus[];
   readonly projections: readonly ReadModelStatus[];
   /** Null without a database. Older nodes omit this field. */
-  readonly pictures?: PictureStatus | null;
+  readonly pictures?: MediaStatus | null;
   /** Null without a database. Older nodes omit this field. */
   readonly rateLimitExemptions?: Exemptions | null;
   /** External systems whose most recent use failed, on any gateway. Older nodes omit this field. */
@@ -96,7 +96,7 @@ async function statusOf(node: Node, context: JobContext): Promise<StatusReport> 
   const nodes = node.membership.members().map(nodeStatusOf);
   // Only gateways use the store.
   const media = node.roles.includes('gateway') ? node.media : undefined;
-  const pictures = node.readSide ? await readPictureStatus(node.readSide.database, media, clock) : null;
+  const pictures = node.readSide ? await readMediaStatus(node.readSide.database, media, clock) : null;
   const dependencyFailures = await dependencyFailuresOf(node.readSide?.database, pictures);
   const { problems: known = [] } = (await node.ready()).details;
   const problems = [
@@ -155,11 +155,11 @@ export function problemsOf(nodes: readonly NodeStatus[], projections: readonly R
   return [...(unserved > 0 ? [shardProblem] : []), ...projections.flatMap((projection) => problemOf(projection) ?? [])];
 }
 
-export function mediaProblemsOf(pictures: PictureStatus | null): string[] {
+export function mediaProblemsOf(pictures: MediaStatus | null): string[] {
   return pictures?.away ? [`the media store is unavailable (${pictures.away}): text still works, but image requests return 503`] : [];
 }
 
-export async function dependencyFailuresOf(database: Session | undefined, pictures: PictureStatus | null): Promise<DependencyFailure[]> {
+export async function dependencyFailuresOf(database: Session | undefined, pictures: MediaStatus | null): Promise<DependencyFailure[]> {
   // An unavailable database is reported separately, and that of an older release lacks the table.
   const failures = database ? await readDependencyFailures(database).catch(() => []) : [];
   // If the store was probed just now, that result replaces older downloads, and an outage explains every other storage failure.

@@ -156,7 +156,7 @@ describe('a passkey', () => {
     expect(await no('addPasskey', await create(origin), other.token)).toBe('wrong-credentials');
     expect(await no('addPasskey', { ...(await create(origin)), name: 'a\nb' }, token)).toBe('BAD_USER_INPUT');
     expect(await passkeyDomainWarnings(database(), origin)).toEqual([]);
-    expect(await passkeyDomainWarnings(database(), 'https://moved.test')).toEqual([expect.stringContaining('made for social.test')]);
+    expect(await passkeyDomainWarnings(database(), 'https://moved.test')).toEqual([expect.stringContaining('created for social.test')]);
   });
 
   test('stays as the last way in, also when all are removed at once', async () => {

@@ -7,7 +7,7 @@ export const conversationMarksTable: StateTableSql = {
   sql: `create table if not exists starling.conversation_marks (
     user_id uuid not null,
     conversation uuid not null,
-    -- Places of messages: up to where it is read, how much of that the others know, and up to where it is out of the list.
+    -- Log positions of the last message that was read, shown as read to other members (the read receipt), and archived.
     read bigint,
     shown bigint,
     archived bigint,

@@ -4,7 +4,7 @@ import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { conversationIdOf } from './events.ts';
 import type { ConversationId } from './events.ts';
 
-/** From where to where each block has lasted. So what crossed one is the same, however the log is cut into batches. */
+/** The log positions at which each block started and ended. This makes message delivery independent of how the log is batched. */
 const blockSpans = readModelTable({
   name: 'block_spans',
   columns: { blocker: 'uuid not null', blocked: 'uuid not null', place: 'bigint not null', ended: 'bigint' },
@@ -26,22 +26,22 @@ const suspensionSpans = readModelTable({
   onAccountDeletion: { keepBecause: 'a replay must deliver the same messages' },
 });
 
-/** SQL of a boolean: whether a user was suspended at a place in the log. */
+/** SQL condition: the user was suspended at the given log position. */
 export const wasSuspended = (schema: string, user: string, place: string): string => `exists (select from ${schema}.suspension_spans span
   where span.user_id = ${user} and span.place < ${place} and (span.ended is null or span.ended > ${place}))`;
 
-/** A row for each person in each. */
+/** One row for each member of each conversation. */
 const conversations = readModelTable({
   name: 'conversations',
   columns: { user_id: 'uuid not null', id: 'uuid not null', place: 'bigint not null', people: 'text[] not null' },
   key: ['user_id', 'id'],
   indexes: { conversations_by_id: '(id)' },
-  addedBy: { MessageSent: ({ to }, { user }) => forEach([user, ...to], (id) => ({ id, people: [user, ...to].join(' ') })) },
+  addedBy: { MessageSent: ({ to }, { user }) => rowPerMember([user, ...to], (id) => ({ id, people: [user, ...to].join(' ') })) },
   unless: wasDeleted('new.user_id'),
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
-/** What was written and not deleted. It is read through `deliveries`. */
+/** Messages that have not been deleted. Read them through `deliveries`, which controls access. */
 const messages = readModelTable({
   name: 'messages',
   columns: {
@@ -94,7 +94,7 @@ const deliveries = readModelTable({
   indexes: { deliveries_to: '(user_id, conversation, place)', deliveries_from: '(sender, user_id, conversation, place)' },
   addedBy: {
     MessageSent: ({ messageId, to }, { user }) =>
-      forEach([user, ...to], (conversation) => ({ message_id: messageId, conversation, sender: user })),
+      rowPerMember([user, ...to], (conversation) => ({ message_id: messageId, conversation, sender: user })),
   },
   unless: [
     wasDeleted('new.user_id'),
@@ -111,7 +111,7 @@ const deliveries = readModelTable({
   onAccountDeletion: { deleteBy: ['user_id', 'sender'] },
 });
 
-/** Where the log has each message, so that deleting one destroys no evidence. It holds no text. */
+/** The log position of every message, so that deleting one does not destroy evidence. It stores no text. */
 const sentMessages = readModelTable({
   name: 'sent_messages',
   columns: { id: 'uuid not null', place: 'bigint not null', conversation: 'uuid not null', sender: 'uuid not null' },
@@ -138,7 +138,7 @@ const messageLikes = readModelTable({
 
 export const messageTables = [blockSpans, suspensionSpans, conversations, messages, deliveries, sentMessages, messageLikes];
 
-function forEach<Row>(people: readonly UserId[], rowOf: (id: ConversationId) => Row) {
-  const row = rowOf(conversationIdOf(people));
-  return people.map((person) => ({ ...row, user_id: person }));
+function rowPerMember<Row>(members: readonly UserId[], rowOf: (id: ConversationId) => Row) {
+  const row = rowOf(conversationIdOf(members));
+  return members.map((member) => ({ ...row, user_id: member }));
 }

@@ -17,7 +17,7 @@ import { findReaders, findPartners } from './queries/recipients.ts';
 // A subscription event holds only ids. The rest is read when it is sent, so a slow client receives nothing that was deleted or blocked meanwhile.
 // Messages come from the log. Markers are not in the log, so gateways publish them to each other. A lost one shows up with the next change.
 
-/** Empty: anything may have changed. */
+/** An empty object means that anything may have changed. */
 export interface MessageChange {
   readonly conversationId?: ConversationId;
   readonly messageId?: MessageId;
@@ -39,7 +39,7 @@ const kind = { type: 'ConversationMarked', format: 1 };
 const fieldOf = { MessageSent: 'messageId', MessageDeleted: 'deletedId', MessageLiked: 'updatedId', MessageUnliked: 'updatedId' } as const;
 const changesMessage = (event: DomainEvent): event is Extract<DomainEvent, { type: keyof typeof fieldOf }> => event.type in fieldOf;
 
-/** The subscriptions to messages of one gateway. */
+/** One gateway's `messageChanges` subscriptions. */
 export class MessageWatchers {
   readonly #ports: Ports;
   readonly #subject: string;
@@ -55,7 +55,7 @@ export class MessageWatchers {
       const conversationId = parseConversationId(String(body['conversationId']));
       if (conversationId) this.#push(body['users'] as UserId[], { conversationId });
     });
-    this.#subscription.catch((error: unknown) => ports.logger.warn({ err: error }, 'read marks of messages are not pushed'));
+    this.#subscription.catch((error: unknown) => ports.logger.warn({ err: error }, 'could not subscribe to conversation marker changes'));
   }
 
   /** Returns a function that unsubscribes. */
@@ -66,12 +66,12 @@ export class MessageWatchers {
     return () => this.#byViewer.remove(viewerId, stream);
   }
 
-  /** Reaches these users on all gateways. */
+  /** Notifies these users' subscriptions on all gateways. */
   publishMarkerChange(conversationId: ConversationId, users: readonly UserId[]): void {
     if (users.length > 0) this.#ports.transport.publish(this.#subject, { ...kind, body: { conversationId, users } });
   }
 
-  /** Takes events that the read model has applied. */
+  /** Call with events that the read model has already applied. */
   async onEvents(events: readonly FeedEvent[]): Promise<void> {
     const { database } = this.#ports;
     const written = events.flatMap(({ event }) => (changesMessage(event) ? event.messageId : []));

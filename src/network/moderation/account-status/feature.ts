@@ -2,7 +2,7 @@ import type { Feature } from '../../model/feature.ts';
 import { moderationStateTables } from './state-tables.ts';
 import type { AccountStatusWatchers } from './watchers.ts';
 
-/** What users see of decisions about them, and how they appeal. The API calls it `standing`. */
+/** Lets users see and appeal moderation decisions about them. The API calls this `standing`. */
 export const accountStatusFeature: Feature = {
   state: {
     migrations: [moderationStateTables],

@@ -15,7 +15,7 @@ export interface OwnReport {
   readonly outcome: 'OPEN' | 'ACTED' | 'DISMISSED' | 'CLOSED';
 }
 
-/** SQL of the places of all notices for the user `$1`: entries about them, and the outcomes of their reports. */
+/** SQL for the log positions of all notices for user `$1`: record entries about them, and the outcomes of their reports. */
 const notices = `(select place from ${live}.mod_record entry where user_id = $1 and ${isShownToUser} and kind <> 'APPEAL'
   union all select closed_place from ${live}.reports where reporter_id = $1 and closed_place is not null) notices`;
 

@@ -27,7 +27,10 @@ export class AccountStatusWatchers {
     return () => this.#byViewer.remove(viewerId, stream);
   }
 
-  /** Takes events that the read model has applied. Notes and dismissed reports send nothing to their subject, who must not learn of them. */
+  /**
+   * Call with events that the read model has already applied. Notes and dismissed reports send nothing to their subject, who must not learn
+   * of them.
+   */
   async onEvents(events: readonly FeedEvent[]): Promise<void> {
     const recorded = events.filter(({ event }) => (event.type === 'PostDeleted' ? event.byOperator : event.type in record.addedBy));
     if (recorded.length === 0) return;

@@ -20,57 +20,57 @@ export interface AccountRow {
 export interface AccountFilter {
   readonly prefix: string;
   readonly onlySuspended: boolean;
-  /** The last ones to register first; otherwise in the order of handles. */
+  /** Sorts by registration, newest first, instead of by handle. */
   readonly newest: boolean;
-  /** Where the page before ended. */
+  /** The last handle of the previous page. */
   readonly after: Handle | null;
   readonly count: number;
 }
 
-/** A suspended user has a row in `absences`, and a deleted one too. */
-const everybody = `${live}.users left join ${live}.absences on user_id = id`;
+/** Both suspended and deleted users have a row in `absences`. */
+const usersWithStatus = `${live}.users left join ${live}.absences on user_id = id`;
 const isSuspended = "state = 'suspended'";
 const isNotDeleted = `(state is null or ${isSuspended})`;
-/** A range of the index by handles. No character of a handle comes after "z". */
-const begins = (prefix: string) => `handle >= ${prefix} and handle < ${prefix} || '~'`;
+/** A prefix match as an index range. Every handle character sorts before "~". */
+const startsWith = (prefix: string) => `handle >= ${prefix} and handle < ${prefix} || '~'`;
 
-/** Without deleted accounts. `total`: of all pages together. */
+/** Excludes deleted accounts. `total` counts all pages. */
 export async function readAccounts(
   session: Session,
   { prefix, onlySuspended, newest, after, count }: AccountFilter,
 ): Promise<{ readonly accounts: readonly AccountRow[]; readonly total: number }> {
-  const chosen = `from ${everybody} where ${begins('$1::text')} and ${onlySuspended ? isSuspended : isNotDeleted}`;
-  const beyond = newest ? `users.place < (select place from ${live}.users where handle = $2)` : 'handle > $2';
-  // A float8 arrives as a number, a bigint as text.
+  const matching = `from ${usersWithStatus} where ${startsWith('$1::text')} and ${onlySuspended ? isSuspended : isNotDeleted}`;
+  const afterCursor = newest ? `users.place < (select place from ${live}.users where handle = $2)` : 'handle > $2';
+  // The driver returns float8 as a number, but bigint as a string.
   const accounts = await session.query<AccountRow>({
     text: `select id, handle, name, created_at::float8 as "createdAt", post_count::float8 as posts,
       follower_count::float8 as followers, following_count::float8 as following, state is not null as suspended
-      ${chosen} and ($2::text is null or ${beyond}) order by ${newest ? 'users.place desc' : 'handle'} limit $3`,
+      ${matching} and ($2::text is null or ${afterCursor}) order by ${newest ? 'users.place desc' : 'handle'} limit $3`,
     values: [prefix, after, count],
   });
   const countInactive = (states: string) =>
-    `(select count(*) from ${live}.absences join ${live}.users on id = user_id where ${begins('$1::text')} and ${states})`;
+    `(select count(*) from ${live}.absences join ${live}.users on id = user_id where ${startsWith('$1::text')} and ${states})`;
   // Joining every user with `absences` would take seconds for a million users.
   const total = onlySuspended
     ? countInactive(isSuspended)
-    : `(select count(*) from ${live}.users where ${begins('$1::text')}) - ${countInactive(`not (${isSuspended})`)}`;
+    : `(select count(*) from ${live}.users where ${startsWith('$1::text')}) - ${countInactive(`not (${isSuspended})`)}`;
   const [all] = await session.query<{ total: string }>({ text: `select ${total} as total`, values: [prefix] });
   return { accounts, total: Number(all!.total) };
 }
 
 export async function isDeletedAccount(session: Session, handle: Handle): Promise<boolean> {
-  const text = `select from ${everybody} where handle = $1 and not ${isNotDeleted}`;
+  const text = `select from ${usersWithStatus} where handle = $1 and not ${isNotDeleted}`;
   return (await session.query({ text, values: [handle] })).length > 0;
 }
 
 /** Candidates for a mistyped handle: those of nearly the same length. */
-export async function similarHandles(session: Session, typed: string, count: number): Promise<readonly Handle[]> {
-  const alike = (where: string) =>
-    `(select handle from ${everybody} where ${isNotDeleted} and abs(length(handle) - $1) <= 2 and ${where} limit $3)`;
-  const sameInitial = begins('$2::text');
+export async function similarHandles(session: Session, input: string, count: number): Promise<readonly Handle[]> {
+  const similar = (where: string) =>
+    `(select handle from ${usersWithStatus} where ${isNotDeleted} and abs(length(handle) - $1) <= 2 and ${where} limit $3)`;
+  const sameInitial = startsWith('$2::text');
   const rows = await session.query<{ handle: Handle }>({
-    text: `${alike(sameInitial)} union all ${alike(`not (${sameInitial})`)} limit $3`,
-    values: [typed.length, typed.slice(0, 1), count],
+    text: `${similar(sameInitial)} union all ${similar(`not (${sameInitial})`)} limit $3`,
+    values: [input.length, input.slice(0, 1), count],
   });
   return rows.map(({ handle }) => handle);
 }

@@ -22,14 +22,14 @@ interface OpenAppeal extends Omit<AppealAuthority, 'refusal'> {
   readonly liftsOperatorSuspension: boolean | null;
 }
 
-/** SQL of the id of the decision by which an operator (`$1`) or the command line currently suspends the user, or null. */
+/** SQL for the id of the user's current suspension if an operator (`$1`) or the command line imposed it, or else null. */
 const operatorSuspension = (user: string): string => `(
   select case when by_id is null or by_id = any($1::uuid[]) then suspension.decision_id end
   from ${live}.mod_record suspension join ${live}.absences using (user_id)
   where suspension.user_id = ${user} and state = 'suspended' and 'SUSPEND' = any(measures) order by suspension.place desc limit 1)`;
 
 /** A moderator can neither lift an operator's suspension nor replace it with one that ends sooner. */
-export async function mayChangeSuspension({ database, operators }: Services, viewer: UserId, user: UserId): Promise<boolean> {
+export async function hasSuspensionAuthority({ database, operators }: Services, viewer: UserId, user: UserId): Promise<boolean> {
   if (operators.named.includes(viewer)) return true;
   const [found] = await database.query<{ allowed: boolean }>({
     text: `select ${operatorSuspension('$2')} is null as allowed`,
@@ -52,10 +52,10 @@ export async function checkOpenAppeals(services: Services, viewer: UserId, user:
   });
   if (appeals.length === 0) return [];
   const staff = await staffOf(services);
-  return appeals.map((appeal) => ({ ...appeal, refusal: refusalOf(appeal, viewer, staff, operators) }));
+  return appeals.map((appeal) => ({ ...appeal, refusal: rejectionOf(appeal, viewer, staff, operators) }));
 }
 
-export async function findAppealRefusal(
+export async function findAppealRejection(
   services: Services,
   viewer: UserId,
   user: UserId,
@@ -64,7 +64,12 @@ export async function findAppealRefusal(
   return (await checkOpenAppeals(services, viewer, user)).find((appeal) => appeal.decisionId === decisionId)?.refusal;
 }
 
-function refusalOf(appeal: OpenAppeal, viewer: UserId, staff: readonly UserId[], operators: readonly UserId[]): AppealAuthority['refusal'] {
+function rejectionOf(
+  appeal: OpenAppeal,
+  viewer: UserId,
+  staff: readonly UserId[],
+  operators: readonly UserId[],
+): AppealAuthority['refusal'] {
   const { userId, decidedBy, isByStaff, liftsOperatorSuspension } = appeal;
   const isEligible = (member: UserId) => operators.includes(member) || !(isByStaff || liftsOperatorSuspension);
   if (!isEligible(viewer)) return isByStaff ? 'operators-only' : 'suspended-by-operator';

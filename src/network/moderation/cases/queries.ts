@@ -7,7 +7,7 @@ import type { Case } from '../decisions/case.ts';
 /** One case for each post or account with open reports. Moderators never see cases about themselves, because reports name the reporter. */
 const queue = `from ${live}.reports where (closed_at is not null) = false and user_id <> $1 group by user_id, post_id`;
 
-/** What has waited longest comes first. */
+/** Oldest first. */
 export function readQueue(session: Session, viewer: UserId, count: number): Promise<Case[]> {
   return session.query({
     text: `select user_id as "userId", post_id as "postId" ${queue} order by min(place) limit $2`,
@@ -20,7 +20,7 @@ export async function countCases(session: Session, viewer: UserId): Promise<numb
   return Number(found!.count);
 }
 
-/** Marks the case as open in front of the viewer for 30 seconds, and returns the other moderators who are viewing it. */
+/** Records that the viewer has the case open, for 30 seconds. Returns the other moderators who are viewing it. */
 export async function recordCaseView(session: Session, viewer: UserId, { userId, postId }: Case): Promise<Handle[]> {
   const others = await session.query<{ handle: Handle }>({
     text: `with noted as (

@@ -57,14 +57,14 @@ export const resolvers = {
   },
 
   Case: {
-    person: (about, _, context) => getCaseAccount(context, about),
-    reports: (about, _, context) => listOpenReports(context, about),
-    otherReports: (about, _, context) => listOtherReports(context, about),
-    post: (about, _, context) => getCasePost(context, about),
-    above: (about, _, context) => listCaseAncestors(context, about),
-    quoted: (about, _, context) => getCaseQuote(context, about),
-    profiles: (about, _, context) => listCaseProfiles(context, about),
-    profile: async (about, _, context) => (await listCaseProfiles(context, about, 1))[0],
+    person: (subject, _, context) => getCaseAccount(context, subject),
+    reports: (subject, _, context) => listOpenReports(context, subject),
+    otherReports: (subject, _, context) => listOtherReports(context, subject),
+    post: (subject, _, context) => getCasePost(context, subject),
+    above: (subject, _, context) => listCaseAncestors(context, subject),
+    quoted: (subject, _, context) => getCaseQuote(context, subject),
+    profiles: (subject, _, context) => listCaseProfiles(context, subject),
+    profile: async (subject, _, context) => (await listCaseProfiles(context, subject, 1))[0],
   },
 
   Appeal: {

@@ -12,7 +12,7 @@ import { parseMessageId } from '../../messaging/direct-messages/events.ts';
 import type { PostsState } from '../../content/posts/commands.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { parseReportId } from '../../model/report-id.ts';
-import { areMeasures, byCommandLine, isStrike, parseDecisionId, removesPictures } from './events.ts';
+import { areMeasures, byCommandLine, isStrike, parseDecisionId, removesImages } from './events.ts';
 import type { Decided, DecisionId } from './events.ts';
 
 // These commands go to the actor of the user they concern. The use case has already checked the sender's permission.
@@ -20,14 +20,14 @@ import type { Decided, DecisionId } from './events.ts';
 interface Moderated {
   readonly isModerator?: boolean;
   readonly lastDecision?: DecisionId;
-  /** A later decision takes a measure over, so that the end of an earlier one does not lift it. */
+  /** The latest decision that imposed each action. An earlier decision's expiry therefore does not lift it. */
   readonly limitedBy?: DecisionId | null;
   readonly suspendedBy?: DecisionId | null;
   readonly appealable?: readonly DecisionId[];
   readonly appealed?: readonly DecisionId[];
 }
 
-/** Replaced and never changed: most users share the empty one. */
+/** Replace `moderated` instead of mutating it: most users share the initial object. */
 interface ModerationState {
   moderated: Moderated;
 }
@@ -40,7 +40,7 @@ const common = { format: 6, conflictKey: () => undefined };
 
 export interface Decide extends Decided {
   readonly type: 'Decide';
-  /** The last decision about the user that the sender knew of. */
+  /** For optimistic concurrency: the last decision about this user that the moderator saw. */
   readonly seen: DecisionId | null;
 }
 
@@ -48,14 +48,14 @@ const decide: Entry<'Decide', Decide> = {
   ...common,
   type: 'Decide',
   rateLimit: 'unlimited',
-  newerFormat: ({ measures }) => (removesPictures(measures) ? 7 : undefined),
-  parse: checked('Decide', {
+  newerFormat: ({ measures }) => (removesImages(measures) ? 7 : undefined),
+  parse: parserOf('Decide', {
     decisionId: isDecision,
     by: isUser,
     postId: (id) => id === null || parsed(id, parsePostId) !== undefined,
     measures: areMeasures,
-    rule: areWords,
-    words: areWords,
+    rule: isModerationText,
+    words: isModerationText,
     until: (time) => time === null || Number.isSafeInteger(time),
     reportIds: (ids) => Array.isArray(ids) && ids.every((id) => parsed(id, parseReportId)),
     seen: (id) => id === null || isDecision(id),
@@ -67,11 +67,11 @@ const decide: Entry<'Decide', Decide> = {
     // Reports outlive an account, and can still be closed.
     if (state.standing === 'deleted' && measures.length > 0) return reject('account-deleted');
     if (postId && !state.posts?.has(postId) && !state.deletedPosts?.has(postId) && !hasSent(state, postId)) return reject('post-not-found');
-    return accept({ ...decided, type: 'ModerationDecided' }, ...pictureRemovals(decided), ...effectsOf(decided, state));
+    return accept({ ...decided, type: 'ModerationDecided' }, ...imageRemovals(decided), ...effectsOf(decided, state));
   },
 };
 
-function pictureRemovals({ measures }: Decided): UserEvent[] {
+function imageRemovals({ measures }: Decided): UserEvent[] {
   const events: UserEvent[] = [];
   if (measures.includes('REMOVE_AVATAR')) events.push({ type: 'ProfileChanged', avatar: null });
   if (measures.includes('REMOVE_HEADER')) events.push({ type: 'ProfileChanged', header: null });
@@ -93,7 +93,7 @@ function effectsOf({ postId, measures }: Decided, { posts, messages, standing, m
 const endMeasures: Entry<'EndMeasures', { decisionId: DecisionId }> = {
   ...common,
   type: 'EndMeasures',
-  parse: checked('EndMeasures', { decisionId: isDecision }),
+  parse: parserOf('EndMeasures', { decisionId: isDecision }),
   fingerprintFields: ({ decisionId }) => [decisionId],
   decide({ decisionId }, { moderated }) {
     const lifted = lift(decisionId, moderated);
@@ -105,17 +105,17 @@ const appeal: Entry<'Appeal', { decisionId: DecisionId; words: string }> = {
   ...common,
   type: 'Appeal',
   rateLimit: 'unlimited',
-  parse: checked('Appeal', { decisionId: isDecision, words: areWords }),
+  parse: parserOf('Appeal', { decisionId: isDecision, words: isModerationText }),
   fingerprintFields: ({ decisionId, words }) => [decisionId, words],
   decide: (command, { moderated }) =>
     moderated.appealable?.includes(command.decisionId) ? accept({ ...command, type: 'AppealMade' }) : reject('cannot-appeal'),
 };
 
-const answerAppeal: Entry<'AnswerAppeal', { decisionId: DecisionId; by: UserId; granted: boolean; words: string }> = {
+const resolveAppeal: Entry<'AnswerAppeal', { decisionId: DecisionId; by: UserId; granted: boolean; words: string }> = {
   ...common,
   type: 'AnswerAppeal',
   rateLimit: 'unlimited',
-  parse: checked('AnswerAppeal', { decisionId: isDecision, by: isUser, granted: isBoolean, words: areWords }),
+  parse: parserOf('AnswerAppeal', { decisionId: isDecision, by: isUser, granted: isBoolean, words: isModerationText }),
   fingerprintFields: ({ decisionId, by, granted, words }) => [decisionId, by, granted, words],
   decide(command, { standing, moderated }) {
     if (standing === 'deleted') return reject('account-deleted');
@@ -124,7 +124,7 @@ const answerAppeal: Entry<'AnswerAppeal', { decisionId: DecisionId; by: UserId; 
   },
 };
 
-/** Ends what still holds because of this decision. */
+/** Lifts the limit or suspension, if this decision is still the one that imposes it. */
 function lift(decisionId: DecisionId, { limitedBy, suspendedBy }: Moderated): UserEvent[] {
   const events: UserEvent[] = [];
   if (limitedBy === decisionId) events.push({ type: 'AccountUnlimited' });
@@ -132,11 +132,11 @@ function lift(decisionId: DecisionId, { limitedBy, suspendedBy }: Moderated): Us
   return events;
 }
 
-const makeNote: Entry<'MakeNote', { by: UserId; words: string }> = {
+const addNote: Entry<'MakeNote', { by: UserId; words: string }> = {
   ...common,
   type: 'MakeNote',
   rateLimit: 'unlimited',
-  parse: checked('MakeNote', { by: isUser, words: areWords }),
+  parse: parserOf('MakeNote', { by: isUser, words: isModerationText }),
   fingerprintFields: ({ by, words }) => [by, words],
   decide: (command, state) => unlessDeleted(state, { ...command, type: 'NoteMade' }),
 };
@@ -145,7 +145,7 @@ const setRole: Entry<'SetRole', { by: UserId; moderator: boolean }> = {
   ...common,
   type: 'SetRole',
   rateLimit: 'unlimited',
-  parse: checked('SetRole', { by: isUser, moderator: isBoolean }),
+  parse: parserOf('SetRole', { by: isUser, moderator: isBoolean }),
   fingerprintFields: ({ by, moderator }) => [by, moderator],
   decide: ({ by, moderator }, state) =>
     moderator === (state.moderated.isModerator ?? false)
@@ -157,7 +157,7 @@ const recordResetLink: Entry<'RecordResetLink', { by: UserId | null }> = {
   ...common,
   type: 'RecordResetLink',
   rateLimit: 'unlimited',
-  parse: checked('RecordResetLink', { by: (id) => id === null || isUser(id) }),
+  parse: parserOf('RecordResetLink', { by: (id) => id === null || isUser(id) }),
   fingerprintFields: ({ by }) => [by],
   decide: ({ by }, state) => unlessDeleted(state, { type: 'ResetLinkGiven', by }),
 };
@@ -208,11 +208,11 @@ const changes: Changes<ModerationState> = {
 export const moderationCommands = {
   initial: { moderated: {} } as ModerationState,
   rejections,
-  commands: [decide, endMeasures, appeal, answerAppeal, makeNote, setRole, recordResetLink, deleteSuspendedAccount],
+  commands: [decide, endMeasures, appeal, resolveAppeal, addNote, setRole, recordResetLink, deleteSuspendedAccount],
   changes,
   // These commands reach suspended and deleted accounts too, and handle them themselves.
-  guard: (command: { readonly type: string }, state: AccountState) => (
-    state.standing === 'active' ? checkAccountStatus(command, state) : undefined),
+  guard: (command: { readonly type: string }, state: AccountState) =>
+    state.standing === 'active' ? checkAccountStatus(command, state) : undefined,
 } as const;
 
 function change(state: ModerationState, to: (before: Moderated) => Moderated): void {
@@ -223,14 +223,14 @@ function without(id: DecisionId, ids: readonly DecisionId[] = []): DecisionId[] 
   return ids.filter((other) => other !== id);
 }
 
-/** `parse` of a command with these fields. */
-function checked<Parsed extends { readonly type: string }>(
+/** Builds a command's `parse` function from a validator for each field. */
+function parserOf<Parsed extends { readonly type: string }>(
   type: NoInfer<Parsed['type']>,
   checks: NoInfer<Record<Exclude<keyof Parsed, 'type'>, (value: unknown) => boolean>>,
 ): (body: Readonly<Record<string, unknown>>) => Parsed | undefined {
   const fields = Object.entries<(value: unknown) => boolean>(checks);
   return (body) => {
-    if (!fields.every(([name, fits]) => fits(body[name]))) return undefined;
+    if (!fields.every(([name, isValid]) => isValid(body[name]))) return undefined;
     return { type, ...Object.fromEntries(fields.map(([name]) => [name, body[name]])) } as Parsed;
   };
 }
@@ -247,6 +247,6 @@ function isBoolean(value: unknown): boolean {
   return typeof value === 'boolean';
 }
 
-function areWords(value: unknown): boolean {
+function isModerationText(value: unknown): boolean {
   return typeof value === 'string' && value.length <= limits.moderationWordsBytesMax && isStorable(value);
 }

@@ -23,26 +23,26 @@ export type Measure = (typeof allMeasures)[number];
 export interface Decided {
   readonly decisionId: DecisionId;
   readonly by: UserId;
-  /** Null where it is about the person as a whole. */
+  /** Null if the decision is about the whole account. */
   readonly postId: PostId | null;
-  /** None: nothing is wrong. */
+  /** The moderation actions taken. Empty if no violation was found. */
   readonly measures: readonly Measure[];
-  /** As it read then: the site's rules may change. Empty for none. */
+  /** A copy of the rule's text, because the site's rules can change. Empty if no rule was cited. */
   readonly rule: string;
-  /** For the person. */
+  /** The moderator's message to the user. */
   readonly words: string;
   /** When a limit or suspension ends, in milliseconds since the epoch. */
   readonly until: number | null;
-  /** The reports that it closes. */
+  /** The reports that this decision closes. */
   readonly reportIds: readonly ReportId[];
 }
 export type ModerationDecided = { readonly type: 'ModerationDecided' } & Decided;
-/** The time of a decision is up. */
+/** A temporary limit or suspension expired. */
 export type MeasuresEnded = { readonly type: 'MeasuresEnded'; readonly decisionId: DecisionId };
-/** Only followers see what the user writes, and hear of it. */
+/** The user's posts and notifications now reach only their followers. */
 export type AccountLimited = { readonly type: 'AccountLimited' };
 export type AccountUnlimited = { readonly type: 'AccountUnlimited' };
-/** For moderators alone. It changes nothing. */
+/** A staff-only note, with no effect on the account. */
 export type NoteMade = { readonly type: 'NoteMade'; readonly by: UserId; readonly words: string };
 export type AppealMade = { readonly type: 'AppealMade'; readonly decisionId: DecisionId; readonly words: string };
 export type AppealAnswered = {
@@ -52,7 +52,7 @@ export type AppealAnswered = {
   readonly granted: boolean;
   readonly words: string;
 };
-/** A moderator was handed a link that sets the user's password. Null: the command line was. */
+/** A password reset link was issued to a staff member. `by` is null for the command line. */
 export type ResetLinkGiven = { readonly type: 'ResetLinkGiven'; readonly by: UserId | null };
 
 type DecidedFields = [DecisionId, UserId, PostId | null, readonly Measure[], string, string, number | null, readonly ReportId[]];
@@ -61,8 +61,8 @@ export const moderationEvents = {
   ModerationDecided: defineEvent<ModerationDecided, DecidedFields>({
     version: 2,
     generation: 5,
-    oldest: ({ measures }) => (removesPictures(measures) ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
-    // Version 1 could not remove profile pictures.
+    oldest: ({ measures }) => (removesImages(measures) ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
+    // Version 1 could not remove avatars or header images.
     upcasters: { 1: (fields) => fields },
     personal: ['words'],
     toFields: (event) => [event.decisionId, event.by, event.postId, event.measures, event.rule, event.words, event.until, event.reportIds],
@@ -125,19 +125,19 @@ export function areMeasures(value: unknown): value is readonly Measure[] {
   return Array.isArray(value) && value.every((each) => allMeasures.includes(each as Measure));
 }
 
-export function removesPictures(measures: readonly Measure[]): boolean {
+export function removesImages(measures: readonly Measure[]): boolean {
   return measures.includes('REMOVE_AVATAR') || measures.includes('REMOVE_HEADER');
 }
 
-/** Is something held against the person? Only that can be appealed: a message is no strike. */
+/** Whether the decision penalizes the user. Only strikes can be appealed, and a message alone is not one. */
 export function isStrike(measures: readonly Measure[]): boolean {
   return (
-    removesPictures(measures) ||
+    removesImages(measures) ||
     measures.some((measure) => measure === 'WARN' || measure === 'DELETE' || measure === 'LIMIT' || measure === 'SUSPEND')
   );
 }
 
-/** All that a reporter learns. */
+/** The only detail of a decision that reporters can see. */
 export function outcomeOf(measures: readonly Measure[]): 'ACTED' | 'DISMISSED' {
   return isStrike(measures) || measures.includes('MESSAGE') ? 'ACTED' : 'DISMISSED';
 }
@@ -145,7 +145,7 @@ export function outcomeOf(measures: readonly Measure[]): 'ACTED' | 'DISMISSED' {
 /** UUIDv7, or `byCommandLine`. */
 export type DecisionId = Branded<string, 'DecisionId'>;
 
-/** A suspension from the command line has no id of its own. While it lasts, it is appealed by this one. */
+/** A suspension from the command line has no decision id. Appeals use this one while the suspension lasts. */
 export const byCommandLine = 'command-line' as DecisionId;
 
 export function parseDecisionId(text: string): DecisionId | undefined {

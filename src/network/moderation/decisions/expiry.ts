@@ -10,7 +10,7 @@ type Services = NotificationServices & Pick<NetworkServices, 'database' | 'comma
 
 /** Ends limits and suspensions that have expired. Every gateway runs this, and the actor ignores all but the first command. */
 export function startMeasureExpiry(services: Services): () => Promise<void> {
-  const failure = 'limits and suspensions could not be ended: it is tried every minute';
+  const failure = 'could not lift expired limits and suspensions; retrying every minute';
   return repeat(services, { everyMs: 60_000, failure }, (signal) => endExpiredMeasures(services, signal));
 }
 

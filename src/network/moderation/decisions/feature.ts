@@ -4,7 +4,7 @@ import { decisionErrors } from './errors.ts';
 import { moderationEvents } from './events.ts';
 import { limitations, openAppeals, terms } from './tables.ts';
 
-/** What an account's actor records about moderation. `cases`, `account-status` and `administration` send its commands. */
+/** The moderation commands and events of an account's actor. `cases`, `account-status` and `administration` send the commands. */
 export const decisionsFeature: Feature<'decisions'> = {
   events: moderationEvents,
   commands: [moderationCommands],

@@ -15,7 +15,7 @@ export interface MeasuresInput {
   readonly hours?: number | null;
 }
 
-/** @throws BAD_USER_INPUT for measures that do not fit each other, or leave the person without a reason. */
+/** @throws BAD_USER_INPUT if the actions conflict, or if a required reason is missing. */
 export function parseMeasures(input: MeasuresInput, now: number): Pick<Decided, 'measures' | 'rule' | 'words' | 'until'> {
   const has = (measure: Measure) => input.measures.includes(measure);
   const measures = allMeasures.filter(has);
@@ -40,9 +40,9 @@ export function parseMeasures(input: MeasuresInput, now: number): Pick<Decided, 
 }
 
 /** Returns an empty string if the text has no visible characters. @throws BAD_USER_INPUT */
-export function parseWords(typed: string | null | undefined, field = 'words'): string {
+export function parseWords(input: string | null | undefined, field = 'words'): string {
   const { moderationWordsGraphemesMax: graphemesMax, moderationWordsBytesMax: bytesMax } = limits;
-  const words = typed?.trim() ?? '';
+  const words = input?.trim() ?? '';
   checkStorable(words, field);
   if (Buffer.byteLength(words) > bytesMax || hasMoreGraphemes(words, graphemesMax))
     throw badUserInput(serverMessage('error.fieldTooLarge', { field, max: graphemesMax, bytes: bytesMax }));
@@ -50,8 +50,8 @@ export function parseWords(typed: string | null | undefined, field = 'words'): s
 }
 
 /** @throws BAD_USER_INPUT */
-export function requireWords(typed: string): string {
-  const words = parseWords(typed);
+export function requireWords(input: string): string {
+  const words = parseWords(input);
   if (words === '') throw badUserInput(serverMessage('error.textRequired'));
   return words;
 }

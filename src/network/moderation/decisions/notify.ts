@@ -13,7 +13,7 @@ export interface NotificationServices extends Pick<NetworkServices, 'logger' | '
   readonly mail: Pick<NetworkServices['mail'], 'toUsers'>;
 }
 
-/** Sends one notification, however many measures were taken. */
+/** Sends one notification, however many actions were taken. */
 export async function notifyUser(
   services: NotificationServices,
   user: UserId,
@@ -51,7 +51,8 @@ async function notify(
   paragraphs: Paragraphs,
 ): Promise<void> {
   if (users.length === 0) return;
-  const warn = (cause: unknown) => logger.warn({ error: String(cause) }, 'news of moderation could not be sent: the site shows them');
+  const warn = (cause: unknown) =>
+    logger.warn({ error: String(cause) }, 'could not send a moderation notification; the notice is still shown on the website');
   await mail.toUsers(users, (t, site) => ({ subject: `${site}: ${paragraphs(t)[0]}`, text: paragraphs(t), path })).catch(warn);
   await pushNotifier.push(users, (t) => ({ title: t('moderation.title'), body: paragraphs(t)[0], path, tag: path })).catch(warn);
 }

@@ -27,7 +27,7 @@ export const terms = readModelTable({
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
-/** Undecided appeals. Their text is in the moderation record, at the same place. */
+/** Undecided appeals. Their text is in the moderation record, at the same log position. */
 export const openAppeals = readModelTable({
   name: 'open_appeals',
   columns: { user_id: 'uuid not null', decision_id: 'text not null', place: 'bigint not null' },

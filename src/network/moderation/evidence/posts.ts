@@ -13,14 +13,14 @@ import type { PostId } from '../../model/post-id.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 
-// What was reported comes from the log, so that deleting or changing it destroys nothing.
+// Evidence is read from the event log, so editing or deleting a post cannot destroy it.
 
 export interface EvidenceServices {
   readonly database: Session;
   readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt'>;
 }
 
-/** Places in the log from which edits are ignored. Null ignores none. */
+/** Log positions from which edits are ignored. Null includes all edits. */
 export interface Cutoff {
   /** For the version that is shown. */
   readonly shown: string | null;
@@ -33,9 +33,9 @@ export interface Cutoff {
 export const cutoffAt = (place: string | null): Cutoff => ({ shown: place, history: place });
 
 export interface Evidence {
-  /** The place in the log where it was written. */
+  /** The log position at which it was created. */
   readonly place: string;
-  /** The place in the log where the post was deleted. */
+  /** The log position at which the post was deleted. */
   readonly deletedPlace?: string | null;
   readonly cutoff: Cutoff;
   readonly quotedId?: PostId | undefined;
@@ -43,7 +43,7 @@ export interface Evidence {
   readonly authorId: UserId;
   readonly handle: Handle;
   readonly deleted: boolean;
-  readonly closed?: boolean;
+  readonly isPrivate?: boolean;
   readonly isMessage?: true;
   readonly createdAt: number;
   readonly text: string;
@@ -73,14 +73,14 @@ export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff
   const versions = edits.length > 0 ? edits : [{ ...details, text: event.text }];
   const shown = versions[0]!;
   const text = [shown.text, ...(versions.find(({ poll }) => poll)?.poll?.options ?? [])].join('\n○ ');
-  // The pictures of a deleted post are kept only while a report is open.
-  const pictures = found.deleted && !found.reported ? [] : await picturesOf(sources, id, versions, cutoff);
+  // The images of a deleted post are retained only while a report is open.
+  const pictures = found.deleted && !found.reported ? [] : await imagesOf(sources, id, versions, cutoff);
   return {
     ...found,
     postId: id,
     cutoff,
     quotedId: details?.quote?.postId,
-    closed: !isPublicOrUnlisted(details),
+    isPrivate: !isPublicOrUnlisted(details),
     createdAt: timeOfPost(id, time),
     text,
     contentWarning: shown.contentWarning,
@@ -89,8 +89,8 @@ export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff
   };
 }
 
-/** Includes the pictures that edits added between the first report and the last. `versions`: the shown one and its predecessors. */
-async function picturesOf(
+/** Includes images that edits added between the first and last report. `versions` holds the displayed version and its predecessors. */
+async function imagesOf(
   sources: EvidenceServices,
   id: PostId,
   versions: readonly PostDetails[],
@@ -98,7 +98,7 @@ async function picturesOf(
 ): Promise<Image[]> {
   const later = history === null || history === shown ? [] : (await readVersions(sources, id, null, history)).slice(0, -versions.length);
   const all = [versions[0]!, ...later].flatMap(({ media = [] }) => media);
-  return all.filter((picture, index) => all.findIndex((other) => other.id === picture.id) === index);
+  return all.filter((image, index) => all.findIndex((other) => other.id === image.id) === index);
 }
 
 /** Finds a message only if it was reported, and reveals nothing else of its conversation. */
@@ -118,7 +118,7 @@ async function findReportedMessage(sources: EvidenceServices, id: PostId): Promi
     postId: id,
     cutoff: cutoffAt(null),
     isMessage: true,
-    closed: true,
+    isPrivate: true,
     createdAt,
     text,
     pictures,
@@ -139,7 +139,7 @@ export async function findRelated(sources: EvidenceServices, post: Evidence, id:
   return related && isPubliclyReadable(related) ? related : undefined;
 }
 
-export const isPubliclyReadable = ({ deleted, closed }: Evidence): boolean => !deleted && !closed;
+export const isPubliclyReadable = ({ deleted, isPrivate }: Evidence): boolean => !deleted && !isPrivate;
 
 export async function eventAt(
   { evidenceLog: log }: EvidenceServices,

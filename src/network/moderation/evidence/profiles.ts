@@ -29,7 +29,7 @@ export async function readReportedProfiles(
   return Promise.all(versions.map(({ places }) => profileFrom(sources, places)));
 }
 
-/** `places`: of the registration and of the last change to each field, in ascending order. */
+/** `places` holds the log positions of the registration and of each field's last change, in ascending order. */
 async function profileFrom(sources: EvidenceServices, places: readonly string[]): Promise<ReportedProfile> {
   let profile: ReportedProfile = { name: '', bio: '', avatar: null, header: null };
   for (const event of await Promise.all(places.map((place) => eventAt(sources, place)))) {

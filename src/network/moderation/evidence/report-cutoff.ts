@@ -3,11 +3,11 @@ import { live } from '../../model/live-schema.ts';
 import type { Case } from '../decisions/case.ts';
 import type { Cutoff } from './posts.ts';
 
-/** SQL over a row of `reports`: the reporter could read the versions of the post before this place in the log. */
+/** SQL expression on a `reports` row: the log position before which the reporter could read the post's versions. */
 export const reportCutoff = `least(reports.place, (select edit.place from ${live}.post_edits edit
   where edit.post_id = reports.post_id and reports.last_version is not null order by edit.place offset reports.last_version limit 1))`;
 
-/** What the reports cover that were open at a place in the log, or are open now. Undefined if there are none. */
+/** Returns the versions covered by the reports that were open at `place`, or are open now if it is null. Undefined if there are none. */
 export async function findReportCutoff(session: Session, { userId, postId }: Case, place: string | null): Promise<Cutoff | undefined> {
   const [found] = await session.query<Cutoff>({
     name: 'report-cutoff',

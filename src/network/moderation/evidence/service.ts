@@ -12,7 +12,7 @@ import { findReportCutoff } from './report-cutoff.ts';
 
 /** The parts of a record entry that determine which version of its post may be shown. */
 interface RecordedAction extends Case {
-  /** The place of the entry in the log. */
+  /** The entry's log position. */
   readonly id: string;
   readonly userDeleted: boolean;
   readonly measures: readonly Measure[];
@@ -40,17 +40,17 @@ export async function findRecordEvidence(context: Context, entry: RecordedAction
   return (measures.length > 0 && existedAtDecision) || (await isReadableNow(post, context)) ? post : undefined;
 }
 
-/** The versions of an edited post, newest first, without pictures. The edit history of a followers-only post needs a report. */
-export async function listEvidenceVersions({ services }: Context, { postId, closed, cutoff }: Evidence): Promise<PostVersion[]> {
-  if (closed && cutoff.firstVersion === undefined) return [];
+/** The versions of an edited post, newest first, without images. The edit history of a followers-only post needs a report. */
+export async function listEvidenceVersions({ services }: Context, { postId, isPrivate, cutoff }: Evidence): Promise<PostVersion[]> {
+  if (isPrivate && cutoff.firstVersion === undefined) return [];
   const versions = withPolls(await readVersions(services, postId, null, cutoff.history));
   return versions.slice(0, versions.length - (cutoff.firstVersion ?? 0)).map((version) => toPostVersion(version, {}));
 }
 
-/** Would a decision put a followers-only post on record that the viewer may not read? */
-export async function isHiddenFromModerator(context: Context, about: Case): Promise<boolean> {
-  const post = about.postId && (await findEvidence(context.services, about.postId));
-  return Boolean(post?.closed) && (await findCaseEvidence(context, about)) === undefined;
+/** Whether a decision would add a followers-only post to the record that the viewer is not allowed to read. */
+export async function isHiddenFromModerator(context: Context, subject: Case): Promise<boolean> {
+  const post = subject.postId && (await findEvidence(context.services, subject.postId));
+  return Boolean(post?.isPrivate) && (await findCaseEvidence(context, subject)) === undefined;
 }
 
 /** Blocking a moderator does not put public posts out of their reach. */

@@ -1,6 +1,6 @@
 import { readModelTable } from '../../model/table.ts';
 
-/** Where the log has each name, bio and profile picture, so that a profile can be shown as it was reported. It holds no text. */
+/** The log position of every profile change, so that a profile can be shown as it was when reported. It stores no text. */
 export const profileChanges = readModelTable({
   name: 'profile_changes',
   columns: { user_id: 'uuid not null', field: 'text not null', place: 'bigint not null' },

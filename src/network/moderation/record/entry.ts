@@ -5,7 +5,7 @@ import { isStrike } from '../decisions/events.ts';
 import type { DecisionId, Measure } from '../decisions/events.ts';
 
 export interface RecordEntry {
-  /** The place of the entry in the log. */
+  /** The entry's log position. */
   readonly id: string;
   readonly at: number;
   readonly kind: string;
@@ -21,7 +21,7 @@ export interface RecordEntry {
   readonly until: number | null;
   readonly people: number | null;
   readonly appeal: 'OPEN' | 'GRANTED' | 'DECLINED' | null;
-  /** A suspension from the command line that is over. */
+  /** True for a command-line suspension that has ended. */
   readonly isLifted: boolean;
 }
 

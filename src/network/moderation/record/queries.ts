@@ -11,13 +11,13 @@ import type { RecordEntry } from './entry.ts';
 const later = `from ${live}.mod_record later
   where (later.user_id, later.decision_id) = (entry.user_id, entry.decision_id) and later.place > entry.place`;
 
-/** Suspensions from the command line share an id: what follows the next one belongs to that. */
+/** Command-line suspensions share one id, so an appeal belongs to the latest suspension before it. */
 const appealOfEntry = `select case later.kind when 'APPEAL_GRANTED' then 'GRANTED' when 'APPEAL_DECLINED' then 'DECLINED' else
     (select 'OPEN' from ${live}.open_appeals where (open_appeals.user_id, open_appeals.place) = (later.user_id, later.place)) end
   ${later} and entry.kind = 'DECISION' and later.kind like 'APPEAL%' and later.place < all (select later.place ${later} and later.kind = 'DECISION')
   order by later.place desc limit 1`;
 
-/** The newest first. `where`: SQL over `entry`, and over `users` for the account that it concerns. */
+/** Newest first. `where` can refer to `entry`, and to `users` for the affected account. */
 function read(session: Session, where: string, values: readonly unknown[], count: number): Promise<RecordEntry[]> {
   return session.query({
     text: `select entry.place as id, at::float8, kind, users.id as "userId", users.handle, ${isDeleted('users.id')} as "userDeleted",
@@ -49,7 +49,7 @@ export function readHistory(session: Session, user: UserId): Promise<RecordEntry
   return read(session, 'entry.user_id = $1 and report_id is null and people is null', [user], limits.pageSizeMax);
 }
 
-/** Without the names of moderators. */
+/** Omits the moderators' names. */
 export async function readNotices(session: Session, user: UserId): Promise<RecordEntry[]> {
   const entries = await read(session, `entry.user_id = $1 and ${isShownToUser}`, [user], limits.pageSizeMax);
   return entries.map((notice) => ({ ...notice, by: null }));

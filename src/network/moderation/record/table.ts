@@ -43,17 +43,17 @@ export const record = readModelTable({
       byOperator ? fromCommandLine('DECISION', about, { measures: 'DELETE', post_id: postId }) : [],
     PasswordChanged: ({ byOperator }, about) => (byOperator ? fromCommandLine('PASSWORD_SET', about) : []),
     AccountDeleted: ({ byOperator }, about) => (byOperator ? fromCommandLine('ACCOUNT_DELETED', about) : []),
-    // Its `user_id` is who reported.
+    // Here, `user_id` is the reporter.
     ReportClosed: ({ reportId }, about) => fromCommandLine('REPORT_CLOSED', about, { report_id: reportId }),
   },
-  // What moderators did stays, as reports do: nobody empties the record by leaving.
+  // Staff actions are retained, as reports are, so users cannot erase their record by deleting their account.
   removedBy: { AccountDeleted: (_, { user }) => ['NOTE', 'APPEAL'].map((kind) => ({ user_id: user, kind })) },
   onAccountDeletion: 'by-feature',
 });
 
 function entry(kind: string, { user, time }: EventAbout, fields?: Row) {
-  const nothing = { by_id: null, decision_id: null, post_id: null, report_id: null, measures: '', rule: '', words: '', until: null };
-  return { at: time, kind, user_id: user, people: null, ...nothing, ...fields };
+  const defaults = { by_id: null, decision_id: null, post_id: null, report_id: null, measures: '', rule: '', words: '', until: null };
+  return { at: time, kind, user_id: user, people: null, ...defaults, ...fields };
 }
 
 /** An event from the command line is the first of its commit. A later one is the effect of a decision, which has its own entry. */

@@ -11,9 +11,9 @@ import { limits } from '../../../config/limits.ts';
 import { accept, parsed, storableText } from '../../../actors/decider.ts';
 import type { CommandEntry } from '../../../actors/decider.ts';
 
-// What a user tells the operators. No decision depends on it, so actors hold nothing of it. That the user or post exists was looked up by the gateway.
+// No command depends on earlier reports, so they are not part of the actor state. The gateway checks that the reported user or post exists.
 
-/** `reportId` is proposed by the sender. */
+/** The gateway generates `reportId`. */
 export type MakeReport = {
   readonly type: 'MakeReport';
   readonly reportId: ReportId;
@@ -22,7 +22,7 @@ export type MakeReport = {
   readonly reason: string;
   readonly versions?: VersionRange;
 };
-/** Sent by an operator to the actor of who reported. */
+/** Sent by an operator to the reporter's actor. */
 export type CloseReport = { readonly type: 'CloseReport'; readonly reportId: ReportId } & Required<OperatorFlag>;
 
 const makeReport: CommandEntry<MakeReport, object, never> = {

@@ -4,9 +4,9 @@ import { defineEvent, eventAbout, isId, isText } from '../../../events/event-typ
 import { isRecord } from '../../../platform/json.ts';
 import type { ReportId } from '../../model/report-id.ts';
 
-// What users tell the operators of others. Both stand in the stream of who reported.
+// Both events are stored in the reporter's stream.
 
-/** `userId`: who is reported, or the author of the post that is. `postId` may name a message. */
+/** `userId` is the reported user, or the author of the reported post. `postId` may be a direct message's id. */
 export type ReportMade = {
   readonly type: 'ReportMade';
   readonly reportId: ReportId;
@@ -18,7 +18,7 @@ export type ReportMade = {
 };
 /** Versions are numbered by edit, and the original post is 0. Both ends are included. */
 export type VersionRange = { readonly first: number; readonly last: number };
-/** By an operator. Closing a report again changes nothing. */
+/** An operator closed the report. Closing it again has no effect. */
 export type ReportClosed = { readonly type: 'ReportClosed'; readonly reportId: ReportId };
 
 export const reportEvents = {

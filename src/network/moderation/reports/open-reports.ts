@@ -20,7 +20,7 @@ const reportColumns = `id, reported_at::float8 as at, reason, reporter_id as "re
     (select handle from ${live}.users where users.id = reporter_id and not ${isDeleted('users.id')}) as by
   from ${live}.reports`;
 
-/** The oldest first. */
+/** Oldest first. */
 export function readOpenReports(
   session: Session,
   { userId, postId }: Case,

@@ -7,7 +7,7 @@ import { live } from '../../model/live-schema.ts';
 import { reportCutoff } from '../evidence/report-cutoff.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
 
-// Reports one by one, as the command line shows them.
+// Queries for individual reports, as the command line shows them.
 
 export interface ReportRow {
   readonly id: ReportId;
@@ -15,23 +15,23 @@ export interface ReportRow {
   readonly closedAt: number | null;
   readonly reason: string;
   readonly reporterId: UserId;
-  /** Null when the account is deleted. */
+  /** Null if the reporter's account is deleted. */
   readonly reporter: Handle | null;
-  /** Who is reported, or wrote the post that is. */
+  /** The reported user, or the author of the reported post. */
   readonly user: Handle | null;
   readonly userDeleted: boolean;
   readonly postId: PostId | null;
-  /** Then all that is said of a post here is about a message. */
+  /** If true, the `post…` fields describe a direct message. */
   readonly isMessage: boolean;
-  /** Null also when the post is gone. */
+  /** Null if there is no post, or it was deleted. */
   readonly postText: string | null;
-  /** The ids of its pictures, also of a post that is gone. */
+  /** The ids of the post's images, even if it was deleted. */
   readonly postPictures: readonly string[];
-  /** The place of the event that has the text, also of a post that is gone. */
+  /** The log position of the event that contains the text, even if the post was deleted. */
   readonly postPlace: string | null;
 }
 
-/** A float8 arrives as a number, a bigint as text. */
+/** The driver returns float8 as a number, but bigint as a string. */
 const reportColumns = `reports.id, reported_at::float8 as "reportedAt", closed_at::float8 as "closedAt", reason,
   reporter_id as "reporterId", reporter.handle as reporter, reported.handle as "user", ${isDeleted('reported.id')} as "userDeleted",
   reports.post_id as "postId", sent.id is not null as "isMessage",
@@ -47,7 +47,7 @@ const reportColumns = `reports.id, reported_at::float8 as "reportedAt", closed_a
     left join ${live}.sent_messages sent on sent.id = reports.post_id
     left join ${live}.entries created on created.post_id = reports.post_id and not reposted`;
 
-/** Open ones first, and of each kind the newest first. */
+/** Lists open reports before closed ones, each newest first. */
 export async function readReports(
   session: Session,
   { onlyOpen, after, count }: { readonly onlyOpen: boolean; readonly after: ReportId | null; readonly count: number },

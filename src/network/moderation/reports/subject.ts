@@ -45,7 +45,7 @@ async function findPostSubject(id: string, author: string | null, context: Conte
   const post = postId && author && (await findEvidence(context.services, postId));
   if (!post || post.isMessage || post.handle !== parseHandleInput(author)) return undefined;
   const subject = { userId: post.authorId, postId };
-  return post.closed ? withReadableVersions(subject, context) : subject;
+  return post.isPrivate ? withReadableVersions(subject, context) : subject;
 }
 
 /** For a followers-only post. Undefined if the viewer never had access to it. */

@@ -1,7 +1,7 @@
 import { readModelTable } from '../../model/table.ts';
 import { outcomeOf } from '../decisions/events.ts';
 
-/** What users told the moderators of others. Nobody can empty it by leaving. */
+/** Reports are retained when either user deletes their account. */
 export const reports = readModelTable({
   name: 'reports',
   columns: {
@@ -11,7 +11,7 @@ export const reports = readModelTable({
     reported_at: 'bigint not null',
     reporter_id: 'uuid not null',
     user_id: 'uuid not null',
-    // Null where the user as a whole is reported.
+    // Null if the whole account is reported.
     post_id: 'uuid',
     // The versions of the post that the reporter could read. Null means all that existed.
     first_version: 'int',

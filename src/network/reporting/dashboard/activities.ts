@@ -2,10 +2,10 @@ import type { Clock } from '../../../platform/clock.ts';
 import { activityKinds, stages } from '../../../meters/activity-reports.ts';
 import type { Activity, ActivityKind, Stage, StageSums } from '../../../meters/activity-reports.ts';
 
-/** Figures are about this time. */
+/** The sliding window for rates and latencies. */
 const windowMs = 10_000;
 
-/** Among few people, even the moment of a message says who wrote it. */
+/** Hidden because, on a small site, the timing of a message can reveal who sent it. */
 const privateTypes = new Set(['SendMessage', 'DeleteMessage', 'LikeMessage', 'UnlikeMessage', 'messageChanges', 'standingChanges']);
 
 export interface ActivityRate {
@@ -14,31 +14,31 @@ export interface ActivityRate {
   readonly perSecond: number;
 }
 
-/** How long a stage takes, in milliseconds: half of all, and 95 of 100, took at most so long. Null where nothing passed. */
+/** A stage's median and 95th percentile latency. Null if there were no samples. */
 export interface StageTime {
   readonly stage: Stage;
   readonly medianMs: number | null;
   readonly slowMs: number | null;
 }
 
-interface Heard {
+interface ReceivedReport {
   readonly at: number;
   readonly activity: Activity;
 }
 
-/** What all nodes together do just now, from the sums that they report. */
+/** Cluster-wide rates and latencies, computed from the cumulative counts that nodes report. */
 export class Activities {
   readonly #clock: Clock;
-  readonly #heard = new Map<string, Heard[]>();
+  readonly #reportsByNode = new Map<string, ReceivedReport[]>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  hear(activity: Activity): void {
-    const reports = this.#heard.get(activity.nodeId) ?? [];
+  record(activity: Activity): void {
+    const reports = this.#reportsByNode.get(activity.nodeId) ?? [];
     reports.push({ at: this.#clock.monotonicMs(), activity });
-    this.#heard.set(activity.nodeId, reports);
+    this.#reportsByNode.set(activity.nodeId, reports);
   }
 
   rates(): ActivityRate[] {
@@ -68,26 +68,26 @@ export class Activities {
     });
   }
 
-  /** The replay that runs on any node. */
+  /** The replay in progress on any node, or null. */
   replay(): Activity['replay'] {
     return this.#spans().find(({ last }) => last.replay !== null)?.last.replay ?? null;
   }
 
-  /** The first and the last report of each node that are about the window. A silent node reports nothing. */
+  /** Returns each node's first and last report for the window. A node that has stopped reporting contributes nothing. */
   #spans(): { readonly first: Activity; readonly last: Activity }[] {
     const since = this.#clock.monotonicMs() - windowMs;
-    return [...this.#heard].flatMap(([id, reports]) => {
-      // The last one before the window is where it begins.
+    return [...this.#reportsByNode].flatMap(([id, reports]) => {
+      // The last report before the window is the baseline.
       while (reports.length > 1 && reports[1]!.at <= since) reports.shift();
       const [first, last] = [reports[0]!, reports.at(-1)!];
-      // Nodes that are gone leave nothing behind.
-      if (last.at < since - 60 * windowMs) this.#heard.delete(id);
+      // Drop nodes that have left the cluster.
+      if (last.at < since - 60 * windowMs) this.#reportsByNode.delete(id);
       return [{ first: first.activity, last: last.activity }];
     });
   }
 }
 
-/** Between two bounds the times are taken to be spread evenly. */
+/** Estimates a quantile from histograms, interpolating linearly within a bucket. */
 function quantile(share: number, spans: readonly (readonly [StageSums, StageSums])[]): number | null {
   const count = spans.reduce((sum, [first, last]) => sum + last.count - first.count, 0);
   if (count === 0) return null;

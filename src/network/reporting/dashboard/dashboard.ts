@@ -4,14 +4,14 @@ import { Activities } from './activities.ts';
 import { NodeEvents } from './node-events.ts';
 import { PostTraces } from './post-traces.ts';
 
-/** What a gateway remembers for people who want to see the system at work. */
+/** A gateway's in-memory state for the operations dashboard. */
 export class Dashboard {
   readonly activities: Activities;
-  readonly happenings: NodeEvents;
+  readonly nodeEvents: NodeEvents;
   readonly posts = new PostTraces();
 
   constructor({ clock, cluster }: { readonly clock: Clock; readonly cluster: { nodes(): readonly Member[] } }) {
     this.activities = new Activities(clock);
-    this.happenings = new NodeEvents(clock, () => cluster.nodes());
+    this.nodeEvents = new NodeEvents(clock, () => cluster.nodes());
   }
 }

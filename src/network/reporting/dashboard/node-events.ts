@@ -3,7 +3,7 @@ import { limits } from '../../../config/limits.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { ServerMessage } from '../../../i18n/server-message.ts';
 
-/** Something that people should hear of, and when, in milliseconds since the epoch. */
+/** A cluster membership change to show on the dashboard. `at` is in epoch milliseconds. */
 export interface NodeEvent {
   readonly at: number;
   readonly text: string;
@@ -11,7 +11,6 @@ export interface NodeEvent {
   readonly messageParameters: NonNullable<ServerMessage['messageParameters']>;
 }
 
-/** What is looked at of a node. */
 export interface WatchedNode {
   readonly id: string;
   readonly name?: string;
@@ -21,18 +20,18 @@ export interface WatchedNode {
   readonly shards: { readonly length: number };
 }
 
-const keptMax = 30;
-const lookEveryMs = 250;
+const eventsMax = 30;
+const pollMs = 250;
 
-/** How people call a node. */
+/** A node's display name. */
 export const nameOf = ({ id, name }: Pick<WatchedNode, 'id' | 'name'>): string => name ?? id;
 
-/** Which nodes came, went, or vanished while somebody looked. */
+/** Polls cluster membership, and records when nodes join, stop or become unresponsive. */
 export class NodeEvents {
   readonly latest: NodeEvent[] = [];
   readonly #clock: Clock;
   readonly #members: () => readonly WatchedNode[];
-  /** Undefined before the first look. */
+  /** Undefined before the first poll. */
   #known: ReadonlyMap<string, WatchedNode> | undefined;
 
   constructor(clock: Clock, members: () => readonly WatchedNode[]) {
@@ -42,40 +41,40 @@ export class NodeEvents {
 
   async watch(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      this.look();
-      await this.#clock.sleep(lookEveryMs, signal);
+      this.poll();
+      await this.#clock.sleep(pollMs, signal);
     }
   }
 
-  look(): void {
+  poll(): void {
     const members = new Map(this.#members().map((member) => [member.id, member]));
     const before = this.#known ?? members;
     this.#known = members;
     const now = this.#clock.now();
     for (const [id, member] of before) {
       if (members.has(id)) continue;
-      // One that stops says goodbye. One that was killed is missed after a while.
-      const isSilent = now - member.lastSeenAt >= limits.memberSilentMs;
-      this.#note(describeDeparture(member, isSilent));
+      // A node that shuts down announces it. A crashed node is detected only when its heartbeat times out.
+      const isUnresponsive = now - member.lastSeenAt >= limits.memberSilentMs;
+      this.#record(describeDeparture(member, isUnresponsive));
     }
     for (const [id, member] of members) {
       const known = before.get(id);
-      if (known === undefined) this.#note(serverMessage('nodeEvent.joined', { node: about(member) }));
+      if (known === undefined) this.#record(serverMessage('nodeEvent.joined', { node: labelOf(member) }));
       if ((known?.shards.length ?? 0) === 0 && member.shards.length > 0)
-        this.#note(serverMessage('nodeEvent.serving', { node: about(member), shards: member.shards.length }));
+        this.#record(serverMessage('nodeEvent.serving', { node: labelOf(member), shards: member.shards.length }));
     }
   }
 
-  #note({ message, messageId, messageParameters = [] }: ServerMessage): void {
+  #record({ message, messageId, messageParameters = [] }: ServerMessage): void {
     this.latest.unshift({ at: this.#clock.now(), text: message, messageId, messageParameters });
-    this.latest.splice(keptMax);
+    this.latest.splice(eventsMax);
   }
 }
 
-const about = (member: WatchedNode): string => `${nameOf(member)}${member.pid === undefined ? '' : ` (pid ${member.pid})`}`;
+const labelOf = (member: WatchedNode): string => `${nameOf(member)}${member.pid === undefined ? '' : ` (pid ${member.pid})`}`;
 
 function describeDeparture(member: WatchedNode, isUnresponsive: boolean): ServerMessage {
-  const [node, shards] = [about(member), member.shards.length];
+  const [node, shards] = [labelOf(member), member.shards.length];
   if (shards === 0) return serverMessage(isUnresponsive ? 'nodeEvent.unresponsive' : 'nodeEvent.stopped', { node });
   return serverMessage(isUnresponsive ? 'nodeEvent.unresponsiveWithShards' : 'nodeEvent.stoppedWithShards', { node, shards });
 }

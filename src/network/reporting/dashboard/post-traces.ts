@@ -2,31 +2,31 @@ import type { RecordedCommit } from '../../../events/event-log.ts';
 import { isPublicOrUnlisted } from '../../content/posts/details.ts';
 import type { PostId } from '../../model/post-id.ts';
 
-/** What became of one post, in milliseconds since the epoch. */
+/** The times at which a post passed each stage, in epoch milliseconds. */
 export interface PostTrace {
   readonly postId: PostId;
-  /** Its author's actor decided. */
+  /** The author's actor accepted the command. */
   readonly createdAt: number;
-  /** This gateway heard of it from the log. */
+  /** This gateway received the event from the log. */
   readonly committedAt: number;
-  /** It could be read. */
+  /** The read model contained the post. */
   readonly projectedAt: number;
-  /** This gateway had handed it to its subscribers. */
+  /** This gateway sent the post to its subscribers. */
   readonly pushedAt: number;
 }
 
-const keptMax = 10;
+const tracesMax = 10;
 
-/** The way of the newest posts through the system. */
+/** Traces of the most recent posts. */
 export class PostTraces {
   readonly latest: PostTrace[] = [];
 
   add(commits: readonly RecordedCommit[], times: Omit<PostTrace, 'postId' | 'createdAt'>): void {
-    for (const { events, time } of commits.slice(-keptMax)) {
+    for (const { events, time } of commits.slice(-tracesMax)) {
       for (const event of events)
         if (event.type === 'PostCreated' && !event.history && isPublicOrUnlisted(event.details))
           this.latest.unshift({ postId: event.postId, createdAt: time, ...times });
     }
-    this.latest.splice(keptMax);
+    this.latest.splice(tracesMax);
   }
 }

@@ -2,7 +2,7 @@ import type { Member } from '../../../actors/cluster/members.ts';
 import { nameOf } from './node-events.ts';
 import type { PostTrace } from './post-traces.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { getCluster, getDashboard, getPictureStatus, listProjections } from './service.ts';
+import { getCluster, getDashboard, getMediaStatus, listProjections } from './service.ts';
 import type { ClusterSummary, DashboardView } from './service.ts';
 
 declare module '../../model/graphql/sources.ts' {
@@ -26,7 +26,7 @@ export const resolvers = {
 
   // While the database is down, its fields are null and the rest of the dashboard still works.
   MachineRoom: {
-    pictures: (_, __, context) => getPictureStatus(context),
+    pictures: (_, __, context) => getMediaStatus(context),
     projections: (_, __, context) => listProjections(context).catch(() => null),
   },
 

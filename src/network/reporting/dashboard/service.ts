@@ -2,11 +2,11 @@ import type { Member } from '../../../actors/cluster/members.ts';
 import type { Context } from '../../model/context.ts';
 import type { PostTrace } from './post-traces.ts';
 import { shardCount } from '../../../transport/subjects.ts';
-import { readPictureStatus } from './picture-status.ts';
+import { readMediaStatus } from './media-status.ts';
 import type { ProjectionStatus } from '../../../projections/runner/statuses.ts';
 import type { Activities, ActivityRate, StageTime } from './activities.ts';
 import type { NodeEvent } from './node-events.ts';
-import type { PictureStatus } from './picture-status.ts';
+import type { MediaStatus } from './media-status.ts';
 
 export interface DashboardView {
   readonly at: number;
@@ -29,22 +29,22 @@ export interface ClusterSummary {
 export function getDashboard(context: Context): DashboardView {
   const { dashboard, operators, clock, cluster } = context.services;
   operators.authorize(context.viewerId);
-  const { activities, happenings, posts } = dashboard;
+  const { activities, nodeEvents, posts } = dashboard;
   return {
     at: clock.now(),
     nodes: cluster.nodes(),
     rates: activities.rates(),
     stages: activities.times(),
     replay: activities.replay(),
-    happenings: happenings.latest,
+    happenings: nodeEvents.latest,
     posts: posts.latest,
   };
 }
 
 /** @throws FORBIDDEN */
-export async function getPictureStatus({ services, viewerId }: Context): Promise<PictureStatus> {
+export async function getMediaStatus({ services, viewerId }: Context): Promise<MediaStatus> {
   services.operators.authorize(viewerId);
-  return readPictureStatus(services.database, services.images.storage?.address, services.clock);
+  return readMediaStatus(services.database, services.images.storage?.address, services.clock);
 }
 
 export function getCluster({ services }: Context): ClusterSummary {

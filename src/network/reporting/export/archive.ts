@@ -4,17 +4,17 @@ import type { ExportedFile, Exporter, ExportSource } from '../../model/export/ex
 import { style } from '../../model/export/pages.ts';
 import { actorOf } from './actor.ts';
 import { indexPage } from './index-page.ts';
-import { pictureFiles } from './pictures.ts';
+import { imageFiles } from './images.ts';
 import { zipOf } from './zip.ts';
 
 /** One user's data as a ZIP, laid out like a Mastodon archive. */
-export function archiveOf(wanted: Omit<ExportSource, 't' | 'pictures'>, exporters: readonly Exporter[]): Readable {
-  return zipOf(filesOf({ ...wanted, t: translatorOf(wanted.language), pictures: new Map() }, exporters));
+export function archiveOf(source: Omit<ExportSource, 't' | 'pictures'>, exporters: readonly Exporter[]): Readable {
+  return zipOf(filesOf({ ...source, t: translatorOf(source.language), pictures: new Map() }, exporters));
 }
 
 async function* filesOf(source: ExportSource, exporters: readonly Exporter[]): AsyncGenerator<ExportedFile> {
-  // Pictures come first, because the other files link only to those that were found.
-  yield* pictureFiles(source, exporters);
+  // Images come first, because the other files link only to those that were found.
+  yield* imageFiles(source, exporters);
   const titles = new Map<string, string>();
   const privateData = {};
   for (const exporter of exporters) {

@@ -4,7 +4,7 @@ import { live } from '../../model/live-schema.ts';
 import { userColumns, userRow } from '../../model/user-row.ts';
 import type { UserColumns, UserRow } from '../../model/user-row.ts';
 
-/** Unlike elsewhere, the suspended are found: their data is still theirs. */
+/** Unlike other user lookups, this includes suspended users, who still own their data. */
 export async function findOwner(database: Database, id: UserId): Promise<UserRow | undefined> {
   const [found] = await database.query<UserColumns>({
     text: `select ${userColumns} from ${live}.users where id = $1

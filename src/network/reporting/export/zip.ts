@@ -3,12 +3,12 @@ import { finished } from 'node:stream/promises';
 import { ZipFile } from 'yazl';
 import type { ExportedFile } from '../../model/export/exporter.ts';
 
-/** Files are made only as fast as the result is read. A failure destroys it, so that no half passes for a whole. */
+/** Streams a ZIP with backpressure. An error destroys the stream, so that a partial archive cannot be mistaken for a complete one. */
 export function zipOf(files: AsyncIterable<ExportedFile>): Readable {
   const zip = new ZipFile();
   const output = zip.outputStream as Readable;
   let current: Readable | undefined;
-  // yazl passes on neither the errors of its inputs nor that its reader has left.
+  // yazl propagates neither input errors nor the closing of its output.
   output.once('close', () => current?.destroy());
   zip.on('error', (error: Error) => output.destroy(error));
 

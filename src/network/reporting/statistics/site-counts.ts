@@ -2,19 +2,19 @@ import { isInactive } from '../../visibility/accounts-sql.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 
-/** Counting reads all users, and Elk asks with every page. */
-const countsKeptMs = 60_000;
+/** Cached because counting scans all users, and the Elk client requests the counts on every page. */
+const cacheTtlMs = 60_000;
 const monthMs = 30 * 24 * 3_600_000;
 
 type Counts = Record<'users' | 'posts' | 'activeUsers', number>;
-const counted = new WeakMap<NetworkServices, { readonly at: number; readonly counts: Promise<Counts> }>();
+const cache = new WeakMap<NetworkServices, { readonly at: number; readonly counts: Promise<Counts> }>();
 
 export function recentCounts(services: NetworkServices): Promise<Counts> {
-  const [kept, at] = [counted.get(services), services.clock.monotonicMs()];
-  if (kept && at - kept.at < countsKeptMs) return kept.counts;
+  const [cached, at] = [cache.get(services), services.clock.monotonicMs()];
+  if (cached && at - cached.at < cacheTtlMs) return cached.counts;
   const counts = count(services);
-  counted.set(services, { at, counts });
-  counts.catch(() => counted.delete(services));
+  cache.set(services, { at, counts });
+  counts.catch(() => cache.delete(services));
   return counts;
 }
 

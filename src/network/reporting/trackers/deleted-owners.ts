@@ -1,17 +1,17 @@
 import type { Database } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 
-/** A tracker may have kept millions of messages: others should not wait for all of them. */
+/** A tracker can have millions of messages. Deleting them in batches avoids blocking other work. */
 const messagesPerStep = 10_000;
 
-/** Ends the trackers of deleted accounts, and removes them with all that they kept. What a crash leaves is done the next time. */
-export async function forgetDeletedOwners(database: Database): Promise<void> {
+/** Stops and deletes the trackers of deleted accounts, with their messages. After a crash, the next run finishes the job. */
+export async function deleteOrphanedTrackers(database: Database): Promise<void> {
   const tables = ['trackers.trackers', `${live}.absences`];
-  const [made] = await database.query<{ all: boolean }>({
+  const [existing] = await database.query<{ all: boolean }>({
     text: 'select bool_and(to_regclass(name) is not null) as all from unnest($1::text[]) name',
     values: [tables],
   });
-  if (!made?.all) return;
+  if (!existing?.all) return;
   const trackers = await database.query<{ id: string }>({
     text: `select id from trackers.trackers
       where exists (select from ${live}.absences where user_id = owner and state <> 'suspended')`,
@@ -19,7 +19,7 @@ export async function forgetDeletedOwners(database: Database): Promise<void> {
   if (trackers.length === 0) return;
   const ids = [trackers.map(({ id }) => id)];
   await database.transaction({}, async (session) => {
-    // Who reads their sources then sees that they have ended.
+    // Bumping the version makes each source's reader reload its trackers.
     await session.query({
       text: `update trackers.sources set version = version + 1
         where (type, name) in (select type, name from trackers.trackers where id = any($1) and stopped_at is null)`,

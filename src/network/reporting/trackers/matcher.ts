@@ -2,18 +2,17 @@ import { entitiesOf, parseHashtag } from '../../../text/entities.ts';
 import { orderedWordsOf } from '../../../text/search-words.ts';
 import type { Message } from './message.ts';
 
-/** Keywords of a tracker, and characters of one. */
 export const keywordsMax = 100;
 export const keywordLengthMax = 100;
 
-/** The keywords as they are kept; undefined when one has no letter or digit, is too long, or there are none or too many. */
-export function parseKeywords(typed: readonly string[]): readonly string[] | undefined {
-  const keywords = [...new Set(typed.map((each) => each.trim().replaceAll(/\s+/gu, ' ')))];
+/** Normalizes keywords. Returns undefined if there are none or too many, or if one is too long or has no letter or digit. */
+export function parseKeywords(input: readonly string[]): readonly string[] | undefined {
+  const keywords = [...new Set(input.map((each) => each.trim().replaceAll(/\s+/gu, ' ')))];
   if (keywords.length === 0 || keywords.length > keywordsMax) return undefined;
-  const isGood = (keyword: string) =>
+  const isValid = (keyword: string) =>
     keyword.length <= keywordLengthMax &&
     (/^[#\uff03]/u.test(keyword) ? parseHashtag(keyword) !== undefined : orderedWordsOf(keyword).length > 0);
-  return keywords.every(isGood) ? keywords : undefined;
+  return keywords.every(isValid) ? keywords : undefined;
 }
 
 interface Phrase {
@@ -22,11 +21,11 @@ interface Phrase {
 }
 
 /**
- * Finds whose keywords a message contains: words in any case, words that follow each other, or hashtags. Each word of a message is looked up once, so
- * many keywords cost little more than one.
+ * Finds the trackers whose keywords occur in a message. Keywords are case-insensitive words, phrases or hashtags. Each word of the message
+ * is looked up once, so the cost barely grows with the number of keywords.
  */
 export class Matcher {
-  /** By their first word. */
+  /** Keyed by first word. */
   private readonly phrases = new Map<string, Phrase[]>();
   private readonly hashtags = new Map<string, Set<string>>();
 
@@ -41,14 +40,14 @@ export class Matcher {
       return;
     }
     const words = orderedWordsOf(keyword);
-    const among = this.phrases.get(words[0]!) ?? [];
-    this.phrases.set(words[0]!, among);
-    const known = among.find((phrase) => phrase.words.join(' ') === words.join(' '));
-    if (known === undefined) among.push({ words, trackers: new Set([tracker]) });
+    const candidates = this.phrases.get(words[0]!) ?? [];
+    this.phrases.set(words[0]!, candidates);
+    const known = candidates.find((phrase) => phrase.words.join(' ') === words.join(' '));
+    if (known === undefined) candidates.push({ words, trackers: new Set([tracker]) });
     else known.trackers.add(tracker);
   }
 
-  /** Ids of the trackers. */
+  /** Returns the ids of the matching trackers. */
   match({ text }: Pick<Message, 'text'>): ReadonlySet<string> {
     const found = new Set<string>();
     const words = orderedWordsOf(text);

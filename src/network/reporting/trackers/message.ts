@@ -4,57 +4,57 @@ import { storableId, storableText } from './storable.ts';
 export const sourceTypes = ['STARLING', 'BLUESKY_JETSTREAM', 'MASTODON_STREAMING', 'NDJSON_FILE'] as const;
 export type SourceType = (typeof sourceTypes)[number];
 
-/** A stream of messages. `name`: what the operator calls it; this system has none. */
+/** Identifies a source. `name` is chosen by the operator, and is null for this site's own posts. */
 export interface SourceName {
   readonly type: SourceType;
   readonly name: string | null;
 }
 
-/** Something that somebody wrote, here or elsewhere. */
+/** A post from this site or an external source. */
 export interface Message {
-  /** The same message always has the same id: when it comes again, it is not kept twice. */
+  /** A stable id, used for deduplication. */
   readonly id: string;
   readonly authorId: string;
   readonly authorName: string;
   readonly text: string;
-  /** Milliseconds since the epoch, as its author said. */
+  /** In epoch milliseconds, as claimed by the author. */
   readonly createdAt: number;
-  /** Where it is a post of this system. Its text is then read from there. */
+  /** Set for local posts, whose text is read from the read model instead of being copied. */
   readonly postId?: PostId;
 }
 
-/** What came since the last batch. `cursor`: from where to go on after it. */
+/** The changes since the previous batch. `cursor` is the point from which to resume after this one. */
 export interface Batch {
-  /** Messages that came, also those that were deleted at once. */
+  /** The number of messages received, including those deleted within the batch. */
   readonly seen: number;
   readonly messages: readonly Message[];
-  /** Ids of earlier messages whose text has gone or changed. */
+  /** The ids of earlier messages that were deleted or edited. */
   readonly deleted: readonly string[];
-  /** Ids of authors who have left: all their earlier messages go. */
-  readonly departed: readonly string[];
-  /** Messages that the source or the way here has lost, as far as anybody knows. */
+  /** The ids of deleted accounts, whose earlier messages must all be removed. */
+  readonly deletedAuthors: readonly string[];
+  /** The number of messages known to be lost at the source or in transit. */
   readonly dropped: number;
   readonly cursor: string;
 }
 
 export interface Source {
-  /** Everything after the cursor, then what comes, until the signal aborts or the connection breaks. */
+  /** Yields everything after the cursor and then follows the source, until the signal aborts or the connection fails. */
   read(cursor: string | null, signal: AbortSignal): AsyncIterable<Batch>;
-  /** The cursor of now. */
+  /** Returns a cursor for the current end of the source. */
   now(): Promise<string>;
 }
 
-/** The server does not give us its stream, such as for a wrong token. It will say so again until somebody changes that. */
+/** The server denied access to its stream, for example because of an invalid token. Retrying will not help. */
 export class StreamRefused extends Error {
   readonly code = 'STREAM_REFUSED';
   override readonly name = 'StreamRefused';
 }
 
-/** Makes a batch of what comes, in its order. Texts become such as the database can hold: one bad message must not stop the others. */
+/** Collects changes into a batch, in order. Text is sanitized for the database, so that one bad message cannot block the others. */
 export class BatchBuilder {
   private readonly messages = new Map<string, Message>();
   private readonly deleted = new Set<string>();
-  private readonly departed = new Set<string>();
+  private readonly deletedAuthors = new Set<string>();
   private seen = 0;
   dropped = 0;
 
@@ -64,20 +64,27 @@ export class BatchBuilder {
     this.seen += 1;
   }
 
-  delete(typed: string): void {
-    const id = storableId(typed);
+  delete(rawId: string): void {
+    const id = storableId(rawId);
     this.messages.delete(id);
     this.deleted.add(id);
   }
 
-  deleteAuthor(typed: string): void {
-    const author = storableText(typed);
+  deleteAuthor(rawId: string): void {
+    const author = storableText(rawId);
     for (const { id, authorId } of this.messages.values()) if (authorId === author) this.messages.delete(id);
-    this.departed.add(author);
+    this.deletedAuthors.add(author);
   }
 
   build(cursor: string): Batch {
     const { seen, dropped } = this;
-    return { seen, messages: [...this.messages.values()], deleted: [...this.deleted], departed: [...this.departed], dropped, cursor };
+    return {
+      seen,
+      messages: [...this.messages.values()],
+      deleted: [...this.deleted],
+      deletedAuthors: [...this.deletedAuthors],
+      dropped,
+      cursor,
+    };
   }
 }

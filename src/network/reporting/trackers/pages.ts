@@ -6,7 +6,7 @@ import type { Connection } from '../../../gateway/connections.ts';
 import type { CursorKind } from '../../../gateway/cursors.ts';
 import { Edge } from '../../../gateway/connections.ts';
 
-// Trackers and what they keep are numbered by the database. In a cursor the number stands where others have a commit of the log.
+// Trackers and their messages have database sequence numbers. Their cursors store that number in place of a commit number.
 
 function positionOfRow(number: string, logId: LogId): Position {
   return { logId, commit: Number(number), index: 0 };
@@ -25,7 +25,7 @@ export function rowEdge<Row extends TrackerRow | TrackedMessage>(kind: CursorKin
   return new Edge(kind, positionOfRow(row.number, logId), idOf(row), row);
 }
 
-/** `rows`: one more than asked for, where there are more. */
+/** `rows` contains one extra row if there is another page. */
 export function connectionOfRows<Row extends TrackerRow | TrackedMessage>(
   rows: readonly Row[],
   range: PageRange,
@@ -46,7 +46,7 @@ export function connectionOfRows<Row extends TrackerRow | TrackedMessage>(
   return { edges, pageInfo };
 }
 
-/** Cursors hold a UUID. */
+/** The cursor format requires a UUID. */
 function idOf(row: TrackerRow | TrackedMessage): string {
   return 'track' in row ? row.id : (row.postId ?? '00000000-0000-0000-0000-000000000000');
 }

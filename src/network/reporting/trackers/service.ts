@@ -22,7 +22,7 @@ import { followTracker } from './stream.ts';
 import { fail } from '../../model/result.ts';
 import type { Idempotent, Result } from '../../model/result.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
-import type { PushedMessage } from './stream.ts';
+import type { TrackedMessageItem } from './stream.ts';
 
 export interface LaunchInput extends Idempotent {
   readonly track: readonly string[];
@@ -44,8 +44,8 @@ export async function launchTracker(context: Context, input: LaunchInput): Promi
   const commandId = readCommandId(input.commandId, context);
   const tracker = await services.trackers.launch(owner, { commandId, track, source: name, now: () => source.now() });
   if (tracker === null) return fail('too-many-trackers');
-  const isAnother = tracker.source !== name.type || tracker.endpoint !== name.name || tracker.track.join('\n') !== track.join('\n');
-  if (isAnother) return fail('command-id-reused', 'commandId');
+  const differsFromInput = tracker.source !== name.type || tracker.endpoint !== name.name || tracker.track.join('\n') !== track.join('\n');
+  if (differsFromInput) return fail('command-id-reused', 'commandId');
   return { ok: true, tracker, commandId, position: await positionNow(context) };
 }
 
@@ -71,7 +71,7 @@ export async function getTracker(context: Context, id: string): Promise<TrackerR
   return isUuid(id) ? context.services.trackers.find(owner, id) : null;
 }
 
-/** A tracker of the viewer, or a message that one of them has kept, by its id; null for any other id. */
+/** Finds one of the viewer's trackers or tracked messages by id. Returns null for any other id. */
 export async function findTracked(context: Context, id: string): Promise<TrackerRow | TrackedMessage | null> {
   const { services, viewerId } = context;
   if (viewerId === null) return null;
@@ -91,7 +91,7 @@ export async function listTrackedMessages(context: Context, { id }: TrackerRow, 
 export async function watchTracker(
   context: Context,
   args: { readonly trackerId: string } & ResumeArguments,
-): Promise<LiveStream<PushedMessage>> {
+): Promise<LiveStream<TrackedMessageItem>> {
   const { trackers: store, clock, logId } = context.services;
   if (typeof args.after === 'string' && args.since) throw badUserInput('Use either "after" (a cursor) or "since" (a position), not both.');
   const tracker = await getTracker(context, args.trackerId);
@@ -118,11 +118,11 @@ function isUuid(text: string): boolean {
   return /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i.test(text);
 }
 
-function readCommandId(typed: string | null | undefined, { services }: Context): CommandId {
-  return parseClientCommandId(typed).commandId ?? newCommandId(services.random);
+function readCommandId(input: string | null | undefined, { services }: Context): CommandId {
+  return parseClientCommandId(input).commandId ?? newCommandId(services.random);
 }
 
-/** Trackers are not in the log: their position is that of everything else. */
+/** Trackers are not in the log, so their results report its current end. */
 async function positionNow({ services }: Context): Promise<Position> {
   return (await services.logTail()) ?? startOfLog(services.logId);
 }

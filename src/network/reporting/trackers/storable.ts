@@ -1,24 +1,24 @@
 import { createHash } from 'node:crypto';
 
-// Outside streams bring anything. Here it becomes what PostgreSQL and JavaScript can both hold.
+// Sanitizes untrusted data from external sources into values that both PostgreSQL and JavaScript can represent.
 
-/** UTF-16 units of an id. An entry of an index has at most 2,704 bytes. */
+/** In UTF-16 code units. A PostgreSQL index entry is limited to 2,704 bytes. */
 const idLengthMax = 500;
-/** The years 1 to 9999, in milliseconds: the times that have an ordinary date. */
+/** The years 1 to 9999, in epoch milliseconds. */
 const [timeMin, timeMax] = [Date.parse('0001-01-01T00:00:00Z'), Date.parse('9999-12-31T23:59:59.999Z')];
 
-/** With U+FFFD in the place of NUL and of halves of surrogate pairs. */
+/** Replaces NUL and lone surrogates with U+FFFD. */
 export function storableText(text: string): string {
   return text.replaceAll(/[\0\p{Surrogate}]/gu, '\uFFFD');
 }
 
-/** A long id becomes a hash. */
+/** Hashes ids that are too long. */
 export function storableId(id: string): string {
   return id.length > idLengthMax ? createHash('sha256').update(id).digest('hex') : storableText(id);
 }
 
-/** The time that an author gave. `otherwise`: when the message came, for what is no time. */
-export function storableTime(said: unknown, otherwise: number): number {
-  const time = Date.parse(String(said));
-  return time >= timeMin && time <= timeMax ? time : otherwise;
+/** Parses an author-supplied timestamp. Returns `fallback` if it is invalid or out of range. */
+export function storableTime(value: unknown, fallback: number): number {
+  const time = Date.parse(String(value));
+  return time >= timeMin && time <= timeMax ? time : fallback;
 }

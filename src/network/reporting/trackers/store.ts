@@ -4,7 +4,6 @@ import { limits } from '../../../config/limits.ts';
 import type { Database, Session } from '../../../projections/postgres/database.ts';
 import type { SourceName, SourceType } from './message.ts';
 
-/** A tracker as everybody may see it who owns it. */
 export interface TrackerRow {
   readonly id: string;
   readonly number: string;
@@ -30,7 +29,7 @@ export interface TrackedMessage {
   readonly createdAt: number;
 }
 
-/** A part of a list, by the numbers of its rows, newest first. */
+/** A page of rows by sequence number, newest first. */
 export interface NumberRange {
   readonly take: 'first' | 'last';
   readonly count: number;
@@ -41,7 +40,10 @@ export interface NumberRange {
 }
 
 export interface TrackerStore {
-  /** Null when too many of the user's run. Launched again with the same `commandId` it is the same tracker. `now`: the cursor of a source that nobody has followed for a while. */
+  /**
+   * Idempotent by `commandId`. Returns null if the user has too many active trackers. `now` supplies the starting cursor for a source that
+   * has no active tracker.
+   */
   launch(
     owner: UserId,
     input: { commandId: string; track: readonly string[]; source: SourceName; now: () => Promise<string> },
@@ -76,23 +78,26 @@ export function createTrackerStore(database: Database): TrackerStore {
   return {
     find,
     async launch(owner, { commandId, track, source: { type, name }, now }) {
-      const about = [type, name ?? ''];
+      const sourceKey = [type, name ?? ''];
       const cursor = await now();
       const launched = await database.transaction({}, async (session) => {
-        await session.query({ text: 'insert into trackers.sources (type, name) values ($1, $2) on conflict do nothing', values: about });
-        // Whoever reads the source waits for this, and then knows the tracker: so it misses nothing from now on.
+        await session.query({
+          text: 'insert into trackers.sources (type, name) values ($1, $2) on conflict do nothing',
+          values: sourceKey,
+        });
+        // The source's reader waits for this row lock and then reloads its trackers, so the new tracker misses nothing.
         await session.query({
           text: `update trackers.sources source set version = version + 1, cursor = case when exists (
               select from trackers.trackers other where (other.type, other.name) = (source.type, source.name) and stopped_at is null) then cursor else $3 end
             where type = $1 and name = $2`,
-          values: [...about, cursor],
+          values: [...sourceKey, cursor],
         });
         await session.query({
           text: `insert into trackers.trackers (id, owner, command_id, track, type, name, seen_from, dropped_from)
             select gen_random_uuid(), $1, $2, $3, type, name, seen, dropped from trackers.sources where type = $4 and name = $5
               and (select count(*) from trackers.trackers where owner = $1 and stopped_at is null) < ${limits.trackersPerUserMax}
             on conflict (owner, command_id) do nothing`,
-          values: [owner, commandId, track, ...about],
+          values: [owner, commandId, track, ...sourceKey],
         });
         const [found] = await session.query<{ id: string }>({
           text: 'select id from trackers.trackers where owner = $1 and command_id = $2',
@@ -140,7 +145,10 @@ async function stopTracker(session: Session, owner: UserId, id: string): Promise
   });
 }
 
-/** Newest first, whichever end of the range is taken. `column`: with its table, since the name alone would mean the text that is returned. */
+/**
+ * Returns rows newest first, for both `first` and `last`. `column` must be table-qualified, or it would refer to the output column that is
+ * cast to text.
+ */
 async function page<Row>(
   { take, count, after, before }: NumberRange,
   column: string,

@@ -1,19 +1,19 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
 
-// Trackers and what they keep stand beside the sessions, outside of what a replay builds.
+// Trackers and their messages are state tables. A replay does not rebuild them.
 
 const create = `
 create schema if not exists trackers;
--- One row for each stream that somebody follows. What was kept and from where to go on are written together.
+-- One row for each tracked source. Its cursor is updated in the same transaction as its messages.
 create table if not exists trackers.sources (
   type text not null,
   name text not null,
   cursor text,
   seen bigint not null default 0,
   dropped bigint not null default 0,
-  -- Rises when a tracker begins or ends.
+  -- Incremented when a tracker starts or stops.
   version bigint not null default 0,
-  -- The node that reads the stream, and until when the others leave it to that one.
+  -- The node that holds the lease on this source, and the lease's expiry.
   reader text,
   reader_until timestamptz,
   primary key (type, name));
@@ -28,7 +28,7 @@ create table if not exists trackers.trackers (
   launched_at timestamptz not null default now(),
   stopped_at timestamptz,
   amount bigint not null default 0,
-  -- What the source had counted at the launch, and at the end.
+  -- The source's counters when the tracker started and stopped.
   seen_from bigint not null,
   dropped_from bigint not null,
   seen_to bigint,
@@ -42,7 +42,7 @@ create table if not exists trackers.messages (
   message_id text not null,
   author_id text not null,
   author_name text not null,
-  -- Empty for a post of this system, which is read where it stands.
+  -- Empty for local posts, whose text comes from the read model.
   text text not null,
   post_id uuid,
   created_at timestamptz not null,
@@ -51,7 +51,7 @@ create table if not exists trackers.messages (
 create index if not exists messages_of_tracker on trackers.messages (tracker, number);
 create index if not exists messages_by_id on trackers.messages (message_id);
 create index if not exists messages_by_age on trackers.messages (kept_at) where post_id is null;
--- Names may be longer than other indexes take.
+-- A hash index, because author ids can exceed the size limit of a B-tree entry.
 create index if not exists messages_by_author on trackers.messages using hash (author_id);`;
 
 export const trackerTables: StateTableSql = { name: 'trackers', schema: 'trackers', sql: create };

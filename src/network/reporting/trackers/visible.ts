@@ -1,7 +1,7 @@
 import type { TrackedMessage, NumberRange } from './store.ts';
 import type { Context } from '../../model/context.ts';
 
-/** Without posts that are gone, or hidden from the viewer. */
+/** Filters out posts that are deleted or hidden from the viewer. */
 export async function visibleTo(
   { loaders }: Pick<Context, 'loaders'>,
   messages: readonly TrackedMessage[],
@@ -10,7 +10,7 @@ export async function visibleTo(
   return messages.filter(({ postId }, index) => postId === null || posts[index] !== null);
 }
 
-/** Reads on until there are as many as asked for, or no more. */
+/** Keeps reading until it has `range.count` visible messages or reaches the end. */
 export async function readVisible(context: Context, tracker: string, range: NumberRange): Promise<readonly TrackedMessage[]> {
   const { trackers: store } = context.services;
   let found: readonly TrackedMessage[] = [];

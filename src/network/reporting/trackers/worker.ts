@@ -2,18 +2,16 @@ import type { Clock } from '../../../platform/clock.ts';
 import type { Logger } from '../../../platform/logger.ts';
 import { DatabaseUnavailable } from '../../../projections/postgres/database.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
-import { forgetDeletedOwners } from './deleted-owners.ts';
-import { Keeper, leaveSources, takeSources } from './keep.ts';
+import { deleteOrphanedTrackers } from './deleted-owners.ts';
+import { BatchWriter, releaseSources, leaseSources } from './batch-writer.ts';
 import type { Batch, Source, SourceName } from './message.ts';
 
-/** How often the worker looks for sources that nobody reads. It also tells the others that it is there. */
-const lookEveryMs = 1_000;
-/** Pauses before a source that broke off is read again, doubled each time. */
+/** How often the worker acquires unleased sources and renews its leases. */
+const pollMs = 1_000;
+/** The exponential backoff for reconnecting to a source. */
 const [retryMs, retryMsMax] = [1_000, 60_000];
-/** How often messages are looked for that are too old. */
-const forgetOldEveryMs = 3_600_000;
-/** How often trackers are looked for whose owners are gone. */
-const forgetOwnersEveryMs = 5_000;
+const deleteExpiredEveryMs = 3_600_000;
+const deleteOrphansEveryMs = 5_000;
 
 export interface TrackerWorker {
   stop(): Promise<void>;
@@ -25,9 +23,9 @@ export function startTrackerWorker(ports: {
   readonly database: Database;
   readonly clock: Clock;
   readonly logger: Logger;
-  /** Undefined for one that this node's configuration does not have. */
+  /** Returns undefined for a source that is not configured on this node. */
   readonly sourceOf: (name: SourceName) => Source | undefined;
-  /** Days after which a message from elsewhere is deleted. */
+  /** The retention period for messages from external sources. */
   readonly keepDays: number;
 }): TrackerWorker {
   const { node, database, clock, logger } = ports;
@@ -39,16 +37,16 @@ export function startTrackerWorker(ports: {
       const reading = new AbortController();
       const signal = AbortSignal.any([stopping.signal, reading.signal]);
       try {
-        const keeper = new Keeper(database, name, node);
-        await keeper.open();
-        for await (const batch of source.read(keeper.cursor, signal)) {
-          if (!(await keepPatiently(keeper, batch))) return;
+        const writer = new BatchWriter(database, name, node);
+        await writer.open();
+        for await (const batch of source.read(writer.cursor, signal)) {
+          if (!(await storeWithRetry(writer, batch))) return;
           pause = retryMs;
         }
       } catch (error) {
-        // As soon as the database is back, the stream is taken again.
+        // The source is leased again once the database is available.
         if (stopping.signal.aborted || error instanceof DatabaseUnavailable) return;
-        logger.warn({ source: name.name ?? name.type, error: String(error), pause }, 'a stream that trackers follow broke off');
+        logger.warn({ source: name.name ?? name.type, error: String(error), pause }, 'tracker source failed; reconnecting');
       } finally {
         reading.abort();
       }
@@ -56,21 +54,21 @@ export function startTrackerWorker(ports: {
     }
   }
 
-  /** While the database is away the batch waits here: some streams never send it again. */
-  async function keepPatiently(keeper: Keeper, batch: Batch): Promise<boolean> {
+  /** Holds the batch until the database is available, because some sources cannot resend it. */
+  async function storeWithRetry(writer: BatchWriter, batch: Batch): Promise<boolean> {
     for (;;) {
       try {
-        return await keeper.keep(batch);
+        return await writer.store(batch);
       } catch (error) {
         if (!(error instanceof DatabaseUnavailable) || stopping.signal.aborted) throw error;
-        logger.debug({ error: String(error) }, 'what trackers keep waits for the database');
+        logger.debug({ error: String(error) }, 'waiting for the database to store tracked messages');
         await clock.sleep(retryMs, stopping.signal);
       }
     }
   }
 
-  async function look(): Promise<void> {
-    for (const name of await takeSources(database, node)) {
+  async function startLeasedSources(): Promise<void> {
+    for (const name of await leaseSources(database, node)) {
       const key = `${name.type} ${name.name}`;
       const source = ports.sourceOf(name);
       if (running.has(key) || source === undefined) continue;
@@ -82,25 +80,25 @@ export function startTrackerWorker(ports: {
   }
 
   async function work(): Promise<void> {
-    const chores = [
-      { everyMs: forgetOldEveryMs, at: 0, work: () => forgetOld(database, ports.keepDays) },
-      { everyMs: forgetOwnersEveryMs, at: 0, work: () => forgetDeletedOwners(database) },
+    const tasks = [
+      { everyMs: deleteExpiredEveryMs, at: 0, work: () => deleteExpiredMessages(database, ports.keepDays) },
+      { everyMs: deleteOrphansEveryMs, at: 0, work: () => deleteOrphanedTrackers(database) },
     ];
     while (!stopping.signal.aborted) {
       try {
-        await look();
-        for (const chore of chores) {
-          if (clock.monotonicMs() < chore.at) continue;
-          await chore.work();
-          chore.at = clock.monotonicMs() + chore.everyMs;
+        await startLeasedSources();
+        for (const task of tasks) {
+          if (clock.monotonicMs() < task.at) continue;
+          await task.work();
+          task.at = clock.monotonicMs() + task.everyMs;
         }
       } catch (error) {
-        logger.debug({ error: String(error) }, 'trackers wait for the database');
+        logger.debug({ error: String(error) }, 'tracker worker is waiting for the database');
       }
-      await clock.sleep(lookEveryMs, stopping.signal);
+      await clock.sleep(pollMs, stopping.signal);
     }
     await Promise.all(running.values());
-    await leaveSources(database, node).catch(() => undefined);
+    await releaseSources(database, node).catch(() => undefined);
   }
 
   const working = work();
@@ -112,8 +110,8 @@ export function startTrackerWorker(ports: {
   };
 }
 
-/** Posts of this system stay: they go when their authors delete them. */
-async function forgetOld(database: Database, days: number): Promise<void> {
+/** Local posts do not expire. They are removed when their authors delete them. */
+async function deleteExpiredMessages(database: Database, days: number): Promise<void> {
   await database.query({
     text: 'delete from trackers.messages where post_id is null and kept_at < now() - make_interval(days => $1::int)',
     values: [days],

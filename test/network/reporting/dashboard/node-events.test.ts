@@ -15,7 +15,7 @@ test('tells who came, who stopped, and who does not answer any more', async () =
   let nodes = [node('actors-1', 1, 128), node('actors-2', 2, 128), node('gateway-1', 3, 0)];
   const happenings = new NodeEvents(clock, () => nodes);
   const told = () => {
-    happenings.look();
+    happenings.poll();
     return happenings.latest.splice(0).map(({ text }) => text);
   };
   expect(told()).toEqual([]);

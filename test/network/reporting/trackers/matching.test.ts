@@ -5,7 +5,7 @@ import { openTrackFile } from '../../../../src/cli/output/track-file.ts';
 import { Matcher, parseKeywords } from '../../../../src/network/reporting/trackers/matcher.ts';
 import { textOfHtml } from '../../../../src/network/reporting/trackers/sources/html-text.ts';
 import { parseExternalSources } from '../../../../src/config/addresses/sources.ts';
-import { belongsTo } from '../../../../src/network/reporting/trackers/sources/web-socket.ts';
+import { canForwardToken } from '../../../../src/network/reporting/trackers/sources/web-socket.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { csvLine } from '../../../../src/network/model/export/csv.ts';
 
@@ -68,7 +68,7 @@ test.each([
   ['wss://m.example', 'wss://m.example.org', false],
   ['wss://m.example', 'wss://m.example:8443', false],
 ])('the token of %s may go to %s: %s', (from, to, may) => {
-  expect(belongsTo(new URL(from), new URL(to))).toBe(may);
+  expect(canForwardToken(new URL(from), new URL(to))).toBe(may);
 });
 
 describe('a file with what was kept', () => {

@@ -192,7 +192,7 @@ test('a Mastodon server may have its stream elsewhere, and only its own hosts ge
 });
 
 test.each([
-  ['at the door', { token: 'right' }, /^127\.0\.0\.1:\d+ answered 401: Invalid access token$/],
+  ['at the door', { token: 'right' }, /^127\.0\.0\.1:\d+ responded with 401: Invalid access token$/],
   ['over the open socket', { lacksScope: true }, /^127\.0\.0\.1:\d+: Access token does not have the required scopes$/],
 ])('a token that a Mastodon server refuses %s ends the stream with its sentence', async (_, options, sentence) => {
   const server = await startMastodonDouble(options);

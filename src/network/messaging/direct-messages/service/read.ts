@@ -34,13 +34,13 @@ export interface GetMessageInput extends AtLeast {
 export async function getMessage(context: Context, { id, atLeast }: GetMessageInput): Promise<MessageRow | undefined> {
   viewerOf(context);
   await waitForAtLeast(context, ['network'], atLeast);
-  const wanted = parseMessageId(id) ?? positionOfNumber(context.services.logId, id);
-  return wanted && loadMessage(context, wanted);
+  const idOrPosition = parseMessageId(id) ?? positionOfNumber(context.services.logId, id);
+  return idOrPosition && loadMessage(context, idOrPosition);
 }
 
 /** Like `getMessage`, without waiting for the read model. */
-export function loadMessage(context: Context, wanted: MessageId | Position): Promise<MessageRow | undefined> {
-  return findMessage(context.services, viewerOf(context), wanted);
+export function loadMessage(context: Context, idOrPosition: MessageId | Position): Promise<MessageRow | undefined> {
+  return findMessage(context.services, viewerOf(context), idOrPosition);
 }
 
 export async function listMessages(context: Context, id: ConversationId, input: PageArguments): Promise<Connection<MessageRow>> {
@@ -52,7 +52,8 @@ export async function listMessages(context: Context, id: ConversationId, input: 
 
 /** Like `listMessages`, for callers that paginate by position. */
 export function pageMessages(context: Context, id: ConversationId, range: PageRange): Promise<Page<MessageRow>> {
-  const read = (ids: readonly ConversationId[], same: PageRange) => readMessages(context.services, viewerOf(context), ids, same);
+  const read = (ids: readonly ConversationId[], sharedRange: PageRange) =>
+    readMessages(context.services, viewerOf(context), ids, sharedRange);
   return context.loaders.once('messages', () => createPageLoader(read)).load(id, range);
 }
 
@@ -66,8 +67,8 @@ export function pageInbox(context: Context, filter: InboxFilter, range: PageRang
 }
 
 /** Undefined unless the viewer is notified of the message. */
-export async function loadNotifyingMessage(context: Context, wanted: MessageId | Position): Promise<MessageRow | undefined> {
-  const message = await loadMessage(context, wanted);
+export async function loadNotifyingMessage(context: Context, idOrPosition: MessageId | Position): Promise<MessageRow | undefined> {
+  const message = await loadMessage(context, idOrPosition);
   if (message === undefined || message.sender.id === context.viewerId) return undefined;
   const conversation = await loadConversation(context, message.conversationId);
   return conversation && shouldNotify(conversation, message.sender.id) ? message : undefined;

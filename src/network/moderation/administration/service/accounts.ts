@@ -12,7 +12,7 @@ import type { Result } from '../../../model/result.ts';
 import { isDeletedAccount, readAccounts, similarHandles } from '../queries.ts';
 import type { AccountFilter, AccountRow } from '../queries.ts';
 
-/** The number of handles among which a similar one is looked for. */
+/** The most handles to compare when suggesting a similar one. */
 const similarHandlesMax = 100_000;
 
 export interface AccountPage {
@@ -94,7 +94,7 @@ export function deleteAnyAccount(caller: CommandLine, handle: Handle): Promise<A
   return send(caller, handle, { type: 'DeleteAccount', byOperator: true });
 }
 
-/** Ends all lockouts after failed logins. Returns false if certainly nobody was locked out. */
+/** Clears all login lockouts. Returns false if no one could have been locked out. */
 export function unlockLogins({ services }: CommandLine): Promise<boolean> {
   return clearLockouts(services.database, services.clock.now());
 }

@@ -26,11 +26,11 @@ export async function giveResetLink(caller: Caller, { handle, password, publicUr
   const account = await findAccountByHandle(caller.services, handle);
   if (account === undefined) return fail('user-not-found', 'handle');
   const context = isCommandLine(caller) ? undefined : caller;
-  // The link opens the account, so its holder would gain the account's role.
+  // The link grants access to the account, so its holder would gain the account's role.
   if (context && (await roleOf(context.services, account.id)) !== null) return fail('no-link-for-staff', 'handle');
   if (account.suspended) return fail('account-suspended', 'handle');
-  const refusal = context && (await requireReauthentication(context, password));
-  if (refusal) return refusal;
+  const failure = context && (await requireReauthentication(context, password));
+  if (failure) return failure;
 
   // The entry comes first, so that no link is missing from the record.
   const recorded = resultOf(await sendAs(caller, account.id, { type: 'RecordResetLink', by: issuer.id }), 'handle');

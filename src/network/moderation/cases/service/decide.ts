@@ -21,7 +21,7 @@ import { isHiddenFromModerator } from '../../evidence/service.ts';
 import type { RecordEntry } from '../../record/entry.ts';
 import { findAppealOutcome, findLastDecision } from '../../record/queries.ts';
 import { readOpenReports } from '../../reports/open-reports.ts';
-import { findAppealRefusal, mayChangeSuspension } from '../authority.ts';
+import { findAppealRejection, hasSuspensionAuthority } from '../authority.ts';
 import { withOperatorLock } from '../queries.ts';
 import { requireCurrentModerator } from './access.ts';
 
@@ -46,7 +46,7 @@ export interface NoteInput extends Idempotent {
 /** If it failed with `already-decided`, `earlier` is the decision that came first. */
 export type DecisionResult = Result & { readonly earlier?: RecordEntry | null };
 
-/** Closes all open reports about a post or an account, applies the measures, and notifies the user and the reporters. */
+/** Closes all open reports about a post or an account, applies the moderation actions, and notifies the user and the reporters. */
 export async function decideCase(context: Context, input: DecideInput): Promise<DecisionResult> {
   const { services } = context;
   const by = await requireCurrentModerator(context);
@@ -58,12 +58,12 @@ export async function decideCase(context: Context, input: DecideInput): Promise<
   if (account === undefined) return fail('user-not-found', 'handle');
 
   const decision = { by, postId, ...action, seen };
-  const refusal = (await checkRank(context, by, account.id)) ?? (await checkDecision(context, account.id, decision));
+  const failure = (await checkRank(context, by, account.id)) ?? (await checkDecision(context, account.id, decision));
   const reports = await readOpenReports(services.database, { userId: account.id, postId });
   const decisionId = newTimedId(services.clock, services.random) as DecisionId;
   const command: Decide = { type: 'Decide', decisionId, ...decision, reportIds: reports.map(({ id }) => id) };
-  // `last-operator` takes precedence over the other refusals.
-  const send = async () => refusal ?? sendCommand(context, command, input.commandId, account.id);
+  // `last-operator` takes precedence over the other errors.
+  const send = async () => failure ?? sendCommand(context, command, input.commandId, account.id);
   const suspends = action.measures.includes('SUSPEND');
   const reply = await (suspends ? unlessLastOperator(context, account.id, send) : send());
   if ('error' in reply) return reply;
@@ -89,9 +89,9 @@ export async function decideAppeal(context: Context, input: DecideAppealInput): 
   const words = parseWords(input.words);
   const account = await findAccountByHandle(services, input.handle);
   if (account === undefined) return fail('user-not-found', 'handle');
-  const refusal = await checkRank(context, by, account.id);
-  if (refusal) return refusal;
-  const conflict = await findAppealRefusal(services, by, account.id, decisionId);
+  const failure = await checkRank(context, by, account.id);
+  if (failure) return failure;
+  const conflict = await findAppealRejection(services, by, account.id, decisionId);
   if (conflict) return fail(conflict, 'decisionId');
 
   const reply = await sendCommand(context, { type: 'AnswerAppeal', decisionId, by, granted, words }, input.commandId, account.id);
@@ -110,14 +110,14 @@ export async function addStaffNote(context: Context, input: NoteInput): Promise<
   return resultOf(await sendCommand(context, { type: 'MakeNote', by, words }, input.commandId, account.id), 'handle');
 }
 
-/** Nobody decides about themselves, and only operators decide about the staff. */
+/** Staff cannot moderate themselves, and only operators can moderate other staff. */
 async function checkRank({ services }: Context, by: UserId, userId: UserId): Promise<Failure | undefined> {
   if (by === userId) return fail('not-your-own', 'handle');
   if (services.operators.named.includes(by) || (await roleOf(services, userId)) === null) return undefined;
   return fail('operators-only', 'handle');
 }
 
-/** Refuses a decision that exceeds the moderator's access or authority. */
+/** Rejects a decision that exceeds the moderator's access or authority. */
 async function checkDecision(
   context: Context,
   userId: UserId,
@@ -125,7 +125,7 @@ async function checkDecision(
 ): Promise<Failure | undefined> {
   const { services } = context;
   const changesSuspension = measures.includes('SUSPEND') || measures.includes('RESTORE');
-  if (changesSuspension && !(await mayChangeSuspension(services, by, userId))) return fail('suspended-by-operator', 'measures');
+  if (changesSuspension && !(await hasSuspensionAuthority(services, by, userId))) return fail('suspended-by-operator', 'measures');
   if (!(await isHiddenFromModerator(context, { userId, postId }))) return undefined;
   // Closing the reports ends the access. A retry or a second moderator must still reach the actor, which records nothing for an outdated `seen`.
   const last = (await findLastDecision(services.database, userId))?.decisionId ?? null;
@@ -138,8 +138,8 @@ async function unlessLastOperator<Reply>({ services }: Context, userId: UserId, 
   if (!operators.named.includes(userId)) return suspend();
   return withOperatorLock(services.database, async (database) => {
     await waitForLogTail(services);
-    const isOneLeft = (await staffOf({ operators, database })).some((id) => id !== userId && operators.named.includes(id));
-    return isOneLeft ? suspend() : fail('last-operator', 'handle');
+    const hasOtherOperator = (await staffOf({ operators, database })).some((id) => id !== userId && operators.named.includes(id));
+    return hasOtherOperator ? suspend() : fail('last-operator', 'handle');
   });
 }
 

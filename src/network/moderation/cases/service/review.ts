@@ -17,7 +17,7 @@ import type { RecordEntry } from '../../record/entry.ts';
 import { findDecision, findLastDecision, readHistory, readNotices } from '../../record/queries.ts';
 import { readOpenReports, readOtherReports } from '../../reports/open-reports.ts';
 import type { Report } from '../../reports/open-reports.ts';
-import { findAppealRefusal, mayChangeSuspension } from '../authority.ts';
+import { findAppealRejection, hasSuspensionAuthority } from '../authority.ts';
 import { recordCaseView } from '../queries.ts';
 import { requireCurrentModerator, requireReviewer } from './access.ts';
 
@@ -44,28 +44,28 @@ export async function getCaseAccount(context: Context, { userId }: Case): Promis
   return (await findAccount(context.services.database, userId))!;
 }
 
-export async function listOpenReports(context: Context, about: Case): Promise<Report[]> {
+export async function listOpenReports(context: Context, subject: Case): Promise<Report[]> {
   await requireReviewer(context);
-  return readOpenReports(context.services.database, about);
+  return readOpenReports(context.services.database, subject);
 }
 
-export async function listOtherReports(context: Context, about: Case): Promise<Report[]> {
+export async function listOtherReports(context: Context, subject: Case): Promise<Report[]> {
   await requireReviewer(context);
-  return readOtherReports(context.services.database, about);
+  return readOtherReports(context.services.database, subject);
 }
 
-export async function getCasePost(context: Context, about: Case): Promise<Evidence | undefined> {
+export async function getCasePost(context: Context, subject: Case): Promise<Evidence | undefined> {
   await requireReviewer(context);
-  return findCaseEvidence(context, about);
+  return findCaseEvidence(context, subject);
 }
 
-export async function listCaseAncestors(context: Context, about: Case): Promise<Evidence[]> {
-  const post = await getCasePost(context, about);
+export async function listCaseAncestors(context: Context, subject: Case): Promise<Evidence[]> {
+  const post = await getCasePost(context, subject);
   return post ? readAncestors(context.services, post) : [];
 }
 
-export async function getCaseQuote(context: Context, about: Case): Promise<Evidence | undefined> {
-  const post = await getCasePost(context, about);
+export async function getCaseQuote(context: Context, subject: Case): Promise<Evidence | undefined> {
+  const post = await getCasePost(context, subject);
   return post && findRelated(context.services, post, post.quotedId);
 }
 
@@ -81,12 +81,12 @@ export async function getAppealedDecision(context: Context, { userId, decisionId
 
 export async function canDecideAppeal(context: Context, { userId, decisionId }: RecordEntry): Promise<boolean> {
   const viewerId = await requireReviewer(context);
-  return (await findAppealRefusal(context.services, viewerId, userId, decisionId!)) === undefined;
+  return (await findAppealRejection(context.services, viewerId, userId, decisionId!)) === undefined;
 }
 
 export async function canChangeSuspension(context: Context, userId: UserId): Promise<boolean> {
   const viewerId = await requireReviewer(context);
-  return mayChangeSuspension(context.services, viewerId, userId);
+  return hasSuspensionAuthority(context.services, viewerId, userId);
 }
 
 export async function getAccountRole(context: Context, userId: UserId): Promise<Role | null> {

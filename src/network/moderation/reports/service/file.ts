@@ -20,7 +20,7 @@ import type { ReportTarget } from '../subject.ts';
 /** Needs exactly one of `postId`, `messageId` and `handle`. */
 export interface ReportInput extends Idempotent {
   readonly postId?: string | null;
-  /** The handle of the post's author. With it, a post can be reported that the viewer can no longer see. */
+  /** The handle of the post's author. Needed to report a post that the viewer can no longer see. */
   readonly author?: string | null;
   readonly messageId?: string | null;
   readonly handle?: string | null;

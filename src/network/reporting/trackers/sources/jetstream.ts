@@ -5,61 +5,61 @@ import type { Source } from '../message.ts';
 import { storableTime } from '../storable.ts';
 import { readFrames } from './web-socket.ts';
 
-// The stream of Bluesky, as "Jetstream" servers give it to anybody (version 1 of their protocol). Cursors are times, in microseconds.
+// Reads Bluesky's public Jetstream (protocol version 1). Cursors are timestamps in microseconds.
 
 const collection = 'app.bsky.feed.post';
-/** Accounts move all the time: a server that is silent for longer is not well. */
+/** The stream is always busy, so a longer silence means that the server is unhealthy. */
 const silentMs = 30_000;
-/** Servers may lose or reorder a little where a replay becomes live. What comes twice is passed over. */
+/** Resume slightly early, because servers can drop or reorder events when switching from replay to live. Duplicates are skipped. */
 const rewindUs = 5_000_000;
-/** Another server has another clock. */
-const rewindElsewhereUs = 30_000_000;
-/** So far the clock of a server may be ahead. A cursor in the future would skip what comes until then. */
-const aheadMs = 3_600_000;
-const rememberedMax = 200_000;
-/** UTF-16 units: ten times what their rules allow. */
+/** Rewind further when switching servers, because their clocks differ. */
+const failoverRewindUs = 30_000_000;
+/** The tolerated clock skew. A cursor in the future would skip all events until that time. */
+const clockSkewMsMax = 3_600_000;
+const revisionsMax = 200_000;
+/** In UTF-16 code units, well above Bluesky's own limit. */
 const textLengthMax = 10_000;
 
 type JetstreamEvent = Readonly<Record<string, unknown>> & { readonly time_us: number };
 
-/** `urls`: servers with the same stream. After a failure the next one has its turn. */
+/** `urls` lists equivalent servers. After a failure, the next one is used. */
 export function jetstream(urls: readonly string[], clock: Clock): Source {
   let server = 0;
   let hasRead = false;
   const revisions = new Revisions();
-  let keptTo: string | undefined;
+  let storedCursor: string | undefined;
 
   return {
-    // What came before the launch is not wanted, so the first read goes back to now.
+    // Offsets the rewind, so that the first read includes nothing from before the tracker started.
     now: async () => String(clock.now() * 1_000 + rewindUs),
     async *read(cursor, signal) {
       const url = new URL(urls[server]!);
       const latestBefore = Number(cursor ?? clock.now() * 1_000);
       url.searchParams.set('wantedCollections', collection);
-      url.searchParams.set('cursor', String(Math.max(0, latestBefore - (hasRead && urls.length > 1 ? rewindElsewhereUs : rewindUs))));
+      url.searchParams.set('cursor', String(Math.max(0, latestBefore - (hasRead && urls.length > 1 ? failoverRewindUs : rewindUs))));
       hasRead = true;
-      // Another node has read on, or another database took over without what was kept last.
-      revisions.forget(cursor === keptTo ? 'coming' : 'all');
+      // An unexpected cursor means that another node has read further, or that a database failover lost the last batch.
+      revisions.clear(cursor === storedCursor ? 'pending' : 'all');
       let latest = latestBefore;
       let isFirst = true;
       try {
         for await (const frames of readFrames(url.href, { clock, signal, silentMs })) {
           const batch = new BatchBuilder();
           for (const event of frames.map(parseRecord)) {
-            if (!isTimed(event, clock.now())) {
+            if (!hasValidTime(event, clock.now())) {
               batch.dropped += 1;
               continue;
             }
-            // The stream is never silent for so long: the server no longer had what was between, and nobody knows how much.
+            // Such a gap means that the server no longer had the events in between. Their number is unknown, so count one.
             if (isFirst && event.time_us - latestBefore > silentMs * 1_000) batch.dropped += 1;
             isFirst = false;
             latest = Math.max(latest, event.time_us);
-            takeEvent(event, revisions, batch);
+            applyEvent(event, revisions, batch);
           }
           yield batch.build(String(latest));
-          // Only now the batch is kept. One that was not comes again.
+          // The generator resumes only after the batch is stored. A failed batch is read again.
           revisions.confirm();
-          keptTo = String(latest);
+          storedCursor = String(latest);
         }
       } finally {
         server = (server + 1) % urls.length;
@@ -68,15 +68,15 @@ export function jetstream(urls: readonly string[], clock: Clock): Source {
   };
 }
 
-function isTimed(event: Readonly<Record<string, unknown>> | undefined, now: number): event is JetstreamEvent {
+function hasValidTime(event: Readonly<Record<string, unknown>> | undefined, now: number): event is JetstreamEvent {
   const time = event?.['time_us'];
-  return Number.isSafeInteger(time) && (time as number) < (now + aheadMs) * 1_000;
+  return Number.isSafeInteger(time) && (time as number) < (now + clockSkewMsMax) * 1_000;
 }
 
-/** A post that is new, changed or gone, or an account with all its posts. What was seen already changes nothing. */
-function takeEvent({ did, commit, account, time_us: time }: JetstreamEvent, revisions: Revisions, batch: BatchBuilder): void {
+/** Applies a post's creation, edit or deletion, or an account's deletion. Duplicates are ignored. */
+function applyEvent({ did, commit, account, time_us: time }: JetstreamEvent, revisions: Revisions, batch: BatchBuilder): void {
   if (typeof did !== 'string') return;
-  // Of other accounts that are not active, most come back.
+  // Other inactive statuses are usually temporary.
   if (isRecord(account) && (account['status'] === 'deleted' || account['status'] === 'takendown')) batch.deleteAuthor(did);
   if (!isRecord(commit) || commit['collection'] !== collection) return;
   const { rkey, rev, operation, record } = commit;
@@ -91,32 +91,32 @@ function takeEvent({ did, commit, account, time_us: time }: JetstreamEvent, revi
   else batch.dropped += 1;
 }
 
-/** Addresses of records with the newest revision that was seen. */
+/** The latest revision seen for each record URI. */
 class Revisions {
-  private readonly kept = new Map<string, string>();
-  /** Of a batch that may yet fail. */
-  private readonly coming = new Map<string, string>();
+  private readonly confirmed = new Map<string, string>();
+  /** Revisions in the batch that has not been stored yet. */
+  private readonly pending = new Map<string, string>();
 
   isNew(id: string, revision: string): boolean {
-    if ((this.coming.get(id) ?? this.kept.get(id) ?? '') >= revision) return false;
-    this.coming.set(id, revision);
+    if ((this.pending.get(id) ?? this.confirmed.get(id) ?? '') >= revision) return false;
+    this.pending.set(id, revision);
     return true;
   }
 
   confirm(): void {
-    for (const [id, revision] of this.coming) {
-      this.kept.delete(id);
-      this.kept.set(id, revision);
+    for (const [id, revision] of this.pending) {
+      this.confirmed.delete(id);
+      this.confirmed.set(id, revision);
     }
-    this.coming.clear();
-    for (const id of this.kept.keys()) {
-      if (this.kept.size <= rememberedMax) return;
-      this.kept.delete(id);
+    this.pending.clear();
+    for (const id of this.confirmed.keys()) {
+      if (this.confirmed.size <= revisionsMax) return;
+      this.confirmed.delete(id);
     }
   }
 
-  forget(which: 'coming' | 'all'): void {
-    this.coming.clear();
-    if (which === 'all') this.kept.clear();
+  clear(which: 'pending' | 'all'): void {
+    this.pending.clear();
+    if (which === 'all') this.confirmed.clear();
   }
 }

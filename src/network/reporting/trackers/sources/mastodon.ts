@@ -3,19 +3,20 @@ import { isRecord, parseRecord } from '../../../../platform/json.ts';
 import { BatchBuilder, StreamRefused } from '../message.ts';
 import type { Message, Source } from '../message.ts';
 import { storableTime } from '../storable.ts';
-import { isRefusal, readFrames } from './web-socket.ts';
+import { isPermanentFailure, readFrames } from './web-socket.ts';
 import { textOfHtml } from './html-text.ts';
 
 /** Servers ping every 30 seconds. */
 const silentMs = 90_000;
-/** From the launch to the first connection. After a longer time something was missed. */
+/** If the first connection takes longer than this after the tracker starts, messages are assumed to be lost. */
 const connectedWithinMs = 10_000;
 
 type Frame = Readonly<Record<string, unknown>>;
 
 /**
- * The public stream of a Mastodon server. It cannot be resumed: what comes while the connection is broken is lost. `url` may have a token:
- * `https://TOKEN@HOST`. The cursor is the time of the launch, then `HOST/ID` of the last message: it tells whether there was anything to miss.
+ * Reads a Mastodon server's public stream. It cannot be resumed, so messages sent while disconnected are lost. `address` may include a
+ * token: `https://TOKEN@HOST`. The cursor only serves to detect gaps. It holds the start time at first, and then the last message's
+ * `HOST/ID`.
  */
 export function mastodon(address: string, clock: Clock): Source {
   const { username: token, protocol, host } = new URL(address);
@@ -26,12 +27,12 @@ export function mastodon(address: string, clock: Clock): Source {
     now: async () => String(clock.now()),
     async *read(cursor, signal) {
       let latest = cursor ?? '';
-      // Nobody knows how many were lost.
+      // The number of lost messages is unknown, so a gap counts as one.
       let dropped = isResumed(latest) ? 1 : 0;
       for await (const frames of readFrames(url, { clock, signal, silentMs, headers })) {
         const batch = new BatchBuilder();
         batch.dropped = dropped;
-        for (const frame of frames.map(parseRecord)) latest = takeFrame(frame, batch, { host, now: clock.now() }) ?? latest;
+        for (const frame of frames.map(parseRecord)) latest = applyFrame(frame, batch, { host, now: clock.now() }) ?? latest;
         yield batch.build(latest);
         dropped = 0;
       }
@@ -39,10 +40,12 @@ export function mastodon(address: string, clock: Clock): Source {
   };
 }
 
-/** Returns the id of a new message. @throws {StreamRefused} A server that refuses a token may say so over an open socket. */
-function takeFrame(frame: Frame | undefined, batch: BatchBuilder, { host, now }: { host: string; now: number }): string | undefined {
+/**
+ * Returns the id of the added message, if any. @throws {StreamRefused} because some servers reject a token only after the socket is open.
+ */
+function applyFrame(frame: Frame | undefined, batch: BatchBuilder, { host, now }: { host: string; now: number }): string | undefined {
   const { event, payload, error, status } = frame ?? {};
-  if (typeof error === 'string') throw new (isRefusal(status) ? StreamRefused : Error)(`${host}: ${error}`);
+  if (typeof error === 'string') throw new (isPermanentFailure(status) ? StreamRefused : Error)(`${host}: ${error}`);
   if (event === 'delete') batch.delete(`${host}/${String(payload)}`);
   if (frame !== undefined && event !== 'update' && event !== 'status.update') return undefined;
   const message = typeof payload === 'string' ? messageOf(parseRecord(payload), host, now) : undefined;
@@ -50,7 +53,7 @@ function takeFrame(frame: Frame | undefined, batch: BatchBuilder, { host, now }:
     batch.dropped += 1;
     return undefined;
   }
-  // The author has changed it.
+  // An edit replaces the earlier version.
   if (event === 'status.update') batch.delete(message.id);
   batch.add(message);
   return message.id;

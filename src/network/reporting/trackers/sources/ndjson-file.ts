@@ -5,47 +5,46 @@ import { BatchBuilder } from '../message.ts';
 import type { Batch, Source } from '../message.ts';
 import { storableTime } from '../storable.ts';
 
-/** How often the file is looked at for more lines, and how much is read at once. */
-const lookEveryMs = 300;
+const pollMs = 300;
 const readBytes = 1024 * 1024;
 
 /**
- * A file to which another program adds lines, each a JSON object with a `text`, and perhaps `id`, `author` and `createdAt`. The cursor is the number of
- * bytes that were read. A file that has become shorter was begun again.
+ * Tails a file of JSON lines, each with `text` and optionally `id`, `author` and `createdAt`. The cursor is a byte offset. If the file
+ * shrinks, it is read again from the start.
  */
 export function ndjsonFile(path: string, clock: Clock): Source {
   return {
     now: async () => String((await stat(path).catch(() => ({ size: 0 }))).size),
     async *read(cursor, signal) {
-      let at = Number(cursor ?? 0);
-      // Begun again while nobody read it: nobody knows what it had until then.
-      let missed = (await stat(path)).size < at ? 1 : 0;
+      let offset = Number(cursor ?? 0);
+      // The file was truncated while no one was reading it, so an unknown number of lines may be lost.
+      let missed = (await stat(path)).size < offset ? 1 : 0;
       while (!signal.aborted) {
         const { size } = await stat(path);
-        if (size < at) at = 0;
-        const lines = size > at ? await readLines(path, at) : undefined;
+        if (size < offset) offset = 0;
+        const lines = size > offset ? await readLines(path, offset) : undefined;
         if (lines === undefined) {
-          await clock.sleep(lookEveryMs, signal);
+          await clock.sleep(pollMs, signal);
           continue;
         }
-        const batch = batchOf(lines.text, at, lines.end, clock.now());
+        const batch = batchOf(lines.text, offset, lines.end, clock.now());
         yield { ...batch, dropped: batch.dropped + missed };
         missed = 0;
-        at = lines.end;
+        offset = lines.end;
       }
     },
   };
 }
 
-/** Whole lines from a place on; undefined while the last one is unfinished. */
-async function readLines(path: string, at: number): Promise<{ text: string; end: number } | undefined> {
+/** Reads complete lines from an offset. Returns undefined if there is no complete line yet. */
+async function readLines(path: string, offset: number): Promise<{ text: string; end: number } | undefined> {
   const file = await open(path);
   try {
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(readBytes), 0, readBytes, at);
+    const { buffer, bytesRead } = await file.read(Buffer.alloc(readBytes), 0, readBytes, offset);
     const end = buffer.subarray(0, bytesRead).lastIndexOf(0x0a) + 1;
-    // One line that fills everything is no message.
-    if (end === 0) return bytesRead === readBytes ? { text: '', end: at + bytesRead } : undefined;
-    return { text: buffer.toString('utf8', 0, end), end: at + end };
+    // Skip a line that fills the whole buffer.
+    if (end === 0) return bytesRead === readBytes ? { text: '', end: offset + bytesRead } : undefined;
+    return { text: buffer.toString('utf8', 0, end), end: offset + end };
   } finally {
     await file.close();
   }
@@ -55,18 +54,18 @@ function batchOf(text: string, from: number, end: number, now: number): Batch {
   const batch = new BatchBuilder();
   for (const [index, line] of text.split(/\r?\n/).entries()) {
     if (line.trim() === '') continue;
-    const { id, author, text: said, createdAt } = parseRecord(line.trim()) ?? {};
-    if (typeof said !== 'string') {
+    const { id, author, text: body, createdAt } = parseRecord(line.trim()) ?? {};
+    if (typeof body !== 'string') {
       batch.dropped += 1;
       continue;
     }
     const name = typeof author === 'string' ? author : '';
     batch.add({
-      // A file that was begun again has other lines at the same places.
+      // Generated ids include the time, because offsets repeat after a truncation.
       id: typeof id === 'string' || typeof id === 'number' ? String(id) : `${now}-${from}-${index}`,
       authorId: name,
       authorName: name,
-      text: said,
+      text: body,
       createdAt: storableTime(createdAt, now),
     });
   }

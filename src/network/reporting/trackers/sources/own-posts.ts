@@ -7,13 +7,13 @@ import type { Batch, Source } from '../message.ts';
 import { isPublic } from '../../../content/posts/details.ts';
 
 /**
- * The public posts of this system, out of its log. The cursor is a place, which a restored log has too. `untilReadable`: waits until the read models have
- * everything up to a position, so that nobody is told of a post that cannot be read yet.
+ * Reads this site's public posts from the event log. The cursor is a position without the log id, so it stays valid after a restore.
+ * `untilReadable` waits for the read models, so that subscribers never receive a post that they cannot query yet.
  */
 export function ownPosts(log: EventLog, untilReadable: (position: Position, signal: AbortSignal) => Promise<void>): Source {
   return {
     async *read(cursor, signal) {
-      // Empty: the log was.
+      // An empty cursor means that the log was empty.
       const after = cursor ? positionOf(log.id, cursor) : undefined;
       for await (const commits of log.subscribe(after ?? 'start', signal)) {
         const last = lastPositionOf(log.id, commits.at(-1)!);

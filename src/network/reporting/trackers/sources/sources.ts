@@ -8,22 +8,22 @@ import { ndjsonFile } from './ndjson-file.ts';
 import type { ExternalSource } from '../../../../config/addresses/sources.ts';
 import { ownPosts } from './own-posts.ts';
 
-/** A replay or an outage may take longer: then it waits again. */
+/** The wait is repeated if a replay or an outage takes longer. */
 const waitMs = 5_000;
 
-/** Finds a source by its name. Clients name it, and never give an address. */
+/** Returns a lookup of the configured sources. Clients choose a source by name and can never supply a URL. */
 export function createSources(
-  outside: readonly ExternalSource[],
+  external: readonly ExternalSource[],
   { log, clock, caughtUp }: { log: EventLog; clock: Clock; caughtUp: CaughtUp },
 ): (name: SourceName) => Source | undefined {
   const own = ownPosts(log, async (position, signal) => {
     while (!signal.aborted && !(await caughtUp.waitFor(['network'], position, waitMs, true)));
   });
-  const opened = new Map(outside.map((source) => [`${source.type} ${source.name}`, openOutsideSource(source, clock)]));
+  const opened = new Map(external.map((source) => [`${source.type} ${source.name}`, openExternalSource(source, clock)]));
   return ({ type, name }) => (type === 'STARLING' ? (name === null ? own : undefined) : opened.get(`${type} ${name}`));
 }
 
-export function openOutsideSource({ type, addresses }: ExternalSource, clock: Clock): Source {
+export function openExternalSource({ type, addresses }: ExternalSource, clock: Clock): Source {
   switch (type) {
     case 'BLUESKY_JETSTREAM':
       return jetstream(addresses, clock);

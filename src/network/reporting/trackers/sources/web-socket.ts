@@ -2,19 +2,19 @@ import { WebSocket } from 'ws';
 import type { Clock } from '../../../../platform/clock.ts';
 import { StreamRefused } from '../message.ts';
 
-/** Frames that wait to be read. Beyond it the socket is paused: then the server keeps what comes, or drops it. */
+/** The socket is paused when this many frames are queued. The server then has to buffer or drop further ones. */
 const waitingMax = 5_000;
-/** How long frames are gathered into one batch, and how many at the most. */
-const gatherMs = 200;
-const gatheredMax = 2_000;
+/** The time and size limits of a batch. */
+const batchMs = 200;
+const batchSizeMax = 2_000;
 const frameBytesMax = 4 * 2 ** 20;
-/** A server may name another host for its stream. More than a few such answers are a circle. */
+/** Servers may redirect to a separate streaming host. More redirects than this indicate a loop. */
 const redirectsMax = 5;
 
 /**
- * The text frames of a server, in batches, until the signal aborts. Where the server names another host for its stream, that one is asked.
- * @throws when the connection breaks, or nothing came for `silentMs`.
- * @throws {StreamRefused} with the server's sentence.
+ * Yields a WebSocket's text frames in batches until the signal aborts. Follows redirects.
+ * @throws if the connection fails or is idle for `silentMs`.
+ * @throws {StreamRefused} with the server's error message.
  */
 export async function* readFrames(
   url: string,
@@ -36,37 +36,37 @@ export async function* readFrames(
   let waiting: string[] = [];
   let failure: Error | undefined;
   let wake: (() => void) | undefined;
-  let heardAt = clock.monotonicMs();
-  const over = new AbortController();
+  let lastActivityAt = clock.monotonicMs();
+  const closed = new AbortController();
   const notify = () => wake?.();
   const fail = (error: Error) => {
     failure ??= error;
     notify();
   };
   socket.on('message', (data: Buffer, isBinary) => {
-    heardAt = clock.monotonicMs();
+    lastActivityAt = clock.monotonicMs();
     if (!isBinary) waiting.push(data.toString());
     if (waiting.length >= waitingMax) socket.pause();
     notify();
   });
-  socket.on('ping', () => (heardAt = clock.monotonicMs()));
+  socket.on('ping', () => (lastActivityAt = clock.monotonicMs()));
   let advice = '';
   socket.on('redirect', (to, request) => {
-    if (!request.hasHeader('authorization') || belongsTo(new URL(url), new URL(to))) return;
+    if (!request.hasHeader('authorization') || canForwardToken(new URL(url), new URL(to))) return;
     request.removeHeader('authorization');
-    advice = ` (it did not get the token of ${hostOf(url)}: name ${hostOf(to)} in STARLING_SOURCES if it may have it)`;
+    advice = ` (the token for ${hostOf(url)} was not forwarded; if you trust ${hostOf(to)}, use it directly in STARLING_SOURCES)`;
   });
-  socket.on('unexpected-response', (request, { statusCode = 0, statusMessage, headers: { 'x-error-message': says } }) => {
-    const sentence = `${hostOf(socket.url)} answered ${statusCode}: ${String(says ?? statusMessage)}${advice}`;
-    fail(isRefusal(statusCode) ? new StreamRefused(sentence) : new Error(sentence));
+  socket.on('unexpected-response', (request, { statusCode = 0, statusMessage, headers: { 'x-error-message': serverError } }) => {
+    const message = `${hostOf(socket.url)} responded with ${statusCode}: ${String(serverError ?? statusMessage)}${advice}`;
+    fail(isPermanentFailure(statusCode) ? new StreamRefused(message) : new Error(message));
     request.destroy();
   });
   socket.on('error', (cause) => fail(new Error(`${hostOf(socket.url)}: ${cause.message}`)));
   socket.once('close', (code) => fail(new Error(`${hostOf(url)} closed the connection (${code})`)));
   const watchSilence = async () => {
-    while (!over.signal.aborted) {
-      await clock.sleep(silentMs / 3, over.signal);
-      if (clock.monotonicMs() - heardAt > silentMs) fail(new Error(`${hostOf(url)} was silent for ${silentMs / 1_000} s`));
+    while (!closed.signal.aborted) {
+      await clock.sleep(silentMs / 3, closed.signal);
+      if (clock.monotonicMs() - lastActivityAt > silentMs) fail(new Error(`${hostOf(url)} sent no data for ${silentMs / 1_000} s`));
     }
   };
   void watchSilence();
@@ -77,33 +77,36 @@ export async function* readFrames(
       if (waiting.length === 0) {
         if (failure !== undefined) throw failure;
         await new Promise<void>((resolve) => (wake = resolve));
-        // More comes soon, and a batch costs one transaction.
-        if (failure === undefined && waiting.length < gatheredMax) await clock.sleep(gatherMs, over.signal);
+        // Wait for more frames, because each batch costs a transaction.
+        if (failure === undefined && waiting.length < batchSizeMax) await clock.sleep(batchMs, closed.signal);
         continue;
       }
-      const frames = waiting.slice(0, gatheredMax);
-      waiting = waiting.slice(gatheredMax);
+      const frames = waiting.slice(0, batchSizeMax);
+      waiting = waiting.slice(batchSizeMax);
       if (socket.isPaused && waiting.length < waitingMax / 2) socket.resume();
       yield frames;
     }
   } finally {
-    over.abort();
+    closed.abort();
     signal.removeEventListener('abort', stop);
     socket.terminate();
   }
 }
 
-/** Is the host `to` the server `from` itself or a part of it, such as `streaming.` before its name? Only then it may know the token, and not in plain text. */
-export function belongsTo(from: URL, to: URL): boolean {
+/**
+ * A redirect may receive the token only if it goes to the same host or a subdomain, such as `streaming.`, and does not downgrade to plain
+ * text.
+ */
+export function canForwardToken(from: URL, to: URL): boolean {
   return (to.host === from.host || to.host.endsWith(`.${from.host}`)) && (to.protocol === from.protocol || to.protocol === 'wss:');
 }
 
-/** Is the status one that stays until somebody changes the address or the token? */
-export function isRefusal(status: unknown): boolean {
+/** Whether the error will persist until the URL or the token is changed. */
+export function isPermanentFailure(status: unknown): boolean {
   return typeof status === 'number' && status >= 400 && status < 500 && status !== 408 && status !== 429;
 }
 
-/** Addresses may have a token. */
+/** Use this in messages, because the full URL may contain a token. */
 export function hostOf(url: string): string {
   return new URL(url).host;
 }

@@ -1,9 +1,9 @@
 import type { Image } from '../../model/image.ts';
 import type { ExportedFile, Exporter, ExportSource } from '../../model/export/exporter.ts';
 
-/** A picture whose file is lost is left out. @throws {MediaStoreUnavailable} */
-export async function* pictureFiles(source: ExportSource, exporters: readonly Exporter[]): AsyncGenerator<ExportedFile> {
-  for await (const { id } of shownPictures(source, exporters)) {
+/** Skips images whose file is missing. @throws {MediaStoreUnavailable} */
+export async function* imageFiles(source: ExportSource, exporters: readonly Exporter[]): AsyncGenerator<ExportedFile> {
+  for await (const { id } of usedImages(source, exporters)) {
     const file = source.pictures.has(id) ? undefined : await source.store?.get(`${id}.original`);
     if (file === undefined) continue;
     const path = `media_attachments/${id}.${file.type === 'image/webp' ? 'webp' : 'jpg'}`;
@@ -12,7 +12,7 @@ export async function* pictureFiles(source: ExportSource, exporters: readonly Ex
   }
 }
 
-async function* shownPictures(source: ExportSource, exporters: readonly Exporter[]): AsyncGenerator<Image> {
-  for (const picture of [source.user.avatar, source.user.header]) if (picture) yield picture;
+async function* usedImages(source: ExportSource, exporters: readonly Exporter[]): AsyncGenerator<Image> {
+  for (const image of [source.user.avatar, source.user.header]) if (image) yield image;
   for (const exporter of exporters) yield* exporter.pictures?.(source) ?? [];
 }

@@ -3,18 +3,18 @@ import { isAboutData } from '../../../projections/postgres/failures.ts';
 import { Matcher } from './matcher.ts';
 import type { Batch, SourceName } from './message.ts';
 
-/** A node that is silent for so long no longer reads the source. */
-const readerSeconds = 5;
+/** A node loses a source if it does not renew its lease within this time. */
+const leaseSeconds = 5;
 
 export interface SourceState {
   readonly cursor: string | null;
   readonly version: string;
 }
 
-/** The sources that somebody follows and no other node reads: this node reads them from now on. */
-export async function takeSources(database: Database, node: string): Promise<SourceName[]> {
+/** Acquires or renews the lease on every source that has an active tracker and is not leased by another node. */
+export async function leaseSources(database: Database, node: string): Promise<SourceName[]> {
   const rows = await database.query<{ type: SourceName['type']; name: string }>({
-    text: `update trackers.sources source set reader = $1, reader_until = now() + interval '${readerSeconds} s'
+    text: `update trackers.sources source set reader = $1, reader_until = now() + interval '${leaseSeconds} s'
       where (reader is null or reader = $1 or reader_until < now())
         and exists (select from trackers.trackers tracker where (tracker.type, tracker.name) = (source.type, source.name) and stopped_at is null)
       returning type, name`,
@@ -23,19 +23,19 @@ export async function takeSources(database: Database, node: string): Promise<Sou
   return rows.map(({ type, name }) => ({ type, name: name === '' ? null : name }));
 }
 
-/** Gives the sources back, so that another node need not wait. */
-export async function leaveSources(database: Database, node: string): Promise<void> {
+/** Releases this node's leases, so that another node can take over immediately. */
+export async function releaseSources(database: Database, node: string): Promise<void> {
   await database.query({ text: 'update trackers.sources set reader = null, reader_until = null where reader = $1', values: [node] });
 }
 
-/** Keeps what the trackers of one source want, and from where to go on, in one transaction: nothing is missed, and nothing kept twice. */
-export class Keeper {
+/** Stores a source's matching messages and its cursor in one transaction, so that no message is lost or duplicated. */
+export class BatchWriter {
   private readonly source: readonly [type: SourceName['type'], name: string];
   private readonly database: Database;
   private readonly node: string;
   private version: string | undefined;
   private matcher = new Matcher([]);
-  /** From where the next batch has to go on. */
+  /** The cursor from which the next batch continues. */
   cursor: string | null = null;
 
   constructor(database: Database, { type, name }: SourceName, node: string) {
@@ -52,43 +52,43 @@ export class Keeper {
     this.cursor = state?.cursor ?? null;
   }
 
-  /** False when another node reads the source, or nobody follows it any more: then this one ends. */
-  async keep(batch: Batch): Promise<boolean> {
+  /** Returns false if another node now has the lease, or no active tracker remains. The caller should then stop reading. */
+  async store(batch: Batch): Promise<boolean> {
     try {
-      return await this.keepTogether(batch);
+      return await this.storeAtomically(batch);
     } catch (error) {
       const { messages } = batch;
       if (!isAboutData(error) || messages.length === 0) throw error;
-      // The database refuses one of the messages: that one counts as lost, and the others are kept.
-      if (messages.length === 1) return this.keepTogether({ ...batch, messages: [], dropped: batch.dropped + 1 });
+      // The database rejected a message. Bisect the batch to drop that one and store the rest.
+      if (messages.length === 1) return this.storeAtomically({ ...batch, messages: [], dropped: batch.dropped + 1 });
       const half = Math.ceil(messages.length / 2);
       const first = { ...batch, messages: messages.slice(0, half), seen: 0, dropped: 0, cursor: this.cursor! };
-      return (await this.keep(first)) && this.keep({ ...batch, messages: messages.slice(half), deleted: [], departed: [] });
+      return (await this.store(first)) && this.store({ ...batch, messages: messages.slice(half), deleted: [], deletedAuthors: [] });
     }
   }
 
-  private async keepTogether(batch: Batch): Promise<boolean> {
-    // A crash may take rows and cursor back together where all can be read again. Other servers may not send it twice.
+  private async storeAtomically(batch: Batch): Promise<boolean> {
+    // Our own log can be reread, so it is safe for a crash to roll back rows and cursor together. External servers may not resend.
     const synchronousCommit = this.source[0] !== 'STARLING';
-    const isKept = await this.database.transaction({ synchronousCommit }, async (session) => {
+    const isStored = await this.database.transaction({ synchronousCommit }, async (session) => {
       const [state] = await session.query<SourceState & { isOurs: boolean }>({
         text: 'select cursor, version::text, reader = $3 as "isOurs" from trackers.sources where type = $1 and name = $2 for update',
         values: [...this.source, this.node],
       });
       if (!state?.isOurs) return false;
-      // The last try was carried out, and only its answer was lost.
+      // The previous attempt may have committed even though its response was lost.
       if (state.cursor !== this.cursor) return state.cursor === batch.cursor;
       if (state.version !== this.version && !(await this.loadTrackers(session, state.version))) return false;
       await this.write(session, batch);
       await session.query({
-        text: `update trackers.sources set cursor = $3, seen = seen + $4, dropped = dropped + $5, reader_until = now() + interval '${readerSeconds} s'
+        text: `update trackers.sources set cursor = $3, seen = seen + $4, dropped = dropped + $5, reader_until = now() + interval '${leaseSeconds} s'
           where type = $1 and name = $2`,
         values: [...this.source, batch.cursor, batch.seen, batch.dropped],
       });
       return true;
     });
-    if (isKept) this.cursor = batch.cursor;
-    return isKept;
+    if (isStored) this.cursor = batch.cursor;
+    return isStored;
   }
 
   private async loadTrackers(session: Session, version: string): Promise<boolean> {
@@ -101,13 +101,14 @@ export class Keeper {
     return trackers.length > 0;
   }
 
-  private async write(session: Session, { messages, deleted, departed }: Batch): Promise<void> {
+  private async write(session: Session, { messages, deleted, deletedAuthors }: Batch): Promise<void> {
     const changed = deleted.length === 0 ? [] : await deleteMessages(session, deleted);
-    if (departed.length > 0) await session.query({ text: 'delete from trackers.messages where author_id = any($1)', values: [departed] });
-    const kept = messages.flatMap((message) =>
+    if (deletedAuthors.length > 0)
+      await session.query({ text: 'delete from trackers.messages where author_id = any($1)', values: [deletedAuthors] });
+    const matches = messages.flatMap((message) =>
       [...this.matcher.match(message)].map((tracker) => ({ tracker, ...message, text: message.postId === undefined ? message.text : '' })),
     );
-    if (kept.length > 0) {
+    if (matches.length > 0) {
       await session.query({
         text: `with added as (
             insert into trackers.messages (tracker, message_id, author_id, author_name, text, post_id, created_at)
@@ -117,13 +118,13 @@ export class Keeper {
           update trackers.trackers set amount = amount + added.count
           from (select tracker, count(*) from added where tracker || ' ' || message_id <> all($2) group by tracker) added
           where trackers.id = added.tracker`,
-        values: [JSON.stringify(kept), changed],
+        values: [JSON.stringify(matches), changed],
       });
     }
   }
 }
 
-/** Returns which trackers had which messages: if one comes back with another text, it was counted already. */
+/** Returns the deleted tracker and message pairs, so that an edited message is not counted twice. */
 async function deleteMessages(session: Session, ids: readonly string[]): Promise<string[]> {
   const rows = await session.query<{ key: string }>({
     text: `delete from trackers.messages where message_id = any($1) returning tracker || ' ' || message_id as key`,

@@ -4,32 +4,32 @@ import { nameOfStore } from '../../../config/addresses/media-store.ts';
 import type { StoreAddress } from '../../../config/addresses/media-store.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
 
-/** Somebody waits for the answer. */
+/** Short, because an operator is waiting for the result. */
 const timeoutMs = 5_000;
 
-export interface PictureStatus {
-  /** Null while the database does not say. */
+export interface MediaStatus {
+  /** Null if the database is unavailable. */
   readonly stored: { readonly count: number; readonly bytes: number } | null;
-  /** A folder, or a bucket without its keys. Null where none is named. */
+  /** The folder, or the bucket without its credentials. Null if no store is configured. */
   readonly store: string | null;
-  /** Why the store cannot be read; null while it can. */
+  /** The error message if the store is unavailable, or null. */
   readonly away: string | null;
 }
 
-/** Asks the store now, so that an outage shows while nobody uploads. */
-export async function readPictureStatus(database: Database, address: StoreAddress | undefined, clock: Clock): Promise<PictureStatus> {
+/** Probes the store, so that an outage is visible even when no one is uploading. */
+export async function readMediaStatus(database: Database, address: StoreAddress | undefined, clock: Clock): Promise<MediaStatus> {
   const text = `select count(*)::float8, coalesce(sum(bytes), 0)::float8 as bytes from starling.uploads where state <> 'going'`;
-  const [[stored = null], away] = await Promise.all([
+  const [[stored = null], error] = await Promise.all([
     database.query<{ count: number; bytes: number }>({ text }).catch(() => []),
-    address ? whyUnavailable(address, clock) : null,
+    address ? probeStore(address, clock) : null,
   ]);
-  return { stored, store: address ? nameOfStore(address) : null, away };
+  return { stored, store: address ? nameOfStore(address) : null, away: error };
 }
 
-function whyUnavailable(address: StoreAddress, clock: Clock): Promise<string | null> {
+function probeStore(address: StoreAddress, clock: Clock): Promise<string | null> {
   return new Promise((resolve) => {
-    const cancel = clock.after(timeoutMs, () => resolve('no answer in time'));
-    // Only a store that is there says that it has no such file.
+    const cancel = clock.after(timeoutMs, () => resolve('timed out'));
+    // A "not found" result proves that the store is reachable.
     void storeAt(address, clock)
       .get('none.small')
       .then(
