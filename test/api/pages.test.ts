@@ -146,7 +146,7 @@ test('what does not exist or was deleted is a 404 with a page for people, and wi
   const { deletePost } = await system.gql('mutation ($id: ID!) { deletePost(input: { id: $id }) { position } }', { id }, token);
   await system.gql('query ($at: Position) { publicTimeline(atLeast: $at) { edges { cursor } } }', { at: deletePost.position });
   for (const gone of [path, '/@nobody', '/@ada/100000000000000001', '/@ada/x', '/nowhere', '/@%00'])
-    expect([gone, await open(gone)]).toMatchObject([gone, { status: 404, text: expect.stringContaining('Nothing here') }]);
+    expect([gone, await open(gone)]).toMatchObject([gone, { status: 404, text: expect.stringContaining('Page not found') }]);
   expect((await open('/nowhere', {})).headers.get('content-type')).toContain('json');
 });
 

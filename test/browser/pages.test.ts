@@ -19,7 +19,10 @@ import type { Window, Windows } from '../support/windows.ts';
 
 const web = join(import.meta.dirname, '../../web');
 const routes = readFileSync(join(web, 'site/app/routes.tsx'), 'utf8');
-const [open, own] = routes.split('const own').map((table) => [...table.match(/(?<=^ +')\/[^']*(?=':)/gm)!]) as [string[], string[]];
+const [open, own] = routes.split('const loggedInRoutes').map((table) => [...table.match(/(?<=^ +')\/[^']*(?=':)/gm)!]) as [
+  string[],
+  string[],
+];
 const apart = readdirSync(web).flatMap((file) => file.match(/^(?!index).*(?=\.html$)/) ?? []);
 
 /** Routes with a name or an id in them. */

@@ -4,12 +4,12 @@ import { stored } from './storage.ts';
 import { loadAllTexts, t, translated } from './texts.ts';
 import type { Operation, NoVariables } from './operation.ts';
 
-/** The token of the session; null when signed out. */
+/** The session token, or null when logged out. */
 export const token = stored<string | null>('token', null);
 
 /** Clears a token that the server rejected, unless it has been replaced in the meantime. */
-export function sessionEnded(of: string | null): void {
-  if (token.peek() === of) token.value = null;
+export function sessionEnded(rejectedToken: string | null): void {
+  if (token.peek() === rejectedToken) token.value = null;
 }
 
 /** A failed request. `code` is `extensions.code`, or OFFLINE if there was no response. */

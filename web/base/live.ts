@@ -16,11 +16,11 @@ export type Subscription<T, Variables> = WithVariables<Variables, () => NoInfer<
   readonly query: Operation<T, Variables>;
   readonly onNext: (data: T) => void;
   /** Called when the server ends the subscription, for example because too many events were missed. */
-  readonly onRefused?: (error: ApiError) => void;
+  readonly onError?: (error: ApiError) => void;
 };
 
-const pauseMsMin = 500;
-const pauseMsMax = 10_000;
+const backoffMsMin = 500;
+const backoffMsMax = 10_000;
 const pongMsMax = 5_000;
 const sessionEndedCode = 4403;
 
@@ -30,7 +30,7 @@ addEventListener('online', () => sleepers.forEach((wake) => wake()));
 /** Subscribes until the function that it returns is called. */
 export function subscribe<T, Variables extends object>(subscription: Subscription<T, Variables>): () => void {
   let stopped = false;
-  let pauseMs = pauseMsMin;
+  let backoffMs = backoffMsMin;
   let wake = () => {};
   let unsubscribe = () => {};
 
@@ -41,7 +41,7 @@ export function subscribe<T, Variables extends object>(subscription: Subscriptio
           { query: subscription.query, variables: { ...subscription.variables?.() } },
           {
             next: ({ data, errors }) => {
-              pauseMs = pauseMsMin;
+              backoffMs = backoffMsMin;
               if (data) subscription.onNext(data);
               else resolve(errors);
             },
@@ -52,18 +52,18 @@ export function subscribe<T, Variables extends object>(subscription: Subscriptio
       });
       unsubscribe();
       if (stopped) return;
-      const refusal = refusalOf(outcome);
-      if (refusal) {
-        subscription.onRefused?.(refusal);
+      const error = permanentErrorOf(outcome);
+      if (error) {
+        subscription.onError?.(error);
         return;
       }
       await new Promise<void>((resolve) => {
         wake = resolve;
         sleepers.add(resolve);
-        setTimeout(resolve, pauseMs * (0.5 + Math.random()));
+        setTimeout(resolve, backoffMs * (0.5 + Math.random()));
       });
       sleepers.delete(wake);
-      pauseMs = Math.min(pauseMs * 2, pauseMsMax);
+      backoffMs = Math.min(backoffMs * 2, backoffMsMax);
     }
   };
   void run();
@@ -75,7 +75,7 @@ export function subscribe<T, Variables extends object>(subscription: Subscriptio
 }
 
 /** Returns the server's error, unless subscribing again may succeed. */
-function refusalOf(outcome: unknown): ApiError | undefined {
+function permanentErrorOf(outcome: unknown): ApiError | undefined {
   if (Array.isArray(outcome)) {
     const error = apiErrorOf((outcome as GraphqlError[])[0]);
     return error.isTransient || error.code === 'CONSUMER_TOO_SLOW' ? undefined : error;
@@ -86,34 +86,34 @@ function refusalOf(outcome: unknown): ApiError | undefined {
 
 let client: { readonly token: string | null; readonly socket: Client } | undefined;
 
-/** One connection for all subscriptions, signed in as the page is. */
+/** Returns the shared connection, and replaces it if the session token has changed. */
 function socket(): Client {
-  const signedIn = token.peek();
-  if (client?.token === signedIn) return client.socket;
+  const sessionToken = token.peek();
+  if (client?.token === sessionToken) return client.socket;
   void client?.socket.dispose();
-  let unanswered: ReturnType<typeof setTimeout> | undefined;
+  let pongTimer: ReturnType<typeof setTimeout> | undefined;
   const opened = createClient({
     url: liveUrl,
-    connectionParams: signedIn === null ? {} : { authorization: `Bearer ${signedIn}` },
+    connectionParams: sessionToken === null ? {} : { authorization: `Bearer ${sessionToken}` },
     retryAttempts: 0,
     lazyCloseTimeout: 2_000,
     // A connection can die silently, for example when a laptop sleeps.
     keepAlive: 15_000,
     on: {
       ping: (received) => {
-        if (!received) unanswered = setTimeout(() => opened.terminate(), pongMsMax);
+        if (!received) pongTimer = setTimeout(() => opened.terminate(), pongMsMax);
       },
       pong: (received) => {
-        if (received) clearTimeout(unanswered);
+        if (received) clearTimeout(pongTimer);
       },
       connected: () => void (connection.value = 'live'),
       closed: (event) => {
         const code = event instanceof CloseEvent ? event.code : undefined;
-        if (code === sessionEndedCode) sessionEnded(signedIn);
+        if (code === sessionEndedCode) sessionEnded(sessionToken);
         else if (client?.socket === opened && code !== 1000) connection.value = 'lost';
       },
     },
   });
-  client = { token: signedIn, socket: opened };
+  client = { token: sessionToken, socket: opened };
   return opened;
 }

@@ -1,9 +1,9 @@
-// What lies above the page, such as a dialog. Who goes back means that first, and not the page behind it.
+// Tracks open overlays, such as dialogs, so that the Back button closes them before it leaves the page.
 
-/** Closes each. The last one lies on top. */
+/** The close function of each overlay, topmost last. */
 const overlays: (() => void)[] = [];
 
-/** Lies there until the function that it returns is called. */
+/** Returns a function that unregisters the overlay. */
 export function registerOverlay(close: () => void): () => void {
   overlays.push(close);
   return () => {
@@ -12,7 +12,7 @@ export function registerOverlay(close: () => void): () => void {
   };
 }
 
-/** False: there is none. */
+/** Returns false if no overlay is open. */
 export function closeTopOverlay(): boolean {
   const close = overlays.pop();
   close?.();

@@ -1,13 +1,13 @@
 import { signal } from '@preact/signals';
 import type { Signal } from '@preact/signals';
-import { home } from './urls.ts';
+import { rootUrl } from './urls.ts';
 
 /**
- * A value that survives a reload, and that all tabs share. Where the browser refuses to store, it lives as long as the page.
- * Names carry the path of the site: two gateways may stand below one origin.
+ * A signal that is stored in `localStorage` and shared between tabs. If storage is unavailable, the value lasts until the page closes. Keys
+ * include the site's path, because two sites can share an origin.
  */
 export function stored<T>(name: string, initial: T): Signal<T> {
-  const key = `starling:${home.pathname}:${name}`;
+  const key = `starling:${rootUrl.pathname}:${name}`;
   const value = signal(read(localStorageOrNone()?.getItem(key), initial));
   let written = value.peek();
   value.subscribe((next) => {
@@ -16,7 +16,7 @@ export function stored<T>(name: string, initial: T): Signal<T> {
     try {
       localStorageOrNone()?.setItem(key, JSON.stringify(next));
     } catch {
-      // No room, or not allowed.
+      // Storage is full or disabled.
     }
   });
   addEventListener('storage', (event) => {

@@ -1,35 +1,36 @@
 import { options } from 'preact';
 
-// Translators of browsers, and some extensions, put elements in the place of texts. Preact would go on writing into texts that nobody sees any more.
-// So it finds its own texts whenever it draws. Where they stay the same, the translation comes back at once; all others are translated again.
+// Browser translation and some extensions replace text nodes with elements, so Preact would keep updating detached nodes. This module
+// restores Preact's nodes before each render. If their text is unchanged, it then puts the translation back. Otherwise the browser
+// translates the new text.
 
-/** Of each element that was changed, the children that Preact knows. */
+/** Preact's original children of each element that a translator changed. */
 const changed = new Map<Node, readonly ChildNode[]>();
-/** What others put into the page. */
+/** Nodes that Preact did not create. */
 const foreign = new WeakSet<Node>();
 
-/** Looks after all that is drawn in `root` from now on. */
+/** Starts watching `root` for changes made by translators. */
 export function allowTranslators(root: Element): void {
-  const observer = new MutationObserver(note);
+  const observer = new MutationObserver(recordMutations);
   observer.observe(root, { childList: true, subtree: true });
-  options.debounceRendering = (draw) =>
+  options.debounceRendering = (render) =>
     queueMicrotask(() => {
-      note(observer.takeRecords());
-      const translations = [...changed].map(takeOut);
+      recordMutations(observer.takeRecords());
+      const translations = [...changed].map(restoreOriginal);
       try {
-        draw();
+        render();
       } finally {
         for (const putBack of translations) putBack();
-        // What Preact did, and this.
+        // Discard the mutations made by Preact and by this function.
         observer.takeRecords();
       }
     });
 }
 
-function note(records: readonly MutationRecord[]): void {
+function recordMutations(records: readonly MutationRecord[]): void {
   for (const { addedNodes } of records) for (const node of addedNodes) foreign.add(node);
-  const taken = records.filter(({ target, removedNodes }) => !isForeign(target) && [...removedNodes].some((node) => !foreign.has(node)));
-  for (const target of new Set(taken.map((record) => record.target))) {
+  const removals = records.filter(({ target, removedNodes }) => !isForeign(target) && [...removedNodes].some((node) => !foreign.has(node)));
+  for (const target of new Set(removals.map((record) => record.target))) {
     if (!changed.has(target))
       changed.set(
         target,
@@ -53,23 +54,24 @@ function childrenBefore(target: Node, records: readonly MutationRecord[]): Child
   return children;
 }
 
-/** Gives Preact its own children of an element. The function that it returns puts the others back, if Preact has changed nothing. */
-function takeOut([parent, own]: readonly [Node, readonly ChildNode[]]): () => void {
+/** Restores an element's original children. The returned function puts the translation back if the render changed nothing. */
+function restoreOriginal([parent, original]: readonly [Node, readonly ChildNode[]]): () => void {
   const shown = [...parent.childNodes];
-  const texts = own.map(({ nodeValue }) => nodeValue);
-  // An element that was moved into a translation has its place there, which nobody knows.
-  const isPlain = own.every((node) => node instanceof Text || shown.includes(node));
-  arrange(parent, own);
+  const texts = original.map(({ nodeValue }) => nodeValue);
+  // If the translator moved an element into its own markup, that position cannot be restored.
+  const isPlain = original.every((node) => node instanceof Text || shown.includes(node));
+  setChildren(parent, original);
   return () => {
     const now = [...parent.childNodes];
-    const isSame = now.length === own.length && own.every((node, index) => node === now[index] && node.nodeValue === texts[index]);
-    if (isPlain && isSame && parent.isConnected) arrange(parent, shown);
+    const isSame =
+      now.length === original.length && original.every((node, index) => node === now[index] && node.nodeValue === texts[index]);
+    if (isPlain && isSame && parent.isConnected) setChildren(parent, shown);
     else changed.delete(parent);
   };
 }
 
-/** What stays is not moved: it may have the focus. */
-function arrange(parent: Node, children: readonly ChildNode[]): void {
+/** Avoids moving nodes that are already in place, because they would lose focus. */
+function setChildren(parent: Node, children: readonly ChildNode[]): void {
   for (const node of [...parent.childNodes]) if (!children.includes(node)) node.remove();
   for (const [index, node] of children.entries()) {
     if (parent.childNodes[index] !== node) parent.insertBefore(node, parent.childNodes[index] ?? null);

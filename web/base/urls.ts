@@ -1,18 +1,18 @@
-// Every address of the site comes from here, since the gateway may stand below a path of a proxy.
+// Build all of the site's URLs here, because a proxy may serve the gateway under a path prefix.
 
-/** Where the site begins. It is read once: `document.baseURI` changes when the address of the page does. */
-export const home = new URL('.', document.baseURI);
+/** The site's root URL. It is read once, because `document.baseURI` changes on navigation. */
+export const rootUrl = new URL('.', document.baseURI);
 
-export const apiUrl = new URL('graphql', home).href;
+export const apiUrl = new URL('graphql', rootUrl).href;
 export const liveUrl = apiUrl.replace(/^http/, 'ws');
 
-/** The address of a path of the site, such as `/@ada`. */
+/** Returns the URL for a site path such as `/@ada`. */
 export function to(path: string): string {
-  return home.pathname + path.slice(1);
+  return rootUrl.pathname + path.slice(1);
 }
 
-/** The path within the site; undefined for an address elsewhere. */
-export function pathOf(address: URL): string | undefined {
-  if (address.origin !== home.origin || !address.pathname.startsWith(home.pathname)) return undefined;
-  return `/${address.pathname.slice(home.pathname.length)}${address.search}`;
+/** Returns the path within the site, or undefined for an external URL. */
+export function pathOf(url: URL): string | undefined {
+  if (url.origin !== rootUrl.origin || !url.pathname.startsWith(rootUrl.pathname)) return undefined;
+  return `/${url.pathname.slice(rootUrl.pathname.length)}${url.search}`;
 }

@@ -1,8 +1,8 @@
 import { t } from '../base/texts.ts';
 import { samples, secondsShown } from './metrics.ts';
 import type { Rate, Sample } from './metrics.ts';
-import { figure } from './format.ts';
-import { readable } from './subjects.ts';
+import { formatNumber } from './format.ts';
+import { localizeRates } from './subjects.ts';
 
 interface ChartProps {
   readonly title: string;
@@ -13,12 +13,12 @@ interface ChartProps {
 
 const [width, height] = [secondsShown, 24];
 
-/** A number that everybody can read, over the last minute of it. */
+/** Shows a metric's current value above a chart of the last minute. */
 export function Chart({ title, description, read, types }: ChartProps) {
   const { number, latest } = samples.value;
   const values = latest.map(read);
   const top = ceiling(Math.max(...values, 0));
-  // The newest stands at the right edge, and moves in from beyond it.
+  // The newest point starts beyond the right edge and slides in.
   const points = values.map(
     (value, index) => `${width + 1 - (values.length - 1 - index)},${(height - (value / top) * (height - 2)).toFixed(2)}`,
   );
@@ -27,7 +27,7 @@ export function Chart({ title, description, read, types }: ChartProps) {
   return (
     <section class="card chart">
       <h2>{title}</h2>
-      <p class="number">{figure(values.at(-1) ?? 0)}</p>
+      <p class="number">{formatNumber(values.at(-1) ?? 0)}</p>
       <p class="soft">{description}</p>
       <svg viewBox={`0 0 ${width} ${height}`} preserveAspectRatio="none" role="img" aria-label={t('dashboard.chartLabel', { title })}>
         {values.length > 1 && (
@@ -38,11 +38,11 @@ export function Chart({ title, description, read, types }: ChartProps) {
         )}
       </svg>
       <ul class="types">
-        {readable(types)
+        {localizeRates(types)
           .slice(0, 3)
           .map(({ type, perSecond }) => (
             <li key={type}>
-              <span>{type}</span> <b>{figure(perSecond)}</b>
+              <span>{type}</span> <b>{formatNumber(perSecond)}</b>
             </li>
           ))}
       </ul>
@@ -50,7 +50,7 @@ export function Chart({ title, description, read, types }: ChartProps) {
   );
 }
 
-/** 5, 10, 20, 50, 100 …: the scale stays calm. */
+/** Rounds up to 5, 10, 20, 50, 100 and so on, so that the scale rarely changes. */
 function ceiling(value: number): number {
   for (let power = 5; ; power *= 10) for (const step of [1, 2, 4]) if (value <= power * step) return power * step;
 }

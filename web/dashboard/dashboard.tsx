@@ -1,25 +1,26 @@
 import { useEffect } from 'preact/hooks';
 import { t } from '../base/texts.ts';
 import { Chart } from './chart.tsx';
-import { isLost, pictures, refusal, runs, samples, start, state } from './metrics.ts';
+import { isDisconnected, pictures, accessError, runs, samples, start, state } from './metrics.ts';
 import type { Rate } from './metrics.ts';
-import { Happenings, Headline, Runs } from './history.tsx';
+import { NodeActivity, Headline, Runs } from './history.tsx';
 import { Nodes } from './nodes.tsx';
 import { PostTrace } from './post-trace.tsx';
 import { Pictures } from './pictures.tsx';
 import { ReadModels } from './read-models.tsx';
 import { Stages } from './stages.tsx';
 
-const lost = t('dashboard.disconnected');
+const disconnectedText = t('dashboard.disconnected');
 
 export function Dashboard() {
   useEffect(start, []);
-  if (refusal.value !== null) return <Refused message={refusal.value} />;
-  const seen = state.value;
-  if (seen === null) return <main class="refused">{isLost.value ? <p role="status">{lost}</p> : <p>{t('dashboard.loading')}</p>}</main>;
-  const ofKind = (kind: string): readonly Rate[] => seen.rates.filter((rate) => rate.kind === kind);
+  if (accessError.value !== null) return <AccessDenied message={accessError.value} />;
+  const current = state.value;
+  if (current === null)
+    return <main class="refused">{isDisconnected.value ? <p role="status">{disconnectedText}</p> : <p>{t('dashboard.loading')}</p>}</main>;
+  const ofKind = (kind: string): readonly Rate[] => current.rates.filter((rate) => rate.kind === kind);
   const events = (samples.value.latest.at(-1)?.byType ?? []).toSorted((a, b) => b.perSecond - a.perSecond);
-  const alarm = isLost.value ? lost : pictures.value?.away && t('dashboard.media.alert');
+  const alarm = isDisconnected.value ? disconnectedText : pictures.value?.away && t('dashboard.media.alert');
   return (
     <main class="room">
       <header class="top">
@@ -27,7 +28,7 @@ export function Dashboard() {
           <img src="./icon.svg" alt="" width="40" height="40" />
           <h1>{t('dashboard.title')}</h1>
         </a>
-        {alarm ? <p role="status">{alarm}</p> : <Headline happenings={seen.happenings} />}
+        {alarm ? <p role="status">{alarm}</p> : <Headline happenings={current.happenings} />}
       </header>
       <Chart
         title={t('dashboard.commands')}
@@ -48,18 +49,18 @@ export function Dashboard() {
         read={(each) => each.pushedPerSecond}
         types={ofKind('pushes')}
       />
-      <Nodes nodes={seen.nodes} />
-      <Stages stages={seen.stages} />
-      <PostTrace posts={seen.posts} />
-      <Happenings happenings={seen.happenings} />
-      <ReadModels projections={seen.projections} replay={seen.replay} />
+      <Nodes nodes={current.nodes} />
+      <Stages stages={current.stages} />
+      <PostTrace posts={current.posts} />
+      <NodeActivity happenings={current.happenings} />
+      <ReadModels projections={current.projections} replay={current.replay} />
       <Runs runs={runs.value} />
       {pictures.value && <Pictures {...pictures.value} />}
     </main>
   );
 }
 
-function Refused({ message }: { readonly message: string }) {
+function AccessDenied({ message }: { readonly message: string }) {
   return (
     <main class="refused">
       <h1>{t('dashboard.title')}</h1>

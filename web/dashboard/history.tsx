@@ -1,11 +1,11 @@
 import { locale, t, translated } from '../base/texts.ts';
 import type { Run, State } from './metrics.ts';
-import { figure } from './format.ts';
+import { formatNumber } from './format.ts';
 
 const time = new Intl.DateTimeFormat(locale, { timeStyle: 'medium' });
 const day = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' });
 
-/** The last thing that happened, for the back row. It goes after a while. */
+/** Shows the latest node event in large type, then fades it out. */
 export function Headline({ happenings: [last] }: Pick<State, 'happenings'>) {
   return last ? (
     <p class="headline" key={`${last.at}${last.text}`}>
@@ -14,7 +14,7 @@ export function Headline({ happenings: [last] }: Pick<State, 'happenings'>) {
   ) : null;
 }
 
-export function Happenings({ happenings }: Pick<State, 'happenings'>) {
+export function NodeActivity({ happenings }: Pick<State, 'happenings'>) {
   return (
     <section class="card happenings">
       <h2>{t('dashboard.history.title')}</h2>
@@ -33,7 +33,7 @@ export function Happenings({ happenings }: Pick<State, 'happenings'>) {
   );
 }
 
-/** Each start of the system, and how fast it was. */
+/** Lists recent runs of the system with their throughput. */
 export function Runs({ runs }: { readonly runs: readonly Run[] }) {
   const fastest = Math.max(...runs.map(({ speed }) => speed), 0.001);
   return (
@@ -46,11 +46,11 @@ export function Runs({ runs }: { readonly runs: readonly Run[] }) {
               {label === 'run' ? t('dashboard.runs.defaultLabel') : label}{' '}
               <bdi class="soft">{endedAt === null ? t('common.now') : day.format(new Date(startedAt))}</bdi>
             </span>
-            <b>{t('dashboard.perSecond', { number: figure(speed) })}</b>
+            <b>{t('dashboard.perSecond', { number: formatNumber(speed) })}</b>
             <div class="bar">
               <i class="median" style={{ width: `${(speed / fastest) * 100}%` }} />
             </div>
-            <span class="soft">{t('dashboard.runs.events', { number: figure(amount) })}</span>
+            <span class="soft">{t('dashboard.runs.events', { number: formatNumber(amount) })}</span>
           </li>
         ))}
       </ol>

@@ -5,7 +5,7 @@ import { loadAllTexts, t } from '../base/texts.ts';
 import '../ui/controls.css';
 import './dashboard.css';
 
-// The room has texts in constants, so they come first.
+// The dashboard calls `t` in constants, so translations must load first.
 await loadAllTexts();
 const { Dashboard } = await import('./dashboard.tsx');
 

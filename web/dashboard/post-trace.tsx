@@ -1,19 +1,19 @@
 import { useState } from 'preact/hooks';
 import { t } from '../base/texts.ts';
 import type { Trace } from './metrics.ts';
-import { milliseconds } from './format.ts';
+import { formatDuration } from './format.ts';
 
-/** When one post was created, in the log, readable and pushed. */
+/** Shows when a recent post was created, committed, projected and delivered to subscribers. */
 export function PostTrace({ posts }: { readonly posts: readonly Trace[] }) {
-  const [held, hold] = useState<Trace | null>(null);
-  const shown = held ?? posts[0];
+  const [paused, setPaused] = useState<Trace | null>(null);
+  const shown = paused ?? posts[0];
   return (
     <section class="card post">
       <header>
         <h2>{t('dashboard.trace.title')}</h2>
         {shown && (
-          <button class="button small" aria-pressed={held !== null} onClick={() => hold(held === null ? shown : null)}>
-            {held === null ? t('common.pause') : t('dashboard.trace.resume')}
+          <button class="button small" aria-pressed={paused !== null} onClick={() => setPaused(paused === null ? shown : null)}>
+            {paused === null ? t('common.pause') : t('dashboard.trace.resume')}
           </button>
         )}
       </header>
@@ -40,7 +40,7 @@ function Steps({ trace }: { readonly trace: Trace }) {
       <ol class="way">
         {steps.map(([name, ms], index) => (
           <li key={name}>
-            <b>{index === 0 ? '0' : `+${milliseconds(ms)}`}</b>
+            <b>{index === 0 ? '0' : `+${formatDuration(ms)}`}</b>
             <span>{name}</span>
           </li>
         ))}

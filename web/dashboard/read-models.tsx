@@ -1,13 +1,13 @@
 import { t } from '../base/texts.ts';
 import type { State } from './metrics.ts';
-import { figure } from './format.ts';
+import { formatNumber } from './format.ts';
 
 const labels: Readonly<Record<string, string>> = {
   network: t('dashboard.readModel.network'),
   statistics: t('dashboard.readModel.statistics'),
 };
 
-/** How far behind the log each one is, and why one does not go on. */
+/** Shows each read model's lag, and the error if its projection has stopped. */
 export function ReadModels({ projections, replay }: Pick<State, 'projections' | 'replay'>) {
   return (
     <section class="card models">
@@ -18,7 +18,7 @@ export function ReadModels({ projections, replay }: Pick<State, 'projections' | 
           <li key={name} class={stoppedBy === null ? '' : 'stopped'}>
             <b>{labels[name] ?? name}</b>
             <span class="does">
-              {lagEvents === 0 ? t('dashboard.readModel.upToDate') : t('dashboard.readModel.lag', { number: figure(lagEvents) })}
+              {lagEvents === 0 ? t('dashboard.readModel.upToDate') : t('dashboard.readModel.lag', { number: formatNumber(lagEvents) })}
             </span>
             {rebuilding && <span class="soft">{t('dashboard.readModel.rebuilding')}</span>}
             {stoppedBy !== null && <span class="why">{t('dashboard.readModel.stopped', { cause: stoppedBy })}</span>}
@@ -28,7 +28,7 @@ export function ReadModels({ projections, replay }: Pick<State, 'projections' | 
       {replay && (
         <p class="replay">
           <progress value={replay.done} max={Math.max(replay.total, replay.done)} />{' '}
-          {t('dashboard.readModel.replayed', { done: figure(replay.done), all: figure(replay.total) })}
+          {t('dashboard.readModel.replayed', { done: formatNumber(replay.done), all: formatNumber(replay.total) })}
         </p>
       )}
     </section>

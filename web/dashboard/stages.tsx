@@ -1,6 +1,6 @@
 import { t } from '../base/texts.ts';
 import type { State } from './metrics.ts';
-import { milliseconds } from './format.ts';
+import { formatDuration } from './format.ts';
 
 const labels: Readonly<Record<string, string>> = {
   gateway: t('dashboard.latency.gateway'),
@@ -32,7 +32,7 @@ export function Stages({ stages }: Pick<State, 'stages'>) {
             <dt>
               {labels[stage] ?? stage} <span class="soft">{descriptions[stage]}</span>
             </dt>
-            <dd>{medianMs === null ? '–' : milliseconds(medianMs)}</dd>
+            <dd>{medianMs === null ? '–' : formatDuration(medianMs)}</dd>
             <dd class="bar">
               <i class="slow" style={{ width: `${((slowMs ?? 0) / longest) * 100}%` }} />
               <i class="median" style={{ width: `${((medianMs ?? 0) / longest) * 100}%` }} />

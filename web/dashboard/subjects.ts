@@ -1,7 +1,7 @@
 import { language, t } from '../base/texts.ts';
 import type { Rate } from './metrics.ts';
 
-/** The first that fits counts: `PostLiked` is a like. */
+/** The first match wins, so `PostLiked` counts as a like. */
 const subjects = [
   [/^network$/, t('dashboard.readModel.network')],
   [/^statistics$/, t('dashboard.readModel.statistics')],
@@ -19,8 +19,8 @@ const subjects = [
   [/user|account|profile|pass|session|identity|recover/i, t('dashboard.subject.accounts')],
 ] as const;
 
-/** The types of commands, events and pushes are English words. In other languages they are added up by subject, the busiest first. */
-export function readable(rates: readonly Rate[]): readonly Rate[] {
+/** Type names are English, so other languages show totals by translated subject instead, highest first. */
+export function localizeRates(rates: readonly Rate[]): readonly Rate[] {
   if (language === 'en') return rates;
   const sums = new Map<string, number>();
   for (const { type, perSecond } of rates) {

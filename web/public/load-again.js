@@ -1,24 +1,24 @@
-// While a cluster is upgraded, a page of one version may ask a gateway of another for its scripts. Loaded again, it comes whole from one of them.
-// Where scripts do not run at all, or are long in coming, people read what stands there for those without JavaScript.
-const patienceMs = 8_000;
+// During a cluster upgrade, a page may request its scripts from a gateway of another version. This script then reloads the page. If the
+// site's scripts fail or load slowly, it shows the server-rendered `noscript` content.
+const fallbackDelayMs = 8_000;
 const key = 'starling:loaded-again';
-let isOver = false;
+let isReloading = false;
 
 addEventListener(
   'error',
   ({ target }) => {
     if (target === window) showPlain();
-    // A part that a running page loads later tells of its failure itself.
+    // Once the app is running, lazily loaded components report their own failures.
     if (document.getElementById('app')?.hasChildNodes()) return;
-    if (isOver || !/\/assets\//.test(target.src ?? target.href)) return;
-    isOver = true;
-    const isFirst = Date.now() - Number(remembered()) > 60_000;
+    if (isReloading || !/\/assets\//.test(target.src ?? target.href)) return;
+    isReloading = true;
+    const isFirst = Date.now() - Number(recordReload()) > 60_000;
     if (!isFirst) showNotice();
     setTimeout(() => location.reload(), isFirst ? 0 : 5_000);
   },
   true,
 );
-setTimeout(showPlain, patienceMs);
+setTimeout(showPlain, fallbackDelayMs);
 if (!isSupported()) addEventListener('DOMContentLoaded', showOutdated);
 
 /** Tests the newest features that the site needs: lookbehind (Safari 16.4), `color-mix` (Chrome 111) and `Intl.Segmenter` (Firefox 125). */
@@ -38,8 +38,10 @@ function showOutdated() {
   document.body.prepend(notice);
 }
 
-/** When this page was loaded again, which is now. Without storage it counts as just now, so that it is not loaded again and again. */
-function remembered() {
+/**
+ * Records this reload and returns the time of the previous one. Without storage, it returns the current time to prevent a fast reload loop.
+ */
+function recordReload() {
   try {
     const before = sessionStorage.getItem(key);
     if (Date.now() - Number(before) > 60_000) sessionStorage.setItem(key, Date.now());
@@ -56,7 +58,7 @@ function showNotice() {
   document.body.textContent = text;
 }
 
-/** No catalogue can be loaded now, so the build has put each notice into the page in all languages. */
+/** Translations cannot be loaded at this point, so the build embeds each notice in every language. */
 function noticeOf(name) {
   const texts = JSON.parse(document.querySelector(`meta[name=${name}]`).content);
   const wanted = [chosenLanguage(), ...navigator.languages, document.documentElement.lang];
@@ -72,8 +74,8 @@ function chosenLanguage() {
   }
 }
 
-/** The scripts of the site take it away when they come. */
+/** Shows the server-rendered content. The app removes it when it starts. */
 function showPlain() {
-  if (isOver || document.getElementById('app')?.hasChildNodes() !== false || document.querySelector('.plain')) return;
+  if (isReloading || document.getElementById('app')?.hasChildNodes() !== false || document.querySelector('.plain')) return;
   for (const plain of document.querySelectorAll('noscript')) plain.insertAdjacentHTML('afterend', plain.textContent);
 }

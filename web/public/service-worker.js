@@ -1,8 +1,8 @@
-// Shows what the gateway pushes. It has no `fetch` handler and caches nothing, so no old page outlives an upgrade.
+// Shows Web Push notifications. There is no `fetch` handler or cache, so an upgrade never leaves stale pages.
 
 addEventListener('install', () => void self.skipWaiting());
 
-// Each push shows something, also while the site is open: iOS ends a subscription after a few silent ones.
+// Always show a notification, even while the site is open, because iOS cancels a subscription after a few silent pushes.
 addEventListener('push', (event) => {
   const { title, body, tag, lang, dir, path, unread } = event.data.json();
   const options = {
@@ -24,8 +24,8 @@ addEventListener('notificationclick', (event) => {
   event.waitUntil(show(event.notification.data));
 });
 
-/** A window that shows something else is left alone: somebody may be filling in a form there. */
-async function show(address) {
+/** Never navigates an existing window, because the user may be filling in a form there. */
+async function show(target) {
   const windows = await self.clients.matchAll({ type: 'window', includeUncontrolled: true });
-  return windows.find(({ url }) => url === address)?.focus() ?? self.clients.openWindow(address);
+  return windows.find(({ url }) => url === target)?.focus() ?? self.clients.openWindow(target);
 }

@@ -12,12 +12,12 @@ import { viewOf } from './routes.tsx';
 export function App() {
   const { path, key } = route.value;
   useShortcuts();
-  // Going back finds the page as it was left; a new place begins at its top.
+  // Back restores the scroll position. A new page starts at the top.
   useLayoutEffect(() => returnTo(key), [key]);
-  // Whoever listens to the page hears where they are.
+  // Move focus, so that screen readers announce the new page.
   useEffect(() => {
     const main = document.getElementById('main');
-    // Who goes back to the middle of a list wants to read.
+    // Skip autofocus on Back, when the user is returning to what they were reading.
     const field = isNewRoute(key) ? main?.querySelector<HTMLElement>('[autofocus]') : null;
     if (field || key !== firstKey) (field ?? main)?.focus({ preventScroll: true });
   }, [key, isSigningIn.value]);
@@ -25,7 +25,7 @@ export function App() {
   return <Shell key={viewer.value?.handle ?? ''}>{viewOf(path)}</Shell>;
 }
 
-/** Nobody knows yet whose session it is. That takes a moment, or as long as the server is away. */
+/** Shown until the server has identified the session's user. */
 function SigningIn() {
   return (
     <main>

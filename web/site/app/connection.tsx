@@ -3,32 +3,32 @@ import { connection } from '../../base/live.ts';
 import { t } from '../../base/texts.ts';
 import { outbox } from '../model/outbox.ts';
 
-const patienceMs = 1_500;
-const goodNewsMs = 2_500;
+const lostDelayMs = 1_500;
+const restoredShownMs = 2_500;
 
-/** A short break is nobody's business. A longer one is told, and so is its end. */
-const told = signal<'' | 'lost' | 'back'>('');
-let changing: ReturnType<typeof setTimeout> | undefined;
+/** The banner to show. Brief disconnections show none. */
+const banner = signal<'' | 'lost' | 'back'>('');
+let timer: ReturnType<typeof setTimeout> | undefined;
 effect(() => {
   const isLost = connection.value === 'lost';
-  clearTimeout(changing);
-  if (isLost) changing = setTimeout(() => (told.value = 'lost'), patienceMs);
-  else if (told.peek() === 'lost') {
-    told.value = 'back';
-    changing = setTimeout(() => (told.value = ''), goodNewsMs);
+  clearTimeout(timer);
+  if (isLost) timer = setTimeout(() => (banner.value = 'lost'), lostDelayMs);
+  else if (banner.peek() === 'lost') {
+    banner.value = 'back';
+    timer = setTimeout(() => (banner.value = ''), restoredShownMs);
   }
 });
 
 export function Connection() {
-  const waits = outbox.value.some(({ refusal }) => refusal === undefined);
+  const hasPendingPosts = outbox.value.some(({ refusal }) => refusal === undefined);
   return (
     <div class="connection" role="status">
-      {told.value === 'lost' && (
+      {banner.value === 'lost' && (
         <p>
-          {t('connection.lost')} {waits ? t('connection.willSend') : t('connection.retrying')}
+          {t('connection.lost')} {hasPendingPosts ? t('connection.willSend') : t('connection.retrying')}
         </p>
       )}
-      {told.value === 'back' && <p class="back">{t('connection.restored')}</p>}
+      {banner.value === 'back' && <p class="back">{t('connection.restored')}</p>}
     </div>
   );
 }

@@ -62,22 +62,22 @@ function useProfile(handle: string): ApiError | null {
   const [error, setError] = useState<ApiError | null>(null);
   const { key } = route.value;
   useEffect(() => {
-    const stop = new AbortController();
-    void execute(profileQuery, { handle }, stop.signal)
+    const controller = new AbortController();
+    void execute(profileQuery, { handle }, controller.signal)
       .then(({ user }) => {
         for (const post of user?.pins ?? []) storePost(post);
         if (user) storeUser(user);
         else setError(new ApiError(t('profile.notFound', { handle }), 'NOT_FOUND'));
       })
-      .catch((reason: unknown) => !stop.signal.aborted && setError(reason as ApiError));
-    return () => stop.abort();
+      .catch((reason: unknown) => !controller.signal.aborted && setError(reason as ApiError));
+    return () => controller.abort();
   }, [handle, key]);
   return error;
 }
 
-const since = new Intl.DateTimeFormat(locale, { month: 'long', year: 'numeric' });
+const monthFormat = new Intl.DateTimeFormat(locale, { month: 'long', year: 'numeric' });
 const compact = new Intl.NumberFormat(locale, { notation: 'compact' });
-const counted = (count: number) => ({ count, number: <b dir="auto">{compact.format(count)}</b> });
+const countValues = (count: number) => ({ count, number: <b dir="auto">{compact.format(count)}</b> });
 
 function ProfileCard({ profile }: { readonly profile: ProfileData }) {
   const { handle, name, bio, createdAt, followerCount, followingCount, postCount, followsViewer, viewerMutes } = profile;
@@ -133,10 +133,10 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
       )}
       {bio !== '' && <LongText key={bio} text={bio} />}
       <p class="profile-counts">
-        <a href={to(`/@${handle}/following`)}>{rich('profile.followingCount', counted(followingCount))}</a>
-        <a href={to(`/@${handle}/followers`)}>{rich('profile.followerCount', counted(followerCount))}</a>
-        <span>{rich('profile.postCount', counted(postCount))}</span>
-        <span>{rich('profile.joined', { month: <bdi>{since.format(new Date(createdAt))}</bdi> })}</span>
+        <a href={to(`/@${handle}/following`)}>{rich('profile.followingCount', countValues(followingCount))}</a>
+        <a href={to(`/@${handle}/followers`)}>{rich('profile.followerCount', countValues(followerCount))}</a>
+        <span>{rich('profile.postCount', countValues(postCount))}</span>
+        <span>{rich('profile.joined', { month: <bdi>{monthFormat.format(new Date(createdAt))}</bdi> })}</span>
       </p>
       {!isOwn && viewer.value && <PrivateNote handle={handle} />}
       {isOwn && (
@@ -170,11 +170,11 @@ function PostsOf({ handle }: { readonly handle: string }) {
     [handle, hasReplies, key],
   );
   if (person?.viewerBlocks) return <Empty title={t('profile.blocked', { handle })} text={t('profile.blockedHint')} />;
-  // Counts are the same for everybody, also for those who see nothing.
-  const isSilent = person?.postCount === 0;
-  const others = isSilent ? t('profile.empty', { handle }) : t('profile.noVisiblePosts');
+  // The count includes posts that the viewer cannot see.
+  const hasNoPosts = person?.postCount === 0;
+  const visitorHint = hasNoPosts ? t('profile.empty', { handle }) : t('profile.noVisiblePosts');
   const empty = (
-    <Empty title={isSilent ? t('common.empty') : t('profile.noPosts')} text={isViewer(handle) ? t('profile.emptyOwn') : others} />
+    <Empty title={hasNoPosts ? t('common.empty') : t('profile.noPosts')} text={isViewer(handle) ? t('profile.emptyOwn') : visitorHint} />
   );
   return (
     <>

@@ -21,7 +21,7 @@ const Thread = lazy(async () => (await import('../content/threads/page.tsx')).Th
 const AccountLink = lazy(async () => (await import('../identity/email/account-link.tsx')).AccountLink);
 const FollowsPage = lazy(async () => (await import('../graph/follows/follows-page.tsx')).FollowsPage);
 
-const open: Routes = {
+const publicRoutes: Routes = {
   '/': () => (viewer.value ? <Home /> : <Welcome />),
   '/recover': lazy(async () => (await import('../identity/accounts/recover.tsx')).Recover),
   '/forgot': lazy(async () => (await import('../identity/password-reset/forgot.tsx')).Forgot),
@@ -40,8 +40,7 @@ const open: Routes = {
   '/login': Login,
 };
 
-/** For whoever is signed in alone. */
-const own: Routes = {
+const loggedInRoutes: Routes = {
   '/notifications': lazy(async () => (await import('../feeds/notifications/page.tsx')).Notifications),
   '/requests': lazy(async () => (await import('../graph/follow-requests/requests.tsx')).Requests),
   '/messages': lazy(async () => (await import('../messaging/direct-messages/page.tsx')).MessagesPage),
@@ -57,11 +56,11 @@ const own: Routes = {
   '/settings': lazy(async () => (await import('./settings.tsx')).Settings),
 };
 
-claim(Object.keys({ ...open, ...own }));
+claim(Object.keys({ ...publicRoutes, ...loggedInRoutes }));
 
-/** What to show at a path of the site. */
+/** Returns the view for a site path. */
 export function viewOf(path: string): ComponentChildren {
-  const View = own[path] && !viewer.value ? open['/login'] : (own[path] ?? open[path]);
+  const View = loggedInRoutes[path] && !viewer.value ? publicRoutes['/login'] : (loggedInRoutes[path] ?? publicRoutes[path]);
   if (View) return <View key={path} />;
   const [, first = '', second] = path.split('/');
   if (first === 'lists' && second) return viewer.value ? <ListPage key={second} id={second} /> : viewOf('/login');

@@ -23,7 +23,7 @@ import './settings.css';
 const themes = { auto: t('settings.systemTheme'), light: t('settings.lightTheme'), dark: t('settings.darkTheme') } as const;
 
 export function Settings() {
-  /** Of the password: each ends sessions. */
+  /** Counts changes to login methods. They can end sessions, so the session list must reload. */
   const [changes, setChanges] = useState(0);
   return (
     <>
@@ -93,12 +93,12 @@ function Shortcuts() {
       </label>
       {hasShortcuts.value && (
         <dl class="keys">
-          {shortcuts.map(([key, does]) => (
+          {shortcuts.map(([key, label]) => (
             <div key={key}>
               <dt>
                 <kbd>{key}</kbd>
               </dt>
-              <dd>{does}</dd>
+              <dd>{label}</dd>
             </div>
           ))}
         </dl>

@@ -26,7 +26,7 @@ import './shell.css';
 
 const SessionEnded = lazy(async () => (await import('../identity/accounts/session-ended.tsx')).SessionEnded, { isQuiet: true });
 
-/** What stands around each place. */
+/** The layout around every page: navigation, sidebar and global dialogs. */
 export function Shell({ children }: { readonly children: ComponentChildren }) {
   const me = viewer.value;
   return (
@@ -82,7 +82,7 @@ function TopBar() {
 
 const unfilled = new Set<IconName>(['flock', 'search', 'settings']);
 
-/** At the side; on phones below. */
+/** The main navigation: a side rail, or a bottom bar on phones. */
 function Rail({ handle }: { readonly handle: string }) {
   return (
     <nav class="rail" aria-label={t('nav.main')}>
@@ -113,15 +113,15 @@ interface RailLinkProps {
   readonly text: string;
   readonly path: string;
   readonly count?: number;
-  /** Phones have no room for it: it stands on one's profile. */
+  /** Hides the link on phones, where the user's profile or settings link to the page instead. */
   readonly isMinor?: boolean;
 }
 
 function RailLink({ icon, text, path, count = 0, isMinor = false }: RailLinkProps) {
-  const isHere = route.value.path === path;
+  const isCurrent = route.value.path === path;
   return (
-    <a class={`rail-link${isMinor ? ' minor' : ''}`} href={to(path)} aria-current={isHere ? 'page' : undefined}>
-      <Icon name={icon} filled={isHere && !unfilled.has(icon)} />
+    <a class={`rail-link${isMinor ? ' minor' : ''}`} href={to(path)} aria-current={isCurrent ? 'page' : undefined}>
+      <Icon name={icon} filled={isCurrent && !unfilled.has(icon)} />
       <span>{text}</span>
       {count > 0 && (
         <b class="badge">

@@ -5,8 +5,8 @@ import { react } from '../content/reactions/react.ts';
 import { write } from '../content/posts/composer/open.ts';
 import { go } from '../navigation/router.ts';
 
-/** Keys for those who do not want to leave the keyboard. They are told under "Settings". */
-export const shortcuts: readonly (readonly [key: string, does: string])[] = [
+/** The keyboard shortcuts, as listed in Settings. */
+export const shortcuts: readonly (readonly [key: string, label: string])[] = [
   ['j', t('shortcuts.next')],
   ['k', t('shortcuts.previous')],
   ['Enter', t('shortcuts.open')],
@@ -17,10 +17,10 @@ export const shortcuts: readonly (readonly [key: string, does: string])[] = [
   ['h', t('nav.home')],
 ];
 
-/** Who speaks to the computer, or types by accident, can switch them off. */
+/** Shortcuts can be turned off, because speech input or stray key presses can trigger them. */
 export const hasShortcuts = stored('shortcuts', true);
 
-/** Whoever is writing, or in the middle of a dialog, means letters. */
+/** Shortcuts do not apply in forms, menus and dialogs. */
 function isTyping({ target, isComposing }: KeyboardEvent): boolean {
   const isInForm = target instanceof Element && target.closest('form, input, textarea, select, [role=menu]') !== null;
   return isInForm || isComposing || document.querySelector('dialog[open]') !== null;
@@ -28,28 +28,28 @@ function isTyping({ target, isComposing }: KeyboardEvent): boolean {
 
 export function useShortcuts(): void {
   useEffect(() => {
-    const press = (event: KeyboardEvent) => {
+    const onKeyDown = (event: KeyboardEvent) => {
       if (!hasShortcuts.peek() || isTyping(event) || event.ctrlKey || event.metaKey || event.altKey) return;
-      const here = document.activeElement?.closest<HTMLElement>('[data-post]');
-      const id = here?.dataset['post'];
-      if (event.key === 'j' || event.key === 'k') step(here, event.key === 'j' ? 1 : -1);
+      const focusedPost = document.activeElement?.closest<HTMLElement>('[data-post]');
+      const id = focusedPost?.dataset['post'];
+      if (event.key === 'j' || event.key === 'k') moveFocus(focusedPost, event.key === 'j' ? 1 : -1);
       else if (event.key === 'n') write();
       else if (event.key === 'h') go('/');
       else if (id === undefined) return;
       else if (event.key === 'l') react('like', id);
       else if (event.key === 'b') react('bookmark', id);
       else if (event.key === 'r') write(id);
-      else if (event.key === 'Enter' && event.target === here) here?.click();
+      else if (event.key === 'Enter' && event.target === focusedPost) focusedPost?.click();
       else return;
       event.preventDefault();
     };
-    addEventListener('keydown', press);
-    return () => removeEventListener('keydown', press);
+    addEventListener('keydown', onKeyDown);
+    return () => removeEventListener('keydown', onKeyDown);
   }, []);
 }
 
-/** To the next post, or to the first one in view. */
-function step(from: HTMLElement | null | undefined, by: number): void {
+/** Focuses an adjacent post, or the first visible post if none has focus. */
+function moveFocus(from: HTMLElement | null | undefined, by: number): void {
   const posts = [...document.querySelectorAll<HTMLElement>('main [data-post]')];
   const next = from ? posts[posts.indexOf(from) + by] : posts.find((post) => post.getBoundingClientRect().top > 0);
   next?.focus({ preventScroll: true });

@@ -9,11 +9,11 @@ import { dashboardAccessQuery } from './operations.generated.ts';
 
 /** Shown only on wide screens. */
 export function Sidebar() {
-  const [mayWatch, setMayWatch] = useState(false);
+  const [canViewDashboard, setCanViewDashboard] = useState(false);
   useEffect(() => {
     // The query fails for everyone except operators.
     void execute(dashboardAccessQuery)
-      .then(() => setMayWatch(true))
+      .then(() => setCanViewDashboard(true))
       .catch(() => undefined);
   }, []);
   return (
@@ -25,7 +25,7 @@ export function Sidebar() {
       <footer>
         <SiteLinks />
         <a href={to('/graphiql')}>API</a>
-        {mayWatch && <a href={to('/machine-room')}>{t('dashboard.title')}</a>}
+        {canViewDashboard && <a href={to('/machine-room')}>{t('dashboard.title')}</a>}
       </footer>
     </aside>
   );

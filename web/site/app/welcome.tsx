@@ -10,7 +10,7 @@ import { Empty } from '../components/empty.tsx';
 import { publicTimeline } from '../feeds/timelines/timeline.ts';
 import './welcome.css';
 
-/** The first thing that a stranger sees: the sky, and what is said under it. */
+/** The front page for logged-out visitors: a hero section and the public timeline. */
 export function Welcome() {
   const timeline = publicTimeline();
   const { name, description } = identity.value;

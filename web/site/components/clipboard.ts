@@ -1,7 +1,7 @@
 import { t } from '../../base/texts.ts';
 import { showToast } from '../../ui/toast.tsx';
 
-/** To the clipboard. Over plain HTTP, and where nobody allows it, browsers copy only what is selected. */
+/** Copies text to the clipboard. The Clipboard API needs HTTPS and permission, so this falls back to copying a selection. */
 export async function copy(text: string): Promise<void> {
   try {
     await navigator.clipboard.writeText(text);

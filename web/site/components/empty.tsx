@@ -7,7 +7,7 @@ interface EmptyProps {
   readonly children?: ComponentChildren;
 }
 
-/** A place without posts: a bare branch. */
+/** An empty state, illustrated with a branch. */
 export function Empty({ title, text, children }: EmptyProps) {
   return (
     <div class="empty">

@@ -12,7 +12,7 @@ interface HeadProps {
   readonly children?: ComponentChildren;
 }
 
-/** Names a place, also in the tab of the browser. */
+/** The page header. It also sets the document title. */
 export function Head({ title, hasBack = false, children }: HeadProps) {
   useTitle(title);
   return (

@@ -2,20 +2,20 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
 import { RichText } from './rich-text.tsx';
 
-/** What somebody wrote. Of very many lines only the first are shown, with a button for the others. */
+/** Shows a user's text, collapsed behind a "Show more" button if it has many lines. */
 export function LongText({ text, language }: { readonly text: string; readonly language?: string | null }) {
-  const shown = useRef<HTMLParagraphElement>(null);
+  const paragraph = useRef<HTMLParagraphElement>(null);
   const [isOpen, setOpen] = useState(false);
   /** Undefined until it is measured. */
   const [isLong, setLong] = useState<boolean>();
   useLayoutEffect(() => {
-    const { current } = shown;
+    const { current } = paragraph;
     if (current) setLong(current.scrollHeight > current.clientHeight);
   }, []);
   const height = isLong === undefined ? 'measured' : isLong && !isOpen ? 'folded' : '';
   return (
     <>
-      <p ref={shown} class={`post-text ${height}`} dir="auto" lang={language ?? undefined}>
+      <p ref={paragraph} class={`post-text ${height}`} dir="auto" lang={language ?? undefined}>
         <RichText text={text} />
       </p>
       {isLong && (

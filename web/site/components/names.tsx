@@ -1,7 +1,7 @@
 import { rich } from '../../base/texts.ts';
 import type { UserName } from '../model/types.ts';
 
-/** "Ada", "Ada and Bob", "Ada and 2 others": each name in its own direction. */
+/** Renders "Ada", "Ada and Bob" or "Ada and 2 others", isolating each name's text direction. */
 export function Names({ of: [first, second, ...others] }: { readonly of: readonly UserName[] }) {
   const name = <bdi>{first?.name}</bdi>;
   if (others.length > 0) return <>{rich('common.manyNames', { name, count: others.length + 1 })}</>;

@@ -20,7 +20,7 @@ interface PagedListProps<T> {
   readonly empty: ComponentChildren;
 }
 
-/** Loads older pages as one comes near to the end. */
+/** An infinitely scrolling list. */
 export function PagedList<T>({ label, list, keyOf, show, empty }: PagedListProps<T>) {
   const end = useRef<HTMLDivElement>(null);
   const pages = list.pages.value.filter((page) => page.length > 0);
@@ -28,7 +28,7 @@ export function PagedList<T>({ label, list, keyOf, show, empty }: PagedListProps
 
   useEffect(() => {
     if (state !== 'more') return;
-    // A busy page is told of several changes at once: the last one holds.
+    // The observer can report several changes at once. The last one is current.
     const observer = new IntersectionObserver((changes) => changes.at(-1)!.isIntersecting && void list.more(), { rootMargin: '800px 0px' });
     observer.observe(end.current!);
     return () => observer.disconnect();

@@ -11,12 +11,12 @@ export type Reload = () => Promise<void>;
 
 type QueryProps<Data, Variables> = WithVariables<NoInfer<Variables>> & {
   readonly query: Operation<Data, Variables>;
-  /** For who may not ask, in place of the server's sentence. */
+  /** Replaces the server's message for a FORBIDDEN error. */
   readonly forbidden?: string;
   readonly children: (data: Data, reload: Reload) => ComponentChildren;
 };
 
-/** Shows the answer to a query, or why there is none. It stays until the next one has come, and with it what was typed. */
+/** Renders a query's result or error. The previous result stays mounted during a reload, which preserves form input. */
 export function Query<Data, Variables>({ query, variables, forbidden, children }: QueryProps<Data, Variables>) {
   const [{ data, problem }, setResult] = useState<{ data?: Data; problem?: ApiError }>({});
   const reload = () =>

@@ -4,7 +4,7 @@ import { to } from '../../base/urls.ts';
 import { isUnknownHandle } from '../model/unknown-handles.ts';
 import { shortLink } from './short-link.ts';
 
-/** The text of a user. It stays text: nothing in it becomes markup but links that are made here. */
+/** Renders a user's text with links, mentions and hashtags. The text is never interpreted as HTML. */
 export function RichText({ text }: { readonly text: string }) {
   return (
     <>
@@ -15,14 +15,14 @@ export function RichText({ text }: { readonly text: string }) {
   );
 }
 
-/** The same without links, for inside of a link. */
+/** Like `RichText` without links, for use inside a link. */
 export function Excerpt({ text }: { readonly text: string }) {
   return (
     <span dir="auto">{textParts(text).map((part, index) => (part.type === 'text' ? part.text : <bdi key={index}>{part.text}</bdi>))}</span>
   );
 }
 
-// Each link has its own direction: in Arabic text, "@ada" would else stand as "ada@".
+// Each link sets its own direction. Otherwise Arabic text would display "@ada" as "ada@".
 function Part({ part }: { readonly part: TextPart }) {
   switch (part.type) {
     case 'text':

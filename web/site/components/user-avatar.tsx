@@ -5,7 +5,7 @@ import { userOf } from '../model/users.ts';
 import { formerViewer, viewer } from '../model/viewer.ts';
 import type { Profile } from '../model/fragments.generated.ts';
 
-/** The picture that somebody chose. Their bird if there is none, or if it cannot be loaded. */
+/** Shows the user's avatar, or a generated bird if it is missing or fails to load. */
 export function UserAvatar({ handle, size = 'm' }: { readonly handle: string; readonly size?: 's' | 'm' | 'l' }) {
   const [broken, setBroken] = useState<string>();
   const own = viewer.value ?? formerViewer.value;
@@ -14,7 +14,7 @@ export function UserAvatar({ handle, size = 'm' }: { readonly handle: string; re
   return <img class={`avatar ${size}`} loading="lazy" src={source} alt="" draggable={false} onError={() => setBroken(source)} />;
 }
 
-/** The top of a profile: its header, above a sky in the colours of the bird. */
+/** Shows the header image over a gradient in the colors of the user's generated avatar. */
 export function ProfileHeader({ handle, header }: Pick<Profile, 'handle' | 'header'>) {
   const [broken, setBroken] = useState<string>();
   const { sky, body } = plumageOf(handle);

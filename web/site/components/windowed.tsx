@@ -1,13 +1,13 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
-/** Heights of parts that were seen, by their keys: going back finds a page as long as it was. */
+/** The measured height of each section, so that Back restores a page at its previous length. */
 const heights = new Map<string, number>();
 
-/** Near: within this many screens. */
+/** Sections within this many screen heights of the viewport are rendered. */
 const nearScreens = 1.5;
 
-/** A part of a long list. Far from what is seen, only its height remains, so that a page does not grow for ever. */
+/** A section of a virtualized list. Far from the viewport, it is replaced by a spacer to keep the DOM small. */
 export function Windowed({ name, children }: { readonly name: string; readonly children: () => ComponentChildren }) {
   const part = useRef<HTMLDivElement>(null);
   const [isNear, setNear] = useState(() => !heights.has(name));

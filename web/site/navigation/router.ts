@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { home, pathOf, to } from '../../base/urls.ts';
+import { rootUrl, pathOf, to } from '../../base/urls.ts';
 import { closeTopOverlay } from '../../base/overlays.ts';
 import { leave, leavePage } from './scroll.ts';
 
@@ -111,7 +111,7 @@ export function isForNewTab({ metaKey, ctrlKey, shiftKey }: MouseEvent): boolean
 function read(): Route {
   let entry = history.state as Entry | null;
   if (entry?.depth === undefined) history.replaceState((entry = { key: newKey(), depth: 0 }), '');
-  const path = location.pathname.startsWith(home.pathname) ? `/${location.pathname.slice(home.pathname.length)}` : '/';
+  const path = location.pathname.startsWith(rootUrl.pathname) ? `/${location.pathname.slice(rootUrl.pathname.length)}` : '/';
   return { ...entry, path: decoded(path).replace(/(?<=.)\/+$/, ''), query: new URLSearchParams(location.search) };
 }
 

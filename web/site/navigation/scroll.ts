@@ -1,4 +1,4 @@
-import { home } from '../../base/urls.ts';
+import { rootUrl } from '../../base/urls.ts';
 
 const quietMsMax = 3_000;
 const keptMax = 40;
@@ -11,7 +11,7 @@ interface Spot {
   readonly postTop?: number | undefined;
 }
 
-const storageKey = `starling:${home.pathname}:spots`;
+const storageKey = `starling:${rootUrl.pathname}:spots`;
 /** By the keys of places, the latest last. */
 const spots = new Map<string, Spot>(read());
 

@@ -9,18 +9,20 @@ const idsPerSubscription = 100;
 const subscriptionsMax = 10;
 
 let watched: readonly string[] = [];
-let ends: (() => void)[] = [];
+let unsubscribers: (() => void)[] = [];
 
-/** Keeps these posts up to date, and no others. The server begins with what has changed lately, so nothing is missed in between. */
+/** Replaces the set of posts that are kept up to date. The server first sends recent changes, so resubscribing misses nothing. */
 export function watchOnly(ids: readonly string[]): void {
-  const before = ends;
+  const before = unsubscribers;
   watched = ids.slice(-idsPerSubscription * subscriptionsMax);
-  ends = [];
+  unsubscribers = [];
   for (let at = 0; at < watched.length; at += idsPerSubscription) {
-    const some = watched.slice(at, at + idsPerSubscription);
-    ends.push(subscribe({ query: postChangesSubscription, variables: () => ({ ids: some }), onNext: ({ post }) => take(post) }));
+    const batch = watched.slice(at, at + idsPerSubscription);
+    unsubscribers.push(
+      subscribe({ query: postChangesSubscription, variables: () => ({ ids: batch }), onNext: ({ post }) => applyChange(post) }),
+    );
   }
-  for (const end of before) end();
+  for (const unsubscribe of before) unsubscribe();
 }
 
 /** @throws {ApiError} */
@@ -29,15 +31,15 @@ export async function changePost<Input extends CommandInput>(
   input: NoInfer<Input>,
 ): Promise<void> {
   const { post } = await mutate(mutation, input);
-  if (post) take(post);
+  if (post) applyChange(post);
 }
 
-/** Into the post itself, and into those that quote it. */
-function take(content: PostContent): void {
-  for (const known of [content.id, ...watched].map(postOf)) {
-    const post = known.peek();
-    if (post?.id === content.id) known.value = { ...post, ...content };
+/** Updates the post and the posts that quote it. */
+function applyChange(content: PostContent): void {
+  for (const cached of [content.id, ...watched].map(postOf)) {
+    const post = cached.peek();
+    if (post?.id === content.id) cached.value = { ...post, ...content };
     else if (post?.quote?.post?.id === content.id)
-      known.value = { ...post, quote: { ...post.quote, post: { ...post.quote.post, ...content } } };
+      cached.value = { ...post, quote: { ...post.quote, post: { ...post.quote.post, ...content } } };
   }
 }

@@ -29,7 +29,7 @@ import './edits.css';
 
 const languageNames = new Intl.DisplayNames(locale, { type: 'language' });
 
-/** What was typed outlasts a dialog that is closed by mistake. By the version that it began with. */
+/** Unsaved edits, keyed by the version they started from, so that closing the dialog by accident loses nothing. */
 const unsaved = new Map<string, Editable>();
 
 export function EditDialog(props: PostDialogProps) {
@@ -45,23 +45,23 @@ export function EditDialog(props: PostDialogProps) {
 function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: () => void }) {
   const version = JSON.stringify(post);
   const [edited, setEdited] = useState(unsaved.get(version) ?? post);
-  const [leftOut, setLeftOut] = useState<string>();
+  const [attachError, setAttachError] = useState<string>();
   const counter = useId();
   const { id, text, contentWarning, language, media, poll } = edited;
   const quote = postOf(id).value?.quote;
   const lastSeen = useRef(post);
-  // New pictures are sent as those of a draft are.
-  const about = `edit ${id}`;
-  const { pictures = [] } = draftOf(about);
-  useEffect(() => () => discardDraft(about), [about]);
+  // New images are uploaded through a temporary draft.
+  const draftKey = `edit ${id}`;
+  const { pictures = [] } = draftOf(draftKey);
+  useEffect(() => () => discardDraft(draftKey), [draftKey]);
 
   const change = (part: Partial<Editable>) => {
     unsaved.set(version, { ...edited, ...part });
     setEdited({ ...edited, ...part });
   };
-  const onFiles = (files: readonly File[]) => setLeftOut(attach(about, files, media.length));
+  const onFiles = (files: readonly File[]) => setAttachError(attach(draftKey, files, media.length));
   const save = async () => {
-    const added = await Promise.all(pictures.map(uploaded));
+    const added = await Promise.all(pictures.map(finishUpload));
     // The post may have been edited elsewhere, so only the fields that were changed here are sent.
     const changed = { ...changedFields(post, edited), ...(added.length > 0 && { media: [...fieldsOf(edited).media, ...added] }) };
     const { post: current } = await execute(postToEditQuery, { id });
@@ -83,11 +83,11 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
     <Form submit={t('common.save')} onSubmit={save}>
       <div class="composer editor" onKeyDown={onKeyDown} onPaste={(event) => takePasted(event, onFiles)}>
         <TextField label={t('edits.text')} describedBy={counter} text={text} onText={(typed) => change({ text: typed })} />
-        {media.length > 0 && <KeptPictures media={media} onChange={(kept) => change({ media: kept })} />}
-        <Attachments pictures={pictures} onChange={(changed) => saveDraft(about, { pictures: changed })} />
-        {leftOut && (
+        {media.length > 0 && <ExistingImages media={media} onChange={(remaining) => change({ media: remaining })} />}
+        <Attachments pictures={pictures} onChange={(changed) => saveDraft(draftKey, { pictures: changed })} />
+        {attachError && (
           <p class="wrong" role="alert">
-            {leftOut}
+            {attachError}
           </p>
         )}
         {poll && <PollEditor poll={poll} onChange={(changed) => change({ poll: changed })} />}
@@ -124,7 +124,13 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
   );
 }
 
-function KeptPictures({ media, onChange }: { readonly media: readonly Picture[]; readonly onChange: (media: readonly Picture[]) => void }) {
+function ExistingImages({
+  media,
+  onChange,
+}: {
+  readonly media: readonly Picture[];
+  readonly onChange: (media: readonly Picture[]) => void;
+}) {
   const remove = (at: number, button: Element) => {
     button.closest('form')!.querySelector('textarea')!.focus();
     onChange(media.toSpliced(at, 1));
@@ -160,14 +166,14 @@ function KeptPictures({ media, onChange }: { readonly media: readonly Picture[];
   );
 }
 
-async function uploaded({ key, description }: Attachment) {
+async function finishUpload({ key, description }: Attachment) {
   await upload(key);
   const sent = uploadOf(key);
   if (sent.state === 'done') return { id: sent.id, description };
   throw new Error('why' in sent ? sent.why : t('common.retry'));
 }
 
-/** Browsers refuse to name some tags that are valid. */
+/** `Intl.DisplayNames` throws for some valid language tags. */
 function nameOf(tag: string): string {
   try {
     return languageNames.of(tag) ?? tag;

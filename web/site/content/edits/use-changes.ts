@@ -1,30 +1,30 @@
 import { useEffect } from 'preact/hooks';
 import type { Post } from '../../model/fragments.generated.ts';
 
-/** Who scrolls subscribes anew no more often. */
-const gatherMs = 1_000;
+/** The minimum interval between resubscriptions while the user scrolls. */
+const throttleMs = 1_000;
 
-const drawn = new Set<readonly string[]>();
-let isDue = false;
+const rendered = new Set<readonly string[]>();
+let isScheduled = false;
 
-/** Keeps a post, and what it quotes, up to date while it is drawn. */
+/** Keeps a post and the post it quotes up to date while it is rendered. */
 export function useChanges({ id, quote }: Post): void {
   const quotedId = quote?.post?.id;
   useEffect(() => {
     const ids = quotedId ? [id, quotedId] : [id];
-    drawn.add(ids);
-    watchSoon();
-    return () => (drawn.delete(ids), watchSoon());
+    rendered.add(ids);
+    scheduleWatch();
+    return () => (rendered.delete(ids), scheduleWatch());
   }, [id, quotedId]);
 }
 
-function watchSoon(): void {
-  if (isDue) return;
-  isDue = true;
-  // At once, while there is a connection: browsers remember an import that failed.
+function scheduleWatch(): void {
+  if (isScheduled) return;
+  isScheduled = true;
+  // Import now, while there is a connection, because browsers cache a failed import.
   const loading = import('./changes.ts').catch(() => undefined);
   setTimeout(() => {
-    isDue = false;
-    void loading.then((changes) => changes?.watchOnly([...new Set([...drawn].flat())]));
-  }, gatherMs);
+    isScheduled = false;
+    void loading.then((changes) => changes?.watchOnly([...new Set([...rendered].flat())]));
+  }, throttleMs);
 }

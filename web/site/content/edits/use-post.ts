@@ -6,7 +6,7 @@ import { showToast } from '../../../ui/toast.tsx';
 import type { PostDialogProps } from '../posts/open-dialog.ts';
 import type { Operation } from '../../../base/operation.ts';
 
-/** What a dialog needs of its post. If that cannot be had, it says why and closes. */
+/** Loads a dialog's post. On failure, it shows the error and closes the dialog. */
 export function usePost<Fields>(
   query: Operation<{ readonly post: Fields | null }, { id: string }>,
   { id, onClose }: PostDialogProps,

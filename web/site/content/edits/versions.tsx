@@ -36,7 +36,7 @@ export function VersionsDialog(props: PostDialogProps) {
   );
 }
 
-/** Pictures are links: what changes of them is their description, and they may be sensitive. */
+/** Images are shown as links, because edits change their alt text and the images may be sensitive. */
 function Content({ text, language, media, pollOptions, removedMediaCount }: Version) {
   return (
     <>

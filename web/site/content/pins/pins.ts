@@ -15,7 +15,7 @@ export function isPinned({ id, author }: Post): boolean {
   );
 }
 
-/** Of a post of the viewer. */
+/** Pins or unpins one of the viewer's posts. */
 export async function setPinned(id: string, isOn: boolean): Promise<void> {
   try {
     const { post } = await mutate(isOn ? pinMutation : unpinMutation, {

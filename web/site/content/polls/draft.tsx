@@ -17,7 +17,7 @@ const durations = [
   [7, 'day'],
 ] as const;
 
-/** Without the fields that were left empty. */
+/** Removes empty options. */
 export function filledPoll(poll: PollInput): PollInput {
   return { ...poll, options: poll.options.map((text) => text.trim()).filter(Boolean) };
 }
@@ -31,9 +31,9 @@ export function isValidPoll(poll: PollInput): boolean {
   );
 }
 
-export function PollToggle({ about }: { readonly about: string }) {
-  const { poll } = draftOf(about);
-  const toggle = () => saveDraft(about, { poll: poll ? undefined : { options: ['', ''], seconds: secondsOf.day } });
+export function PollToggle({ about: draftKey }: { readonly about: string }) {
+  const { poll } = draftOf(draftKey);
+  const toggle = () => saveDraft(draftKey, { poll: poll ? undefined : { options: ['', ''], seconds: secondsOf.day } });
   return (
     <button
       class="round-button"
@@ -48,13 +48,13 @@ export function PollToggle({ about }: { readonly about: string }) {
   );
 }
 
-/** A further field comes when all are filled. */
-export function PollOfDraft({ about }: { readonly about: string }) {
-  const { poll } = draftOf(about);
+/** The composer's poll fields. Another option field appears when all are filled. */
+export function PollOfDraft({ about: draftKey }: { readonly about: string }) {
+  const { poll } = draftOf(draftKey);
   if (!poll) return null;
-  const change = (part: Partial<PollInput>) => saveDraft(about, { poll: { ...poll, ...part } });
+  const change = (part: Partial<PollInput>) => saveDraft(draftKey, { poll: { ...poll, ...part } });
   const options = poll.options.length < optionsMax && poll.options.every(Boolean) ? [...poll.options, ''] : poll.options;
-  const flag = (name: 'multiple' | 'hidesTotals', text: string) => (
+  const checkbox = (name: 'multiple' | 'hidesTotals', text: string) => (
     <label>
       <input type="checkbox" checked={poll[name] ?? false} onChange={() => change({ [name]: !poll[name] })} />
       {text}
@@ -83,8 +83,8 @@ export function PollOfDraft({ about }: { readonly about: string }) {
       >
         <DurationOptions />
       </select>
-      {flag('multiple', t('polls.multiple'))}
-      {flag('hidesTotals', t('polls.hideResults'))}
+      {checkbox('multiple', t('polls.multiple'))}
+      {checkbox('hidesTotals', t('polls.hideResults'))}
       {filledPoll(poll).options.length >= 2 && !isValidPoll(poll) && (
         <p class="wrong" role="alert">
           {t('polls.invalid', { options: optionsMax, max: graphemesMax })}

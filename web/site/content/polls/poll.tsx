@@ -14,15 +14,15 @@ import './polls.css';
 
 const percent = new Intl.NumberFormat(locale, { style: 'percent' });
 
-/** The options to choose from; after voting, at the end, or on request the results. */
+/** Shows the options. It shows the results instead after voting, after the poll ends, or on request. */
 export function PollCard({ id, poll }: { readonly id: string; readonly poll: Poll }) {
   const [choices, setChoices] = useState<readonly number[]>([]);
   const [isPeeking, setPeeking] = useState(false);
   const [isBusy, setBusy] = useState(false);
   const form = useRef<HTMLFormElement>(null);
   const { options, multiple, ended, endsAt, voterCount, viewerChoices } = poll;
-  const mayVote = !ended && viewerChoices.length === 0;
-  const isSecret = options[0]!.voteCount === null;
+  const canVote = !ended && viewerChoices.length === 0;
+  const areResultsHidden = options[0]!.voteCount === null;
   const isReady = choices.length > 0 && !isBusy && !isPeeking;
 
   const choose = (at: number) =>
@@ -32,7 +32,7 @@ export function PollCard({ id, poll }: { readonly id: string; readonly poll: Pol
     if (!viewer.peek()) return go('/join');
     if (!isReady) return;
     setBusy(true);
-    // The button goes.
+    // Move focus, because the button is about to disappear.
     form.current!.focus({ preventScroll: true });
     await changePost(voteMutation, { id, choices }).catch(({ message }: ApiError) => (showToast(message), refreshPost(id)));
     setBusy(false);
@@ -43,7 +43,7 @@ export function PollCard({ id, poll }: { readonly id: string; readonly poll: Pol
       <div role="group" aria-label={t('polls.poll')}>
         {options.map(({ text, voteCount }, at) => {
           const share = (voteCount ?? 0) / Math.max(1, voterCount);
-          return mayVote && !isPeeking ? (
+          return canVote && !isPeeking ? (
             <label key={at}>
               <input type={multiple ? 'checkbox' : 'radio'} name="choice" checked={choices.includes(at)} onChange={() => choose(at)} />
               <bdi>{text}</bdi>
@@ -56,24 +56,24 @@ export function PollCard({ id, poll }: { readonly id: string; readonly poll: Pol
                   <Icon name="check" />
                 </span>
               )}
-              {!isSecret && <b>{percent.format(share)}</b>}
+              {!areResultsHidden && <b>{percent.format(share)}</b>}
             </p>
           );
         })}
       </div>
-      {mayVote && (
+      {canVote && (
         <button class="button main small" type="submit" aria-disabled={!isReady}>
           {t('polls.vote')}
         </button>
       )}
-      {mayVote && !isSecret && (
+      {canVote && !areResultsHidden && (
         <button class="button small" type="button" aria-pressed={isPeeking} onClick={() => (setPeeking(!isPeeking), void refreshPost(id))}>
           {t('polls.results')}
         </button>
       )}
       <small>
         {t('polls.voters', { number: voterCount })} · {ended ? t('polls.ended') : t('polls.openUntil', { when: fullTime(endsAt) })}
-        {isSecret && ` · ${t('polls.hideResults')}`}
+        {areResultsHidden && ` · ${t('polls.hideResults')}`}
       </small>
       {poll.changedAfterVoting && <small class="poll-changed">{t('polls.changed')}</small>}
     </form>

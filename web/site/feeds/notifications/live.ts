@@ -61,7 +61,7 @@ function follow(): () => void {
           arrived.value = [...arrived.peek(), storeNotification({ cursor, node: { ...node, isNew: true } })];
           if (isWritten(node) && node.post?.inReplyTo && !node.post.editedAt) recordReply(node.post);
         }),
-      onRefused: ({ code }) => {
+      onError: ({ code }) => {
         if (code.startsWith('CURSOR'))
           void run()
             .then(recount)

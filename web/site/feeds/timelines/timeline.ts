@@ -113,7 +113,7 @@ function createTimeline<Variables extends PageVariables>({ query, live, variable
         query: live,
         variables: () => ({ ...variables!, ...(place ?? { since: begin() }) }),
         onNext: take,
-        onRefused: ({ code }) => {
+        onError: ({ code }) => {
           if (!code.startsWith('CURSOR')) return;
           // More was missed than the server pushes again.
           place = undefined;

@@ -1,5 +1,5 @@
 import { createStore, del, get, keys, set } from 'idb-keyval';
-import { home } from '../../../base/urls.ts';
+import { rootUrl } from '../../../base/urls.ts';
 import { pictureTypes } from './send-picture.ts';
 
 // The files of pictures that are not posted yet: too large for `localStorage`. Where the browser refuses to store, they live as long as the page.
@@ -10,7 +10,7 @@ interface StoredFile {
   readonly type: string;
 }
 
-const store = createStore(`starling:${home.pathname}:pictures`, 'files');
+const store = createStore(`starling:${rootUrl.pathname}:pictures`, 'files');
 const files = new Map<string, Promise<Blob | undefined>>();
 
 export function saveFile(key: string, file: File): void {

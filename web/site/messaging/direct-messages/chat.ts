@@ -84,7 +84,7 @@ export function createChat(named: Named) {
         subscribe({
           query: messageChangesSubscription,
           onNext: ({ change }) => inTurn(() => apply(change)),
-          onRefused: showError,
+          onError: showError,
         }),
         taken.subscribe((own) => void (own && own.conversationId === about.peek()?.id && add([own.message]))),
       ];
