@@ -215,7 +215,7 @@ describe('login', () => {
         message: 'Too many attempts. Try again later.',
         locations: [{ line: 1, column: 34 }],
         path: ['login'],
-        extensions: { code: 'RATE_LIMITED', retryAfterMs: expect.any(Number) },
+        extensions: { code: 'RATE_LIMITED', retryAfterMs: expect.any(Number), messageId: 'error.tooManyAttempts', messageParameters: [] },
       },
     ]);
     const { retryAfterMs } = rejected.errors[0]!.extensions as { retryAfterMs: number };
@@ -316,7 +316,12 @@ describe('a session', () => {
     expect(after).toEqual({
       status: 401,
       data: null,
-      errors: [{ message: 'Your session has expired or is invalid. Log in again.', extensions: { code: 'UNAUTHENTICATED' } }],
+      errors: [
+        {
+          message: 'Your session has expired or is invalid. Log in again.',
+          extensions: { code: 'UNAUTHENTICATED', messageId: 'error.sessionExpired', messageParameters: [] },
+        },
+      ],
       extensions: {},
     });
     expect((await system.gql('{ viewer { handle } }', {}, other)).viewer.handle).toBe('leaver');
@@ -453,7 +458,12 @@ describe('posting', () => {
       status: 413,
       data: null,
       extensions: {},
-      errors: [{ message: 'The request is too large. The limit is 131072 bytes.', extensions: { code: 'BAD_USER_INPUT' } }],
+      errors: [
+        {
+          message: 'The request is too large. The limit is 131072 bytes.',
+          extensions: { code: 'BAD_USER_INPUT', messageId: 'error.requestTooLarge', messageParameters: [{ name: 'max', value: '131072' }] },
+        },
+      ],
     });
   });
 
@@ -511,7 +521,7 @@ describe('posting', () => {
           message: 'Log in first. API clients send the header "Authorization: Bearer TOKEN".',
           path: ['createPost'],
           locations: [{ line: 1, column: 39 }],
-          extensions: { code: 'UNAUTHENTICATED' },
+          extensions: { code: 'UNAUTHENTICATED', messageId: 'error.loginRequired', messageParameters: [] },
         },
       ],
     });

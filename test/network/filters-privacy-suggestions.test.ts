@@ -111,7 +111,7 @@ describe('muted words', () => {
     for (const word of ['/a+/i', '.*', '(a+)+$', 'cat|dog', String.raw`\bcat`, 'idiot*'])
       expect(await refusalOf(word), word).toBe('word-is-expression');
     for (const word of ['', ' ', '?', '\u3164', 'a'.repeat(101), 'ﷺ'.repeat(100)]) expect(await refusalOf(word), word).toBe('word-invalid');
-    expect((await attempt('muteWord', 'word: "a" seconds: 0')).errors[0]!.message).toContain('Leave it out');
+    expect((await attempt('muteWord', 'word: "a" seconds: 0')).errors[0]!.message).toContain('Omit it');
     await Promise.all(Array.from({ length: 195 }, (_, number) => system.node.commands.send(id, { type: 'MuteWord', word: `w${number}` })));
     for (const word of ['x', '猫', 'C++', '🤡', 'f*ck']) await does('muteWord', `word: "${word}"`);
     expect(await refusalOf('more')).toBe('too-many-muted-words');
@@ -200,7 +200,7 @@ describe('rates', () => {
     expect(answers.filter(({ errors }) => errors.length === 0)).toHaveLength(29);
     const elsewhere = async () => (await spammer.attempt('createPost', 'text: "buy"', system.urls[1])).errors[0];
     expect((await eventually(elsewhere, 'the other gateway refuses', 10_000, 50)).message).toMatch(
-      /^Your account may post or repost 30 times/,
+      /hourly limit for posts and reposts \(30\)/,
     );
     expect((await spammer.read('viewer { postCount }')).postCount).toBeLessThan(35);
     expect(await spammer.does('createPost', 'text: "buy" commandId: "first"')).toBe(first);

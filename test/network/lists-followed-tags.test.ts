@@ -48,7 +48,7 @@ test('a list is its owner’s alone, holds people whom the owner follows, and ha
   expect(await now(owner, 'lists(with: "ben") { id }')).toEqual([]);
 
   expect(await now(member, `list(${list}) { title }`)).toBeNull();
-  await expect(read(member, `listTimeline(${list})`)).rejects.toThrow('You have no such list');
+  await expect(read(member, `listTimeline(${list})`)).rejects.toThrow('List not found');
   for (const id of [list, 'id: "7"']) expect(await member.act('deleteList', id)).toBe('list-not-found');
   for (const title of [' ', 'x'.repeat(101)]) expect(await owner.act('renameList', `${list}, title: "${title}"`)).toBe('title-invalid');
   expect(await owner.act('followTag', 'tag: "two words"')).toBe('tag-invalid');

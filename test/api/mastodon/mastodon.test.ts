@@ -185,7 +185,7 @@ describe('writing', () => {
     const described = { id, description: 'Red and more', meta: { focus: { x: 0.5, y: -1 } } };
     expect(await amy.get(`media/${id}`)).toMatchObject(described);
     expect(await bea.refusal('PUT', `media/${id}`, { description: 'Mine' })).toBe(notFound);
-    expect(await bea.refusal('POST', 'statuses', { media_ids: [id] })).toMatch(/^422 .*no such picture/);
+    expect(await bea.refusal('POST', 'statuses', { media_ids: [id] })).toMatch(/^422 .*Image not found/);
     const status = await amy.post('statuses', `media_ids[]=${id}&visibility=private`);
     expect(await bea.get(`accounts/${amy.id}/statuses?only_media=true`)).toMatchObject([{ media_attachments: [described] }]);
     expect((await download(status.media_attachments[0].url)).status).toBe(200);

@@ -198,7 +198,7 @@ test.each([true, false])('an app is pushed what it has chosen, from whom it has 
   const device = service.newDevice((await me.ask('GET /api/v2/instance')).configuration.vapid.public_key);
   const { endpoint, p256dh, auth } = device.subscription;
   const subscription = { endpoint, standard, keys: { p256dh, auth: Buffer.from(auth, 'base64url').toString('base64') } };
-  await expect(me.ask('POST push/subscription', { subscription: { ...subscription, endpoint: url } })).rejects.toThrow('public name');
+  await expect(me.ask('POST push/subscription', { subscription: { ...subscription, endpoint: url } })).rejects.toThrow('public host name');
   await me.ask('POST push/subscription', {
     subscription,
     data: { alerts: { favourite: true, mention: true, update: true, status: true } },

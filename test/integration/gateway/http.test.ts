@@ -180,7 +180,7 @@ describe('limits', () => {
     expect(await tooComplex({ query: `{ viewer { ${aliases} } }` })).toEqual([400, [[code, 'A document can have at most 1000 tokens.']]]);
     expect(await tooComplex({ query: `{ viewer { ${aliases.slice(0, 250)} } }` })).toEqual([
       400,
-      [[code, expect.stringMatching(/^A document may have 30 aliases; this one has \d+\.$/)]],
+      [[code, expect.stringMatching(/^A document can have at most 30 aliases. This one has \d+\.$/)]],
     ]);
     expect(await tooComplex({ query: `{ viewer { id } } #${'x'.repeat(40_000)}` })).toEqual([
       400,
@@ -240,7 +240,10 @@ describe('limits', () => {
     const { getIntrospectionQuery } = await import('graphql');
     for (let time = 0; time < 4; time++) expect((await system.gql(getIntrospectionQuery())).__schema.types.length).toBeGreaterThan(30);
     const often = Array.from({ length: 30 }, (_, index) => `a${index}: __schema { types { name description } }`).join(' ');
-    expect(await tooComplex({ query: `{ ${often} }` })).toEqual([400, [[code, expect.stringMatching(/^The complexity is 15\d{4}, and/)]]]);
+    expect(await tooComplex({ query: `{ ${often} }` })).toEqual([
+      400,
+      [[code, expect.stringMatching(/^The query complexity is 15\d{4}, and/)]],
+    ]);
     const batch = await system.post(json(Array(10).fill({ query: getIntrospectionQuery() })));
     expect((batch.body as { data?: object }[]).filter(({ data }) => data).length).toBeLessThan(4);
   });

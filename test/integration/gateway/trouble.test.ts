@@ -78,6 +78,8 @@ describe('a command without a sure answer', () => {
   test('says when to come back', async () => {
     answered = { outcome: 'overloaded', retryAfterMs: 250 };
     expect((await create({ text: 'x', commandId: 'mine' })).errors[0]!.extensions).toEqual({
+      messageId: 'error.accountOverloaded',
+      messageParameters: [],
       code: 'OVERLOADED',
       retryAfterMs: 250,
       commandId: 'mine',

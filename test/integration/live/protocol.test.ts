@@ -327,7 +327,7 @@ test('a document that subscribes has few tokens, since it is kept; one that asks
   const nested = (times: number, inner: string) => `${'... { '.repeat(times)}${inner}${' }'.repeat(times)}`;
   const fitting = Math.floor(limits.subscribeTokensMax / 3) - 3;
   expect(await answerTo(subscribe('1', `subscription { homeTimeline { ${nested(fitting + 3, 'cursor')} } }`))).toEqual(
-    failure('QUERY_TOO_COMPLEX', expect.stringMatching(/^A document that subscribes has at most 250 tokens; this one has 25\d\.$/)),
+    failure('QUERY_TOO_COMPLEX', expect.stringMatching(/^A subscription document can have at most 250 tokens. This one has 25\d\.$/)),
   );
   const { answers } = await talk(
     [init, subscribe('1', `subscription { homeTimeline { ${nested(fitting, 'cursor')} } }`), { type: 'ping' }],

@@ -30,7 +30,7 @@ describe('an error that reaches a client', () => {
     expect(shown).toEqual({
       message: 'Something went wrong on our side.',
       path: ['post'],
-      extensions: { code: 'INTERNAL', errorId: expect.any(String) },
+      extensions: { code: 'INTERNAL', errorId: expect.any(String), messageId: 'error.internal', messageParameters: [] },
     });
     expect(logged.at(-1)?.fields.errorId).toBe(shown.extensions?.errorId);
     expect(JSON.stringify(shown)).not.toMatch(/select|stack|column/);
@@ -76,7 +76,7 @@ describe('an error that reaches a client', () => {
     };
     expect(refused(`{ viewer { ${'id '.repeat(700)} } }`)).toEqual([]);
     const [{ message, extensions } = { message: '' }] = refused(`{ viewer { ${'id '.repeat(750)} } }`);
-    expect([message, extensions?.code]).toEqual([expect.stringMatching(/compare .* more than 500000: ask/), 'QUERY_TOO_COMPLEX']);
+    expect([message, extensions?.code]).toEqual([expect.stringMatching(/exceeds the cost limit of 500000/), 'QUERY_TOO_COMPLEX']);
     const endless = '{ __schema { types { fields { type { fields { type { fields { type { fields { name } } } } } } } } } }';
     expect(refused(endless)[0]?.extensions?.code).toBe('QUERY_TOO_COMPLEX');
   });
@@ -86,7 +86,7 @@ describe('an error that reaches a client', () => {
     expect(shown).toEqual({
       message: 'The database is temporarily unavailable. Try again.',
       path: ['post'],
-      extensions: { code: 'OVERLOADED', retryAfterMs: 1_000 },
+      extensions: { code: 'OVERLOADED', retryAfterMs: 1_000, messageId: 'error.databaseUnavailable', messageParameters: [] },
     });
   });
 });

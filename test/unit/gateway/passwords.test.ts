@@ -57,7 +57,12 @@ describe('passwords', () => {
     const passwords = createPasswords({ concurrent: 1, waitingMax: 2 });
     const outcomes = await Promise.allSettled(Array.from({ length: 5 }, () => passwords.hash('correct horse')));
     expect(outcomes.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'fulfilled', 'rejected', 'rejected']);
-    expect((outcomes[3] as PromiseRejectedResult).reason.extensions).toEqual({ code: 'OVERLOADED', retryAfterMs: 1_000 });
+    expect((outcomes[3] as PromiseRejectedResult).reason.extensions).toEqual({
+      code: 'OVERLOADED',
+      retryAfterMs: 1_000,
+      messageId: 'error.tooManyLogins',
+      messageParameters: [],
+    });
     expect(await passwords.hash('another horse')).toMatch(/^\$argon2id/);
   });
 });

@@ -70,7 +70,7 @@ describe('complexity', () => {
     const levels = Array.from({ length: 40 }, (_, level) => `fragment f${level} on User { ...f${level + 1} ...f${level + 1} }`).join('\n');
     const source = `{ viewer { ...f0 } } ${levels} fragment f40 on User { id }`;
     expect(complexity(source)).toBe(1 + 2 ** 40);
-    expect(() => checkComplexity(measured(source), undefined, {})).toThrow(/The complexity is 1099511627777, and at most 20000/);
+    expect(() => checkComplexity(measured(source), undefined, {})).toThrow(/The query complexity is 1099511627777, and the limit is 20000/);
   });
 
   test('refuses lists in lists of people, and allows a large page of posts with their authors', () => {

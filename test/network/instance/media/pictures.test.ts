@@ -88,12 +88,12 @@ describe('what is refused', () => {
       new Blob([body], { type });
   const part = (rest: string) => raw(`--b\r\nContent-Disposition: form-data; ${rest}`);
   test.each<[string, number, string, string, () => FormData | Blob | Promise<FormData>]>([
-    ['HEIC', 422, 'type-unsupported', 'send it as JPEG', file('photo.heic')],
-    ['half a file', 422, 'unreadable', 'missing', file('cut-off.jpg')],
-    ['text', 422, 'unreadable', 'no picture', file('not-a-picture.jpg')],
+    ['HEIC', 422, 'type-unsupported', 'Use JPEG instead', file('photo.heic')],
+    ['half a file', 422, 'unreadable', 'damaged', file('cut-off.jpg')],
+    ['text', 422, 'unreadable', 'not an image', file('not-a-picture.jpg')],
     ['SVG', 422, 'type-unsupported', 'SVG files', file('drawing.svg')],
     ['TIFF', 422, 'type-unsupported', 'TIFF files', async () => formOf(await plain(8, 8).tiff().toBuffer())],
-    ['an empty file', 422, 'unreadable', 'no picture', () => formOf(Buffer.alloc(0))],
+    ['an empty file', 422, 'unreadable', 'not an image', () => formOf(Buffer.alloc(0))],
     ['128 megapixels', 422, 'too-large', '70', file('too-many-pixels.png')],
     ['36 progressive ones', 422, 'too-large', '34', async () => formOf(await plain(6_000, 6_000).jpeg({ progressive: true }).toBuffer())],
     ['600 frames', 422, 'too-long', '500', file('many-frames.gif')],
@@ -109,10 +109,10 @@ describe('what is refused', () => {
     ['another purpose', 422, 'field-invalid', 'avatar', fields({ purpose: 'constructor' })],
     ['JSON', 400, 'form-invalid', 'multipart', raw('{}', 'application/json')],
     ['no boundary', 400, 'form-invalid', 'multipart', raw('x', 'multipart/form-data')],
-    ['an empty body', 400, 'form-invalid', 'whole', raw('')],
-    ['a form that ends in its file', 400, 'form-invalid', 'whole', part('name="file"; filename="a"\r\n\r\nabc')],
-    ['one that ends in a field', 400, 'form-invalid', 'whole', part('name="focus"\r\n\r\nabc')],
-    ['one that ends in a header', 400, 'form-invalid', 'whole', part('na')],
+    ['an empty body', 400, 'form-invalid', 'complete', raw('')],
+    ['a form that ends in its file', 400, 'form-invalid', 'complete', part('name="file"; filename="a"\r\n\r\nabc')],
+    ['one that ends in a field', 400, 'form-invalid', 'complete', part('name="focus"\r\n\r\nabc')],
+    ['one that ends in a header', 400, 'form-invalid', 'complete', part('na')],
     ['one whose header never ends', 422, 'file-missing', '"file"', part('name="file"\r\n--b--\r\n')],
   ])(
     '%s: %i',
@@ -142,7 +142,7 @@ describe('what is refused', () => {
     onTestFinished(() => decoder.close());
     const job = { path: import.meta.filename, folder: system.folder };
     const outcomes = Array.from({ length: limits.mediaWaitingMax + 1 }, () => decoder.encode(job).catch(String));
-    expect(await outcomes.at(-1)).toContain('Too many pictures are waiting');
+    expect(await outcomes.at(-1)).toContain('busy processing other images');
     await system.clock.advance(limits.mediaDecodeMs);
     expect(await outcomes[0]).toContain('could not be finished');
     expect(await outcomes[1]).toContain('is no picture');

@@ -91,7 +91,7 @@ test('two who begin at once begin the same conversation, and nobody else gets an
 test('bad input is refused, eight people are not, and a repeated command has one effect', async () => {
   const [ann, ...others] = [...(await three()), ...(await three()), ...(await three())] as const;
   const [ben] = others;
-  for (const to of [[], [ann], others]) await expect(send(ann, to, 'hi')).rejects.toThrow('1 to 7 other people');
+  for (const to of [[], [ann], others]) await expect(send(ann, to, 'hi')).rejects.toThrow('between 1 and 7 other people');
   await expect(send(ann, [ben], 'hi', { conversationId: 'x' })).rejects.toThrow('either');
   await expect(send(ann, [ben], '\0')).rejects.toThrow('NUL');
   expect(await send(ann, [{ handle: 'no one' }], 'hi')).toBe('user-not-found');

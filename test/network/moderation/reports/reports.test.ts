@@ -116,7 +116,7 @@ describe('an operator', () => {
     expect(await logIn('new_one', 'correct horse')).toMatch(/^st_/);
     await expect(createUserJob.run(node, { handle: 'new_one', password: 'correct horse' }, job)).rejects.toThrow('taken');
     await expect(createUserJob.run(node, { handle: 'no-handle', password: 'correct horse' }, job)).rejects.toThrow('is not a valid handle');
-    await expect(createUserJob.run(node, { handle: 'x', name: 'a\nb', password: 'correct horse' }, job)).rejects.toThrow('one line');
+    await expect(createUserJob.run(node, { handle: 'x', name: 'a\nb', password: 'correct horse' }, job)).rejects.toThrow('line breaks');
     await expect(createUserJob.run(node, { handle: 'x' }, job)).rejects.toThrow('argument "password" is needed');
     await expect(createUserJob.run(node, { bio: 'x' }, job)).rejects.toThrow('argument "bio" is not known: handle, name, password are');
   });

@@ -21,14 +21,14 @@ test('tells who came, who stopped, and who does not answer any more', async () =
   expect(told()).toEqual([]);
 
   nodes = nodes.slice(0, 2);
-  expect(told()).toEqual(['gateway-1 (pid 3) has stopped']);
+  expect(told()).toEqual(['gateway-1 (pid 3) stopped']);
 
   await clock.advance(2_000);
   nodes = [node('actors-1', 1, 256)];
-  expect(told()).toEqual(['actors-2 (pid 2) does not answer any more: its 128 shards move to other nodes']);
+  expect(told()).toEqual(['actors-2 (pid 2) stopped responding: its 128 shards are moving to other nodes']);
 
   nodes = [node('actors-1', 1, 128), node('actors-2', 4, 0)];
-  expect(told()).toEqual(['actors-2 (pid 4) has joined']);
+  expect(told()).toEqual(['actors-2 (pid 4) joined']);
   nodes = [node('actors-1', 1, 128), node('actors-2', 4, 128)];
-  expect(told()).toEqual(['actors-2 (pid 4) serves 128 shards']);
+  expect(told()).toEqual(['actors-2 (pid 4) is serving 128 shards']);
 });
