@@ -1,4 +1,4 @@
-import type { Wanted } from '../src/actors/command-attempt.ts';
+import type { CommandRequest } from '../src/actors/command-attempt.ts';
 import type { Command } from '../src/actors/decider.ts';
 import type { NonEmpty } from '../src/events/event-log.ts';
 import type { CommandId, UserId } from '../src/events/ids.ts';
@@ -25,7 +25,7 @@ export async function addSocialLife(node: Node, { likes, reposts, replies }: Soc
   const posts = await database.query<{ id: PostId; author: UserId }>({
     text: 'select id, author_id as author from network5.posts order by place',
   });
-  const byUser = new Map<UserId, Wanted[]>();
+  const byUser = new Map<UserId, CommandRequest[]>();
   const add = (count: number, commandOf: (about: { postId: PostId; authorId: UserId }) => Command) => {
     for (let made = 0; made < count; made += 1) {
       const user = users[Math.floor(random.float() * users.length)]!.id;
@@ -45,7 +45,7 @@ export async function addSocialLife(node: Node, { likes, reposts, replies }: Soc
     for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
       const [user, all] = next;
       for (let from = 0; from < all.length; from += commandsTogether) {
-        const answers = await node.commands.sendAll(user, all.slice(from, from + commandsTogether) as unknown as NonEmpty<Wanted>);
+        const answers = await node.commands.sendAll(user, all.slice(from, from + commandsTogether) as unknown as NonEmpty<CommandRequest>);
         const failed = answers.find(({ outcome }) => outcome !== 'accepted');
         if (failed) throw new Error(`a command was not accepted: ${JSON.stringify(failed)}`);
       }

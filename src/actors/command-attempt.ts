@@ -1,7 +1,7 @@
 import type { NonEmpty } from '../events/event-log.ts';
 import type { CommandId, UserId } from '../events/ids.ts';
 import type { Command, Decider } from './decider.ts';
-import type { Answer, CommandEnvelope } from './messages.ts';
+import type { CommandReply, CommandEnvelope } from './messages.ts';
 import { NoResponders, RequestTimeout, TransportClosed } from '../transport/transport.ts';
 import { commandSubject, shardOf } from '../transport/subjects.ts';
 import type { Clock } from '../platform/clock.ts';
@@ -9,22 +9,22 @@ import type { Logger } from '../platform/logger.ts';
 import type { Message, Transport } from '../transport/transport.ts';
 import type { MembersView, Peer } from './cluster/members.ts';
 import { commandDriftMs } from './deadline.ts';
-import { commandMessage, formatOf, readAnswerMessage } from './messages.ts';
+import { commandMessage, formatOf, readReplyMessage } from './messages.ts';
 
-/** A command for somebody, whose id the sender chose. */
-export interface Wanted {
+/** A command with its id. See `CommandEnvelope` for `clientChose`. */
+export interface CommandRequest {
   readonly commandId: CommandId;
   readonly clientChose: boolean;
   readonly command: Command;
 }
 
-/** How long a node that did not respond is not asked again: a heartbeat or two decide what becomes of it. */
+/** How long to avoid a node that had no responder. The next heartbeats will show whether it is still alive. */
 export const suspectMs = 200;
 
-/** How one try of a command ended: with an answer; certainly without effect; or nobody knows. */
-export type Outcome = { readonly answer: Answer } | 'not-handled' | 'lost';
+/** The outcome of one attempt: a reply, `not-handled` (it definitely had no effect) or `lost` (it may have been executed). */
+export type Outcome = { readonly answer: CommandReply } | 'not-handled' | 'lost';
 
-export interface TryPorts {
+export interface AttemptPorts {
   readonly transport: Transport;
   readonly space: string;
   readonly membership: MembersView;
@@ -34,37 +34,37 @@ export interface TryPorts {
 }
 
 /**
- * Sends commands of one user, at most `limits.commandsTogetherMax`, in one message to the node that owns the user's shard. An outcome for each, in
- * their order. @throws {CommandRefused} @throws {MessageTooLarge}
+ * Sends up to `limits.commandsTogetherMax` commands of one user, in one message, to the owner of the user's shard.
+ * Returns one outcome per command, in order. @throws {CommandRefused} @throws {MessageTooLarge}
  */
-export type TryOnce = (userId: UserId, wanted: NonEmpty<Wanted>, timeoutMs: number) => Promise<readonly Outcome[]>;
+export type SendOnce = (userId: UserId, commands: NonEmpty<CommandRequest>, timeoutMs: number) => Promise<readonly Outcome[]>;
 
-export function createTryOnce(ports: TryPorts): TryOnce {
+export function createSendOnce(ports: AttemptPorts): SendOnce {
   const { membership, logger, decider } = ports;
   const request = createRequests(ports);
-  const isKnown = (wanted: readonly Wanted[]) => formatOf(wanted, decider) <= membership.understood().messages;
+  const isSupported = (commands: readonly CommandRequest[]) => formatOf(commands, decider) <= membership.understood().messages;
 
-  return async function tryOnce(userId, wanted, timeoutMs) {
-    // While a cluster is upgraded: a command that some node does not know waits, and the others go without it.
-    if (!isKnown(wanted)) return wanted.map((each) => (isKnown([each]) ? 'not-handled' : upgradeInProgress));
+  return async function sendOnce(userId, commands, timeoutMs) {
+    // During a rolling upgrade, hold back the commands that some node does not support. The others are retried without them.
+    if (!isSupported(commands)) return commands.map((each) => (isSupported([each]) ? 'not-handled' : upgradeInProgress));
     const shard = shardOf(userId);
     const owner = membership.ownerOf(shard);
-    if (owner === undefined) return wanted.map(() => 'not-handled');
+    if (owner === undefined) return commands.map(() => 'not-handled');
     const deadline = deadlineFor(owner, ports.clock.monotonicMs() + timeoutMs);
-    const [first, ...others] = wanted.map((each): CommandEnvelope => ({ userId, deadline, ...each }));
+    const [first, ...others] = commands.map((each): CommandEnvelope => ({ userId, deadline, ...each }));
     try {
-      const reply = await request(owner.id, shard, commandMessage([first!, ...others], decider), timeoutMs);
-      const answers = readAnswerMessage(reply, decider);
-      if (typeof answers !== 'string' && answers.length === wanted.length) return answers.map((answer) => ({ answer }));
-      if (answers === 'placed-elsewhere') return wanted.map(() => 'not-handled');
-      const refusal = typeof answers === 'string' ? answers : 'malformed';
-      const { type } = wanted[0].command;
-      logger.error({ node: owner.id, refusal, command: type, commands: wanted.length }, 'an actor node refused a command');
+      const message = await request(owner.id, shard, commandMessage([first!, ...others], decider), timeoutMs);
+      const replies = readReplyMessage(message, decider);
+      if (typeof replies !== 'string' && replies.length === commands.length) return replies.map((answer) => ({ answer }));
+      if (replies === 'placed-elsewhere') return commands.map(() => 'not-handled');
+      const refusal = typeof replies === 'string' ? replies : 'malformed';
+      const { type } = commands[0].command;
+      logger.error({ node: owner.id, refusal, command: type, commands: commands.length }, 'an actor node refused a command');
       if (refusal === 'malformed') throw new CommandRefused(`no actor node understands this ${type}`);
-      return wanted.map(() => 'not-handled');
+      return commands.map(() => 'not-handled');
     } catch (error) {
-      if (error instanceof NoResponders) return wanted.map(() => 'not-handled');
-      if (error instanceof RequestTimeout || error instanceof TransportClosed) return wanted.map(() => 'lost');
+      if (error instanceof NoResponders) return commands.map(() => 'not-handled');
+      if (error instanceof RequestTimeout || error instanceof TransportClosed) return commands.map(() => 'lost');
       throw error;
     }
   };
@@ -72,23 +72,23 @@ export function createTryOnce(ports: TryPorts): TryOnce {
 
 const upgradeInProgress: Outcome = { answer: { outcome: 'unavailable', reason: 'upgrade-in-progress' } };
 
-/** A moment of this node's monotonic clock, told in the clocks of the owner. */
-function deadlineFor({ ahead }: Peer, endsAt: number) {
-  const overAt = endsAt - commandDriftMs;
-  return { monotonicMs: overAt + ahead.monotonicMs, wallMs: overAt + ahead.wallMs };
+/** Converts a time on this node's monotonic clock to the owner's clocks (see `deadline.ts`). */
+function deadlineFor({ clockOffset }: Peer, endsAt: number) {
+  const expiresAt = endsAt - commandDriftMs;
+  return { monotonicMs: expiresAt + clockOffset.monotonicMs, wallMs: expiresAt + clockOffset.wallMs };
 }
 
-/** Requests to nodes that give up as soon as no answer can come any more. */
-function createRequests({ transport, space, clock, membership }: TryPorts) {
+/** Returns a request function that fails early when membership shows that no reply can arrive. */
+function createRequests({ transport, space, clock, membership }: AttemptPorts) {
   const waiting = new Set<{ readonly nodeId: string; readonly losses: number; readonly fail: (error: Error) => void }>();
-  /** Until when a node that did not respond is not asked again; on the monotonic clock. */
+  /** Maps a node id to the monotonic time until which it is avoided. */
   const suspects = new Map<string, number>();
 
   membership.onChange(() => {
-    for (const id of suspects.keys()) if (!membership.isAnswering(id)) suspects.delete(id);
+    for (const id of suspects.keys()) if (!membership.isReachable(id)) suspects.delete(id);
     for (const { nodeId, losses, fail } of waiting) {
-      if (membership.isAnswering(nodeId) && membership.lossesOf(nodeId) === losses) continue;
-      fail(new RequestTimeout(`${nodeId} left, does not hear, or has lost its connection`));
+      if (membership.isReachable(nodeId) && membership.lossesOf(nodeId) === losses) continue;
+      fail(new RequestTimeout(`${nodeId} has left the cluster, is partitioned, or lost its connection`));
     }
   });
 
@@ -111,7 +111,7 @@ function createRequests({ transport, space, clock, membership }: TryPorts) {
   };
 }
 
-/** A bug of ours: the sender made a command that its constructor should not have let through. */
+/** An actor node could not parse a command. This is a bug: the sender should have validated the input. */
 export class CommandRefused extends Error {
   readonly code = 'COMMAND_REFUSED';
   override readonly name = 'CommandRefused';

@@ -1,140 +1,143 @@
 import type { NonEmpty } from '../events/event-log.ts';
 import type { CommandId, UserId } from '../events/ids.ts';
 import type { Command } from './decider.ts';
-import type { Answer } from './messages.ts';
+import type { CommandReply } from './messages.ts';
 import { settlesWithin } from '../platform/clock.ts';
 import { newCommandId } from '../events/ids.ts';
 import { limits } from '../config/limits.ts';
 import type { Random } from '../platform/random.ts';
 import { MessageTooLarge } from '../transport/transport.ts';
-import { createTryOnce } from './command-attempt.ts';
-import type { Wanted, Outcome, TryPorts } from './command-attempt.ts';
+import { createSendOnce } from './command-attempt.ts';
+import type { CommandRequest, Outcome, AttemptPorts } from './command-attempt.ts';
 
-/** What senders of commands (gateway, import, processes) hold. */
+/** Sends commands to actors. Used by gateways, imports and background jobs. */
 export interface CommandClient {
   /**
-   * Sends to the user's actor. Trouble that may pass by itself is tried again with the same command id, until the deadline. Then the answer is
-   * `unavailable`, `overloaded` or `unknown`: trouble of the network or the log is never thrown.
-   * A command id that is handed in counts as chosen by the client, so that even a command that changes nothing is noted in the log. Senders whose ids
-   * derive from what they want need no such note: they set `clientChose` to false.
+   * Sends a command to a user's actor, and retries transient failures with the same command id until the deadline. Network and log failures
+   * are never thrown: they result in an `unavailable`, `overloaded` or `unknown` reply.
+   *
+   * If you pass `commandId`, it counts as chosen by the client, and the command is recorded in the log even if it changes nothing. If the
+   * id is derived from the command's content, set `clientChose` to false to skip that record.
    */
   send(
     userId: UserId,
     command: Command,
     options?: { commandId?: CommandId; clientChose?: boolean; deadlineMs?: number },
-  ): Promise<{ answer: Answer; commandId: CommandId }>;
-  /** The same for several at once, in their order. They share a message and, where the log can, an append. */
-  sendAll(userId: UserId, wanted: NonEmpty<Wanted>): Promise<readonly Answer[]>;
+  ): Promise<{ answer: CommandReply; commandId: CommandId }>;
+  /** Like `send`, for several commands in order. They share one message and, if the log supports it, one append. */
+  sendAll(userId: UserId, request: NonEmpty<CommandRequest>): Promise<readonly CommandReply[]>;
 }
 
-// A command is tried until there is an answer that holds, or its time is over. Every try has the same command id, which makes it harmless.
+// A command is retried until it gets a final reply or its deadline passes. Retries are safe because they all use the same command id.
 //
-// No node begins a try whose time is over (`messages.ts`). So after the time of a lost try has passed, it can no longer be carried out.
+// No node starts an attempt after that attempt's deadline (see `deadline.ts`). So once a lost attempt has expired, it can no longer be
+// executed.
 
-/** One try of a command: beyond it another node may have taken over. */
-export const commandTryTimeoutMs = 5_000;
+/** The timeout for one attempt. After this long, another node may have taken over the shard. */
+export const attemptTimeoutMs = 5_000;
 
-/** The pause before a command is sent again: doubled from the first to the second, with jitter. */
+/** The bounds of the exponential backoff between attempts. */
 export const commandBackOffMinMs = 10;
 export const commandBackOffMaxMs = 250;
 
 /**
- * How long a command is tried again while the log takes nothing, this node is cut off, or some node may not know it: an answer comes while somebody still
- * looks at the screen. A node that has just started needs `memberSilentMs` to know all others, so it may well know the command after that.
+ * How long to retry while the log is unavailable, this node is partitioned, or an upgrade is in progress. It is short so that the user gets
+ * an error promptly. It exceeds `memberSilentMs` because a new node needs that long to learn which commands the cluster supports.
  */
 export const commandStuckMs = limits.memberSilentMs + 2 * commandBackOffMaxMs;
 
-interface Try {
-  /** On the monotonic clock: when it began, and past which no node begins it. */
-  readonly begunAt: number;
+interface Attempt {
+  /** The start and the deadline of the attempt, on the monotonic clock. */
+  readonly startedAt: number;
   readonly endsAt: number;
-  /** Aborted when the nodes, as this one sees them, are others than at its beginning. */
+  /** Aborts if the cluster membership changes after the attempt started. */
   readonly change: AbortSignal;
   readonly outcome: Outcome;
 }
 
-export interface CommandClientPorts extends TryPorts {
+export interface CommandClientPorts extends AttemptPorts {
   readonly random: Random;
-  /** False while nothing may be appended to the log, whatever the actors say. */
+  /** Returns false to block all commands, regardless of whether the actors would accept them. */
   readonly canAppend?: () => boolean | Promise<boolean>;
 }
 
-const refused: Outcome = { answer: { outcome: 'unavailable', reason: 'log-unavailable' } };
+const logUnavailable: Outcome = { answer: { outcome: 'unavailable', reason: 'log-unavailable' } };
 
 export function createCommandClient(ports: CommandClientPorts): CommandClient {
   const { membership, clock, random, canAppend = () => true } = ports;
-  const tryOnce = createTryOnce(ports);
+  const sendOnce = createSendOnce(ports);
 
-  /** What keeps a command from being sent; mostly nothing, and then nobody waits. */
-  function obstacle(giveUpAt: number): Outcome | undefined | Promise<Outcome | undefined> {
-    // The transport would wait for a connection, and a sender that is told soon can ask elsewhere.
+  /** Returns the outcome if commands cannot be sent now, and otherwise undefined. It is synchronous in the common case. */
+  function checkCanSend(deadline: number): Outcome | undefined | Promise<Outcome | undefined> {
+    // Fail fast instead of letting the transport wait for a connection, so that the client can try another node.
     if (membership.isCutOff()) return 'not-handled';
-    const may = canAppend();
-    if (typeof may === 'boolean') return may ? undefined : refused;
-    // Who takes longer to say yes than the command may take says no.
-    return settlesWithin(giveUpAt - clock.monotonicMs(), may, clock).then(async (isKnown) =>
-      isKnown && (await may) ? undefined : refused,
+    const allowed = canAppend();
+    if (typeof allowed === 'boolean') return allowed ? undefined : logUnavailable;
+    // If the check does not finish before the command's deadline, treat it as failed.
+    return settlesWithin(deadline - clock.monotonicMs(), allowed, clock).then(async (isSettled) =>
+      isSettled && (await allowed) ? undefined : logUnavailable,
     );
   }
 
-  async function tryAll(userId: UserId, wanted: NonEmpty<Wanted>, giveUpAt: number): Promise<readonly Try[]> {
-    let unsent = obstacle(giveUpAt);
+  async function attemptAll(userId: UserId, request: NonEmpty<CommandRequest>, deadline: number): Promise<readonly Attempt[]> {
+    let unsent = checkCanSend(deadline);
     if (unsent instanceof Promise) unsent = await unsent;
-    const begunAt = clock.monotonicMs();
-    const timeoutMs = Math.max(1, Math.min(commandTryTimeoutMs, giveUpAt - begunAt));
+    const startedAt = clock.monotonicMs();
+    const timeoutMs = Math.max(1, Math.min(attemptTimeoutMs, deadline - startedAt));
     const change = membership.nextChange();
-    const outcomes = unsent === undefined ? await tryOnce(userId, wanted, timeoutMs) : wanted.map(() => unsent);
-    return outcomes.map((outcome) => ({ begunAt, endsAt: begunAt + timeoutMs, change, outcome }));
+    const outcomes = unsent === undefined ? await sendOnce(userId, request, timeoutMs) : request.map(() => unsent);
+    return outcomes.map((outcome) => ({ startedAt, endsAt: startedAt + timeoutMs, change, outcome }));
   }
 
-  /** Half to all of a time that doubles: senders that were turned away together do not come back together. */
-  const backOffMs = (tries: number, leastMs: number) =>
-    Math.max(leastMs, Math.min(commandBackOffMaxMs, commandBackOffMinMs * 2 ** tries)) * (0.5 + random.float() / 2);
+  /** Exponential backoff with 50–100% jitter, so that senders that failed together do not retry together. */
+  const backOffMs = (attempts: number, minMs: number) =>
+    Math.max(minMs, Math.min(commandBackOffMaxMs, commandBackOffMinMs * 2 ** attempts)) * (0.5 + random.float() / 2);
 
-  /** `first`: how the first try has ended, if there was one. */
-  async function tryUntil(giveUpAt: number, userId: UserId, wanted: Wanted, first?: Try): Promise<Answer> {
-    let last: Answer = { outcome: 'unavailable', reason: 'stopping' };
-    let perhapsDone = false;
+  /** `first` is the first attempt, if the caller has already made it as part of a batch. */
+  async function retryUntil(deadline: number, userId: UserId, request: CommandRequest, first?: Attempt): Promise<CommandReply> {
+    let last: CommandReply = { outcome: 'unavailable', reason: 'stopping' };
+    let mayHaveExecuted = false;
     let lostUntil = -Infinity;
     let stuckSince: number | undefined;
 
-    for (let tries = 0; ; tries++) {
-      // A try that has no time to be answered would only turn a certain answer into an uncertain one.
-      if (tries > 0 && giveUpAt - clock.monotonicMs() < commandBackOffMinMs) return perhapsDone ? { outcome: 'unknown' } : last;
-      const { begunAt, endsAt, change, outcome } = (tries === 0 && first) || (await tryAll(userId, [wanted], giveUpAt))[0]!;
+    for (let attempts = 0; ; attempts++) {
+      // An attempt without enough time for a reply would only turn a definite outcome into an unknown one.
+      if (attempts > 0 && deadline - clock.monotonicMs() < commandBackOffMinMs) return mayHaveExecuted ? { outcome: 'unknown' } : last;
+      const { startedAt, endsAt, change, outcome } = (attempts === 0 && first) || (await attemptAll(userId, [request], deadline))[0]!;
       let pauseMs = 0;
       stuckSince = isStuck(outcome) || membership.isCutOff() ? (stuckSince ?? clock.monotonicMs()) : undefined;
 
       if (outcome === 'lost') {
-        perhapsDone = true;
+        mayHaveExecuted = true;
         lostUntil = endsAt;
       } else if (outcome !== 'not-handled') {
         const { answer } = outcome;
         if (answer.outcome === 'accepted') return answer;
         if (answer.outcome === 'rejected') {
-          // A rejection is not remembered: a lost try that arrives after it could still be accepted. So ask again when it no longer can.
-          if (begunAt >= lostUntil) return answer;
+          // Rejections are not recorded, so a lost attempt that arrives later could still be accepted. Wait until it has expired, then
+          // retry.
+          if (startedAt >= lostUntil) return answer;
           pauseMs = Math.max(0, lostUntil - clock.monotonicMs());
-        } else if (answer.outcome === 'unknown') perhapsDone = true;
+        } else if (answer.outcome === 'unknown') mayHaveExecuted = true;
         else last = answer;
         if (answer.outcome === 'overloaded') pauseMs = answer.retryAfterMs;
       }
 
-      const restMs = backOffMs(tries, 2 * pauseMs);
-      // A log on a full disk or a network seldom recovers, and an upgrade seldom ends, while somebody waits: better a certain answer soon.
-      const hasBeenStuck = stuckSince !== undefined && clock.monotonicMs() + restMs - stuckSince > commandStuckMs;
-      if (hasBeenStuck && !perhapsDone) return last;
-      // Another node may take over any moment, and then there is nothing to wait for.
-      const early = typeof outcome === 'string' ? change : undefined;
-      await clock.sleep(Math.max(0, Math.min(restMs, giveUpAt - clock.monotonicMs())), early);
+      const delayMs = backOffMs(attempts, 2 * pauseMs);
+      // A full disk, a partition or an upgrade rarely ends while a user is waiting, so return a definite failure early.
+      const hasBeenStuck = stuckSince !== undefined && clock.monotonicMs() + delayMs - stuckSince > commandStuckMs;
+      if (hasBeenStuck && !mayHaveExecuted) return last;
+      // If there was no reply, retry as soon as the membership changes, because the shard may have a new owner.
+      const wakeSignal = typeof outcome === 'string' ? change : undefined;
+      await clock.sleep(Math.max(0, Math.min(delayMs, deadline - clock.monotonicMs())), wakeSignal);
     }
   }
 
-  /** The first try of all together, or none where they are too many for a message. */
-  async function firstTries(userId: UserId, wanted: NonEmpty<Wanted>, giveUpAt: number): Promise<readonly Try[]> {
-    if (wanted.length > limits.commandsTogetherMax) return [];
+  /** Makes the first attempt for all commands in one message. Returns no attempts if they do not fit in one. */
+  async function firstAttempts(userId: UserId, request: NonEmpty<CommandRequest>, deadline: number): Promise<readonly Attempt[]> {
+    if (request.length > limits.commandsTogetherMax) return [];
     try {
-      return await tryAll(userId, wanted, giveUpAt);
+      return await attemptAll(userId, request, deadline);
     } catch (error) {
       if (error instanceof MessageTooLarge) return [];
       throw error;
@@ -145,26 +148,26 @@ export function createCommandClient(ports: CommandClientPorts): CommandClient {
     async send(userId, command, options = {}) {
       const commandId = options.commandId ?? newCommandId(random);
       const clientChose = options.clientChose ?? options.commandId !== undefined;
-      const giveUpAt = clock.monotonicMs() + (options.deadlineMs ?? limits.commandDeadlineMs);
-      return { answer: await tryUntil(giveUpAt, userId, { commandId, clientChose, command }), commandId };
+      const deadline = clock.monotonicMs() + (options.deadlineMs ?? limits.commandDeadlineMs);
+      return { answer: await retryUntil(deadline, userId, { commandId, clientChose, command }), commandId };
     },
 
-    async sendAll(userId, wanted) {
-      const giveUpAt = clock.monotonicMs() + limits.commandDeadlineMs;
-      const tries = await firstTries(userId, wanted, giveUpAt);
-      const accepted = tries.map(acceptedBy);
-      // Most of the time that is all: no promise for each of them.
+    async sendAll(userId, request) {
+      const deadline = clock.monotonicMs() + limits.commandDeadlineMs;
+      const attempts = await firstAttempts(userId, request, deadline);
+      const accepted = attempts.map(acceptedReplyOf);
+      // Fast path: all commands were accepted, so avoid creating a promise for each.
       if (accepted.length > 0 && accepted.every((answer) => answer !== undefined)) return accepted;
-      return Promise.all(wanted.map(async (each, index) => accepted[index] ?? tryUntil(giveUpAt, userId, each, tries[index])));
+      return Promise.all(request.map(async (each, index) => accepted[index] ?? retryUntil(deadline, userId, each, attempts[index])));
     },
   };
 }
 
-function acceptedBy({ outcome }: Try): Answer | undefined {
+function acceptedReplyOf({ outcome }: Attempt): CommandReply | undefined {
   return typeof outcome === 'object' && outcome.answer.outcome === 'accepted' ? outcome.answer : undefined;
 }
 
-/** Refused for a reason that seldom ends soon. */
+/** Returns whether the command failed for a reason that is unlikely to resolve soon. */
 function isStuck(outcome: Outcome): boolean {
   if (typeof outcome === 'string' || outcome.answer.outcome !== 'unavailable') return false;
   return outcome.answer.reason === 'log-unavailable' || outcome.answer.reason === 'upgrade-in-progress';

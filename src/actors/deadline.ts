@@ -1,37 +1,37 @@
 import type { Clock } from '../platform/clock.ts';
 
-// WHEN A TRY OF A COMMAND IS OVER, and why no clock of the sender says so.
+// Every attempt to send a command has a deadline, which is expressed in the receiver's clocks.
 //
-// A rejection is not remembered. A sender that lost sight of one try, and hears a rejection to the next, must be sure that the lost try cannot be carried
-// out any more. But that try may lie in the socket of a node that stands still, and wake up with it. Only the receiver can refuse it, and the clocks of
-// two nodes may be minutes apart.
+// Deadlines are needed because rejections are not recorded. If one attempt is lost and the next is rejected, the sender must be sure that
+// the lost attempt cannot still be executed. That attempt may be sitting in the socket of a suspended node that later resumes. Only the
+// receiver can discard it, and the clocks of two nodes may differ by minutes.
 //
-// So a deadline is told in the clocks of the receiver, which its heartbeats carry. A heartbeat that took a while to arrive makes the deadline too early,
-// never too late. When the sender's time for a try is over, the try is over at the receiver, too: however long it was on its way, waited in a mailbox, or
-// stood still together with the process.
+// The sender therefore converts the deadline using the clock readings in the receiver's heartbeats. A delayed heartbeat makes the deadline
+// earlier, never later. So when an attempt expires at the sender, it has also expired at the receiver, however long it spent in transit, in
+// a mailbox or in a suspended process.
 //
-// The actor looks at the deadline after it has read its stream, and right before it appends. An append that leaves a little later is harmless. It was
-// decided on version v. If the rejection was decided on v, too, both decisions are the same. If it was decided later, the stream is longer, and the append
-// fails.
+// The actor checks the deadline after reading its stream, immediately before appending. It is safe for the append itself to arrive later.
+// Suppose that it was decided at stream version v. A retry decided at version v would reach the same decision, so it would not be rejected.
+// A retry that was rejected must have seen a later version, and then the late append fails its version check.
 //
-// This needs clocks that run at the same speed within one in a thousand (`commandDriftMs`), and one clock of a node that goes on while its process stands
-// still. The monotonic clock does when the process was stopped. The clock on the wall is put right after the machine slept.
+// This assumes that clock rates differ by at most 0.1% (`commandDriftMs`), and that at least one of the receiver's clocks accounts for time
+// spent suspended. The monotonic clock keeps running while a process is stopped, and the wall clock is corrected after the machine sleeps.
 
-/** What the clocks of two nodes may drift apart during a try of a command and the time since the last heartbeat: one in a thousand. */
+/** The margin for clock drift between two nodes (0.1%), covering one attempt plus the time since the last heartbeat. */
 export const commandDriftMs = 10;
 
-/** A moment in both clocks of the node that is asked: past either of them the try is over. */
+/** A point in time on both of the receiver's clocks. The attempt expires when either clock passes it. */
 export interface Deadline {
   readonly monotonicMs: number;
   /** Milliseconds since the epoch. */
   readonly wallMs: number;
 }
 
-export function isOver(deadline: Deadline, clock: Clock): boolean {
+export function hasExpired(deadline: Deadline, clock: Clock): boolean {
   return clock.monotonicMs() > deadline.monotonicMs || clock.now() > deadline.wallMs;
 }
 
-/** What the clocks of a node show. */
+/** Reads both clocks. */
 export function clocksOf(clock: Clock): Deadline {
   return { monotonicMs: clock.monotonicMs(), wallMs: clock.now() };
 }

@@ -1,13 +1,13 @@
 const idBytes = 16;
-/** Four ids: the largest array that V8 keeps inside its own heap, without a buffer beside it. */
+/** Four ids is the largest typed array that V8 stores on its heap, without a separate backing buffer. */
 const capacityMin = 4 * idBytes;
 
-/** The id that is looked for, as bytes; shared, since looking for one never waits. */
-const wanted = new Uint8Array(idBytes);
+/** Scratch space for the id being looked up. It can be shared because lookups are synchronous. */
+const target = new Uint8Array(idBytes);
 
 /**
- * A set of UUIDs, packed and sorted: 16 bytes for each in one buffer that grows by a quarter.
- * A JavaScript `Set` of their texts takes about 120; an actor with thousands of them must stay small.
+ * A compact set of UUIDs, stored sorted at 16 bytes each in a buffer that grows by 25%.
+ * A JavaScript `Set` of strings takes about 120 bytes per id, which is too much for actors that have thousands.
  */
 export class IdSet {
   #bytes: Uint8Array;
@@ -23,41 +23,41 @@ export class IdSet {
   }
 
   has(id: string): boolean {
-    parseInto(wanted, id);
+    parseInto(target, id);
     return this.#find() >= 0;
   }
 
   add(id: string): void {
-    parseInto(wanted, id);
+    parseInto(target, id);
     const found = this.#find();
     if (found >= 0) return;
     const at = ~found * idBytes;
     const end = this.#size * idBytes;
     if (end === this.#bytes.length) this.#resize(end + Math.max(capacityMin, Math.ceil(this.#size / 4) * idBytes));
     this.#bytes.copyWithin(at + idBytes, at, end);
-    this.#bytes.set(wanted, at);
+    this.#bytes.set(target, at);
     this.#size++;
   }
 
   delete(id: string): void {
-    parseInto(wanted, id);
+    parseInto(target, id);
     const found = this.#find();
     if (found < 0) return;
     const end = this.#size * idBytes;
     this.#bytes.copyWithin(found * idBytes, (found + 1) * idBytes, end);
     this.#size--;
-    // Half empty: give the rest back, but keep room for the next few.
+    // Shrink when half empty, but leave room for a few more ids.
     if (this.#bytes.length > 2 * capacityMin && end * 2 < this.#bytes.length) this.#resize(end + capacityMin);
   }
 
-  /** The ids, 16 bytes each, in order; a copy. `new IdSet(packed)` makes the same set of it. */
+  /** Returns a copy of the packed ids, which the constructor accepts. */
   packed(): Uint8Array {
     return this.#bytes.slice(0, this.#size * idBytes);
   }
 
-  /** Index of `wanted`, or the complement of the index where it belongs. */
+  /** Returns the index of `target`, or the bitwise complement of its insertion point. */
   #find(): number {
-    // Most ids begin with their time, so that the next one nearly always belongs at the end.
+    // Most ids start with a timestamp, so a new one nearly always belongs at the end.
     if (this.#size === 0 || this.#compare(this.#size - 1) < 0) return ~this.#size;
     let low = 0;
     let high = this.#size - 1;
@@ -71,11 +71,11 @@ export class IdSet {
     return ~low;
   }
 
-  /** Below zero when the id at `index` comes before `wanted`. */
+  /** Returns a negative number if the id at `index` sorts before `target`. */
   #compare(index: number): number {
     const from = index * idBytes;
     for (let offset = 0; offset < idBytes; offset++) {
-      const difference = this.#bytes[from + offset]! - wanted[offset]!;
+      const difference = this.#bytes[from + offset]! - target[offset]!;
       if (difference !== 0) return difference;
     }
     return 0;
@@ -88,7 +88,7 @@ export class IdSet {
   }
 }
 
-/** Trusts its input: ids are checked where they enter the system. */
+/** Does not validate, because ids are validated when they enter the system. */
 function parseInto(bytes: Uint8Array, id: string): void {
   let at = 0;
   for (let offset = 0; offset < idBytes; offset++) {

@@ -9,48 +9,48 @@ import { entryOf, parsed } from './decider.ts';
 import { isRecord } from '../platform/json.ts';
 import type { Deadline } from './deadline.ts';
 
-/** A command on its way to the actor of `userId`. */
+/** A command addressed to the actor of `userId`. */
 export interface CommandEnvelope {
   readonly userId: UserId;
   readonly commandId: CommandId;
-  /** A client that chose the id may repeat it: then even a command that changes nothing is noted in the log. */
+  /** True if the client chose the id and may retry with it. The command is then recorded in the log even if it changes nothing. */
   readonly clientChose: boolean;
-  /** Past it nobody waits for the answer any more, and the actor must not begin. */
+  /** After this, the sender has stopped waiting and the actor must not execute the command. */
   readonly deadline: Deadline;
   readonly command: Command;
 }
 
-export type Answer =
+export type CommandReply =
   /**
-   * `repeated`: nothing was appended for it, since it had been carried out before or what it wants is so already. `position`: of its outcome; for
-   * what changed nothing, the end of the user's stream.
+   * `repeated` is true if nothing was appended, because the command was a retry or changed nothing.
+   * `position` is that of the command's last event, or the head of the user's stream if it has no events.
    */
   | ({ readonly outcome: 'accepted'; readonly position: Position; readonly repeated: boolean } & ReplyFields)
   | { readonly outcome: 'rejected'; readonly rejection: Rejection }
-  /** Certainly not carried out; try again after `retryAfterMs`. */
+  /** The command was not executed. Retry after `retryAfterMs`. */
   | { readonly outcome: 'overloaded'; readonly retryAfterMs: number }
   /**
-   * Certainly not carried out: `log-unavailable` (a full disk), `stopping` (the node leaves), `upgrade-in-progress` (it would be sent or
-   * recorded in a way that some node of the cluster cannot read yet).
+   * The command was not executed. `stopping` means that the node is shutting down, and `upgrade-in-progress` that some node cannot yet read
+   * the command or its events.
    */
   | { readonly outcome: 'unavailable'; readonly reason: 'log-unavailable' | 'stopping' | 'deadline-passed' | 'upgrade-in-progress' }
-  /** May or may not have been carried out: repeat with the same command id. */
+  /** The command may or may not have been executed. Retry with the same command id. */
   | { readonly outcome: 'unknown' };
 
-// HOW COMMANDS AND ANSWERS TRAVEL. What comes from another node is checked here, and trusted inside.
+// The wire format of commands and replies. Messages from other nodes are validated here, and trusted afterwards.
 //
-// A message holds commands of one user that have one deadline, and has a format, a number. Higher numbers add nothing but commands that readers of
-// lower ones do not know: each command names its format (`decider.ts`), and a message has the highest of what it holds. Answers travel in the format
-// of their commands.
+// A message contains commands for one user with a shared deadline, and has a format number. A higher format only adds commands that older
+// nodes do not support. Each command declares its format (see `decider.ts`), and a message uses the highest format among its commands.
+// Replies use the format of the request.
 
-/** Every node reads it: that of the first released version. */
+/** The format of the first release, which every node supports. */
 export const oldestFormat = 3;
 
 export function newestFormat(formats: CommandFormats): number {
   return Math.max(...Object.values(formats));
 }
 
-/** The lowest format whose readers know all of these. */
+/** Returns the lowest format that supports all of these commands. */
 export function formatOf(commands: readonly Pick<CommandEnvelope, 'command'>[], decider: Decider): number {
   let format = oldestFormat;
   for (const { command } of commands)
@@ -59,22 +59,22 @@ export function formatOf(commands: readonly Pick<CommandEnvelope, 'command'>[], 
 }
 
 /**
- * Why a node will not touch a message: an older or newer node spoke, or there is a bug; `placed-elsewhere`: by its own view the user is
- * another node's. Certainly nothing was carried out.
+ * Why a node refused a message without executing any of it. `placed-elsewhere` means that the node does not own the user's shard, according
+ * to its own view. The other values indicate a version mismatch or a bug.
  */
 export type Refusal = 'unknown-type' | 'newer-format' | 'malformed' | 'placed-elsewhere';
 const refusalFormat = 1;
 
-/** Commands of one user with one deadline, at most `limits.commandsTogetherMax`. */
+/** Builds a message from up to `limits.commandsTogetherMax` commands with the same user and deadline. */
 export function commandMessage(envelopes: NonEmpty<CommandEnvelope>, decider: Decider): Message {
   const { userId, deadline } = envelopes[0];
   const commands = envelopes.map(({ commandId, clientChose, command }) => ({ commandId, clientChose, command }));
   return { type: 'Command', format: formatOf(envelopes, decider), body: { userId, deadline, commands } };
 }
 
-/** `format`: that of the commands. */
-export function answerMessage(answers: readonly Answer[], format: number): Message {
-  return { type: 'Answer', format, body: answers };
+/** `format` must be the format of the request. */
+export function replyMessage(replies: readonly CommandReply[], format: number): Message {
+  return { type: 'Answer', format, body: replies };
 }
 
 export function refusalMessage(refusal: Refusal): Message {
@@ -89,14 +89,14 @@ export function readCommandMessage(message: Message, decider: Decider): NonEmpty
   if (!to) return 'malformed';
   const { commands } = to;
   if (!Array.isArray(commands) || commands.length > limits.commandsTogetherMax) return 'malformed';
-  return allOf(commands, (each) => parseEnvelope(each, to, decider)) ?? 'malformed';
+  return parseAll(commands, (each) => parseEnvelope(each, to, decider)) ?? 'malformed';
 }
 
-/** One answer for each command, in their order. */
-export function readAnswerMessage({ type, format, body }: Message, decider: Decider): readonly Answer[] | Refusal {
+/** Returns one reply per command, in order. */
+export function readReplyMessage({ type, format, body }: Message, decider: Decider): readonly CommandReply[] | Refusal {
   if (type === 'Refusal') return format === refusalFormat ? (body as { refusal: Refusal }).refusal : 'newer-format';
   if (type !== 'Answer') return 'unknown-type';
-  return (Array.isArray(body) && allOf(body, (each) => parseAnswer(each, decider))) || 'malformed';
+  return (Array.isArray(body) && parseAll(body, (each) => parseReply(each, decider))) || 'malformed';
 }
 
 interface Address extends Pick<CommandEnvelope, 'userId' | 'deadline'> {
@@ -110,7 +110,7 @@ function parseAddress(body: unknown): Address | undefined {
   return userId && deadline && { userId, deadline, commands: body['commands'] };
 }
 
-/** Made again of checked parts: nothing comes along that was not asked for. */
+/** Rebuilds the envelope from validated fields, which drops any unknown ones. */
 function parseEnvelope(body: unknown, { userId, deadline }: Address, decider: Decider): CommandEnvelope | undefined {
   if (!isRecord(body)) return undefined;
   const commandId = parsed(body['commandId'], parseCommandId);
@@ -132,25 +132,25 @@ function parseDeadline(body: unknown): Deadline | undefined {
     : undefined;
 }
 
-function parseAnswer(body: unknown, { rejections }: Decider): Answer | undefined {
+function parseReply(body: unknown, { rejections }: Decider): CommandReply | undefined {
   if (!isRecord(body)) return undefined;
   switch (body['outcome']) {
     case 'accepted':
-      return isRecord(body['position']) && typeof body['repeated'] === 'boolean' ? (body as unknown as Answer) : undefined;
+      return isRecord(body['position']) && typeof body['repeated'] === 'boolean' ? (body as unknown as CommandReply) : undefined;
     case 'rejected':
-      return rejections.includes(body['rejection'] as Rejection) ? (body as unknown as Answer) : undefined;
+      return rejections.includes(body['rejection'] as Rejection) ? (body as unknown as CommandReply) : undefined;
     case 'overloaded':
-      return Number.isFinite(body['retryAfterMs']) ? (body as unknown as Answer) : undefined;
+      return Number.isFinite(body['retryAfterMs']) ? (body as unknown as CommandReply) : undefined;
     case 'unavailable':
     case 'unknown':
-      return body as unknown as Answer;
+      return body as unknown as CommandReply;
     default:
       return undefined;
   }
 }
 
-/** All that `read` makes of them, or undefined when there are none or it makes nothing of one. */
-function allOf<T>(values: readonly unknown[], read: (value: unknown) => T | undefined): NonEmpty<T> | undefined {
+/** Parses every value. Returns undefined if the array is empty or any value is invalid. */
+function parseAll<T>(values: readonly unknown[], read: (value: unknown) => T | undefined): NonEmpty<T> | undefined {
   const all: T[] = [];
   for (const value of values) {
     const one = read(value);

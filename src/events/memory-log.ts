@@ -4,7 +4,7 @@ import { elementsFrom, takeBatch } from './batches.ts';
 import type { SizedCommit } from './batches.ts';
 import { encodeCommit, recordedCommitOf } from './codec.ts';
 import { LogUnavailable, WrongExpectedVersion, assertSameLog } from './event-log.ts';
-import { assertSize, assertWellFormed, headAfter, headsOf, inChain, isExpected } from './stream-chain.ts';
+import { assertSize, assertWellFormed, headAfter, headsOf, buildChain, isExpected } from './stream-chain.ts';
 import type { EventLog, ExpectedVersion, NewCommit, NonEmpty, StreamHead } from './event-log.ts';
 import { newLogId, newNamespace } from './ids.ts';
 import type { LogId, StreamName } from './ids.ts';
@@ -34,7 +34,7 @@ export function createMemoryLog(options: MemoryLogOptions): EventLog {
     for (const commit of commits) assertWellFormed(stream, commit);
     const before = heads.get(stream);
     if (!isExpected(expected, before)) throw new WrongExpectedVersion(stream);
-    const chain = inChain(before, commits, (commit, after, index) => {
+    const chain = buildChain(before, commits, (commit, after, index) => {
       const recorded = recordedCommitOf(all.length + 1 + index, stream, after, commit, eventTypes);
       const bytes = encodeCommit(recorded, eventTypes).length;
       assertSize(stream, bytes);

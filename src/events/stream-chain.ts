@@ -5,50 +5,56 @@ import { lastPositionOf } from './position.ts';
 import { LogCorrupt } from './event-log.ts';
 import type { NewCommit, RecordedCommit, StreamHead, ExpectedVersion, NonEmpty } from './event-log.ts';
 
-// What all adapters share: how the commits of one stream follow each other.
+// Helpers shared by all log adapters for linking and validating the commits of a stream.
 
-/** A malformed commit is a bug of the caller, and trying again will not help. */
+/** Uses assertions because a malformed commit is a bug in the caller, so retrying cannot help. */
 export function assertWellFormed(stream: StreamName, commit: NewCommit): void {
   assert(
     commit.events.length > 0 && commit.events.length <= limits.eventsPerCommitMax,
     `${stream}: a commit holds 1 to ${limits.eventsPerCommitMax} events`,
   );
-  assert(Number.isSafeInteger(commit.time), `${stream}: the time of a commit is in whole milliseconds`);
+  assert(Number.isSafeInteger(commit.time), `${stream}: the time of a commit must be in whole milliseconds`);
 }
 
 export function assertSize(stream: StreamName, bytes: number): void {
   assert(bytes <= limits.commitBytesMax, `${stream}: a commit of ${bytes} bytes exceeds ${limits.commitBytesMax}`);
 }
 
-/** Does the stream end where the writer expects it? */
+/** Returns whether a stream's head matches the writer's expected version. */
 export function isExpected(expected: ExpectedVersion, head: StreamHead | undefined): boolean {
   if (expected === 'no-stream' || head === undefined) return expected === 'no-stream' && head === undefined;
   const [theirs, ours] = [expected.position, head.position];
   return expected.version === head.version && theirs.commit === ours.commit && theirs.index === ours.index && theirs.logId === ours.logId;
 }
 
-/** The stream's end once `commit` is its last. */
+/** Returns the head of a stream whose last commit is `commit`. */
 export function headAfter(logId: LogId, commit: RecordedCommit): StreamHead {
   return { version: commit.firstVersion + commit.events.length - 1, position: lastPositionOf(logId, commit) };
 }
 
-/** Makes the records of several commits of one append. Each follows the previous one; the first follows `before`, the end of the stream. */
-export function inChain<Made extends { readonly head: StreamHead }>(
+/**
+ * Builds the records for a multi-commit append. The first follows the current head, `before`, and each later one follows the previous
+ * record.
+ */
+export function buildChain<Link extends { readonly head: StreamHead }>(
   before: StreamHead | undefined,
   [first, ...others]: NonEmpty<NewCommit>,
-  make: (commit: NewCommit, before: StreamHead | undefined, index: number) => Made,
-): NonEmpty<Made> {
-  const chain: [Made, ...Made[]] = [make(first, before, 0)];
-  for (const commit of others) chain.push(make(commit, chain.at(-1)!.head, chain.length));
+  build: (commit: NewCommit, before: StreamHead | undefined, index: number) => Link,
+): NonEmpty<Link> {
+  const chain: [Link, ...Link[]] = [build(first, before, 0)];
+  for (const commit of others) chain.push(build(commit, chain.at(-1)!.head, chain.length));
   return chain;
 }
 
-/** The stream's end after each of the commits. */
+/** Returns the stream's head after each commit. */
 export function headsOf([first, ...others]: NonEmpty<{ readonly head: StreamHead }>): NonEmpty<StreamHead> {
   return [first.head, ...others.map(({ head }) => head)];
 }
 
-/** Returns a check for commits that are read in order: is the stream complete? `fromStart`: the first one must be the first of the stream. @throws {LogCorrupt} */
+/**
+ * Returns a function that checks consecutively read commits for gaps, and throws `LogCorrupt` if it finds one.
+ * With `fromStart`, the first commit must be the first of the stream.
+ */
 export function createChainCheck(stream: StreamName, fromStart: boolean): (commit: RecordedCommit) => void {
   let expected: { readonly version: number; readonly predecessor: number | null } | undefined = fromStart
     ? { version: 0, predecessor: null }

@@ -2,7 +2,7 @@ import type { Readiness } from '../gateway/http/server.ts';
 import type { Clock } from '../platform/clock.ts';
 import type { EventLog } from '../events/event-log.ts';
 import type { Logger } from '../platform/logger.ts';
-import { findMissingRight } from '../projections/owner.ts';
+import { findMissingPrivilege } from '../projections/owner.ts';
 import type { Transport } from '../transport/transport.ts';
 import type { LogEnd } from './log-end.ts';
 import { ReadModelsReady } from './read-models-ready.ts';
@@ -44,7 +44,7 @@ export function createReadiness({ log, transport, readSide, logEnd, clock, logge
   /** Undefined while it does not answer, or has no tables. */
   async function lookAtRights({ database, positions, projections }: ReadSide) {
     try {
-      const [missing] = await Promise.all([findMissingRight(database, projections), positions.position(projections[0]!.name)]);
+      const [missing] = await Promise.all([findMissingPrivilege(database, projections), positions.position(projections[0]!.name)]);
       if (missing !== undefined)
         logger.error({ ...missing }, 'this role may not read a table: a replay by its owner or a superuser cures it');
       return { missing };

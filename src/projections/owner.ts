@@ -2,10 +2,11 @@ import type { Session } from './postgres/database.ts';
 import type { Projection, SchemaName } from './projection.ts';
 
 /**
- * Gives the tables of a schema to the role that Starling runs as, the owner of its checkpoints. A replay or an upgrade may be run by another role, such
- * as that of an administrator, and nodes could not read what it made. Where this role may not give them away, it grants every right to them.
+ * Transfers a schema and its tables to the role that Starling runs as, which is the owner of the checkpoints table. A replay or upgrade may
+ * be run by another role, such as an administrator's, and the nodes could not otherwise read the new tables.
+ * If the current role cannot transfer ownership, it grants all privileges instead.
  */
-export async function giveToOwner(session: Session, schema: string): Promise<void> {
+export async function transferOwnership(session: Session, schema: string): Promise<void> {
   await session.query({
     text: `
       do $$
@@ -33,8 +34,8 @@ export async function giveToOwner(session: Session, schema: string): Promise<voi
   });
 }
 
-/** A replay replaces these schemas, which only their owner may do. @throws {Error} with the cure. */
-export async function refuseSchemasOfOthers(session: Session, live: SchemaName): Promise<void> {
+/** Checks that the current role owns the schemas that a replay will replace. @throws {Error} with a suggested fix. */
+export async function assertOwnsSchemas(session: Session, live: SchemaName): Promise<void> {
   const [other] = await session.query<{ schema: string; owner: string; self: string }>({
     text: `select nspname as schema, pg_get_userbyid(nspowner) as owner, current_user as self from pg_namespace
            where nspname = any($1) and not pg_has_role(nspowner, 'usage')`,
@@ -43,20 +44,20 @@ export async function refuseSchemasOfOthers(session: Session, live: SchemaName):
   if (other === undefined) return;
   throw new Error(
     `the schema ${other.schema} belongs to the role "${other.owner}", and "${other.self}" may not replace it: ` +
-      `run the replay once as "${other.owner}" or as a superuser, with that role in DATABASE_URL, and it gives the schema back`,
+      `run the replay once as "${other.owner}" or as a superuser, with that role in DATABASE_URL, to transfer the schema back`,
   );
 }
 
-export interface MissingRight {
+export interface MissingPrivilege {
   /** As SCHEMA.TABLE. */
   readonly table: string;
   readonly owner: string;
   readonly role: string;
 }
 
-/** The first right that this role lacks to serve requests. */
-export async function findMissingRight(session: Session, projections: readonly Projection[]): Promise<MissingRight | undefined> {
-  const [missing] = await session.query<MissingRight>({
+/** Returns the first table on which the current role lacks a privilege that it needs to serve requests. */
+export async function findMissingPrivilege(session: Session, projections: readonly Projection[]): Promise<MissingPrivilege | undefined> {
+  const [missing] = await session.query<MissingPrivilege>({
     name: 'find missing right',
     text: `select nspname || '.' || relname as table, pg_get_userbyid(relowner) as owner, current_user as role
            from pg_class join pg_namespace on pg_namespace.oid = relnamespace

@@ -6,36 +6,40 @@ import type { Session } from './postgres/database.ts';
 import type { Position } from '../events/position.ts';
 import type { SchemaName } from './projection.ts';
 
-// Lists stand newest first, by place. A page is read in one statement, and so in one snapshot, in three steps: which entries, their rows, their shape.
+// Keyset pagination over lists that are ordered by `place` (the log position), newest first. A page is read with one statement, so it comes
+// from one snapshot. `List` selects the entries, and `Rows` joins their data and maps it to objects.
 
-/** Which entries a list has. */
+/** Defines which entries belong to a list. */
 export interface List {
   /** Names its prepared statements. */
   readonly name: string;
   /** The live schema of its projection. */
   readonly schema: SchemaName;
-  /** SQL of the entries that fulfil a condition on `place`. The condition may end with an order and a limit. */
+  /** Returns the SQL for the entries that match a condition on `place`. The condition may end with ORDER BY and LIMIT. */
   readonly entries: (condition: string) => string;
-  /** SQL of the entries of a page, where one condition does not do. */
+  /** Overrides the SQL for the entries of a page, if a single condition is not enough. */
   readonly page?: (range: RangeSql) => string;
-  /** SQL of common table expressions that the others use, each closed by a comma. */
+  /** Common table expressions for the other fragments to use, each followed by a comma. */
   readonly with?: string;
 }
 
-/** What is read of each entry, and its shape. */
+/** Defines the columns to read for each entry, and how to map them to an object. */
 export interface Rows<Found, Row> {
   readonly columns: string;
-  /** An alias for the entries, and what is joined to them. */
+  /** An alias for the entries, followed by any joins. */
   readonly from: string;
   readonly toRow: (logId: LogId, found: Found & { readonly place: string }) => Row;
 }
 
-/** A range in SQL, where `$1` and `$2` are its exclusive bounds. Each variant has a text of its own, so that it is planned for itself. */
+/**
+ * A page range in SQL, with `$1` and `$2` as its exclusive bounds. Each variant is a separate statement, so that it gets its own query
+ * plan.
+ */
 export interface RangeSql {
   readonly variant: string;
   readonly bounds: readonly [string, string];
   readonly order: 'desc' | 'asc';
-  /** At least one more than the page holds, to see whether there are more. */
+  /** At least one more than the page size, to detect whether there is another page. */
   readonly limit: number;
   /** The condition of `List.entries` for the entries of the page. */
   readonly condition: string;
@@ -43,12 +47,12 @@ export interface RangeSql {
 
 const beyondAll = '9223372036854775807';
 const beforeAll = '-1';
-// Few variants: each one is prepared on each connection.
-const limitsOfRows = [6, 21, limits.pageSizeMax + 1] as const;
+// Limits are rounded up to a few sizes, because every variant is prepared on every connection.
+const rowLimits = [6, 21, limits.pageSizeMax + 1] as const;
 
 function rangeSql(range: PageRange): RangeSql {
   const order = range.take === 'first' ? 'desc' : 'asc';
-  const limit = limitsOfRows.find((rows) => rows > range.count) ?? range.count + 1;
+  const limit = rowLimits.find((rows) => rows > range.count) ?? range.count + 1;
   return {
     variant: `${range.take} ${limit}${range.after ? ' after' : ''}${range.before ? ' before' : ''}`,
     bounds: [range.after ? placeText(range.after) : beyondAll, range.before ? placeText(range.before) : beforeAll],
@@ -58,7 +62,7 @@ function rangeSql(range: PageRange): RangeSql {
   };
 }
 
-/** `values`: from `$3` on. */
+/** Reads one page. `values` are bound to the parameters from `$3` onward. */
 export async function readPage<Found extends object, Row>(
   session: Session,
   logId: LogId,
@@ -80,7 +84,11 @@ export async function readPage<Found extends object, Row>(
   return pageOf(logId, rows, range, found);
 }
 
-/** The same range of the lists of many owners, in their order. In the SQL of the list, `owner.id` is whose it is. `values`: from `$4` on. */
+/**
+ * Reads the same range of several owners' lists, and returns the pages in the order of `owners`. The list's SQL refers to the owner as
+ * `owner.id`.
+ * `values` are bound to the parameters from `$4` onward.
+ */
 export async function readPages<Found extends object, Row>(
   session: Session,
   logId: LogId,
@@ -110,10 +118,10 @@ function entriesOfPage(list: List, sql: RangeSql): string {
   return list.page?.(sql) ?? list.entries(sql.condition);
 }
 
-/** In every row that a statement returns. For an empty page there is one row, whose other columns are null. */
+/** Columns that every result row has. An empty page returns one row in which the entry's columns are null. */
 interface PageColumns {
   readonly read_at: string | null;
-  /** Does the list go on before the cursor that the page begins at? */
+  /** True if the list has entries at or before the page's starting cursor. */
   readonly outside: boolean;
   readonly place: string | null;
 }
@@ -134,22 +142,23 @@ function pageOf<Found extends object, Row>(
   const outside = found[0]?.outside ?? false;
   const present = found.filter((columns): columns is Found & PageColumns & { place: string } => columns.place !== null);
   const more = present.length > count;
-  const kept = present.slice(0, count);
-  if (take === 'last') kept.reverse();
+  const pageRows = present.slice(0, count);
+  if (take === 'last') pageRows.reverse();
   return {
-    rows: kept.map((columns) => toRow(logId, columns)),
-    // Where the page was cut, more means more inside the range. A client that fills a gap between two cursors ends there.
+    rows: pageRows.map((columns) => toRow(logId, columns)),
+    // In the direction of reading, only entries inside the range count, so a client that is filling a gap between two cursors stops at its
+    // end.
     hasNextPage: take === 'first' ? more : outside,
     hasPreviousPage: take === 'first' ? outside : more,
     position: positionOrNull(logId, found[0]?.read_at ?? null),
   };
 }
 
-/** Part of a list that stands newest first. `after` and `before` are exclusive, in the sense of Relay: after = older. */
+/** A range of a newest-first list. As in Relay, `after` and `before` are exclusive, so `after` selects older entries. */
 export interface PageRange {
   readonly after?: Position;
   readonly before?: Position;
-  /** `first`: from the newest on; `last`: from the oldest on. Rows come newest first in both cases. */
+  /** `first` takes the newest entries in the range, and `last` the oldest. Rows are returned newest first in both cases. */
   readonly take: 'first' | 'last';
   readonly count: number;
 }
@@ -158,6 +167,6 @@ export interface Page<Row> {
   readonly rows: readonly Row[];
   readonly hasNextPage: boolean;
   readonly hasPreviousPage: boolean;
-  /** The state that the page was read at, from the same snapshot; null before the first event. */
+  /** The projection's checkpoint in the snapshot that the page was read from, or null before the first event. */
   readonly position: Position | null;
 }

@@ -11,7 +11,7 @@ import type { Message, Stop, Transport } from './transport.ts';
 
 interface Receiver<Handler> {
   readonly subject: string;
-  /** Empty for subscribers: each of them gets every message. */
+  /** The queue group. Empty for subscribers, which all receive every message. */
   readonly queue: string | undefined;
   readonly handler: Handler;
   readonly running: InFlight;
@@ -22,28 +22,28 @@ type Responder = Receiver<(message: Message, subject: string) => Promise<Message
 type Subscriber = Receiver<(message: Message, subject: string) => void>;
 
 /**
- * All nodes in one process. Messages travel as objects, not as bytes: a receiver must not change them.
- * Delivery is asynchronous, as over a network, so a sender never runs inside a receiver.
+ * An in-process transport. Messages are passed by reference, so receivers must not mutate them.
+ * Delivery is asynchronous, as on a network, so a handler never runs on the sender's call stack.
  */
 export function createLocalTransport({ clock, logger }: { clock: Clock; logger?: Logger }): Transport {
   const responders = createReceivers<Responder>();
   const subscribers = createReceivers<Subscriber>();
-  const chooseResponders = createChoice(responders);
+  const chooseResponders = createResponderSelector(responders);
   const pending = createPendingReplies(clock);
   let closing: Promise<void> | undefined;
 
   function request(subject: string, message: Message, { timeoutMs }: { timeoutMs: number }): Promise<Message> {
     assertSubject(subject);
     if (closing) return Promise.reject(new TransportClosed('the transport is closed'));
-    const asked = chooseResponders(subject);
-    if (asked.length === 0) return Promise.reject(new NoResponders(`nobody serves ${subject}`));
-    if (asked.some((responder) => responder.running.count >= requestsRunningMax)) {
+    const targets = chooseResponders(subject);
+    if (targets.length === 0) return Promise.reject(new NoResponders(`no responders for ${subject}`));
+    if (targets.some((responder) => responder.running.count >= requestsRunningMax)) {
       return Promise.reject(new NoResponders(`${subject} is busy with ${requestsRunningMax} requests`));
     }
     return pending.add(subject, timeoutMs, (resolve) => {
-      for (const responder of asked) {
+      for (const responder of targets) {
         run(responder, async () => {
-          // Stopped between sending and delivery: as over a network, the request is lost and its sender times out.
+          // If the responder stopped after the request was sent, the request is lost and times out, as it would on a network.
           if (!responder.stopped) resolve(await responder.handler(message, subject));
         });
       }
@@ -61,7 +61,7 @@ export function createLocalTransport({ clock, logger }: { clock: Clock; logger?:
   }
 
   function run(receiver: Responder | Subscriber, work: () => Promise<void>): void {
-    const failed = (cause: unknown) => logger?.error({ subject: receiver.subject, err: cause }, 'a handler of the transport failed');
+    const failed = (cause: unknown) => logger?.error({ subject: receiver.subject, err: cause }, 'a transport handler failed');
     void receiver.running.add(Promise.resolve().then(work).catch(failed));
   }
 
@@ -82,7 +82,7 @@ export function createLocalTransport({ clock, logger }: { clock: Clock; logger?:
     for (const receiver of all) receiver.stopped = true;
     responders.clear();
     subscribers.clear();
-    pending.failAll(new TransportClosed('the transport was closed before an answer came'));
+    pending.failAll(new TransportClosed('the transport was closed before a reply arrived'));
   }
 
   return {
@@ -97,7 +97,7 @@ export function createLocalTransport({ clock, logger }: { clock: Clock; logger?:
   };
 }
 
-/** Requests that wait for a reply, each with a time-out. */
+/** Tracks requests that are waiting for a reply, each with a timeout. */
 export function createPendingReplies(clock: Clock) {
   const pending = new Set<(reason: Error) => void>();
   return {
@@ -115,7 +115,7 @@ export function createPendingReplies(clock: Clock) {
           end();
           reject(reason);
         };
-        const cancel = clock.after(timeoutMs, () => fail(new RequestTimeout(`no answer on ${subject} within ${timeoutMs} ms`)));
+        const cancel = clock.after(timeoutMs, () => fail(new RequestTimeout(`no reply on ${subject} within ${timeoutMs} ms`)));
         pending.add(fail);
         send((reply) => {
           end();
@@ -128,8 +128,8 @@ export function createPendingReplies(clock: Clock) {
   };
 }
 
-/** One responder of each queue, in turn, and all that have none. */
-function createChoice(responders: Receivers<Responder>): (subject: string) => Responder[] {
+/** Selects one responder from each queue group in round-robin order, plus all responders without a group. */
+function createResponderSelector(responders: Receivers<Responder>): (subject: string) => Responder[] {
   const turns = new Map<string, number>();
   return (subject) => {
     const found = responders.find(subject);

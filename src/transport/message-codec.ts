@@ -1,7 +1,7 @@
 import { isRecord } from '../platform/json.ts';
 import type { Message } from './transport.ts';
 
-// Bytes on the wire: JSON of { type, format, body }. Who knows the type checks the body.
+// The wire format is the JSON of { type, format, body }. The handler of each type validates the body.
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { fatal: true });
@@ -10,7 +10,7 @@ export function encodeMessage(message: Message): Uint8Array {
   return encoder.encode(JSON.stringify(message));
 }
 
-/** Undefined where the bytes are no message: anybody on the same NATS may write to a subject. */
+/** Returns undefined for invalid input, which is possible because any client of the same NATS server can publish to our subjects. */
 export function decodeMessage(bytes: Uint8Array): Message | undefined {
   try {
     const value: unknown = JSON.parse(decoder.decode(bytes));

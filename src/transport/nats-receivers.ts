@@ -12,7 +12,7 @@ import type { Message, Stop, Transport } from './transport.ts';
 
 /** The receiving half of a transport over NATS. */
 export interface NatsReceivers extends Pick<Transport, 'respond' | 'subscribe'> {
-  /** Stops all of them. */
+  /** Stops all responders and subscribers. */
   stop(): Promise<unknown>;
 }
 
@@ -23,39 +23,39 @@ export function createNatsReceivers(
 ): NatsReceivers {
   const stops = new Set<Stop>();
 
-  /** `handle` must not throw: it runs inside the parser of the connection. `running`: the handlers that stopping waits for. */
+  /** `handle` must not throw, because it runs inside the connection's parser. Stopping waits for the handlers in `running`. */
   async function receive(subject: string, queue: string | undefined, running: InFlight, handle: (raw: Msg) => void): Promise<Stop> {
     assertPattern(subject);
-    let refused: NatsError | undefined;
+    let subscribeError: NatsError | undefined;
     const subscription = connection.subscribe(subject, {
       ...(queue !== undefined && { queue }),
       callback(error, raw) {
         if (error === null) return handle(raw);
-        refused = error;
-        logger.error({ subject, err: error }, 'NATS refuses a subscription');
+        subscribeError = error;
+        logger.error({ subject, err: error }, 'NATS rejected a subscription');
       },
     });
-    // The server must know of it before the caller tells others. Without a connection it learns of it when it is back.
-    await inTime(connection.flush());
-    if (refused) {
+    // Flush, so that the server has the subscription before the caller announces it. If disconnected, the client subscribes on reconnect.
+    await withDrainTimeout(connection.flush());
+    if (subscribeError) {
       const problem = `NATS denied permission to subscribe to ${subject}: check the permissions of the user`;
-      throw new TransportUnreachable(problem, { cause: refused });
+      throw new TransportUnreachable(problem, { cause: subscribeError });
     }
     const stop: Stop = async () => {
       stops.delete(stop);
-      if (!subscription.isClosed() && !connection.isClosed()) await inTime(subscription.drain());
+      if (!subscription.isClosed() && !connection.isClosed()) await withDrainTimeout(subscription.drain());
       await running.drained();
     };
     stops.add(stop);
     return stop;
   }
 
-  /** Without a connection nothing is flushed or drained, and the caller must go on. */
-  async function inTime(work: Promise<unknown>): Promise<void> {
+  /** Bounds the wait, because flushing and draining never complete while disconnected. */
+  async function withDrainTimeout(work: Promise<unknown>): Promise<void> {
     await settlesWithin(transportDrainMs, Promise.race([work, connection.closed()]), clock);
   }
 
-  async function answer(raw: Msg, message: Message, handler: Parameters<Transport['respond']>[2]): Promise<void> {
+  async function handleRequest(raw: Msg, message: Message, handler: Parameters<Transport['respond']>[2]): Promise<void> {
     try {
       const bytes = messages.encode(raw.subject, await handler(message, raw.subject));
       if (!connection.isClosed()) raw.respond(bytes);
@@ -65,7 +65,7 @@ export function createNatsReceivers(
   }
 
   function logFailure({ subject }: Msg, cause: unknown): void {
-    logger.error({ subject, err: cause }, 'a handler of the transport failed');
+    logger.error({ subject, err: cause }, 'a transport handler failed');
   }
 
   return {
@@ -74,9 +74,9 @@ export function createNatsReceivers(
       return receive(subject, queue, running, (raw) => {
         const message = messages.decode(raw);
         if (message === undefined) return;
-        // The answer that NATS itself gives where nobody serves a subject.
+        // When overloaded, send the same status that NATS sends for a subject without responders.
         if (running.count >= requestsRunningMax) raw.respond(undefined, { headers: headers(503, 'No Responders') });
-        else void running.add(answer(raw, message, handler));
+        else void running.add(handleRequest(raw, message, handler));
       });
     },
     subscribe: (subject, handler) =>

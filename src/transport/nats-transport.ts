@@ -23,8 +23,9 @@ export interface NatsTransportOptions extends NatsOptions {
 }
 
 /**
- * Nodes that talk over NATS. Once connected it reconnects for ever. Without a connection a request waits for it, within its time-out.
- * @throws {TransportUnreachable} when the first connection fails.
+ * Creates a transport over NATS that reconnects indefinitely. While it is disconnected, a request waits up to its timeout for the
+ * connection.
+ * @throws {TransportUnreachable} if the initial connection fails.
  */
 export async function connectNats(options: NatsTransportOptions): Promise<Transport> {
   const { clock } = options;
@@ -43,21 +44,21 @@ export async function connectNats(options: NatsTransportOptions): Promise<Transp
   async function request(subject: string, message: Message, timeoutMs: number): Promise<Message> {
     assertSubject(subject);
     const bytes = messages.encode(subject, message);
-    const overAt = clock.monotonicMs() + timeoutMs;
+    const deadline = clock.monotonicMs() + timeoutMs;
     await requests.untilConnected(timeoutMs);
     assertOpen();
-    const leftMs = Math.floor(overAt - clock.monotonicMs());
-    if (leftMs < 1) throw new NoResponders(`no connection to NATS within ${timeoutMs} ms: not sent on ${subject}`);
-    const answer = await requests.request(subject, bytes, undefined, leftMs).catch((cause: unknown) => {
-      throw asFailureOfThePort(cause, closing !== undefined);
+    const remainingMs = Math.floor(deadline - clock.monotonicMs());
+    if (remainingMs < 1) throw new NoResponders(`no connection to NATS within ${timeoutMs} ms: not sent on ${subject}`);
+    const raw = await requests.request(subject, bytes, undefined, remainingMs).catch((cause: unknown) => {
+      throw toTransportError(cause, closing !== undefined);
     });
-    const reply = messages.decode(answer, subject);
-    if (reply === undefined) throw new RequestTimeout(`the answer on ${subject} is not in our format`);
+    const reply = messages.decode(raw, subject);
+    if (reply === undefined) throw new RequestTimeout(`the reply on ${subject} is malformed`);
     return reply;
   }
 
   async function close(): Promise<void> {
-    // Without a connection no answer can leave or come any more.
+    // Draining is pointless while disconnected, because no reply can be sent or received.
     if (requests.connected) {
       await settlesWithin(
         transportDrainMs,
@@ -76,18 +77,18 @@ export async function connectNats(options: NatsTransportOptions): Promise<Transp
       assertOpen();
       return sending.add(request(subject, message, timeoutMs));
     },
-    async respond(...what) {
+    async respond(...args) {
       assertOpen();
-      return receivers.respond(...what);
+      return receivers.respond(...args);
     },
     publish(subject, message) {
       assertSubject(subject);
-      // Delivery is at most once. The client would keep the message in memory until it is connected.
+      // Delivery is at most once, so drop the message while disconnected. The client would otherwise buffer it in memory.
       if (requests.connected && !closing) connection.publish(subject, messages.encode(subject, message));
     },
-    async subscribe(...what) {
+    async subscribe(...args) {
       assertOpen();
-      return receivers.subscribe(...what);
+      return receivers.subscribe(...args);
     },
     connected: () => requests.connected && !closing,
     losses: () => requests.losses,
@@ -105,18 +106,18 @@ async function firstConnection(options: NatsOptions): Promise<NatsConnection> {
 
 function logConnection(connection: NatsConnection, logger: Logger): void {
   watchConnection(connection, {
-    lost: (server) => logger.warn({ server }, 'the connection to NATS is lost; trying again until it is back'),
-    reconnected: (server) => logger.info({ server }, 'connected to NATS again'),
+    lost: (server) => logger.warn({ server }, 'lost the connection to NATS; reconnecting'),
+    reconnected: (server) => logger.info({ server }, 'reconnected to NATS'),
     serverError: (code, permission) => logger.error({ code, permission }, 'NATS reports an error'),
     closed(cause) {
-      if (cause) logger.error({ err: cause }, 'the connection to NATS is closed for good');
+      if (cause) logger.error({ err: cause }, 'the connection to NATS is permanently closed');
     },
   });
 }
 
-function asFailureOfThePort(cause: unknown, closing: boolean): unknown {
+function toTransportError(cause: unknown, closing: boolean): unknown {
   if (!(cause instanceof NatsRequestFailed)) return cause;
   if (cause.certain) return new NoResponders(cause.message, { cause });
-  if (closing) return new TransportClosed('the transport was closed before an answer came', { cause });
+  if (closing) return new TransportClosed('the transport was closed before a reply arrived', { cause });
   return new RequestTimeout(cause.message, { cause });
 }

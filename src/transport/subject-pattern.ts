@@ -4,19 +4,21 @@ import assert from 'node:assert/strict';
 const concrete = /^[\w-]+(\.[\w-]+)*$/;
 const pattern = /^(\*|[\w-]+)(\.(\*|[\w-]+))*$/;
 
-/** Checks a subject to send to: no wildcard, no empty token. Only our code makes subjects, so a wrong one is a bug. */
+/** Validates a subject for sending: no wildcards or empty tokens. Subjects never come from user input, so an invalid one is a bug. */
 export function assertSubject(subject: string): void {
   assert(concrete.test(subject), `not a subject: ${JSON.stringify(subject)}`);
 }
 
-/** Checks a subject to receive on, where `*` stands for one token. */
+/** Validates a subscription pattern, in which `*` matches one token. */
 export function assertPattern(subject: string): void {
   assert(pattern.test(subject), `not a pattern of subjects: ${JSON.stringify(subject)}`);
 }
 
 export function matches(subjectPattern: string, subject: string): boolean {
   if (!subjectPattern.includes('*')) return subjectPattern === subject;
-  const wanted = subjectPattern.split('.');
-  const given = subject.split('.');
-  return wanted.length === given.length && wanted.every((token, index) => token === '*' || token === given[index]);
+  const patternTokens = subjectPattern.split('.');
+  const subjectTokens = subject.split('.');
+  return (
+    patternTokens.length === subjectTokens.length && patternTokens.every((token, index) => token === '*' || token === subjectTokens[index])
+  );
 }

@@ -1,10 +1,10 @@
-/** Requests that one responder works on at the same time. Beyond it the sender hears at once that nobody is free. */
+/** The maximum number of concurrent requests per responder. Further requests fail immediately with `NoResponders`. */
 export const requestsRunningMax = 16_384;
 
-/** How long closing a transport waits for handlers that run: nobody waits for a command that takes longer. */
+/** How long closing a transport waits for running handlers. After that, their callers have timed out anyway. */
 export const transportDrainMs = 5_000;
 
-/** What travels: JSON, with a type and the version of its format, so that a node can refuse what it does not understand. */
+/** A JSON message. Its type and format version let a node reject messages that it does not support. */
 export interface Message {
   readonly type: string;
   /** Version of the format of `body`, from 1. */
@@ -12,35 +12,38 @@ export interface Message {
   readonly body: unknown;
 }
 
-/** Stops receiving. Resolves when the handlers that run have finished. */
+/** Stops receiving, and resolves when the running handlers have finished. */
 export type Stop = () => Promise<void>;
 
-/** How nodes talk. Delivery is at most once: who needs more repeats the message, and makes repeating harmless. */
+/**
+ * Carries messages between nodes. Delivery is at most once, so a caller that needs reliability must retry and make its messages idempotent.
+ */
 export interface Transport {
-  /** `local` or `nats`, as `cluster.transport` shows it. */
+  /** `local` or `nats`, as reported in `cluster.transport`. */
   readonly name: string;
   /**
-   * Sends to one responder of the subject and waits for its reply.
-   * @throws {NoResponders} at once when nobody serves the subject, or when there is no connection within the time-out. It was not handled.
-   * @throws {RequestTimeout} after `timeoutMs`, or as soon as the connection is lost. It may have been handled.
-   * @throws {TransportClosed} when the transport is closed, or the connection is lost for good.
-   * @throws {MessageTooLarge} when the server takes no message of this size. It was not sent.
+   * Sends a request to a responder of the subject and waits for the reply.
+   * @throws {NoResponders} immediately if the subject has no responder, or after the timeout if there is no connection. The request was not
+   * handled.
+   * @throws {RequestTimeout} after `timeoutMs`, or as soon as the connection is lost. The request may have been handled.
+   * @throws {TransportClosed} if the transport is closed or has permanently lost its connection.
+   * @throws {MessageTooLarge} if the message exceeds the server's limit. The request was not sent.
    */
   request(subject: string, message: Message, options: { timeoutMs: number }): Promise<Message>;
   /**
-   * Serves a subject; `*` stands for one token. Of all responders with the same `queue`, one gets each request. Without a queue all get it, and the first
-   * answer counts: so a subject of one node is served while a server still believes in an earlier connection of that node, which is dead.
-   * When a handler throws, the sender gets no answer and times out.
+   * Handles requests on a subject, in which `*` matches one token. If the handler throws, the sender gets no reply and times out.
+   *
+   * Each request goes to one responder of each `queue` group. Without a queue, all responders receive it and the first reply wins. That
+   * keeps a node's own subject working after a reconnect, while the server still considers its dead connection alive.
    */
   respond(subject: string, queue: string | undefined, handler: (message: Message, subject: string) => Promise<Message>): Promise<Stop>;
-  /** Sends to every subscriber that there is now, which may be none. */
+  /** Sends a message to all current subscribers, if there are any. */
   publish(subject: string, message: Message): void;
   subscribe(subject: string, handler: (message: Message, subject: string) => void): Promise<Stop>;
-  /** Is there a connection at this moment? */
   connected(): boolean;
-  /** Connections lost so far. The answers of this node that were on their way are lost with them. */
+  /** The number of disconnects so far. This node's in-flight replies are lost in a disconnect. */
   losses(): number;
-  /** Lets the handlers that run answer first. */
+  /** Closes the transport after running handlers have replied. */
   close(): Promise<void>;
 }
 
@@ -64,7 +67,7 @@ export class MessageTooLarge extends Error {
   override readonly name = 'MessageTooLarge';
 }
 
-/** The first connection failed. The message says where to, why, and what to do. It holds no credentials. */
+/** The initial connection failed. The message gives the server, the cause and a remedy, and never contains credentials. */
 export class TransportUnreachable extends Error {
   readonly code = 'TRANSPORT_UNREACHABLE';
   override readonly name = 'TransportUnreachable';

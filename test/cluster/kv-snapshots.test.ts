@@ -6,7 +6,7 @@ import { openJetStreamLog } from '../../src/events/jetstream/log.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { recover } from '../../src/actors/runtime/recovery.ts';
-import { createSnapshotKeeper } from '../../src/actors/runtime/host.ts';
+import { createSnapshotWriter } from '../../src/actors/runtime/host.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import type { NatsServer } from '../support/nats-server.ts';
 import { eventTypes } from '../../src/network/events.ts';
@@ -51,7 +51,9 @@ test('what one node keeps another one loads; systems in other spaces have their 
 test('one that does not fit into a message is refused, and the one before stays', async () => {
   const store = await openStore(await start({ jetStream: true, maxPayloadBytes: 8_192 }));
   await store.save(stream, 1_000, Buffer.from('small'));
-  await expect(store.save(stream, 2_000, Buffer.alloc(10_000))).rejects.toThrow('does not fit into a message of this NATS (max_payload)');
+  await expect(store.save(stream, 2_000, Buffer.alloc(10_000))).rejects.toThrow(
+    'exceeds the message size limit of this NATS server (max_payload)',
+  );
   expect(Buffer.from((await store.load(stream))!).toString()).toBe('small');
 });
 
@@ -70,8 +72,8 @@ test('a node that takes an actor over begins with the snapshot of the other', as
 
   const recovery = { decider, log, logger: silentLogger, snapshotEveryEvents: 10 };
   const [mine, theirs] = [await openStore(server), await openStore(server)];
-  const keeper = createSnapshotKeeper({ decider, store: mine, everyEvents: 10, logger: silentLogger });
-  keeper.keep(await recover(userId, { ...recovery, snapshots: mine }));
+  const keeper = createSnapshotWriter({ decider, store: mine, everyEvents: 10, logger: silentLogger });
+  keeper.saveIfDue(await recover(userId, { ...recovery, snapshots: mine }));
   await keeper.settled();
 
   const readFrom: number[] = [];

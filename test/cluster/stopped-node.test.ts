@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { Command } from '../../src/actors/decider.ts';
-import type { Answer } from '../../src/actors/messages.ts';
-import { commandMessage, newestFormat, readAnswerMessage } from '../../src/actors/messages.ts';
+import type { CommandReply } from '../../src/actors/messages.ts';
+import { commandMessage, newestFormat, readReplyMessage } from '../../src/actors/messages.ts';
 import { startMembership } from '../../src/actors/cluster/membership.ts';
 import { createCommandClient } from '../../src/actors/command-client.ts';
 import { systemClock } from '../../src/platform/clock.ts';
@@ -84,18 +84,18 @@ test(
 
     for (const user of [ada, eve]) await send(user, { type: 'RegisterUser', handle: user.handle, name: user.handle, passwordHash: '$' });
     await send(ada, { type: 'FollowUser', followeeId: bob });
-    const { ahead } = membership.ownerOf(shardOf(ada.id))!;
-    const answers: Answer[] = [];
+    const { clockOffset } = membership.ownerOf(shardOf(ada.id))!;
+    const answers: CommandReply[] = [];
     const asking = new Set<Promise<void>>();
     function ask({ id }: User, command: Command): void {
       const inAMinute = systemClock.monotonicMs() + 60_000;
-      const deadline = { monotonicMs: inAMinute + ahead.monotonicMs, wallMs: inAMinute + ahead.wallMs };
+      const deadline = { monotonicMs: inAMinute + clockOffset.monotonicMs, wallMs: inAMinute + clockOffset.wallMs };
       const message = commandMessage(
         [{ userId: id, commandId: newCommandId(systemRandom), clientChose: false, deadline, command }],
         decider,
       );
       const asked = transport.request(commandSubject(space, stopped.id, shardOf(id)), message, { timeoutMs: 30_000 }).then((reply) => {
-        const read = readAnswerMessage(reply, decider);
+        const read = readReplyMessage(reply, decider);
         if (typeof read === 'object') answers.push(...read);
         asking.delete(asked);
       });

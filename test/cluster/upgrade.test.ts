@@ -106,7 +106,7 @@ test('nodes are replaced one by one by those of a newer version, and none meets 
   for (const args of [['actors'], ['start', '--roles', 'gateway,projections', '--port', '0', '--data', await tempDir('late')]]) {
     const node = launchStarling(args, env);
     expect(await node.ended, node.output()).toBe(1);
-    expect(node.output()).toContain('Start this node with the version that the others have');
+    expect(node.output()).toContain('Start this node with the same version as the others');
   }
   expect(await shares(youngFront.url)).toEqual([256]);
   await stopYoungActors();

@@ -38,7 +38,7 @@ test
 });
 
 test.skipIf(isOneSeed)('is noticed: an actor that runs on when it is unsure', async () => {
-  vi.spyOn(ActorStream.prototype, 'doubt').mockImplementation(() => {});
+  vi.spyOn(ActorStream.prototype, 'invalidate').mockImplementation(() => {});
   const failure = await firstFailure(fixedSeeds(400), (seed) => simulate(seed));
   expect(String(failure?.error)).toMatch(/without faults/);
 });

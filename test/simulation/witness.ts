@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { fingerprintOf } from '../../src/actors/decider.ts';
 import type { Command } from '../../src/actors/decider.ts';
-import type { Answer } from '../../src/actors/messages.ts';
+import type { CommandReply } from '../../src/actors/messages.ts';
 import type { UserState } from '../../src/network/commands.ts';
 import type { EventLog, RecordedCommit } from '../../src/events/event-log.ts';
 import type { UserEvent } from '../../src/events/event-types.ts';
@@ -18,7 +18,7 @@ export interface Sent {
   readonly command: Command;
   readonly commitsBefore: number;
   readonly commitsAfter: number;
-  readonly answer: Answer;
+  readonly answer: CommandReply;
 }
 
 /**

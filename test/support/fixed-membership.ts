@@ -15,11 +15,11 @@ export function fixedMembership(clock: Clock, nodeId = 'only'): Membership {
     members: () => [],
     ownerOf() {
       const { monotonicMs, wallMs } = clocksOf(clock);
-      return serves ? { id: nodeId, ahead: { monotonicMs: 0, wallMs: wallMs - monotonicMs } } : undefined;
+      return serves ? { id: nodeId, clockOffset: { monotonicMs: 0, wallMs: wallMs - monotonicMs } } : undefined;
     },
     owns: () => serves,
     isCutOff: () => false,
-    isAnswering: () => true,
+    isReachable: () => true,
     lossesOf: () => 0,
     understood: () => ({ events: newestGeneration(eventTypes), messages: newestFormat(decider.formats) }),
     onChange: () => () => {},

@@ -256,7 +256,9 @@ describe('with strangers on the same server', () => {
   it('says clearly when a message is too large for the server, and stays connected', async () => {
     const here = await node(nats.url);
     await here.respond('t.echo', 'q', (received) => Promise.resolve(message(String(received.body).repeat(100))));
-    await expect(here.request('t.echo', message('x'.repeat(5_000)), inTime)).rejects.toThrow(/has \d+ bytes; this NATS server takes 4096/);
+    await expect(here.request('t.echo', message('x'.repeat(5_000)), inTime)).rejects.toThrow(
+      /has \d+ bytes; the limit of this NATS server is 4096/,
+    );
     await expect(here.request('t.echo', message('x'.repeat(5_000)), inTime)).rejects.toThrow(MessageTooLarge);
     expect(() => here.publish('t.news', message('x'.repeat(5_000)))).toThrow(MessageTooLarge);
     await expect(here.request('t.echo', message('x'.repeat(100)), { timeoutMs: 200 })).rejects.toThrow(RequestTimeout);

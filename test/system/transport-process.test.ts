@@ -20,7 +20,7 @@ it('runs a whole system over NATS, which goes on when NATS was killed and is bac
 
   await nats.kill();
   // Reading needs no transport; a command says that it was not carried out, or that nobody knows.
-  await eventually(() => starling.output().includes('the connection to NATS is lost'), 'the node notices');
+  await eventually(() => starling.output().includes('lost the connection to NATS'), 'the node notices');
   expect(await gql(starling.url, '{ user(handle: "ann") { postCount } }')).toEqual({ user: { postCount: 1 } });
   const asked = gqlAnswer(starling.url, post, { input: { text: 'meanwhile', commandId: 'meanwhile' } }, token);
   await nats.restart();

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import type { CommandClient } from '../../src/actors/command-client.ts';
-import type { Wanted } from '../../src/actors/command-attempt.ts';
-import type { Answer } from '../../src/actors/messages.ts';
+import type { CommandRequest } from '../../src/actors/command-attempt.ts';
+import type { CommandReply } from '../../src/actors/messages.ts';
 import { syncWhileWriting } from '../../src/operations/backup/share-disk.ts';
 import { createInactiveUsers } from '../../src/operations/import/sending/inactive-users.ts';
 import { throttledLagMax, throttledUsersMax, throttledCommands } from '../../src/operations/import/sending/throttled-commands.ts';
@@ -96,9 +96,9 @@ it('keeps an import in step with the read model while people are served, and onl
   const caughtUp = createCaughtUp({ readModel: { position: async () => null }, clock });
   const at = (commit: number) => ({ logId: 'log' as LogId, commit, index: 0 });
   let sent = 0;
-  const sendAll: CommandClient['sendAll'] = async () => [{ outcome: 'accepted', position: at(++sent) } as Answer];
+  const sendAll: CommandClient['sendAll'] = async () => [{ outcome: 'accepted', position: at(++sent) } as CommandReply];
   const commands = throttledCommands({ commands: { sendAll } as CommandClient, readSide: { caughtUp }, throttle, clock });
-  const send = () => Promise.all(Array.from({ length: 500 }, () => commands.sendAll('user' as UserId, [{} as Wanted])));
+  const send = () => Promise.all(Array.from({ length: 500 }, () => commands.sendAll('user' as UserId, [{} as CommandRequest])));
   await send();
 
   sent = 0;
@@ -115,14 +115,15 @@ it('keeps an import in step with the read model while people are served, and onl
 
 it('lets an import rest less after a single command than after several, and also if the answer came at once', async () => {
   const sleep = vi.fn<(ms: number) => Promise<void>>(async () => undefined);
-  const sendAll: CommandClient['sendAll'] = async (_, wanted) => wanted.map(() => ({ outcome: 'accepted' }) as Answer);
+  const sendAll: CommandClient['sendAll'] = async (_, wanted) => wanted.map(() => ({ outcome: 'accepted' }) as CommandReply);
   const commands = throttledCommands({
     commands: { sendAll } as CommandClient,
     readSide: undefined,
     throttle: { isThrottling: () => true, pauseMsAfter: (ms) => 60 * ms },
     clock: { ...createManualClock(), sleep },
   });
-  for (const more of [0, 2, 3]) await commands.sendAll('user' as UserId, [{} as Wanted, ...Array<Wanted>(more).fill({} as Wanted)]);
+  for (const more of [0, 2, 3])
+    await commands.sendAll('user' as UserId, [{} as CommandRequest, ...Array<CommandRequest>(more).fill({} as CommandRequest)]);
   expect(sleep.mock.calls.map(([ms]) => ms)).toEqual([80, 240, 240]);
 });
 
@@ -133,10 +134,10 @@ it('lets an import send few commands of one user together from when people come'
   const sendAll: CommandClient['sendAll'] = async (_, wanted) => {
     sizes.push(wanted.length);
     throttle.served(1);
-    return wanted.map(() => ({ outcome: 'accepted' }) as Answer);
+    return wanted.map(() => ({ outcome: 'accepted' }) as CommandReply);
   };
   async function* items() {
-    yield Array<Wanted>(73).fill({} as Wanted);
+    yield Array<CommandRequest>(73).fill({} as CommandRequest);
   }
   await runPhase(
     { name: 'posts', total: 73, items: items(), userOf: () => 1, commandOf: (wanted) => wanted },

@@ -1,22 +1,24 @@
 import type { Generations } from './heartbeat.ts';
 import type { Membership } from './members.ts';
 
-/** A node of an older version, in a cluster that may have written what it cannot read. */
+/** This node is too old to join the cluster, which may have written events that it cannot read. */
 export class NodeOutdated extends Error {
   readonly code = 'NODE_OUTDATED';
   override readonly name = 'NodeOutdated';
 }
 
 /**
- * Newer events are written as soon as every node can read them. If all others can, such events may stand in the log, and this node would stop at the
- * first. Jobs of the command line write none, and a node that is joining may be refused itself: neither counts. @throws {NodeOutdated}
+ * Prevents an outdated node from joining. Events of a new generation are written as soon as every node supports them. So if all other nodes
+ * do, the log may already contain such events, and this node would stop at the first.
+ * Command-line jobs are ignored because they write no such events, and joining nodes because they may yet be rejected themselves.
+ * @throws {NodeOutdated}
  */
 export function checkVersion(membership: Pick<Membership, 'nodeId' | 'members'>, understands: Generations): void {
   const others = membership.members().filter(({ id, roles, phase }) => id !== membership.nodeId && roles.length > 0 && phase !== 'joining');
-  const known = Math.min(...others.map((other) => other.understands.events));
-  if (others.length === 0 || known <= understands.events) return;
+  const clusterGeneration = Math.min(...others.map((other) => other.understands.events));
+  if (others.length === 0 || clusterGeneration <= understands.events) return;
   throw new NodeOutdated(
-    `every node of this cluster reads events of generation ${known}, and this version of Starling only those up to ${understands.events}: ` +
-      'there may be events in the log that it cannot read. Start this node with the version that the others have',
+    `every node in this cluster supports event generation ${clusterGeneration}, but this version of Starling supports only up to ${understands.events}: ` +
+      'the log may contain events that it cannot read. Start this node with the same version as the others',
   );
 }

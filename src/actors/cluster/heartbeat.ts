@@ -3,61 +3,61 @@ import { isRecord } from '../../platform/json.ts';
 import type { Message } from '../../transport/transport.ts';
 import type { Deadline } from '../deadline.ts';
 
-/** What a node can read: the generations of events (`events/event-types.ts`) and of messages (`messages.ts`). */
+/** The newest event generation (see `events/event-types.ts`) and message format (see `messages.ts`) that a node supports. */
 export interface Generations {
   readonly events: number;
   readonly messages: number;
-  /** The version of the tables that it reads. Older nodes do not tell it. */
+  /** The read model version that the node uses. Older nodes omit it. */
   readonly tables?: number;
 }
 
 export const phases = ['joining', 'serving', 'leaving', 'gone'] as const;
-/** Shards are placed on actor nodes that serve; `gone` is the last word of a node. */
+/** Shards are placed only on actor nodes that are `serving`. A node sends `gone` in its final heartbeat. */
 export type Phase = (typeof phases)[number];
 
-/** What a node tells about itself, a few times a second and whenever it changes. */
+/** The status that a node broadcasts a few times per second, and whenever it changes. */
 export interface Heartbeat {
   readonly id: string;
-  /** How people call it; older nodes do not tell it, nor their process. */
+  /** A human-readable name. Older nodes omit `name` and `pid`. */
   readonly name?: string;
   readonly pid?: number;
   readonly roles: readonly string[];
   /** Milliseconds since the epoch, by the node's own clock. */
   readonly startedAt: number;
-  /** Rises with each heartbeat of the node, so that a late one is known. */
+  /** Increases with each heartbeat, so that receivers can discard reordered ones. */
   readonly seq: number;
   readonly phase: Phase;
-  /** The node does not hear what it says itself, so that it would not hear a command either. */
+  /** True if the node is not receiving its own heartbeats, which means that it would not receive commands either. */
   readonly deaf: boolean;
-  /** How often it has lost its connection: what it was asked before gets no answer. */
+  /** The node's disconnect count. When it increases, earlier requests to the node will get no reply. */
   readonly losses: number;
-  /** What the node's clocks showed when it spoke. */
+  /** The node's clock readings when it sent the heartbeat. */
   readonly clocks: Deadline;
   readonly understands: Generations;
-  /** The run of the system that an actor node takes part in; null for others. */
+  /** The run that an actor node belongs to (see `runs.ts`), or null for other nodes. */
   readonly run: RunId | null;
   readonly activeActors: number;
   readonly commandsPerSecond: number;
 }
 
-/** Are shards placed on it? */
-export function takesCommands({ roles, phase, deaf }: Pick<Heartbeat, 'roles' | 'phase' | 'deaf'>): boolean {
+/** Returns whether shards can be placed on the node. */
+export function acceptsCommands({ roles, phase, deaf }: Pick<Heartbeat, 'roles' | 'phase' | 'deaf'>): boolean {
   return phase === 'serving' && !deaf && roles.includes('actors');
 }
 
 const type = 'Heartbeat';
-// Every node must be able to read every other one's for ever, or it would hold it dead: fields are added, the format is not raised.
+// Never increment this: only add fields. A node that could not parse another node's heartbeats would consider it dead.
 const format = 1;
 
 export function heartbeatMessage(heartbeat: Heartbeat): Message {
   return { type, format, body: heartbeat };
 }
 
-/** Made of checked parts; undefined when the message is no heartbeat. */
+/** Validates a heartbeat and rebuilds it from the known fields. Returns undefined if it is invalid. */
 export function parseHeartbeat(message: Message): Heartbeat | undefined {
   const { body } = message;
   if (message.type !== type || message.format !== format || !isRecord(body)) return undefined;
-  // Nodes that do not tell their losses yet may be there as well.
+  // Older nodes do not send `losses`.
   const { id, roles, startedAt, seq, phase, deaf, losses = 0, clocks, understands, run, activeActors, commandsPerSecond } = body;
   if (typeof id !== 'string' || !/^[\w-]{1,64}$/.test(id)) return undefined;
   if (!Array.isArray(roles) || !roles.every((role) => typeof role === 'string')) return undefined;
@@ -87,7 +87,7 @@ export function parseHeartbeat(message: Message): Heartbeat | undefined {
   };
 }
 
-/** For a node that understands no format there is, senders would look for one without end. */
+/** Generations start at 1. If a node could claim a lower one, senders would never find a format that all nodes support. */
 function isGeneration(value: unknown): value is number {
   return Number.isSafeInteger(value) && Number(value) >= 1;
 }

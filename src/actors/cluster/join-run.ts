@@ -4,14 +4,14 @@ import type { Logger } from '../../platform/logger.ts';
 import { beginRun, endRun } from './runs.ts';
 import type { Run } from './runs.ts';
 
-/** How often a node that could not begin its run, since the log took nothing, tries again. */
+/** The interval between attempts to start a run while the log rejects appends. */
 export const runRetryMs = 1_000;
 
 type Ports = Parameters<typeof beginRun>[0] & { readonly clock: Clock; readonly logger: Logger };
 
 /**
- * Joins a run for as long as the node lives. While the log takes nothing (a full disk), the run begins later: what is there can be read, and no command
- * can be carried out. Events of the moments in between count for the run before.
+ * Joins a run for the lifetime of this node. If the log rejects appends (on a full disk, for example), the node starts anyway so that it
+ * can serve reads, and retries in the background. Any events written before the retry succeeds count toward the previous run.
  */
 export async function joinRun(ports: Ports): Promise<{ stop(): Promise<void> }> {
   const { clock, logger } = ports;
@@ -27,7 +27,7 @@ export async function joinRun(ports: Ports): Promise<{ stop(): Promise<void> }> 
   }
 
   const beginning = beginLater().catch((error: unknown) =>
-    logger.error({ err: error }, 'the run could not be begun: events count for the one before'),
+    logger.error({ err: error }, 'cannot start a run; events will count toward the previous run'),
   );
   return {
     async stop() {
@@ -38,13 +38,13 @@ export async function joinRun(ports: Ports): Promise<{ stop(): Promise<void> }> 
   };
 }
 
-/** Undefined while the log takes nothing. */
+/** Returns undefined if the log is unavailable. */
 async function tryToBegin(ports: Ports): Promise<Run | undefined> {
   try {
     return await beginRun(ports);
   } catch (error) {
     if (!(error instanceof LogUnavailable)) throw error;
-    ports.logger.warn({ err: error }, 'the log takes nothing: the run begins when it does');
+    ports.logger.warn({ err: error }, 'the event log is not writable; the run will start when it recovers');
     return undefined;
   }
 }

@@ -1,25 +1,25 @@
 import { limits } from '../../config/limits.ts';
 import type { Deadline } from '../deadline.ts';
-import { takesCommands } from './heartbeat.ts';
+import { acceptsCommands } from './heartbeat.ts';
 import type { Generations, Heartbeat } from './heartbeat.ts';
 import type { Member, Peer } from './members.ts';
 import { placeShards } from './placement.ts';
 
-interface Other {
+interface RemoteNode {
   readonly id: string;
   heartbeat: Heartbeat;
-  ahead: Deadline;
+  clockOffset: Deadline;
   /** On the monotonic clock of this node. */
-  heardAt: number;
+  receivedAt: number;
 }
 
-/** What a heartbeat of another node changed. `full`: there are too many nodes, and it is ignored. */
+/** The effect of a heartbeat on the table. `full` means that it was ignored because the cluster has too many nodes. */
 type Change = 'joined' | 'left' | 'changed' | 'nothing' | 'full';
 
-/** The nodes that are held alive, and who owns which shard. `self`: this node. */
+/** The live nodes and the owner of each shard, as seen by this node (`self`). */
 export class MemberTable {
   readonly #self: Peer;
-  readonly #others = new Map<string, Other>();
+  readonly #others = new Map<string, RemoteNode>();
   #owners: readonly (Peer | undefined)[] = [];
   #placedOn = '';
 
@@ -35,51 +35,51 @@ export class MemberTable {
     return this.#owners[shard];
   }
 
-  hear(heartbeat: Heartbeat, ahead: Deadline, heardAt: number): Change {
+  receive(heartbeat: Heartbeat, clockOffset: Deadline, receivedAt: number): Change {
     const { id } = heartbeat;
     const known = this.#others.get(id);
     if (known !== undefined && heartbeat.seq <= known.heartbeat.seq) return 'nothing';
     if (heartbeat.phase === 'gone') return this.#others.delete(id) ? 'left' : 'nothing';
     if (known === undefined) {
       if (this.#others.size + 1 >= limits.membersMax) return 'full';
-      this.#others.set(id, { id, heartbeat, ahead, heardAt });
+      this.#others.set(id, { id, heartbeat, clockOffset, receivedAt });
       return 'joined';
     }
     const { phase, deaf, losses } = known.heartbeat;
-    Object.assign(known, { heartbeat, ahead, heardAt });
+    Object.assign(known, { heartbeat, clockOffset, receivedAt });
     return phase === heartbeat.phase && deaf === heartbeat.deaf && losses === heartbeat.losses ? 'nothing' : 'changed';
   }
 
-  /** Removes the nodes that were not heard since then, and returns them. */
-  removeSilent(since: number): readonly Heartbeat[] {
-    const silent = [...this.#others.values()].filter(({ heardAt }) => heardAt < since).map(({ heartbeat }) => heartbeat);
-    for (const { id } of silent) this.#others.delete(id);
-    return silent;
+  /** Removes and returns the nodes that have sent no heartbeat since the given time. */
+  removeExpired(since: number): readonly Heartbeat[] {
+    const expired = [...this.#others.values()].filter(({ receivedAt }) => receivedAt < since).map(({ heartbeat }) => heartbeat);
+    for (const { id } of expired) this.#others.delete(id);
+    return expired;
   }
 
-  /** Places the shards on all nodes that take commands. */
-  place(selfTakesCommands: boolean): void {
-    const serving = [...this.#others.values()].filter(({ heartbeat }) => takesCommands(heartbeat)).map(({ id }) => id);
-    if (selfTakesCommands) serving.push(this.#self.id);
+  /** Distributes the shards across the nodes that accept commands. */
+  place(selfAcceptsCommands: boolean): void {
+    const serving = [...this.#others.values()].filter(({ heartbeat }) => acceptsCommands(heartbeat)).map(({ id }) => id);
+    if (selfAcceptsCommands) serving.push(this.#self.id);
     const placedOn = serving.toSorted().join(' ');
     if (placedOn === this.#placedOn) return;
     this.#placedOn = placedOn;
     this.#owners = placeShards(serving).map((id) => (id === this.#self.id ? this.#self : this.#others.get(id)));
   }
 
-  /** For people to look at. `lastSeenAt`: milliseconds since the epoch, by the clock of this node. */
+  /** Describes a node for display. `lastSeenAt` is in milliseconds since the epoch, on this node's clock. */
   memberOf({ seq: _seq, clocks: _clocks, ...rest }: Heartbeat, lastSeenAt: number): Member {
     return { ...rest, lastSeenAt, shards: this.#owners.flatMap((owner, shard) => (owner?.id === rest.id ? [shard] : [])) };
   }
 
-  /** All nodes but this one. `now`: what the clocks of this node show. */
+  /** Describes all other nodes, given this node's current clock readings. */
   others(now: Deadline): readonly Member[] {
-    return [...this.#others.values()].map(({ heartbeat, heardAt }) =>
-      this.memberOf(heartbeat, now.wallMs - Math.round(now.monotonicMs - heardAt)),
+    return [...this.#others.values()].map(({ heartbeat, receivedAt }) =>
+      this.memberOf(heartbeat, now.wallMs - Math.round(now.monotonicMs - receivedAt)),
     );
   }
 
-  /** What all nodes understand. */
+  /** Returns the newest versions that every node supports. */
   understood(self: Generations): Generations {
     let { events, messages, tables = 0 } = self;
     for (const { heartbeat } of this.#others.values()) {

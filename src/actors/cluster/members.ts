@@ -5,61 +5,63 @@ import type { Generations, Heartbeat } from './heartbeat.ts';
 /** A node that commands can be sent to. */
 export interface Peer {
   readonly id: string;
-  /** What its clocks show more than the monotonic clock of this node; too little by the time that its last heartbeat was on the way. */
-  readonly ahead: Deadline;
+  /** The offsets of the peer's clocks from this node's monotonic clock. They are too low by the network delay of its last heartbeat. */
+  readonly clockOffset: Deadline;
 }
 
-/** A node of the cluster as this one sees it, for people to look at. */
+/** This node's view of a cluster member, for display. */
 export interface Member extends Omit<Heartbeat, 'seq' | 'clocks'> {
   /** Milliseconds since the epoch, by the clock of this node. */
   readonly lastSeenAt: number;
-  /** By the placement of this node. */
+  /** The shards that the member owns, according to this node. */
   readonly shards: readonly number[];
 }
 
 export interface Membership {
   readonly nodeId: string;
-  /** All nodes that are held alive, this one first. */
+  /** Returns all live nodes, starting with this one. */
   members(): readonly Member[];
-  /** Who serves the shard; undefined while no node is known that could. */
+  /** Returns the owner of a shard, or undefined if no known node accepts commands. */
   ownerOf(shard: number): Peer | undefined;
-  /** Shall this node serve the shard now? */
+  /** Returns whether this node should currently serve the shard. */
   owns(shard: number): boolean;
-  /** This node does not hear itself, and so nobody else. */
+  /** Returns whether this node is partitioned, which it infers from not receiving its own heartbeats. */
   isCutOff(): boolean;
-  /** It is there, and says that it hears what it is asked. */
-  isAnswering(nodeId: string): boolean;
+  /** Returns whether a node is alive and reports that it is receiving messages. */
+  isReachable(nodeId: string): boolean;
   /**
-   * Counts the connections that another node has lost, as far as this one has heard: answers to what it was asked before do not come. Always 0 of this node
-   * itself, whose transport ends what it has asked.
+   * Returns another node's last reported disconnect count. When it increases, earlier requests to that node will get no reply.
+   * It is always 0 for this node, whose transport fails its own pending requests on a disconnect.
    */
   lossesOf(nodeId: string): number;
-  /** What every node of the cluster can read; the oldest of all while this node may not have heard from everybody. */
+  /**
+   * Returns the newest versions that every node supports. While this node's view may be incomplete, returns the oldest released versions.
+   */
   understood(): Generations;
-  /** Called after each change of who is there or who owns what; the function that comes back ends that. */
+  /** Registers a listener for changes in membership or shard ownership. Returns a function that unregisters it. */
   onChange(listener: () => void): () => void;
   /** Aborts at the next change. */
   nextChange(): AbortSignal;
-  /** Resolves when every live node has had the time to be heard. */
+  /** Resolves once there has been enough time to receive a heartbeat from every live node. */
   settled(): Promise<void>;
-  /** From now on this node takes the commands of its share. */
+  /** Starts accepting commands for this node's shards. */
   serve(): void;
-  /** The run of the system that this node takes part in, told to the others at once. */
+  /** Sets the run that this node belongs to, and broadcasts it immediately. */
   joinRun(run: RunId | null): void;
-  /** Tells everybody that this node takes no commands any more. */
+  /** Announces that this node no longer accepts commands. */
   leave(): void;
-  /** Says goodbye. */
+  /** Sends a final heartbeat and leaves the cluster. */
   stop(): Promise<void>;
 }
 
-/** What those need who only send commands. */
+/** The part of `Membership` that is needed to send commands. */
 export type MembersView = Pick<
   Membership,
-  'members' | 'ownerOf' | 'isCutOff' | 'isAnswering' | 'lossesOf' | 'understood' | 'onChange' | 'nextChange'
+  'members' | 'ownerOf' | 'isCutOff' | 'isReachable' | 'lossesOf' | 'understood' | 'onChange' | 'nextChange'
 >;
 
 export interface Load {
   readonly activeActors: number;
-  /** Since the node began. */
+  /** The total since the node started. */
   readonly commandsAnswered: number;
 }

@@ -9,26 +9,30 @@ import type { Message, Transport } from '../../transport/transport.ts';
 import { clocksOf } from '../deadline.ts';
 import { oldestFormat } from '../messages.ts';
 import type { Deadline } from '../deadline.ts';
-import { heartbeatMessage, parseHeartbeat, takesCommands } from './heartbeat.ts';
+import { heartbeatMessage, parseHeartbeat, acceptsCommands } from './heartbeat.ts';
 import type { Generations, Phase } from './heartbeat.ts';
 import type { Membership } from './members.ts';
 import { OwnState } from './own-state.ts';
 import type { OwnStatePorts } from './own-state.ts';
 import { MemberTable } from './member-table.ts';
 
-// WHO IS THERE, as one node sees it. Nodes send heartbeats a few times a second. A node that hears a new one answers with a heartbeat at once, so that
-// the newcomer knows all others within a round trip. A node that says goodbye has left at once. A node that is silent for `limits.memberSilentMs` is
-// held dead. Only the clock of the listener counts for that: clocks of nodes are never compared.
+// Cluster membership and failure detection, from one node's point of view.
 //
-// A node that does not hear its own heartbeats is deaf: cut off, or stopped until a moment ago. It owns nothing, and holds nobody dead, since it cannot
-// know. It says so, in case that others still hear it. When it hears again, everybody gets the whole time to be heard.
+// Every node broadcasts a heartbeat a few times per second. When a new node appears, the others send a heartbeat immediately, so it
+// discovers them within one round trip. A node is removed as soon as it announces its departure, or after `limits.memberSilentMs` without a
+// heartbeat. That timeout uses only the receiver's clock, so clock skew does not matter.
 //
-// Views of nodes differ for moments, and two may serve one user. That costs a retry: every append names the version that it expects.
+// A node that stops receiving its own heartbeats is "deaf": it is partitioned, or its process was suspended. It gives up its shards, and
+// declares no other node dead, because it cannot tell. It reports this in its heartbeats, in case they still get through. After it
+// recovers, it gives every node the full timeout again.
+//
+// Nodes can briefly disagree, so two of them may serve the same user. That only costs a retry, because every append states its expected
+// version.
 
-/** How long a node that starts listens before it takes for granted that it has heard everybody. */
+/** How long a starting node listens before it assumes that it has discovered all other nodes. */
 const membersSettleMs = 600;
 
-/** How often a node says that it is there, and how long it rests in between, however many newcomers want to hear it. */
+/** The heartbeat interval, and the minimum gap between heartbeats when many nodes join at once. */
 export const heartbeatMs = 400;
 const heartbeatGapMs = 10;
 
@@ -40,14 +44,14 @@ export interface MembershipPorts extends OwnStatePorts {
   readonly metrics?: Pick<Metrics, 'malformedMessages'>;
 }
 
-/** What the first released version reads. */
+/** The versions that the first release supports. */
 const oldest: Generations = { events: 1, messages: oldestFormat };
 
 export async function startMembership(ports: MembershipPorts): Promise<Membership> {
   const { clock, node, transport } = ports;
   const cluster = new Cluster(ports);
   const { own, table } = cluster;
-  const unsubscribe = await transport.subscribe(membersSubject(ports.space), (message) => cluster.hear(message));
+  const unsubscribe = await transport.subscribe(membersSubject(ports.space), (message) => cluster.receive(message));
   const ended = new AbortController();
   const running = sendHeartbeats(cluster, clock, ended.signal);
 
@@ -63,11 +67,11 @@ export async function startMembership(ports: MembershipPorts): Promise<Membershi
     nodeId: node.id,
     members: () => [table.memberOf(own.heartbeat(), clock.now()), ...table.others(clocksOf(clock))],
     ownerOf: (shard) => table.ownerOf(shard),
-    owns: (shard) => table.ownerOf(shard) === cluster.self && !own.isSilent,
-    isCutOff: () => own.isSilent,
-    isAnswering: (id) => id === node.id || table.get(id)?.deaf === false,
+    owns: (shard) => table.ownerOf(shard) === cluster.self && !own.isEchoOverdue,
+    isCutOff: () => own.isEchoOverdue,
+    isReachable: (id) => id === node.id || table.get(id)?.deaf === false,
     lossesOf: (id) => table.get(id)?.losses ?? 0,
-    // Within one process there are no nodes that a newcomer could miss.
+    // With the local transport, there are no other nodes to miss.
     understood: () => (transport.name !== 'local' && cluster.mayMissNodes() ? oldest : table.understood(ports.understands)),
     onChange(listener) {
       cluster.listeners.add(listener);
@@ -78,7 +82,7 @@ export async function startMembership(ports: MembershipPorts): Promise<Membershi
     serve: () => cluster.enter('serving'),
     joinRun(run) {
       own.run = run;
-      cluster.speak();
+      cluster.broadcast();
     },
     leave: () => cluster.enter('leaving'),
     stop: () => (stopping ??= stop()),
@@ -87,36 +91,36 @@ export async function startMembership(ports: MembershipPorts): Promise<Membershi
 
 async function sendHeartbeats(cluster: Cluster, clock: Clock, ended: AbortSignal): Promise<void> {
   while (!ended.aborted) {
-    cluster.checkSilence();
-    cluster.speak();
+    cluster.detectFailures();
+    cluster.broadcast();
     await clock.sleep(heartbeatMs, cluster.nextWake());
-    const restMs = cluster.spokeAt + heartbeatGapMs - clock.monotonicMs();
-    if (restMs > 0) await clock.sleep(restMs, ended);
+    const delayMs = cluster.lastBroadcastAt + heartbeatGapMs - clock.monotonicMs();
+    if (delayMs > 0) await clock.sleep(delayMs, ended);
   }
 }
 
-/** The state of one node's view, and what changes it. */
+/** This node's view of the cluster. */
 class Cluster {
-  readonly self: { readonly id: string; ahead: Deadline };
+  readonly self: { readonly id: string; clockOffset: Deadline };
   readonly own: OwnState;
   readonly table: MemberTable;
   readonly listeners = new Set<() => void>();
   /** Aborted, and replaced, at each change. */
   change = newChange();
-  spokeAt = -Infinity;
+  lastBroadcastAt = -Infinity;
   readonly #ports: MembershipPorts;
-  readonly #rarely: ReturnType<typeof createLogLimiter>;
+  readonly #limitLog: ReturnType<typeof createLogLimiter>;
   #wake = new AbortController();
 
   constructor(ports: MembershipPorts) {
     this.#ports = ports;
-    this.#rarely = createLogLimiter(ports.clock);
-    this.self = { id: ports.node.id, ahead: this.#aheadOf(clocksOf(ports.clock)) };
+    this.#limitLog = createLogLimiter(ports.clock);
+    this.self = { id: ports.node.id, clockOffset: this.#clockOffsetOf(clocksOf(ports.clock)) };
     this.own = new OwnState(ports);
     this.table = new MemberTable(this.self);
   }
 
-  /** The next heartbeat need not wait. */
+  /** Sends the next heartbeat early. */
   wake(): void {
     this.#wake.abort();
   }
@@ -126,10 +130,10 @@ class Cluster {
     return this.#wake.signal;
   }
 
-  speak(): void {
+  broadcast(): void {
     const { clock, transport, space } = this.#ports;
-    this.spokeAt = clock.monotonicMs();
-    this.self.ahead = this.#aheadOf(clocksOf(clock));
+    this.lastBroadcastAt = clock.monotonicMs();
+    this.self.clockOffset = this.#clockOffsetOf(clocksOf(clock));
     transport.publish(membersSubject(space), heartbeatMessage(this.own.nextHeartbeat()));
   }
 
@@ -137,74 +141,77 @@ class Cluster {
     if (this.own.phase === 'leaving' && phase === 'serving') return;
     this.own.phase = phase;
     this.#changed();
-    this.speak();
+    this.broadcast();
   }
 
-  /** While a node starts, or was deaf until a moment ago, there may be others that it has not heard yet. */
+  /** Returns whether the view may be incomplete, because this node has just started, is deaf or was recently deaf. */
   mayMissNodes(): boolean {
-    return this.own.isSilent || this.#ports.clock.monotonicMs() - this.own.hearingSince < limits.memberSilentMs;
+    return this.own.isEchoOverdue || this.#ports.clock.monotonicMs() - this.own.connectedSince < limits.memberSilentMs;
   }
 
-  hear(message: Message): void {
+  receive(message: Message): void {
     const { clock, logger, metrics, node } = this.#ports;
     const heartbeat = parseHeartbeat(message);
     if (heartbeat === undefined) {
       metrics?.malformedMessages.inc();
       const { type, format } = message;
-      return this.#rarely((skipped) => logger.warn({ type, format, skipped }, 'ignored a message that is no heartbeat of this version'));
+      return this.#limitLog((skipped) => logger.warn({ type, format, skipped }, 'ignored an invalid heartbeat'));
     }
     if (heartbeat.id === node.id) {
-      if (!this.own.hearEcho(heartbeat)) return;
-      logger.info({}, 'this node hears the others again');
+      if (!this.own.receiveEcho(heartbeat)) return;
+      logger.info({}, 'this node is receiving heartbeats again');
       this.#changed();
-      return this.speak();
+      return this.broadcast();
     }
-    const change = this.table.hear(heartbeat, this.#aheadOf(heartbeat.clocks), clock.monotonicMs());
+    const change = this.table.receive(heartbeat, this.#clockOffsetOf(heartbeat.clocks), clock.monotonicMs());
     if (change === 'nothing') return;
-    const about = { node: heartbeat.id, roles: heartbeat.roles };
+    const fields = { node: heartbeat.id, roles: heartbeat.roles };
     if (change === 'full') {
-      return this.#rarely((skipped) =>
-        logger.error({ ...about, skipped }, `ignored a node: the cluster has ${limits.membersMax} nodes already`),
+      return this.#limitLog((skipped) =>
+        logger.error({ ...fields, skipped }, `ignored a node: the cluster has ${limits.membersMax} nodes already`),
       );
     }
-    if (change !== 'changed') logger.info(about, change === 'joined' ? 'node joined' : 'node left');
+    if (change !== 'changed') logger.info(fields, change === 'joined' ? 'node joined' : 'node left');
     this.#changed();
-    // The newcomer shall hear this node at once.
+    // Let the new node discover this one immediately.
     if (change === 'joined') this.wake();
   }
 
-  /** Looks who is silent: this node itself, or others. */
-  checkSilence(): void {
+  /** Detects missing heartbeats from this node and from other nodes. */
+  detectFailures(): void {
     const { clock, logger } = this.#ports;
-    if (this.own.isSilent) {
+    if (this.own.isEchoOverdue) {
       if (this.own.isDeaf) return;
       this.own.isDeaf = true;
-      logger.warn({}, 'this node does not hear itself: it is cut off, or was stopped, and serves nobody until it does');
+      logger.warn(
+        {},
+        'this node is not receiving its own heartbeats: it is partitioned or was suspended, and serves no commands until it recovers',
+      );
       return this.#changed();
     }
     if (this.mayMissNodes()) return;
-    const silent = this.table.removeSilent(clock.monotonicMs() - limits.memberSilentMs);
-    for (const { id, roles } of silent) logger.warn({ node: id, roles }, 'node did not respond');
-    if (silent.length > 0) this.#changed();
+    const expired = this.table.removeExpired(clock.monotonicMs() - limits.memberSilentMs);
+    for (const { id, roles } of expired) logger.warn({ node: id, roles }, 'node did not respond');
+    if (expired.length > 0) this.#changed();
   }
 
   #changed(): void {
     const { roles } = this.#ports.node;
-    this.table.place(takesCommands({ roles, phase: this.own.phase, deaf: this.own.isDeaf }));
+    this.table.place(acceptsCommands({ roles, phase: this.own.phase, deaf: this.own.isDeaf }));
     const before = this.change;
     this.change = newChange();
     before.abort();
     for (const listener of this.listeners) listener();
   }
 
-  /** What the clocks of a node show more than the monotonic clock of this one. */
-  #aheadOf(clocks: Deadline): Deadline {
+  /** Returns the offsets of a node's clocks from this node's monotonic clock. */
+  #clockOffsetOf(clocks: Deadline): Deadline {
     const now = this.#ports.clock.monotonicMs();
     return { monotonicMs: clocks.monotonicMs - now, wallMs: clocks.wallMs - now };
   }
 }
 
-/** Every command that waits for a retry listens: that many are no leak. */
+/** Disables the listener leak warning, because every command that is waiting to retry listens to this signal. */
 function newChange(): AbortController {
   const change = new AbortController();
   setMaxListeners(0, change.signal);

@@ -6,7 +6,7 @@ import type { Generations, Heartbeat, Phase } from './heartbeat.ts';
 import type { Load } from './members.ts';
 
 export interface OwnStatePorts {
-  /** `id`: a new one for each start of a process; `startedAt`: milliseconds since the epoch. */
+  /** `id` is new for every process start. `startedAt` is in milliseconds since the epoch. */
   readonly node: {
     readonly id: string;
     readonly name?: string;
@@ -20,32 +20,32 @@ export interface OwnStatePorts {
   describe(): Load;
 }
 
-/** The rate of commands is measured over this time at least. */
-const loadMs = 200;
+/** The minimum window for measuring the command rate. */
+const rateWindowMs = 200;
 
-/** What this node tells about itself, and whether it hears that. */
+/** Builds this node's heartbeats, and tracks whether they are echoed back by the transport. */
 export class OwnState {
   readonly #ports: OwnStatePorts;
   phase: Phase;
   run: RunId | null = null;
-  /** It was seen that this node does not hear itself, and the others were told. */
+  /** Set when the failure detector notices that echoes are overdue. Heartbeats report it to the other nodes. */
   isDeaf = false;
-  /** Since when it hears without a break, on the monotonic clock. */
-  hearingSince: number;
+  /** When this node started or last recovered from being deaf, on the monotonic clock. */
+  connectedSince: number;
   #seq = 0;
-  /** When the last heartbeat of ours that came back was sent. */
+  /** The send time of the latest heartbeat that was echoed back. */
   #echoedAt: number;
   #load: { readonly at: number; readonly answered: number; readonly perSecond: number };
 
   constructor(ports: OwnStatePorts) {
     this.#ports = ports;
     this.phase = ports.node.roles.length > 0 ? 'joining' : 'serving';
-    this.#echoedAt = this.hearingSince = ports.clock.monotonicMs();
+    this.#echoedAt = this.connectedSince = ports.clock.monotonicMs();
     this.#load = { at: this.#echoedAt, answered: 0, perSecond: 0 };
   }
 
-  /** This node has not heard itself for so long that it can know nothing about the others. */
-  get isSilent(): boolean {
+  /** True if no echo has arrived for so long that this node's view of the cluster cannot be trusted. */
+  get isEchoOverdue(): boolean {
     return this.#ports.clock.monotonicMs() - this.#echoedAt > limits.memberSilentMs;
   }
 
@@ -53,7 +53,7 @@ export class OwnState {
     const { node, clock, transport, understands } = this.#ports;
     const { activeActors, commandsAnswered } = this.#ports.describe();
     const now = clock.monotonicMs();
-    if (now - this.#load.at >= loadMs) {
+    if (now - this.#load.at >= rateWindowMs) {
       const perSecond = ((commandsAnswered - this.#load.answered) * 1000) / (now - this.#load.at);
       this.#load = { perSecond, at: now, answered: commandsAnswered };
     }
@@ -67,14 +67,14 @@ export class OwnState {
     return this.heartbeat();
   }
 
-  /** A heartbeat of ours came back. True when this node hears again. */
-  hearEcho({ clocks, seq }: Heartbeat): boolean {
-    // Anybody can write to the subject, and an echo of the future would hide that we are deaf.
+  /** Records the echo of one of this node's heartbeats. Returns true if the node has just recovered from being deaf. */
+  receiveEcho({ clocks, seq }: Heartbeat): boolean {
+    // Any NATS client can publish to the subject, and a forged future heartbeat would hide that this node is deaf.
     if (seq > this.#seq) return false;
     this.#echoedAt = Math.max(this.#echoedAt, clocks.monotonicMs);
-    if (!this.isDeaf || this.isSilent) return false;
+    if (!this.isDeaf || this.isEchoOverdue) return false;
     this.isDeaf = false;
-    this.hearingSince = this.#ports.clock.monotonicMs();
+    this.connectedSince = this.#ports.clock.monotonicMs();
     return true;
   }
 }

@@ -4,10 +4,10 @@ import { shardCount } from '../../transport/subjects.ts';
 const bytesOfWeight = 4;
 
 /**
- * The owner of each shard: the node with the highest weight for it. Nodes that know the same nodes come to the same placement. A node that joins
- * takes only its share, and one that leaves gives only its own, since no weight depends on another node.
+ * Returns the owner of each shard, or an empty array if there are no nodes.
+ * A shard belongs to the node with the highest weight for it, so nodes with the same membership view agree on the placement. A node's
+ * weights do not depend on other nodes, so when a node joins or leaves, only its own shards move.
  * Source: rendezvous hashing, Thaler and Ravishankar, "Using name-based mappings to increase hit rates", 1998.
- * Empty when there is no node.
  */
 export function placeShards(nodeIds: readonly string[]): readonly string[] {
   const [first, ...others] = nodeIds.toSorted();
@@ -16,7 +16,7 @@ export function placeShards(nodeIds: readonly string[]): readonly string[] {
   const highest = weightsOf(first);
   for (const id of others) {
     for (const [shard, weight] of weightsOf(id).entries()) {
-      // Of equal weights, one pair in four billion, the id that sorts first keeps the shard.
+      // A tie (one in four billion) goes to the id that sorts first.
       if (weight <= highest[shard]!) continue;
       highest[shard] = weight;
       owners[shard] = id;
@@ -25,7 +25,7 @@ export function placeShards(nodeIds: readonly string[]): readonly string[] {
   return owners;
 }
 
-/** One number for each shard, as good as random and the same everywhere. */
+/** Returns a deterministic pseudorandom weight for each shard. */
 function weightsOf(nodeId: string): Uint32Array {
   const bytes = createHash('shake256', { outputLength: shardCount * bytesOfWeight })
     .update(nodeId)

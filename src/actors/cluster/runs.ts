@@ -7,24 +7,24 @@ import type { RunId } from '../../events/ids.ts';
 import type { Random } from '../../platform/random.ts';
 import type { Membership } from './members.ts';
 
-/** Tries to write down how a run begins or ends: each fails only because another node was faster. */
-const triesMax = 5;
+/** The number of attempts to record the start or end of a run when other nodes append concurrently. */
+const attemptsMax = 5;
 
 export interface Run {
   readonly id: RunId;
-  /** False when another node was faster: its run is joined. */
+  /** False if this node joined a run that another node started. */
   readonly begun: boolean;
 }
 
-interface Now {
+interface RunsState {
   readonly head: ExpectedVersion;
   readonly open: { readonly id: RunId; readonly startedAt: number } | undefined;
 }
 
 /**
- * Begins a run of the system, or joins the open one if a live node takes part in it. A run that a dead system left open is closed in the same
- * commit, at the time of the log's last event. When several nodes begin one at the same moment, the expected version lets one of them win, and
- * the others join it.
+ * Starts a run, which is a period of continuous operation of the cluster, or joins the open run if a live node belongs to it.
+ * A run that a crash left open is closed in the same commit, with the time of the log's last event. If several nodes start a run
+ * concurrently, the expected version lets one of them win, and the others join its run.
  */
 export async function beginRun(ports: {
   log: EventLog;
@@ -35,7 +35,7 @@ export async function beginRun(ports: {
 }): Promise<Run> {
   const { membership } = ports;
   const id = newRunId(ports.clock, ports.random);
-  // Told before it stands in the log, so that nobody who finds it there takes its nodes for dead.
+  // Announce the run before appending it, so that a node that finds it in the log does not consider it abandoned.
   membership.joinRun(id);
   const run = await begin(id, ports);
   if (!run.begun) membership.joinRun(run.id);
@@ -47,27 +47,27 @@ async function begin(id: RunId, ports: Parameters<typeof beginRun>[0]): Promise<
   const started: RunEvent = { type: 'RunStarted', runId: id, label };
   let before: RunId | undefined;
 
-  for (let tries = 0; tries < triesMax; tries++) {
-    const now = await readNow(log);
-    if (now.open?.id === id) return { id, begun: true };
-    // On the second try an open run that was not there on the first is the winner's.
-    const isWinners = tries > 0 && now.open?.id !== before;
-    if (now.open && (isWinners || othersIn(now.open.id, membership))) return { id: now.open.id, begun: false };
-    before = now.open?.id;
+  for (let attempts = 0; attempts < attemptsMax; attempts++) {
+    const current = await readRunsState(log);
+    if (current.open?.id === id) return { id, begun: true };
+    // A run that was opened since the previous attempt belongs to the node that won the race.
+    const lostRace = attempts > 0 && current.open?.id !== before;
+    if (current.open && (lostRace || hasOtherMembers(current.open.id, membership))) return { id: current.open.id, begun: false };
+    before = current.open?.id;
     const time = clock.now();
-    if (now.open === undefined) {
-      if (await appended(log, now, { time, events: [started] })) return { id, begun: true };
+    if (current.open === undefined) {
+      if (await tryAppend(log, current, { time, events: [started] })) return { id, begun: true };
     } else {
-      // A clock that ran ahead may have dated the last event, or the start, later than now.
-      const endedAt = Math.min(time, Math.max(now.open.startedAt, (await log.tail())?.time ?? 0));
-      const end: RunEvent = { type: 'RunEnded', runId: now.open.id, endedAt };
-      if (await appended(log, now, { time, events: [end, started] })) return { id, begun: true };
+      // A fast clock may have given the last event, or the start of the run, a time in the future.
+      const endedAt = Math.min(time, Math.max(current.open.startedAt, (await log.tail())?.time ?? 0));
+      const end: RunEvent = { type: 'RunEnded', runId: current.open.id, endedAt };
+      if (await tryAppend(log, current, { time, events: [end, started] })) return { id, begun: true };
     }
   }
-  throw new AppendOutcomeUnknown('the run could not be begun: other writers were faster each time');
+  throw new AppendOutcomeUnknown('cannot start the run: other writers appended first on every attempt');
 }
 
-/** Ends a run unless others go on with it; one that has ended already is left as it is. */
+/** Ends a run, unless other nodes still belong to it or it has already ended. */
 export async function endRun(ports: {
   log: EventLog;
   clock: Clock;
@@ -76,24 +76,24 @@ export async function endRun(ports: {
 }): Promise<void> {
   const { log, clock, run, membership } = ports;
   membership.joinRun(null);
-  if (othersIn(run, membership)) return;
-  for (let tries = 0; tries < triesMax; tries++) {
-    const now = await readNow(log);
-    if (now.open?.id !== run) return;
+  if (hasOtherMembers(run, membership)) return;
+  for (let attempts = 0; attempts < attemptsMax; attempts++) {
+    const current = await readRunsState(log);
+    if (current.open?.id !== run) return;
     const time = clock.now();
-    if (await appended(log, now, { time, events: [{ type: 'RunEnded', runId: run, endedAt: time }] })) return;
+    if (await tryAppend(log, current, { time, events: [{ type: 'RunEnded', runId: run, endedAt: time }] })) return;
   }
-  throw new AppendOutcomeUnknown('the run could not be ended: other writers were faster each time');
+  throw new AppendOutcomeUnknown('cannot end the run: other writers appended first on every attempt');
 }
 
-function othersIn(run: RunId, membership: Pick<Membership, 'nodeId' | 'members'>): boolean {
+function hasOtherMembers(run: RunId, membership: Pick<Membership, 'nodeId' | 'members'>): boolean {
   return membership.members().some((member) => member.id !== membership.nodeId && member.run === run && member.phase !== 'leaving');
 }
 
-/** True when it was appended for certain; otherwise look again before the next try. */
-async function appended(log: EventLog, now: Now, commit: NewCommit): Promise<boolean> {
+/** Returns true if the commit was definitely appended. Otherwise the caller must read the stream again before retrying. */
+async function tryAppend(log: EventLog, current: RunsState, commit: NewCommit): Promise<boolean> {
   try {
-    await log.append(runsStream, now.head, commit);
+    await log.append(runsStream, current.head, commit);
     return true;
   } catch (error) {
     if (error instanceof WrongExpectedVersion || error instanceof AppendOutcomeUnknown) return false;
@@ -101,8 +101,8 @@ async function appended(log: EventLog, now: Now, commit: NewCommit): Promise<boo
   }
 }
 
-/** The last event says it all: a run that has begun and not ended is open. */
-async function readNow(log: EventLog): Promise<Now> {
+/** Only the last event is needed: a run is open if that event is `RunStarted`. */
+async function readRunsState(log: EventLog): Promise<RunsState> {
   const head = await log.head(runsStream);
   let last: RecordedCommit | undefined;
   if (head !== 'no-stream') for await (const batch of log.read(runsStream, head.version)) last = batch.at(-1) ?? last;

@@ -7,15 +7,15 @@ import { parseHeartbeat } from './heartbeat.ts';
 import { MemberTable } from './member-table.ts';
 import type { Member } from './members.ts';
 
-/** The nodes of a system, oldest first, for a process that is none of them. Listens for as long as a live node may be silent. */
+/** Lists the nodes of a cluster, oldest first, without joining it. Listens for one full heartbeat timeout. */
 export async function watchMembers(
   { transport, space, clock }: { readonly transport: Transport; readonly space: string; readonly clock: Clock },
   signal: AbortSignal,
 ): Promise<readonly Member[]> {
-  const table = new MemberTable({ id: 'only listens', ahead: clocksOf(clock) });
+  const table = new MemberTable({ id: 'only listens', clockOffset: clocksOf(clock) });
   const stop = await transport.subscribe(membersSubject(space), (message) => {
     const heartbeat = parseHeartbeat(message);
-    if (heartbeat !== undefined) table.hear(heartbeat, heartbeat.clocks, clock.monotonicMs());
+    if (heartbeat !== undefined) table.receive(heartbeat, heartbeat.clocks, clock.monotonicMs());
   });
   await clock.sleep(limits.memberSilentMs, signal);
   await stop();

@@ -13,20 +13,20 @@ export interface ActorStreamPorts {
   readonly log: EventLog;
   readonly decider: Decider;
   readonly clock: Clock;
-  /** `known`: what is remembered already, and goes on from there. */
+  /** Loads a user's state from the log. If `known` is given, reads only the commits after it. */
   readonly recover: (userId: UserId, known?: ActorMemory) => Promise<ActorMemory>;
-  /** Told after each append and recovery; keeps a snapshot when one is due. */
-  readonly keepSnapshot: (memory: ActorMemory) => void;
+  /** Called after every append and recovery. */
+  readonly saveSnapshotIfDue: (memory: ActorMemory) => void;
   readonly observeAppend: (seconds: number) => void;
 }
 
-/** The stream of one user in the log, and what its actor remembers of it. */
+/** One user's stream in the log, together with the actor's cached state of it. */
 export class ActorStream {
   readonly #userId: UserId;
   readonly #ports: ActorStreamPorts;
   #memory: ActorMemory | undefined;
-  /** `behind`: the stream may go on after what is remembered. `read again`: it was read up to its end, and nothing has confirmed that yet. */
-  #trust: 'sure' | 'behind' | 'read again' = 'sure';
+  /** `stale`: the stream may have newer commits. `refreshed`: they have been read, but the log has not yet confirmed the new head. */
+  #freshness: 'current' | 'stale' | 'refreshed' = 'current';
 
   constructor(userId: UserId, ports: ActorStreamPorts) {
     this.#userId = userId;
@@ -37,56 +37,60 @@ export class ActorStream {
     return userStreamOf(this.#userId);
   }
 
-  /** Reads of the stream what is not remembered. */
-  async memory(): Promise<ActorMemory> {
+  /** Returns the cached state, after loading or refreshing it if necessary. */
+  async load(): Promise<ActorMemory> {
     const known = this.#memory;
-    if (known !== undefined && this.#trust !== 'behind') return known;
+    if (known !== undefined && this.#freshness !== 'stale') return known;
     const memory = await this.#ports.recover(this.#userId, known);
     this.#memory = memory;
-    this.#trust = known === undefined ? 'sure' : 'read again';
-    this.#ports.keepSnapshot(memory);
+    this.#freshness = known === undefined ? 'current' : 'refreshed';
+    this.#ports.saveSnapshotIfDue(memory);
     return memory;
   }
 
   /**
-   * The log has refused something, or did not answer. What is remembered was in the log, so only what follows it must be read. A server that is elected would
-   * otherwise be asked for whole streams by all actors at once. If that does not help, the log is not the one that is remembered, and all is read.
+   * Marks the cached state as stale after a log error. The state was derived from the log, so only newer commits need to be read.
+   * Discarding it would make all actors reload their whole streams at once after a leader election.
+   * If a refresh did not help, or the log is corrupt, the log may no longer match the state, so it is discarded after all.
    */
-  doubt(cause: unknown): void {
-    if (this.#trust === 'read again' || cause instanceof LogCorrupt) this.forget();
-    else this.#trust = 'behind';
+  invalidate(cause: unknown): void {
+    if (this.#freshness === 'refreshed' || cause instanceof LogCorrupt) this.clear();
+    else this.#freshness = 'stale';
   }
 
-  forget(): void {
+  clear(): void {
     this.#memory = undefined;
-    this.#trust = 'sure';
+    this.#freshness = 'current';
   }
 
-  /** Appends all the commits or none, and remembers them. @throws what the log throws. */
+  /** Appends the commits atomically and applies them to the cached state. Log errors propagate to the caller. */
   async append(memory: ActorMemory, commits: NonEmpty<CommandCommit>): Promise<NonEmpty<StreamHead>> {
-    const { log, decider, clock, observeAppend, keepSnapshot } = this.#ports;
+    const { log, decider, clock, observeAppend, saveSnapshotIfDue } = this.#ports;
     const [first, ...others] = commits;
-    const begunAt = clock.monotonicMs();
+    const startedAt = clock.monotonicMs();
     const heads: NonEmpty<StreamHead> =
       others.length === 0 || log.appendAll === undefined
         ? [await log.append(this.name, memory.head, first.commit)]
         : await log.appendAll(this.name, memory.head, [first.commit, ...others.map(({ commit }) => commit)]);
-    observeAppend((clock.monotonicMs() - begunAt) / 1000);
+    observeAppend((clock.monotonicMs() - startedAt) / 1000);
     for (const [index, { commit, idHash }] of commits.entries()) {
       const head = heads[index];
-      assert(head?.version === versionOf(memory.head) + commit.events.length, `${this.name}: the log gave version ${head?.version}`);
+      assert(
+        head?.version === versionOf(memory.head) + commit.events.length,
+        `${this.name}: the log returned the unexpected version ${head?.version}`,
+      );
       apply(memory, commit, head, idHash, decider);
     }
-    this.#trust = 'sure';
-    keepSnapshot(memory);
+    this.#freshness = 'current';
+    saveSnapshotIfDue(memory);
     return heads;
   }
 
-  /** @throws {WrongExpectedVersion} when the stream has gone on since it was read, and what the log throws. */
-  async checkHead(memory: ActorMemory): Promise<void> {
+  /** Confirms that the cached state is current. @throws {WrongExpectedVersion} if the stream has newer commits. Log errors propagate. */
+  async confirmHead(memory: ActorMemory): Promise<void> {
     const head = await this.#ports.log.head(this.name);
     if (!isExpected(memory.head, head === 'no-stream' ? undefined : head)) throw new WrongExpectedVersion(this.name);
-    this.#trust = 'sure';
+    this.#freshness = 'current';
   }
 }
 

@@ -5,7 +5,7 @@ import type { ActorPorts } from './actor.ts';
 import type { UserId } from '../../events/ids.ts';
 import { Actor } from './actor.ts';
 
-/** Actors that are looked at in one go when shards have moved: a fraction of a millisecond each hundred. */
+/** How many actors to check between yields to the event loop after shards have moved. A hundred take a fraction of a millisecond. */
 const movedActorsPerSlice = 500;
 
 export interface ActorTableBounds {
@@ -14,13 +14,13 @@ export interface ActorTableBounds {
   readonly passivationScanMax: number;
 }
 
-/** The actors of this node that are in memory. */
+/** An LRU cache of this node's actors. */
 export class ActorTable {
   readonly #actorPorts: ActorPorts;
   readonly #bounds: ActorTableBounds;
   readonly #metrics: Pick<Metrics, 'activeActors'>;
   readonly #clock: Clock;
-  /** In order of use, the one that was not used for longest first. */
+  /** Ordered from least to most recently used. */
   readonly #actors = new Map<UserId, Actor>();
 
   constructor(ports: Omit<ActorPorts, 'onStopped'> & { readonly metrics: Pick<Metrics, 'activeActors'> }, bounds: ActorTableBounds) {
@@ -34,12 +34,12 @@ export class ActorTable {
     return this.#actors.size;
   }
 
-  /** The actor of a user, used last from now on; undefined when there is no room for another one. */
+  /** Returns a user's actor, creating it if necessary, and marks it as recently used. Returns undefined if the table is full. */
   activate(userId: UserId): Actor | undefined {
     let actor = this.#actors.get(userId);
     const isNew = actor === undefined;
     if (!isNew) this.#actors.delete(userId);
-    else if (this.size >= this.#bounds.activeActorsMax && !this.#putAwayOldest()) return undefined;
+    else if (this.size >= this.#bounds.activeActorsMax && !this.#evictOldest()) return undefined;
     actor ??= new Actor(userId, this.#actorPorts);
     actor.lastUsedAt = this.#clock.monotonicMs();
     this.#actors.set(userId, actor);
@@ -47,41 +47,42 @@ export class ActorTable {
     return actor;
   }
 
-  /** False when it has something to do. */
-  putAway(actor: Actor): boolean {
+  /** Returns false if the actor is busy or is no longer in the table. */
+  evict(actor: Actor): boolean {
     if (this.#actors.get(actor.userId) !== actor || !actor.passivate()) return false;
     this.#remove(actor);
     return true;
   }
 
-  putAwayIdle(): void {
+  evictIdle(): void {
     const before = this.#clock.monotonicMs() - this.#bounds.passivateAfterMs;
     for (const actor of this.#actors.values()) {
       if (actor.lastUsedAt > before) break;
-      this.putAway(actor);
+      this.evict(actor);
     }
   }
 
-  /** Puts away the actors of shards that are not owned any more, except for those that work. */
-  async putAwayMoved(owns: (shard: number) => boolean, signal: AbortSignal): Promise<void> {
-    // An actor that is used in between goes to the end and needs no second look: it is looked at when its command is answered.
-    let left = this.size;
+  /** Evicts the idle actors of shards that this node no longer owns. */
+  async evictMoved(owns: (shard: number) => boolean, signal: AbortSignal): Promise<void> {
+    // An actor that is used during the scan moves to the end. It need not be visited again, because it is checked when its command
+    // completes.
+    let remaining = this.size;
     for (const actor of this.#actors.values()) {
-      if (!owns(shardOf(actor.userId))) this.putAway(actor);
-      if (--left <= 0) return;
-      if (left % movedActorsPerSlice === 0) await this.#clock.sleep(0, signal);
+      if (!owns(shardOf(actor.userId))) this.evict(actor);
+      if (--remaining <= 0) return;
+      if (remaining % movedActorsPerSlice === 0) await this.#clock.sleep(0, signal);
     }
   }
 
-  putAwayAll(): void {
-    for (const actor of this.#actors.values()) this.putAway(actor);
+  evictAll(): void {
+    for (const actor of this.#actors.values()) this.evict(actor);
   }
 
-  #putAwayOldest(): boolean {
-    let looked = 0;
+  #evictOldest(): boolean {
+    let scanned = 0;
     for (const actor of this.#actors.values()) {
-      if (this.putAway(actor)) return true;
-      if (++looked >= this.#bounds.passivationScanMax) return false;
+      if (this.evict(actor)) return true;
+      if (++scanned >= this.#bounds.passivationScanMax) return false;
     }
     return false;
   }

@@ -4,13 +4,13 @@ import type { NonEmpty } from '../../events/event-log.ts';
 import type { UserEvent } from '../../events/event-types.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { Logger } from '../../platform/logger.ts';
-import { isOver } from '../deadline.ts';
-import type { Answer, CommandEnvelope } from '../messages.ts';
+import { hasExpired } from '../deadline.ts';
+import type { CommandReply, CommandEnvelope } from '../messages.ts';
 import { ActorStream } from './actor-stream.ts';
 import { hashOfCommandId } from './remembered-commands.ts';
 import type { ActorStreamPorts } from './actor-stream.ts';
 import { Mailbox } from './mailbox.ts';
-import { acceptedAt, commitOf, decideCommand, findRepeated } from './decide.ts';
+import { acceptedAt, commitOf, decideCommand, findOriginalReply } from './decide.ts';
 import { decideBatch, takeBatch } from './command-batch.ts';
 import { pendingCommands } from './pending-command.ts';
 import type { DecidedBatch } from './command-batch.ts';
@@ -53,11 +53,11 @@ export interface ActorBounds {
   readonly decideAttemptsMax: number;
 }
 
-const unknown: Answer = { outcome: 'unknown' };
-const stopping: Answer = { outcome: 'unavailable', reason: 'stopping' };
-const deadlinePassed: Answer = { outcome: 'unavailable', reason: 'deadline-passed' };
-const upgradeInProgress: Answer = { outcome: 'unavailable', reason: 'upgrade-in-progress' };
-const logUnavailable: Answer = { outcome: 'unavailable', reason: 'log-unavailable' };
+const unknown: CommandReply = { outcome: 'unknown' };
+const stopping: CommandReply = { outcome: 'unavailable', reason: 'stopping' };
+const deadlinePassed: CommandReply = { outcome: 'unavailable', reason: 'deadline-passed' };
+const upgradeInProgress: CommandReply = { outcome: 'unavailable', reason: 'upgrade-in-progress' };
+const logUnavailable: CommandReply = { outcome: 'unavailable', reason: 'log-unavailable' };
 
 export class Actor {
   readonly userId: UserId;
@@ -80,7 +80,7 @@ export class Actor {
   }
 
   /** Queues commands and resolves with one reply for each, in the same order. Never rejects. */
-  tell(envelopes: NonEmpty<CommandEnvelope>): Promise<readonly Answer[]> {
+  tell(envelopes: NonEmpty<CommandEnvelope>): Promise<readonly CommandReply[]> {
     return new Promise((complete) => {
       for (const pending of pendingCommands(envelopes, complete)) this.#enqueue(pending);
       if (!this.#isBusy) void this.#drainMailbox();
@@ -91,15 +91,15 @@ export class Actor {
   passivate(): boolean {
     if (this.#isBusy) return false;
     this.#isStopped = true;
-    this.#stream.forget();
+    this.#stream.clear();
     return true;
   }
 
   #enqueue(pending: PendingCommand): void {
     // All but the first command of the current batch still count as queued, so batching does not raise the mailbox limit.
     const capacity = this.#ports.bounds.mailboxSizeMax - Math.max(0, this.#inFlight - 1);
-    if (this.#isStopped) pending.answer(stopping);
-    else if (!this.#mailbox.offer(pending, capacity)) pending.answer(this.#overloaded());
+    if (this.#isStopped) pending.reply(stopping);
+    else if (!this.#mailbox.offer(pending, capacity)) pending.reply(this.#overloaded());
   }
 
   async #drainMailbox(): Promise<void> {
@@ -108,8 +108,8 @@ export class Actor {
       const batch = await this.#nextBatch();
       this.#inFlight = batch.length;
       try {
-        const alone = batch.length > 1 ? await this.#executeBatch(batch) : batch;
-        for (const pending of alone) pending.answer(await this.#execute(pending));
+        const individual = batch.length > 1 ? await this.#executeBatch(batch) : batch;
+        for (const pending of individual) pending.reply(await this.#execute(pending));
       } catch (error) {
         this.#stop(error, batch);
       }
@@ -126,14 +126,14 @@ export class Actor {
   }
 
   /** Executes one command. Retries a limited number of times after a version conflict or an append with an unknown outcome. */
-  async #execute(pending: PendingCommand): Promise<Answer> {
+  async #execute(pending: PendingCommand): Promise<CommandReply> {
     const { bounds, clock, onLogError } = this.#ports;
     const { deadline } = pending.envelope;
-    for (let attempts = 0; attempts < bounds.decideAttemptsMax && !isOver(deadline, clock); attempts++) {
+    for (let attempts = 0; attempts < bounds.decideAttemptsMax && !hasExpired(deadline, clock); attempts++) {
       try {
         return await this.#decideAndAppend(pending);
       } catch (error) {
-        this.#stream.doubt(error);
+        this.#stream.invalidate(error);
         if (error instanceof AppendOutcomeUnknown) pending.isOutcomeUnknown = true;
         else if (!isDefiniteFailure(error)) throw error;
         else if (!(error instanceof WrongExpectedVersion)) {
@@ -143,22 +143,22 @@ export class Actor {
       }
     }
     if (pending.isOutcomeUnknown) return unknown;
-    return isOver(deadline, clock) ? deadlinePassed : this.#overloaded();
+    return hasExpired(deadline, clock) ? deadlinePassed : this.#overloaded();
   }
 
-  async #decideAndAppend({ envelope, isOutcomeUnknown }: PendingCommand): Promise<Answer> {
+  async #decideAndAppend({ envelope, isOutcomeUnknown }: PendingCommand): Promise<CommandReply> {
     const { clock, log, decider, canWrite } = this.#ports;
-    const memory = await this.#stream.memory();
+    const memory = await this.#stream.load();
     const idHash = hashOfCommandId(envelope.commandId, log.namespace);
-    const originalReply = findRepeated(envelope, idHash, memory, log, decider);
+    const originalReply = findOriginalReply(envelope, idHash, memory, log, decider);
     const decision = (originalReply && (await originalReply)) ?? decideCommand(envelope, memory, decider);
     if ('outcome' in decision) {
-      await this.#stream.checkHead(memory);
+      await this.#stream.confirmHead(memory);
       return decision;
     }
     if (!canWrite(decision)) return isOutcomeUnknown ? unknown : upgradeInProgress;
     // Check the deadline immediately before appending: a sender that has timed out may rely on the command not starting later.
-    if (isOver(envelope.deadline, clock)) return isOutcomeUnknown ? unknown : deadlinePassed;
+    if (hasExpired(envelope.deadline, clock)) return isOutcomeUnknown ? unknown : deadlinePassed;
     const [head] = await this.#stream.append(memory, [{ commit: commitOf(envelope, decision, clock.now(), decider), idHash }]);
     return acceptedAt(head.position, envelope.command, decider);
   }
@@ -170,21 +170,21 @@ export class Actor {
   async #executeBatch(batch: readonly PendingCommand[]): Promise<readonly PendingCommand[]> {
     let attempted: DecidedBatch['toAppend'] = [];
     try {
-      const memory = await this.#stream.memory();
-      const { toAppend, answered, alone } = decideBatch(batch, memory, this.#ports);
+      const memory = await this.#stream.load();
+      const { toAppend, withoutAppend, individual } = decideBatch(batch, memory, this.#ports);
       attempted = toAppend;
       const [first, ...others] = toAppend;
-      if (first === undefined) await this.#stream.checkHead(memory);
+      if (first === undefined) await this.#stream.confirmHead(memory);
       else {
         // A successful append confirms the head, so it also satisfies rule 2 for the commands that append nothing.
         const heads = await this.#stream.append(memory, [first, ...others]);
         for (const [index, { pending }] of toAppend.entries())
-          pending.answer(acceptedAt(heads[index]!.position, pending.envelope.command, this.#ports.decider));
+          pending.reply(acceptedAt(heads[index]!.position, pending.envelope.command, this.#ports.decider));
       }
-      for (const { pending, answer } of answered) pending.answer(answer);
-      return alone;
+      for (const { pending, reply } of withoutAppend) pending.reply(reply);
+      return individual;
     } catch (error) {
-      this.#stream.doubt(error);
+      this.#stream.invalidate(error);
       if (error instanceof AppendOutcomeUnknown) for (const { pending } of attempted) pending.isOutcomeUnknown = true;
       else if (!isDefiniteFailure(error)) throw error;
       return batch;
@@ -195,14 +195,14 @@ export class Actor {
   #stop(error: unknown, batch: readonly PendingCommand[]): void {
     this.#ports.logger.error({ stream: this.#stream.name, err: error }, 'actor stopped after an unexpected error');
     this.#isStopped = true;
-    this.#stream.forget();
+    this.#stream.clear();
     this.#ports.onStopped(this);
     // This has no effect on commands that already have a reply.
-    for (const pending of batch) pending.answer(unknown);
-    for (let next = this.#mailbox.take(); next !== undefined; next = this.#mailbox.take()) next.answer(stopping);
+    for (const pending of batch) pending.reply(unknown);
+    for (let next = this.#mailbox.take(); next !== undefined; next = this.#mailbox.take()) next.reply(stopping);
   }
 
-  #overloaded(): Answer {
+  #overloaded(): CommandReply {
     return { outcome: 'overloaded', retryAfterMs: this.#ports.retryAfterMs() };
   }
 }

@@ -1,31 +1,31 @@
 import type { EventLog, NonEmpty } from '../../events/event-log.ts';
 import type { UserEvent } from '../../events/event-types.ts';
-import type { Answer } from '../messages.ts';
+import type { CommandReply } from '../messages.ts';
 import type { Decider } from '../decider.ts';
 import { entryOf } from '../decider.ts';
 import type { ActorMemory } from './memory.ts';
 import type { CommandCommit } from './actor-stream.ts';
 import type { Clock } from '../../platform/clock.ts';
-import { isOver } from '../deadline.ts';
+import { hasExpired } from '../deadline.ts';
 import { hashOfCommandId } from './remembered-commands.ts';
 import type { Mailbox } from './mailbox.ts';
 import type { PendingCommand } from './pending-command.ts';
 import { decideCommand, commitOf } from './decide.ts';
 
-// Commands that wait for one actor can share an append when they are about different things and have different ids: none of them changes what is
-// decided on another. Decided again, alone, on that state, here or on another node, each comes to the same. So everything that holds for a command
-// that is appended alone holds for each of them (see `messages.ts`).
+// Queued commands can share one append if they have different conflict keys and different ids. None of them can then affect another's
+// decision, so each gets the same decision as it would get alone on that state, on any node. The guarantees for a single command (see
+// `deadline.ts`) therefore hold for each command in a batch.
 
-/** What the commands of a batch come to, all decided on one state. */
+/** The decisions for a batch of commands, all based on the same state. */
 export interface DecidedBatch {
   readonly toAppend: readonly (CommandCommit & { readonly pending: PendingCommand })[];
-  /** Nothing to append. The answer is true as long as the stream ends where it was decided. */
-  readonly answered: readonly { readonly pending: PendingCommand; readonly answer: Answer }[];
-  /** Perhaps repeated, too late, or not to be written now: each is looked at by itself. */
-  readonly alone: readonly PendingCommand[];
+  /** Commands that append nothing. Their replies are valid only if the stream's head has not moved. */
+  readonly withoutAppend: readonly { readonly pending: PendingCommand; readonly reply: CommandReply }[];
+  /** Commands that must be executed individually, because they may be retries, have expired, or have events that cannot be written yet. */
+  readonly individual: readonly PendingCommand[];
 }
 
-/** Takes the first command, and those right behind it that can share its append. Empty when nothing waits. */
+/** Takes the first command plus the consecutive commands that can share its append. Returns an empty array if the mailbox is empty. */
 export function takeBatch(mailbox: Mailbox<PendingCommand>, decider: Decider): readonly PendingCommand[] {
   const batch: PendingCommand[] = [];
   if (mailbox.size > 1) {
@@ -55,18 +55,18 @@ export function decideBatch(
 ): DecidedBatch {
   const { log, decider, clock, canWrite } = ports;
   const toAppend: (CommandCommit & { pending: PendingCommand })[] = [];
-  const answered: { pending: PendingCommand; answer: Answer }[] = [];
-  const alone: PendingCommand[] = [];
+  const withoutAppend: { pending: PendingCommand; reply: CommandReply }[] = [];
+  const individual: PendingCommand[] = [];
   const now = clock.now();
   for (const pending of batch) {
     const { envelope } = pending;
     const idHash = hashOfCommandId(envelope.commandId, log.namespace);
-    const isNew = memory.remembered.commitsOf(idHash).length === 0 && !isOver(envelope.deadline, clock);
-    const decided = isNew ? decideCommand(envelope, memory, decider) : undefined;
-    if (decided === undefined) alone.push(pending);
-    else if ('outcome' in decided) answered.push({ pending, answer: decided });
-    else if (canWrite(decided)) toAppend.push({ pending, idHash, commit: commitOf(envelope, decided, now, decider) });
-    else alone.push(pending);
+    const isNew = memory.remembered.commitsOf(idHash).length === 0 && !hasExpired(envelope.deadline, clock);
+    const decision = isNew ? decideCommand(envelope, memory, decider) : undefined;
+    if (decision === undefined) individual.push(pending);
+    else if ('outcome' in decision) withoutAppend.push({ pending, reply: decision });
+    else if (canWrite(decision)) toAppend.push({ pending, idHash, commit: commitOf(envelope, decision, now, decider) });
+    else individual.push(pending);
   }
-  return { toAppend, answered, alone };
+  return { toAppend, withoutAppend, individual };
 }

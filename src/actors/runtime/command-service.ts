@@ -6,8 +6,8 @@ import type { Meters } from '../../meters/meter-reports.ts';
 import type { Message } from '../../transport/transport.ts';
 import type { Membership } from '../cluster/members.ts';
 import { createLogLimiter } from '../../platform/log-limiter.ts';
-import type { Answer, CommandEnvelope, Refusal } from '../messages.ts';
-import { answerMessage, readCommandMessage, refusalMessage } from '../messages.ts';
+import type { CommandReply, CommandEnvelope, Refusal } from '../messages.ts';
+import { replyMessage, readCommandMessage, refusalMessage } from '../messages.ts';
 import type { Decider } from '../decider.ts';
 import { entryOf } from '../decider.ts';
 import type { ActorTable } from './actor-table.ts';
@@ -26,20 +26,20 @@ export interface CommandServicePorts {
 }
 
 export interface CommandService {
-  /** Commands that wait or run. */
+  /** The number of queued and running commands. */
   readonly waiting: number;
-  /** Commands answered since the start. */
-  readonly answered: number;
-  /** Answers a message with commands, or refuses it. */
+  /** The number of commands completed since startup. */
+  readonly completed: number;
+  /** Returns either the replies to a command message or a refusal. */
   handle(message: Message, subject: string): Promise<Message>;
 }
 
-/** Takes messages with commands to the actors, and the answers back. */
+/** Dispatches command messages to actors and collects their replies. */
 export function createCommandService(ports: CommandServicePorts): CommandService {
   const { actors, membership, metrics, logger } = ports;
-  const refusals = createLogLimiter(ports.clock);
+  const limitLog = createLogLimiter(ports.clock);
   let waiting = 0;
-  let answered = 0;
+  let completed = 0;
 
   async function handle(message: Message, subject: string): Promise<Message> {
     const shard = Number(subject.slice(subject.lastIndexOf('.') + 1));
@@ -51,43 +51,43 @@ export function createCommandService(ports: CommandServicePorts): CommandService
     if (typeof envelopes === 'string') {
       metrics.commands.inc({ command: 'none', outcome: 'refused' });
       const fields = { refusal: envelopes, type: message.type, format: message.format };
-      refusals((skipped) => logger.warn({ ...fields, skipped }, 'refused a command'));
+      limitLog((skipped) => logger.warn({ ...fields, skipped }, 'refused a command'));
       return refusalMessage(envelopes);
     }
-    const answers = await carryOut(envelopes, shard);
-    count(envelopes, answers);
-    return answerMessage(answers, message.format);
+    const replies = await execute(envelopes, shard);
+    recordMetrics(envelopes, replies);
+    return replyMessage(replies, message.format);
   }
 
   function read(message: Message): NonEmpty<CommandEnvelope> | Refusal {
     const envelopes = readCommandMessage(message, ports.decider);
     if (typeof envelopes === 'string') return envelopes;
-    const isForeign = envelopes.some(
+    const hasWrongOwner = envelopes.some(
       ({ command, userId }) => (entryOf(command, ports.decider).ownerOf?.(command, ports.namespace) ?? userId) !== userId,
     );
-    return isForeign ? 'malformed' : envelopes;
+    return hasWrongOwner ? 'malformed' : envelopes;
   }
 
-  async function carryOut(envelopes: NonEmpty<CommandEnvelope>, shard: number): Promise<readonly Answer[]> {
-    const hasRoom = waiting + envelopes.length <= ports.commandsPerNodeMax;
-    const actor = hasRoom ? actors.activate(envelopes[0].userId) : undefined;
+  async function execute(envelopes: NonEmpty<CommandEnvelope>, shard: number): Promise<readonly CommandReply[]> {
+    const hasCapacity = waiting + envelopes.length <= ports.commandsPerNodeMax;
+    const actor = hasCapacity ? actors.activate(envelopes[0].userId) : undefined;
     if (actor === undefined) return envelopes.map(() => ({ outcome: 'overloaded', retryAfterMs: ports.retryAfterMs() }));
     metrics.mailboxDepth.set((waiting += envelopes.length));
-    const answers = await actor.tell(envelopes);
+    const replies = await actor.tell(envelopes);
     metrics.mailboxDepth.set((waiting -= envelopes.length));
-    // The shard has moved while the actor worked.
-    if (!membership.owns(shard) && !membership.isCutOff()) actors.putAway(actor);
-    return answers;
+    // The shard may have moved while the actor was busy.
+    if (!membership.owns(shard) && !membership.isCutOff()) actors.evict(actor);
+    return replies;
   }
 
-  function count(envelopes: NonEmpty<CommandEnvelope>, answers: readonly Answer[]): void {
-    answered += answers.length;
-    ports.meters?.count('commandsAnswered', answers.length);
-    // Neighbours are alike, and counting is not free.
-    for (let from = 0, to = 0; from < answers.length; from = to) {
+  function recordMetrics(envelopes: NonEmpty<CommandEnvelope>, replies: readonly CommandReply[]): void {
+    completed += replies.length;
+    ports.meters?.count('commandsAnswered', replies.length);
+    // Consecutive commands usually have the same labels, so increment the counter once per run.
+    for (let from = 0, to = 0; from < replies.length; from = to) {
       const { type } = envelopes[from]!.command;
-      const { outcome } = answers[from]!;
-      while (to < answers.length && answers[to]!.outcome === outcome && envelopes[to]!.command.type === type) to++;
+      const { outcome } = replies[from]!;
+      while (to < replies.length && replies[to]!.outcome === outcome && envelopes[to]!.command.type === type) to++;
       metrics.commands.inc({ command: type, outcome }, to - from);
     }
   }
@@ -96,8 +96,8 @@ export function createCommandService(ports: CommandServicePorts): CommandService
     get waiting() {
       return waiting;
     },
-    get answered() {
-      return answered;
+    get completed() {
+      return completed;
     },
     handle,
   };

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { EventLog, NewCommit, NonEmpty } from '../../events/event-log.ts';
 import type { DomainEvent, UserEvent } from '../../events/event-types.ts';
 import type { Position } from '../../events/position.ts';
-import type { Answer, CommandEnvelope } from '../messages.ts';
+import type { CommandReply, CommandEnvelope } from '../messages.ts';
 import type { Command, Decider } from '../decider.ts';
 import { entryOf, fingerprintOf } from '../decider.ts';
 import type { ActorMemory } from './memory.ts';
@@ -10,31 +10,31 @@ import { LogUnavailable } from '../../events/event-log.ts';
 import { userStreamOf } from '../../events/ids.ts';
 import { lastPositionOf } from '../../events/position.ts';
 
-/** The events that are to be appended for a command, or its answer where there are none. */
+/** Returns the events to append for a command, or its reply if there is nothing to append. */
 export function decideCommand(
   { command, clientChose }: CommandEnvelope,
   memory: ActorMemory,
   decider: Decider,
-): Answer | NonEmpty<UserEvent> {
+): CommandReply | NonEmpty<UserEvent> {
   const decision = decider.decide(command, memory.state);
   if (!decision.accepted) return { outcome: 'rejected', rejection: decision.rejection };
   const [first, ...others] = decision.events;
   if (first !== undefined) return [first, ...others];
   if (clientChose) return [{ type: 'CommandNoted' }];
-  assert(memory.head !== 'no-stream', 'a user without a stream accepts nothing but an event');
+  assert(memory.head !== 'no-stream', 'a command that is accepted for a user without a stream must produce an event');
   return acceptedAt(memory.head.position, command, decider, []);
 }
 
 /**
- * `time`: what the clock of this node says, in milliseconds since the epoch, even if the last event of the stream is later. Its clock may have run ahead:
- * once that is corrected, new events shall have the right time at once.
+ * `time` is this node's current time, even if the stream's last event is later. That event may have come from a fast clock, and new events
+ * should have the right time as soon as the clock is corrected.
  */
 export function commitOf({ command, commandId }: CommandEnvelope, events: NonEmpty<UserEvent>, time: number, decider: Decider): NewCommit {
   return { events, time, metadata: { commandId, fingerprint: fingerprintOf(command, decider) } };
 }
 
-/** `before`: for a command that appended nothing, what it had recorded earlier. */
-export function acceptedAt(position: Position, command: Command, decider: Decider, before?: readonly DomainEvent[]): Answer {
+/** Builds an `accepted` reply. If nothing was appended, pass the events of the original execution (or an empty array) as `before`. */
+export function acceptedAt(position: Position, command: Command, decider: Decider, before?: readonly DomainEvent[]): CommandReply {
   return {
     outcome: 'accepted',
     position,
@@ -44,32 +44,33 @@ export function acceptedAt(position: Position, command: Command, decider: Decide
 }
 
 /**
- * The answer to a command that was carried out before, or undefined for a new one. The actor's memory only says where to look: the log says
- * whether it was this command, what it wanted and what became of it. @throws {LogUnavailable} when the log cannot say.
+ * Returns the reply for a command id that was already used, or undefined for a new command. The actor remembers only a hash and a commit
+ * number, so the id, fingerprint and result are read from the log.
+ * @throws {LogUnavailable} if the commit cannot be read.
  */
-export function findRepeated(
+export function findOriginalReply(
   envelope: CommandEnvelope,
   idHash: number,
   memory: ActorMemory,
   log: EventLog,
   decider: Decider,
-): Promise<Answer | undefined> | undefined {
+): Promise<CommandReply | undefined> | undefined {
   const commits = memory.remembered.commitsOf(idHash);
-  // Nearly every command is new, and then there is nothing to wait for.
-  return commits.length === 0 ? undefined : readAnswer(envelope, commits, log, decider);
+  // Nearly every command is new, so avoid creating a promise in that case.
+  return commits.length === 0 ? undefined : readOriginalReply(envelope, commits, log, decider);
 }
 
-async function readAnswer(
+async function readOriginalReply(
   envelope: CommandEnvelope,
   commits: readonly number[],
   log: EventLog,
   decider: Decider,
-): Promise<Answer | undefined> {
+): Promise<CommandReply | undefined> {
   const stream = userStreamOf(envelope.userId);
   for (const number of commits) {
     const commit = await log.commitAt({ logId: log.id, commit: number, index: 0 });
-    // This actor has read or appended it. A server without it is behind, and to take the command for a new one would carry it out twice.
-    if (commit === undefined) throw new LogUnavailable(`${stream}: the log does not find commit ${number}`);
+    // This actor has seen the commit, so a server that lacks it is stale. Treating the command as new would execute it twice.
+    if (commit === undefined) throw new LogUnavailable(`${stream}: commit ${number} was not found in the log`);
     if (commit.metadata?.commandId !== envelope.commandId || commit.stream !== stream) continue;
     if (commit.metadata.fingerprint !== fingerprintOf(envelope.command, decider))
       return { outcome: 'rejected', rejection: 'command-id-reused' };

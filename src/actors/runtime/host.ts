@@ -25,19 +25,19 @@ import { ActorTable } from './actor-table.ts';
 import type { ActorTableBounds } from './actor-table.ts';
 import { createCommandService } from './command-service.ts';
 
-/** When to come back after OVERLOADED: a full mailbox empties in about this time. */
+/** The retry delay suggested in an `overloaded` reply. A full mailbox drains in about this time. */
 const overloadedRetryMs = 200;
-/** How often an actor decides the same command again because other writers were faster, before it asks the sender to come back. */
+/** How many times an actor attempts a command that conflicts with other writers before it replies `overloaded`. */
 const decideAttemptsMax = 5;
-/** An actor that got no command for this long is put away. */
+/** An actor is evicted after being idle for this long. */
 const passivateAfterMs = 120_000;
-/** Busy actors that are passed over in search of one to put away. */
+/** How many busy actors to skip when looking for one to evict. */
 const passivationScanMax = 64;
-/** Streams read at the same time to recover actors: more would only queue inside the log. */
+/** The maximum number of concurrent actor recoveries. More would only queue inside the log. */
 const recoveriesMax = 64;
-/** Events after the last snapshot from which on a new one is worth its bytes. */
+/** A snapshot is saved once this many events have been appended since the previous one. */
 const snapshotEveryEvents = 1_000;
-/** How long a node that leaves works on what waits in its mailboxes: a try of a command that takes longer has no caller left. */
+/** How long a stopping node keeps draining its mailboxes. After that, the senders have timed out anyway. */
 const leaveMs = 5_000;
 
 export interface ActorHostBounds extends ActorBounds, ActorTableBounds {
@@ -64,9 +64,9 @@ const defaultBounds: ActorHostBounds = {
 export interface ActorHost {
   /** Actors in memory now. */
   readonly activeActors: number;
-  /** Commands answered since the start. */
+  /** The number of commands completed since startup. */
   readonly commandsAnswered: number;
-  /** Tells everybody that this node leaves, carries out what waits for at most `leaveMs`, puts all actors away. */
+  /** Announces that this node is leaving, drains the mailboxes for up to `leaveMs`, and evicts all actors. */
   stop(): Promise<void>;
 }
 
@@ -74,9 +74,9 @@ export interface ActorHostPorts {
   readonly log: EventLog;
   readonly transport: Transport;
   readonly snapshots: SnapshotStore;
-  /** Keeps systems apart that share one transport. */
+  /** Separates sites that share a transport. */
   readonly space: string;
-  /** Says which users are this node's. */
+  /** Determines which users this node owns. */
   readonly membership: Membership;
   readonly eventTypes: EventTypes;
   readonly decider: Decider;
@@ -84,19 +84,19 @@ export interface ActorHostPorts {
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: Metrics;
-  /** Told of every command answered, for the reports of this node. */
+  /** Counts completed commands for this node's throughput reports. */
   readonly meters?: Pick<Meters, 'count'>;
   readonly limits?: Partial<ActorHostBounds>;
 }
 
-/** Serves the commands of this node's users. Actors come into memory on demand; those that are idle, or not used for longest, are put away. */
+/** Executes the commands of the users that this node owns. Actors are loaded on demand, and evicted when idle or least recently used. */
 export async function startActorHost(ports: ActorHostPorts): Promise<ActorHost> {
   const { log, transport, membership, clock, random, logger, decider, metrics, meters } = ports;
   const bounds: ActorHostBounds = { ...defaultBounds, ...ports.limits };
-  const snapshots = createSnapshotKeeper({ store: ports.snapshots, everyEvents: bounds.snapshotEveryEvents, decider, logger });
-  // Senders that were turned away together shall not come back together.
+  const snapshots = createSnapshotWriter({ store: ports.snapshots, everyEvents: bounds.snapshotEveryEvents, decider, logger });
+  // Add jitter, so that senders that failed together do not retry together.
   const retryAfterMs = () => Math.round(bounds.overloadedRetryMs * (1 + random.float()));
-  const actors = new ActorTable({ ...actorPortsOf(ports, bounds), keepSnapshot: snapshots.keep, retryAfterMs, metrics }, bounds);
+  const actors = new ActorTable({ ...actorPortsOf(ports, bounds), saveSnapshotIfDue: snapshots.saveIfDue, retryAfterMs, metrics }, bounds);
   const { commandsPerNodeMax } = bounds;
   const shared = { membership, clock, logger, decider, metrics, meters };
   const service = createCommandService({ ...shared, actors, namespace: log.namespace, commandsPerNodeMax, retryAfterMs });
@@ -104,8 +104,8 @@ export async function startActorHost(ports: ActorHostPorts): Promise<ActorHost> 
   const stopped = new AbortController();
   const stopResponding = await transport.respond(commandSubject(ports.space, membership.nodeId, '*'), undefined, service.handle);
   const stopWatching = membership.onChange(() => {
-    // A node that is cut off for a moment gets its users back, and need not read all their streams again.
-    if (!membership.isCutOff()) void actors.putAwayMoved(membership.owns, stopped.signal);
+    // Keep the actors during a partition. If it is brief, this node gets its shards back and need not reload their streams.
+    if (!membership.isCutOff()) void actors.evictMoved(membership.owns, stopped.signal);
   });
   const passivation = passivate();
   membership.serve();
@@ -113,7 +113,7 @@ export async function startActorHost(ports: ActorHostPorts): Promise<ActorHost> 
   async function passivate(): Promise<void> {
     while (!stopped.signal.aborted) {
       await clock.sleep(bounds.passivateAfterMs / 4, stopped.signal);
-      actors.putAwayIdle();
+      actors.evictIdle();
     }
   }
 
@@ -122,11 +122,11 @@ export async function startActorHost(ports: ActorHostPorts): Promise<ActorHost> 
     const finished = new AbortController();
     const finishing = stopResponding().then(() => finished.abort());
     await Promise.race([finishing, clock.sleep(bounds.leaveMs, finished.signal)]);
-    if (service.waiting > 0) logger.warn({ commands: service.waiting }, 'left without an answer to some commands: the log takes too long');
+    if (service.waiting > 0) logger.warn({ commands: service.waiting }, 'stopping with unfinished commands: the event log is too slow');
     stopped.abort();
     stopWatching();
     await passivation;
-    actors.putAwayAll();
+    actors.evictAll();
     await snapshots.settled();
   }
 
@@ -136,18 +136,20 @@ export async function startActorHost(ports: ActorHostPorts): Promise<ActorHost> 
       return actors.size;
     },
     get commandsAnswered() {
-      return service.answered;
+      return service.completed;
     },
     stop: () => (stopping ??= stop()),
   };
 }
 
-/** What actors need of the node, apart from its snapshots. */
-function actorPortsOf(ports: ActorHostPorts, bounds: ActorHostBounds): Omit<ActorPorts, 'keepSnapshot' | 'onStopped' | 'retryAfterMs'> {
+function actorPortsOf(
+  ports: ActorHostPorts,
+  bounds: ActorHostBounds,
+): Omit<ActorPorts, 'saveSnapshotIfDue' | 'onStopped' | 'retryAfterMs'> {
   const { log, snapshots, membership, clock, logger, metrics, decider, eventTypes: types } = ports;
 
   const recoveries = new Semaphore(bounds.recoveriesMax);
-  const logTroubles = createLogLimiter(clock);
+  const limitLog = createLogLimiter(clock);
   return {
     log,
     decider,
@@ -159,22 +161,24 @@ function actorPortsOf(ports: ActorHostPorts, bounds: ActorHostBounds): Omit<Acto
         if (known === undefined) metrics.recoveries.inc();
         return recover(userId, { log, decider, logger, snapshots, snapshotEveryEvents: bounds.snapshotEveryEvents }, known);
       }),
-    // Nothing is asked of the cluster for what the first generation could read.
+    // Every node supports generation 1, so there is no need to consult the membership for it.
     canWrite: (events) =>
       events
         .map((event) => generationOf(event, types))
         .every((generation) => generation === 1 || generation <= membership.understood().events),
     observeAppend: (seconds) => metrics.appendSeconds.observe(seconds),
     onLogError: (actor, error) =>
-      logTroubles((skipped) => logger.error({ stream: userStreamOf(actor.userId), err: error, skipped }, 'the log cannot serve an actor')),
+      limitLog((skipped) =>
+        logger.error({ stream: userStreamOf(actor.userId), err: error, skipped }, 'an actor cannot access the event log'),
+      ),
   };
 }
 
-/** Writes snapshots beside the work: nobody waits for one, and one that fails is only logged. */
-export function createSnapshotKeeper(ports: { store: SnapshotStore; everyEvents: number; decider: Decider; logger: Logger }) {
+/** Saves snapshots in the background. Commands never wait for one, and a failure is only logged. */
+export function createSnapshotWriter(ports: { store: SnapshotStore; everyEvents: number; decider: Decider; logger: Logger }) {
   const saving = createInFlight();
 
-  function keep(memory: ActorMemory): void {
+  function saveIfDue(memory: ActorMemory): void {
     const version = versionOf(memory.head);
     if (version - memory.snapshotVersion < ports.everyEvents) return;
     const stream = userStreamOf(memory.state.userId);
@@ -184,7 +188,7 @@ export function createSnapshotKeeper(ports: { store: SnapshotStore; everyEvents:
   }
 
   return {
-    keep,
+    saveIfDue,
     settled: () => saving.drained(),
   };
 }

@@ -1,9 +1,9 @@
-/** What waits for one actor, first in first out and bounded. Empty, it holds nothing: most mailboxes are empty most of the time. */
+/** An actor's bounded FIFO queue. It allocates nothing while empty, because most mailboxes are empty most of the time. */
 export class Mailbox<T extends object> {
   #waiting: T[] | undefined;
   #next = 0;
 
-  /** The one that is taken next. */
+  /** The next item, without removing it. */
   get next(): T | undefined {
     return this.#waiting?.[this.#next];
   }
@@ -12,7 +12,7 @@ export class Mailbox<T extends object> {
     return this.#waiting === undefined ? 0 : this.#waiting.length - this.#next;
   }
 
-  /** False when there is no room. */
+  /** Returns false if the mailbox is full. */
   offer(item: T, sizeMax: number): boolean {
     if (this.size >= sizeMax) return false;
     (this.#waiting ??= []).push(item);
@@ -21,7 +21,7 @@ export class Mailbox<T extends object> {
 
   take(): T | undefined {
     const item = this.#waiting?.[this.#next++];
-    // Taken items are let go together: at the end, or when they are more than those that still wait.
+    // Release consumed items in bulk: when the mailbox is empty, or when they outnumber the remaining items.
     if (this.size === 0) {
       this.#waiting = undefined;
       this.#next = 0;

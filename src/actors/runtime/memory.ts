@@ -6,14 +6,14 @@ import type { LogId, UserId } from '../../events/ids.ts';
 import type { ActorState, Decider } from '../decider.ts';
 import { RememberedCommands, hashOfCommandId } from './remembered-commands.ts';
 
-/** What an actor knows of its stream, up to and with `head`. It depends on the stream alone. */
+/** Everything that an actor caches about its stream, up to and including `head`. It is derived only from the stream. */
 export interface ActorMemory {
   state: ActorState;
   readonly remembered: RememberedCommands;
   head: ExpectedVersion;
-  /** Of the last commit, in milliseconds since the epoch: so a snapshot can be told from one of another log. */
+  /** The time of the last commit, in milliseconds since the epoch. Used to check that a snapshot matches the log. */
   time: number;
-  /** Up to where the last snapshot went; -1 without one. */
+  /** The stream version of the latest snapshot, or -1 if there is none. */
   snapshotVersion: number;
 }
 
@@ -30,15 +30,15 @@ export function versionOf(head: ExpectedVersion): number {
   return head === 'no-stream' ? -1 : head.version;
 }
 
-/** Applies a commit that was just appended. `head` is what the log answered, `idHash` the hash of the command's id, if a command caused it. */
+/** Applies a commit. `head` is the stream's head after it, and `idHash` is the hash of its command id, if it has one. */
 export function apply(memory: ActorMemory, commit: NewCommit, head: StreamHead, idHash: number | undefined, decider: Decider): void {
-  for (const event of commit.events) memory.state = decider.evolve(memory.state, ofUser(event));
+  for (const event of commit.events) memory.state = decider.evolve(memory.state, asUserEvent(event));
   if (idHash !== undefined) memory.remembered.remember(idHash, head.position.commit, commit.time);
   memory.head = head;
   memory.time = commit.time;
 }
 
-/** Applies the next commit that was read from the stream. @throws {LogCorrupt} when it is not the next one. */
+/** Applies a commit that was read from the stream. @throws {LogCorrupt} if it is out of sequence. */
 export function applyRecorded(memory: ActorMemory, commit: RecordedCommit, log: LogIdentity, decider: Decider): void {
   const predecessor = memory.head === 'no-stream' ? null : memory.head.position.commit;
   if (commit.predecessor !== predecessor || commit.firstVersion !== versionOf(memory.head) + 1) {
@@ -48,7 +48,7 @@ export function applyRecorded(memory: ActorMemory, commit: RecordedCommit, log: 
   apply(memory, commit, headAfter(log.id, commit), idHash, decider);
 }
 
-function ofUser(event: DomainEvent): UserEvent {
-  if (event.type === 'RunStarted' || event.type === 'RunEnded') throw new LogCorrupt(`a ${event.type} stands in the stream of a user`);
+function asUserEvent(event: DomainEvent): UserEvent {
+  if (event.type === 'RunStarted' || event.type === 'RunEnded') throw new LogCorrupt(`unexpected ${event.type} event in a user stream`);
   return event;
 }

@@ -1,47 +1,50 @@
 import type { NonEmpty } from '../../events/event-log.ts';
-import type { Answer, CommandEnvelope } from '../messages.ts';
+import type { CommandReply, CommandEnvelope } from '../messages.ts';
 
-/** A command whose sender waits for the answer. */
+/** A command whose sender is waiting for the reply. */
 export class PendingCommand {
   readonly envelope: CommandEnvelope;
-  /** An append was tried, and nobody knows whether it got in. */
+  /** Set once an append for this command has ended with an unknown outcome. */
   isOutcomeUnknown = false;
-  readonly #answers: Answers;
+  readonly #replies: ReplyCollector;
   readonly #index: number;
 
-  constructor(envelope: CommandEnvelope, answers: Answers, index: number) {
+  constructor(envelope: CommandEnvelope, replies: ReplyCollector, index: number) {
     this.envelope = envelope;
-    this.#answers = answers;
+    this.#replies = replies;
     this.#index = index;
   }
 
-  /** Only the first answer counts. */
-  answer(answer: Answer): void {
-    this.#answers.set(this.#index, answer);
+  /** Only the first call has an effect. */
+  reply(reply: CommandReply): void {
+    this.#replies.set(this.#index, reply);
   }
 }
 
-/** The answers to commands of one message. */
-class Answers {
-  readonly #answers: (Answer | undefined)[];
-  readonly #complete: (answers: readonly Answer[]) => void;
+/** Collects the replies to the commands of one message. */
+class ReplyCollector {
+  readonly #replies: (CommandReply | undefined)[];
+  readonly #complete: (replies: readonly CommandReply[]) => void;
   #missing: number;
 
-  constructor(count: number, complete: (answers: readonly Answer[]) => void) {
-    this.#answers = Array.from({ length: count });
+  constructor(count: number, complete: (replies: readonly CommandReply[]) => void) {
+    this.#replies = Array.from({ length: count });
     this.#complete = complete;
     this.#missing = count;
   }
 
-  set(index: number, answer: Answer): void {
-    if (this.#answers[index] !== undefined) return;
-    this.#answers[index] = answer;
-    if (--this.#missing === 0) this.#complete(this.#answers as readonly Answer[]);
+  set(index: number, reply: CommandReply): void {
+    if (this.#replies[index] !== undefined) return;
+    this.#replies[index] = reply;
+    if (--this.#missing === 0) this.#complete(this.#replies as readonly CommandReply[]);
   }
 }
 
-/** The commands of one message. `complete` gets all their answers together, in the same order. */
-export function pendingCommands(envelopes: NonEmpty<CommandEnvelope>, complete: (answers: readonly Answer[]) => void): PendingCommand[] {
-  const answers = new Answers(envelopes.length, complete);
-  return envelopes.map((envelope, index) => new PendingCommand(envelope, answers, index));
+/** Wraps the commands of one message. `complete` is called once, with all their replies in order. */
+export function pendingCommands(
+  envelopes: NonEmpty<CommandEnvelope>,
+  complete: (replies: readonly CommandReply[]) => void,
+): PendingCommand[] {
+  const replies = new ReplyCollector(envelopes.length, complete);
+  return envelopes.map((envelope, index) => new PendingCommand(envelope, replies, index));
 }

@@ -15,39 +15,39 @@ export interface RecoveryPorts {
   readonly decider: Decider;
   readonly snapshots: SnapshotStore;
   readonly logger: Logger;
-  /** Streams shorter than this have no snapshot worth looking for. */
+  /** Streams shorter than this have no snapshot, so the lookup is skipped. */
   readonly snapshotEveryEvents: number;
 }
 
 /**
- * Rebuilds what an actor remembers: from `known`, or its snapshot, if there is a sound one, and the events after it. The last append of another node may
- * be missing: the next append, or a look at the head, shows whether the stream still ends there. @throws what the log throws.
+ * Rebuilds an actor's state by replaying its stream, starting from `known` or from a valid snapshot if there is one.
+ * The result may lack another node's latest append. The next append or head check detects that. Log errors propagate to the caller.
  */
 export async function recover(userId: UserId, ports: RecoveryPorts, known?: ActorMemory): Promise<ActorMemory> {
   const stream = userStreamOf(userId);
   const head = await ports.log.head(stream, { allowStale: true });
   if (head === 'no-stream') return known ?? emptyMemory(userId, ports.decider);
   const hasSnapshot = head.version + 1 >= ports.snapshotEveryEvents;
-  const memory = known ?? (hasSnapshot ? await loadSound(userId, stream, ports) : undefined) ?? emptyMemory(userId, ports.decider);
+  const memory = known ?? (hasSnapshot ? await loadValidSnapshot(userId, stream, ports) : undefined) ?? emptyMemory(userId, ports.decider);
   for await (const batch of ports.log.read(stream, versionOf(memory.head) + 1)) {
     for (const commit of batch) applyRecorded(memory, commit, ports.log, ports.decider);
   }
-  // A copy of the log that is behind its own head has answered.
-  if (versionOf(memory.head) < head.version) throw new LogUnavailable(`${stream}: the log read less than its head promised`);
+  // The read was served by a stale replica.
+  if (versionOf(memory.head) < head.version) throw new LogUnavailable(`${stream}: the read ended before the head of the stream`);
   return memory;
 }
 
-/** The snapshot, if it is whole and the log still holds the very commit that it ends with (a restored backup may not). */
-async function loadSound(userId: UserId, stream: StreamName, ports: RecoveryPorts): Promise<ActorMemory | undefined> {
+/** Returns the snapshot if it is intact and the log still contains its last commit, which may not be the case after a restore. */
+async function loadValidSnapshot(userId: UserId, stream: StreamName, ports: RecoveryPorts): Promise<ActorMemory | undefined> {
   try {
     const bytes = await ports.snapshots.load(stream);
     if (bytes === undefined) return undefined;
     const memory = decodeSnapshot(bytes, userId, ports.log, ports.decider);
     if (memory !== undefined && (await isInLog(memory, stream, ports.log))) return memory;
-    ports.logger.warn({ stream }, 'a snapshot does not fit the log and is ignored');
+    ports.logger.warn({ stream }, 'ignored a snapshot that does not match the log');
   } catch (error) {
     if (error instanceof LogUnavailable) throw error;
-    ports.logger.warn({ stream, err: error }, 'a snapshot cannot be read and is ignored');
+    ports.logger.warn({ stream, err: error }, 'ignored an unreadable snapshot');
   }
   return undefined;
 }

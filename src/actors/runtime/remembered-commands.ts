@@ -2,12 +2,12 @@ import { hash } from 'node:crypto';
 import type { CommandId } from '../../events/ids.ts';
 import { limits } from '../../config/limits.ts';
 
-// One entry: hash of the id, number of the commit (low half, high half), time in seconds.
+// An entry has four words: the id hash, the low and high halves of the commit number, and the time in seconds.
 const entryWords = 4;
 const secondsWord = 3;
 const word = 2 ** 32;
 const capacityMin = 4;
-/** Up to here looking at every entry is as fast as an index. */
+/** Below this size, a linear scan is as fast as an index. */
 const entriesWithoutIndex = 512;
 const none: readonly number[] = [];
 
@@ -18,9 +18,9 @@ export interface RememberedCommandsBounds {
 }
 
 /**
- * Which commands an actor has carried out: the last 256, and at least those of the last 24 hours.
- * An entry holds only a hash of the id, and the commit in which the log has the truth: 16 bytes. So a hit is a question to the log, not yet an answer.
- * What is forgotten depends on the stream alone, never on a clock: an actor that recovers remembers the same as one that lives on.
+ * The deduplication window of an actor: its last 256 commands, plus all those of the last 24 hours, up to `rememberedCommandsMax`.
+ * An entry takes 16 bytes and contains only a hash of the command id, so a match must be verified against the commit in the log.
+ * Eviction uses commit times rather than the clock, so a recovered actor has the same entries as one that kept running.
  */
 export class RememberedCommands {
   #entries: Uint32Array;
@@ -40,12 +40,12 @@ export class RememberedCommands {
     return this.#end - this.#first;
   }
 
-  /** What its arrays take. */
+  /** The memory used by the arrays. */
   get bytes(): number {
     return this.#entries.byteLength + (this.#index?.bytes ?? 0);
   }
 
-  /** `time`: of the commit, in milliseconds since the epoch. */
+  /** `time` is the commit time, in milliseconds since the epoch. */
   remember(idHash: number, commit: number, time: number): void {
     if (this.#end * entryWords === this.#entries.length) this.#makeRoom();
     const seconds = Math.floor(time / 1000);
@@ -57,29 +57,29 @@ export class RememberedCommands {
     this.#entries[at + secondsWord] = seconds;
     this.#index?.add(idHash, this.#end);
     this.#end++;
-    this.#forget(seconds);
+    this.#evict(seconds);
   }
 
-  /** Numbers of the commits, newest first, in which a command whose id has this hash was carried out: usually none, hardly ever more than one. */
+  /** Returns the numbers of the commits whose command id has this hash, newest first. There is usually none, and rarely more than one. */
   commitsOf(idHash: number): readonly number[] {
     let found: number[] | undefined;
-    const look = (entry: number) => {
+    const check = (entry: number) => {
       const at = entry * entryWords;
       if (this.#entries[at] === idHash) (found ??= []).push(this.#entries[at + 2]! * word + this.#entries[at + 1]!);
     };
-    if (this.#index === undefined) for (let entry = this.#end - 1; entry >= this.#first; entry--) look(entry);
-    else this.#index.visit(idHash, this.#first, look);
+    if (this.#index === undefined) for (let entry = this.#end - 1; entry >= this.#first; entry--) check(entry);
+    else this.#index.visit(idHash, this.#first, check);
     return found ?? none;
   }
 
-  /** The entries in order; a copy. `new RememberedCommands(packed)` remembers the same. */
+  /** Returns a copy of the entries, which the constructor accepts. */
   packed(): Uint32Array {
     return this.#entries.slice(this.#first * entryWords, this.#end * entryWords);
   }
 
   /**
-   * Entries from the future were dated by a clock that ran ahead: they are at least as old as this moment. Otherwise they would be kept until that future
-   * has come, and all behind them. So times never fall from one entry to the next, and the loop ends at the first one that is right.
+   * Clamps future timestamps, which came from a fast clock. They would otherwise block the eviction of those entries and all later ones.
+   * This keeps the timestamps sorted, so the loop can stop at the first one that needs no correction.
    */
   #correctTimes(nowSeconds: number): void {
     for (let entry = this.#end - 1; entry >= this.#first; entry--) {
@@ -89,7 +89,7 @@ export class RememberedCommands {
     }
   }
 
-  #forget(nowSeconds: number): void {
+  #evict(nowSeconds: number): void {
     const { rememberedCommandsMin, rememberedCommandsMax, rememberedCommandsMs } = this.#bounds;
     const oldest = nowSeconds - Math.ceil(rememberedCommandsMs / 1000) - 1;
     while (
@@ -100,14 +100,14 @@ export class RememberedCommands {
     }
   }
 
-  /** Slides the entries to the front when a quarter is forgotten, and grows by a quarter otherwise. */
+  /** Compacts the array if at least a quarter of its entries are evicted, and otherwise grows it by a quarter. */
   #makeRoom(): void {
-    const kept = this.#entries.subarray(this.#first * entryWords, this.#end * entryWords);
+    const live = this.#entries.subarray(this.#first * entryWords, this.#end * entryWords);
     if (this.#first > 0 && this.#first * 4 >= this.#end) {
       this.#entries.copyWithin(0, this.#first * entryWords, this.#end * entryWords);
     } else {
       this.#entries = new Uint32Array((this.size + Math.max(capacityMin, Math.ceil(this.size / 4))) * entryWords);
-      this.#entries.set(kept);
+      this.#entries.set(live);
     }
     this.#end -= this.#first;
     this.#first = 0;
@@ -123,8 +123,8 @@ export class RememberedCommands {
 }
 
 /**
- * Entries with the same low bits of their hash, chained from new to old, as in LZ77. A chain ends at the first entry that is forgotten, so nothing is
- * ever taken out.
+ * A hash index whose buckets chain their entries from newest to oldest, as in LZ77. A lookup stops at the first evicted entry, so entries
+ * never need to be removed.
  */
 class ChainIndex {
   readonly #newest: Int32Array;
@@ -148,14 +148,14 @@ class ChainIndex {
     this.#newest[bucket] = entry;
   }
 
-  visit(idHash: number, first: number, look: (entry: number) => void): void {
-    for (let entry = this.#newest[idHash & this.#mask]!; entry >= first; entry = this.#older[entry]!) look(entry);
+  visit(idHash: number, first: number, check: (entry: number) => void): void {
+    for (let entry = this.#newest[idHash & this.#mask]!; entry >= first; entry = this.#older[entry]!) check(entry);
   }
 }
 
-/** Seeded with the random name space of the log, so that nobody outside can choose ids that collide and make an actor read its log again and again. */
+/** Salted with the log's random namespace, so that a client cannot choose colliding ids to force repeated log reads. */
 export function hashOfCommandId(commandId: CommandId, namespace: string): number {
-  // As text of one character for each byte: a buffer takes longer to make than the hash.
+  // Use a binary string, because allocating a buffer takes longer than hashing.
   const bytes = hash('sha256', namespace + commandId, 'binary');
   const lowBytes = (bytes.charCodeAt(1) << 16) | (bytes.charCodeAt(2) << 8) | bytes.charCodeAt(3);
   return bytes.charCodeAt(0) * 2 ** 24 + lowBytes;

@@ -5,12 +5,13 @@ import type { ActorMemory, LogIdentity } from './memory.ts';
 import { RememberedCommands } from './remembered-commands.ts';
 import type { ActorState, Decider } from '../decider.ts';
 
-// A SNAPSHOT: a checksum, a line of JSON, and packed sets. It is disposable: one that is not understood is ignored, and the stream is read.
+// A snapshot consists of a checksum, a length-prefixed JSON header, and binary parts. Snapshots are disposable: if one cannot be used, the
+// stream is replayed instead.
 //
-// It holds every field of a user's state. A field that is undefined at first is a set of ids, and gets a part of its own. Any other stands in the JSON.
-// A snapshot that lacks a field is ignored.
+// It contains every field of a user's state. A field whose initial value is undefined is an `IdSet`, and is stored as a binary part. All
+// other fields are stored in the header. A snapshot that lacks a field is ignored.
 
-const formatNow = 3;
+const currentFormat = 3;
 
 interface Header {
   readonly format: number;
@@ -20,7 +21,7 @@ interface Header {
   readonly version: number;
   readonly commit: number;
   readonly index: number;
-  /** The names of the sets. Features can be added in any order, so a set's position says nothing. */
+  /** The names of the sets. Features can be added in any order, so a set cannot be identified by its position. */
   readonly sets: readonly string[];
   /** The length in bytes of each part that follows: the remembered commands, then the sets. */
   readonly parts: readonly number[];
@@ -37,7 +38,7 @@ function fieldsOf(initial: ActorState) {
   };
 }
 
-/** @throws when the stream is empty: there is nothing to keep. */
+/** @throws {TypeError} if the stream is empty. */
 export function encodeSnapshot(memory: ActorMemory, decider: Decider): Uint8Array {
   if (memory.head === 'no-stream') throw new TypeError('an empty stream has no snapshot');
   const { plainFields, setFields } = fieldsOf(decider.initial(memory.state.userId));
@@ -49,7 +50,7 @@ export function encodeSnapshot(memory: ActorMemory, decider: Decider): Uint8Arra
   ];
   const { version, position } = memory.head;
   const header: Header = {
-    format: formatNow,
+    format: currentFormat,
     logId: position.logId,
     userId: memory.state.userId,
     ...Object.fromEntries(plainFields.map((name) => [name, state[name]])),
@@ -67,20 +68,20 @@ export function encodeSnapshot(memory: ActorMemory, decider: Decider): Uint8Arra
   return bytes;
 }
 
-/** What the bytes hold, or undefined when they are damaged, of another format, another log or another user. */
+/** Returns undefined if the snapshot is damaged, has a different format, or belongs to another log or user. */
 export function decodeSnapshot(bytes: Uint8Array, userId: UserId, log: LogIdentity, decider: Decider): ActorMemory | undefined {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (buffer.length < checksumBytes + lengthBytes) return undefined;
   if (crc32(buffer.subarray(checksumBytes)) !== buffer.readUInt32LE(0)) return undefined;
   const partsAt = checksumBytes + lengthBytes + buffer.readUInt32LE(checksumBytes);
   const header = JSON.parse(buffer.toString('utf8', checksumBytes + lengthBytes, partsAt)) as Header & Readonly<Record<string, unknown>>;
-  if (header.format !== formatNow || header.logId !== log.id || header.userId !== userId) return undefined;
+  if (header.format !== currentFormat || header.logId !== log.id || header.userId !== userId) return undefined;
   const initial = decider.initial(userId);
   const { plainFields, setFields } = fieldsOf(initial);
   if (setFields.some((name) => !header.sets.includes(name)) || plainFields.some((name) => header[name] === undefined)) return undefined;
 
   let at = partsAt;
-  // Copied, so that a set neither keeps the whole snapshot in memory nor stands at an odd address.
+  // Copy each part, so that it is aligned and does not retain the whole snapshot buffer.
   const [remembered, ...parts] = header.parts.map((length) => Uint8Array.from(buffer.subarray(at, (at += length))));
   const plain = plainFields.map((name) => [name, header[name]]);
   const sets = setFields.map((name) => {

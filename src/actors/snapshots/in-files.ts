@@ -4,9 +4,9 @@ import type { StreamName } from '../../events/ids.ts';
 import type { SnapshotStore } from './snapshots.ts';
 
 /**
- * One file for each stream, in 256 folders. Only streams of a thousand events and more have one.
- * Opening removes what a killed writer has left half written: one process at a time may open them.
- * Nothing is synced: a file that a power cut has damaged is recognised by its checksum and ignored.
+ * Stores one file per stream, spread over 256 folders. Only streams with at least a thousand events have a snapshot.
+ * Opening the store removes partially written files, so only one process may use it at a time.
+ * Files are not synced: one that is damaged by a power failure fails its checksum and is ignored.
  */
 export async function openFileSnapshots(directory: string): Promise<SnapshotStore> {
   await mkdir(directory, { recursive: true, mode: 0o700 });
@@ -24,10 +24,10 @@ export async function openFileSnapshots(directory: string): Promise<SnapshotStor
     },
     async save(stream, version, bytes) {
       await mkdir(folderOf(stream), { recursive: true, mode: 0o700 });
-      // The version in the name keeps two writers of one stream from writing into each other's file.
-      const made = `${fileOf(stream)}.${version}.new`;
-      await writeFile(made, bytes, { mode: 0o600 });
-      await rename(made, fileOf(stream));
+      // Including the version gives concurrent saves of the same stream separate temporary files.
+      const tempFile = `${fileOf(stream)}.${version}.new`;
+      await writeFile(tempFile, bytes, { mode: 0o600 });
+      await rename(tempFile, fileOf(stream));
     },
   };
 }

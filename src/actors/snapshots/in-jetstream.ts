@@ -8,20 +8,20 @@ import { createNatsRequests } from '../../platform/nats/nats-requests.ts';
 import { untilElected } from '../../platform/nats/until-elected.ts';
 import type { SnapshotStore } from './snapshots.ts';
 
-/** How long a snapshot on a server may take to come or to be taken: reading a thousand events is quicker than waiting longer. */
+/** The timeout for loading or saving a snapshot. Replaying a thousand events is faster than waiting any longer. */
 const snapshotTimeoutMs = 1_500;
 
 export interface KvSnapshotsOptions extends NatsOptions {
-  /** Keeps systems apart on one NATS: 1 to 64 of A-Z a-z 0-9 _ -. */
+  /** Separates sites that share a NATS cluster. 1 to 64 characters from A-Z, a-z, 0-9, _ and -. */
   readonly space: string;
   readonly replicas: number;
   readonly clock: Clock;
 }
 
 /**
- * Snapshots in a key-value bucket of JetStream, where every node reaches them: the last one of each stream. Two nodes may write one at the same time,
- * and the older may stay: that costs a longer recovery, and nothing else.
- * @throws {NatsUnreachable} @throws {NatsError} when there is no JetStream.
+ * Stores the latest snapshot of each stream in a JetStream key-value bucket that all nodes share. If two nodes save concurrently, the older
+ * snapshot may win, which only makes recovery slower.
+ * @throws {NatsUnreachable} @throws {NatsError} if JetStream is not enabled.
  */
 export async function openKvSnapshots(options: KvSnapshotsOptions): Promise<SnapshotStore & { close(): Promise<void> }> {
   const { space, replicas, clock } = options;
@@ -34,16 +34,16 @@ export async function openKvSnapshots(options: KvSnapshotsOptions): Promise<Snap
     const requests = createNatsRequests(connection, { clock, timeoutMs: snapshotTimeoutMs });
     const api = createJetStreamApi(requests, clock);
     return {
-      // Not by the client: it would wait for a server that is silent.
+      // Use a hedged read, because the client's own `get` would wait for an unresponsive server.
       async load(stream) {
         const entry = await api.lastMessageOn(`KV_${name}`, `$KV.${name}.${stream}`);
-        // A key that somebody deleted has an entry without content.
+        // A deleted key leaves an empty tombstone.
         return entry === undefined || entry.data.length === 0 ? undefined : entry.data;
       },
       async save(stream, _version, bytes) {
         const max = (connection.info?.max_payload ?? Infinity) - limits.jetStreamHeaderBytes;
         if (bytes.length > max)
-          throw new Error(`a snapshot of ${bytes.length} bytes does not fit into a message of this NATS (max_payload)`);
+          throw new Error(`a snapshot of ${bytes.length} bytes exceeds the message size limit of this NATS server (max_payload)`);
         await bucket.put(stream, bytes);
       },
       async close() {

@@ -1,7 +1,7 @@
 import { limits } from '../../config/limits.ts';
 import { recordedCommitOf } from '../codec.ts';
 import { AppendOutcomeUnknown, LogUnavailable, WrongExpectedVersion } from '../event-log.ts';
-import { assertSize, assertWellFormed, headsOf, inChain, isExpected } from '../stream-chain.ts';
+import { assertSize, assertWellFormed, headsOf, buildChain, isExpected } from '../stream-chain.ts';
 import type { ExpectedVersion, NewCommit, NonEmpty, StreamHead } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';
 import type { EncodedCommit } from './format.ts';
@@ -72,7 +72,7 @@ export function createGroupCommit({ logId, eventTypes, headOf, write, written, .
       return queue.addConflict(last, () => reject(new WrongExpectedVersion(stream)));
     }
     const next = lastOnDisk + queue.commits + 1;
-    const encoded = inChain(before, commits, (commit, after, index) =>
+    const encoded = buildChain(before, commits, (commit, after, index) =>
       encodedCommit(logId, recordedCommitOf(next + index, stream, after, commit, eventTypes), eventTypes),
     );
     for (const { bytes } of encoded) assertSize(stream, bytes);

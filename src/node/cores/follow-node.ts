@@ -16,7 +16,7 @@ interface Ports {
 
 /** A worker is no member: it listens to the heartbeats of its node, which is the only one and outlives it. Resolves at the first. */
 export function followNode({ nodeId, transport, space, clock }: Ports): Promise<MembersView> {
-  const table = new MemberTable({ id: 'only listens', ahead: clocksOf(clock) });
+  const table = new MemberTable({ id: 'only listens', clockOffset: clocksOf(clock) });
   const never = new AbortController().signal;
   setMaxListeners(0, never);
   const view: MembersView = {
@@ -24,7 +24,7 @@ export function followNode({ nodeId, transport, space, clock }: Ports): Promise<
     ownerOf: (shard) => table.ownerOf(shard),
     understood: () => table.get(nodeId)!.understands,
     isCutOff: () => false,
-    isAnswering: () => true,
+    isReachable: () => true,
     lossesOf: () => 0,
     onChange: () => () => undefined,
     nextChange: () => never,
@@ -32,7 +32,7 @@ export function followNode({ nodeId, transport, space, clock }: Ports): Promise<
   return new Promise((resolve, reject) => {
     const hearing = transport.subscribe(membersSubject(space), (message) => {
       const [heartbeat, now] = [parseHeartbeat(message)!, clock.monotonicMs()];
-      table.hear(heartbeat, { monotonicMs: heartbeat.clocks.monotonicMs - now, wallMs: heartbeat.clocks.wallMs - now }, now);
+      table.receive(heartbeat, { monotonicMs: heartbeat.clocks.monotonicMs - now, wallMs: heartbeat.clocks.wallMs - now }, now);
       table.place(false);
       resolve(view);
     });

@@ -1,4 +1,4 @@
-import type { Wanted } from '../../actors/command-attempt.ts';
+import type { CommandRequest } from '../../actors/command-attempt.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import type { createCommandIds } from './authors.ts';
@@ -52,7 +52,7 @@ function lengthOf({ text, details, pictures = [] }: Partial<Pick<LinkedPost, 'te
   );
 }
 
-function postCommand(post: LinkedPost, isHistory: boolean, { idOf, commandIdOf, absent, privateAuthors }: PostsContext): Wanted {
+function postCommand(post: LinkedPost, isHistory: boolean, { idOf, commandIdOf, absent, privateAuthors }: PostsContext): CommandRequest {
   const { postId, text, reposted, editedAt } = post;
   if (reposted !== undefined)
     return commandRequest(commandIdOf('repost', reposted.postId), {

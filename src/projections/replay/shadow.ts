@@ -12,7 +12,7 @@ import {
 } from '../runner/checkpoints.ts';
 import type { Checkpoint } from '../runner/checkpoints.ts';
 import type { Database, Session } from '../postgres/database.ts';
-import { refuseSchemasOfOthers } from '../owner.ts';
+import { assertOwnsSchemas } from '../owner.ts';
 import { commitOfPlace } from '../../events/position.ts';
 import { inSchema } from '../tables/table-sql.ts';
 import { tableSql } from '../projection.ts';
@@ -47,7 +47,7 @@ export async function createShadow(database: Database, projection: Projection, l
     await refuseDatabaseOfAnotherLog(session, log.id);
     // Told now, and not after everything was loaded: the swap needs the name for what is live.
     await refuseForeignSchema(session, `${projection.schema}_old`);
-    await refuseSchemasOfOthers(session, projection.schema);
+    await assertOwnsSchemas(session, projection.schema);
     await forgetDropped(session, projection.schema);
     await dropSchema(session, schema);
     await createSchema(

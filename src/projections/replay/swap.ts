@@ -1,6 +1,6 @@
 import type { Clock } from '../../platform/clock.ts';
 import { findCheckpoint, lockSchemas, tellOfSwap } from '../runner/checkpoints.ts';
-import { giveToOwner } from '../owner.ts';
+import { transferOwnership } from '../owner.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
 import type { Database, Session } from '../postgres/database.ts';
 import { databaseLockMs } from '../postgres/pg-database.ts';
@@ -58,7 +58,7 @@ export async function swapIn(
     if (!explained) await dropSchema(session, name);
     else if (live !== undefined) await rename(session, name, `${name}_old`);
     await rename(session, `${name}_shadow`, name);
-    await giveToOwner(session, `${name}_old`);
+    await transferOwnership(session, `${name}_old`);
     await session.query({
       text: 'update starling.checkpoints set epoch = $2::bigint + $4, generation = $3::bigint + $4 where projection = $1',
       values: [name, live?.epoch ?? 0, live?.generation ?? 0, isSame ? 0 : 1],
@@ -76,7 +76,7 @@ async function prepare(session: Session, projection: Projection, kind: Incoming[
   // Autovacuum lets go of a table only for somebody who has waited a second.
   await session.query({ text: `lock table ${tablesOf(projection, `${name}_${kind}`)} in access exclusive mode` });
   if (hasLive) await session.query({ text: `lock table ${tablesOf(projection, name)} in share update exclusive mode` });
-  await giveToOwner(session, `${name}_${kind}`);
+  await transferOwnership(session, `${name}_${kind}`);
 }
 
 const tablesOf = ({ tables }: Projection, schema: SchemaName) => tables.map((table) => `${schema}.${table.name}`).join(', ');

@@ -5,7 +5,7 @@ import type { LogId } from '../../events/ids.ts';
 import { positionOf, positionOrNull } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import type { Database, Session, Write } from '../postgres/database.ts';
-import { giveToOwner } from '../owner.ts';
+import { transferOwnership } from '../owner.ts';
 import { inSchema } from '../tables/table-sql.ts';
 import { tableSql } from '../projection.ts';
 import type { Projection, ProjectionName, SchemaName } from '../projection.ts';
@@ -126,7 +126,7 @@ export async function createSchema(
   await refuseForeignSchema(session, schema);
   await session.query({ text: `create schema ${schema}` });
   await session.query({ text: inSchema(sql.join(';\n'), schema) });
-  await giveToOwner(session, schema);
+  await transferOwnership(session, schema);
   await session.query({
     text: 'insert into starling.checkpoints (projection, log_id, version, epoch) values ($1, $2, $3, 0)',
     values: [schema, logId, projection.version],

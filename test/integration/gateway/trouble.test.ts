@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import type { Answer } from '../../../src/actors/messages.ts';
+import type { CommandReply } from '../../../src/actors/messages.ts';
 import { LogUnavailable } from '../../../src/events/event-log.ts';
 import { DatabaseUnavailable } from '../../../src/projections/postgres/database.ts';
 import { eventually } from '../../support/wait-for.ts';
@@ -9,7 +9,7 @@ import type { System } from './system.ts';
 let system: System;
 let token: string;
 /** What the actors answer instead of what they did; the command is carried out all the same. */
-let answered: Answer | undefined;
+let answered: CommandReply | undefined;
 let behind = false;
 let noSessions = false;
 let logAway = false;

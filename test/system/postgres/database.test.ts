@@ -225,8 +225,8 @@ describe('the database', () => {
     const done = await database.query<{ name: string }>({ text: 'select name from starling.migrations' });
     expect(done.map(({ name }) => name)).toEqual(['001-starling.sql', '002-leases.sql']);
     await database.query({ text: `update starling.migrations set checksum = 'x'` });
-    await expect(migrate(database)).rejects.toThrow('is not the one that this database was made with');
+    await expect(migrate(database)).rejects.toThrow('differs from the one that was applied to this database');
     await database.query({ text: `insert into starling.migrations values (999, '999-later.sql', 'x')` });
-    await expect(migrate(database)).rejects.toThrow('written by a newer Starling (migration 999, this one knows 2)');
+    await expect(migrate(database)).rejects.toThrow('written by a newer Starling (migration 999, but this version supports up to 2)');
   });
 });

@@ -1,6 +1,6 @@
 import { onTestFinished } from 'vitest';
 import type { Command } from '../../../src/actors/decider.ts';
-import type { Answer } from '../../../src/actors/messages.ts';
+import type { CommandReply } from '../../../src/actors/messages.ts';
 import type { Deadline } from '../../../src/actors/deadline.ts';
 import { commandMessage } from '../../../src/actors/messages.ts';
 import { startActorHost } from '../../../src/actors/runtime/host.ts';
@@ -58,7 +58,7 @@ export async function startNode(options: { limits?: Partial<ActorHostBounds>; be
   const ask = (userId: UserId, message: Message) =>
     transport.request(commandSubject('s', membership.nodeId, shardOf(userId)), message, { timeoutMs: 60_000 });
 
-  async function tell(userId: UserId, command: Command, own: { commandId?: string; deadline?: Deadline } = {}): Promise<Answer> {
+  async function tell(userId: UserId, command: Command, own: { commandId?: string; deadline?: Deadline } = {}): Promise<CommandReply> {
     const commandId = (own.commandId as CommandId | undefined) ?? newCommandId(random);
     const envelope = {
       userId,
@@ -69,7 +69,7 @@ export async function startNode(options: { limits?: Partial<ActorHostBounds>; be
     };
     const reply = await ask(userId, commandMessage([envelope], decider));
     if (reply.type !== 'Answer') throw new Error(`refused: ${JSON.stringify(reply.body)}`);
-    return (reply.body as readonly [Answer])[0];
+    return (reply.body as readonly [CommandReply])[0];
   }
 
   const userOf = (name: string) => userIdOf(parseHandle(name)!, truth.namespace);

@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { Command } from '../../../src/actors/decider.ts';
 import { oldestFormat } from '../../../src/actors/messages.ts';
-import type { Answer } from '../../../src/actors/messages.ts';
+import type { CommandReply } from '../../../src/actors/messages.ts';
 import { beginRun, endRun } from '../../../src/actors/cluster/runs.ts';
 import { startActorHost } from '../../../src/actors/runtime/host.ts';
 import type { ActorHost } from '../../../src/actors/runtime/host.ts';
@@ -182,7 +182,7 @@ describe('a command', () => {
       await world.advance(soon);
       const ann = userOf('ann');
       const postId = newPostId(world, random);
-      const send = async (command: Command, commandId?: string): Promise<Answer> =>
+      const send = async (command: Command, commandId?: string): Promise<CommandReply> =>
         (await passed(world, gateway.commands.send(ann, command, commandId === undefined ? {} : { commandId: commandId as CommandId })))
           .answer;
       expect(await send(register('ann'))).toMatchObject({ outcome: 'accepted' });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { Wanted } from '../../../src/actors/command-attempt.ts';
-import type { Answer, CommandEnvelope } from '../../../src/actors/messages.ts';
-import { answerMessage, newestFormat, readCommandMessage, refusalMessage } from '../../../src/actors/messages.ts';
+import type { CommandRequest } from '../../../src/actors/command-attempt.ts';
+import type { CommandReply, CommandEnvelope } from '../../../src/actors/messages.ts';
+import { replyMessage, newestFormat, readCommandMessage, refusalMessage } from '../../../src/actors/messages.ts';
 import { commandDriftMs } from '../../../src/actors/deadline.ts';
 import type { Command } from '../../../src/actors/decider.ts';
 import { CommandRefused } from '../../../src/actors/command-attempt.ts';
@@ -9,7 +9,7 @@ import {
   commandBackOffMaxMs,
   commandBackOffMinMs,
   commandStuckMs,
-  commandTryTimeoutMs,
+  attemptTimeoutMs,
   createCommandClient,
 } from '../../../src/actors/command-client.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
@@ -25,13 +25,13 @@ import { decider } from '../../../src/network/commands.ts';
 
 const followBob = { type: 'FollowUser', followeeId: bob } as const;
 const logId = 'x';
-const accepted = { outcome: 'accepted', position: { logId: 'x', commit: 1, index: 0 }, repeated: false } as Answer;
-const rejected: Answer = { outcome: 'rejected', rejection: 'handle-taken' };
-const overloaded: Answer = { outcome: 'overloaded', retryAfterMs: 300 };
+const accepted = { outcome: 'accepted', position: { logId: 'x', commit: 1, index: 0 }, repeated: false } as CommandReply;
+const rejected: CommandReply = { outcome: 'rejected', rejection: 'handle-taken' };
+const overloaded: CommandReply = { outcome: 'overloaded', retryAfterMs: 300 };
 
 /** What the network does with one try: an answer at once, or an error after a while. */
-type Outcome = Answer | Message | { readonly after: number; readonly error: Error } | ((sinceMs: number) => Answer);
-const logGone: Answer = { outcome: 'unavailable', reason: 'log-unavailable' };
+type Outcome = CommandReply | Message | { readonly after: number; readonly error: Error } | ((sinceMs: number) => CommandReply);
+const logGone: CommandReply = { outcome: 'unavailable', reason: 'log-unavailable' };
 const noResponders: Outcome = { after: 0, error: new NoResponders('none') };
 const timeOut: Outcome = { after: Infinity, error: new RequestTimeout('late') };
 const closed: Outcome = { after: 1, error: new TransportClosed('closed') };
@@ -55,8 +55,8 @@ async function send(outcomes: readonly Outcome[], { seed = 1, cutOffMs = 0, look
     const outcome = outcomes[Math.min(tries.length, outcomes.length - 1)]!;
     const envelopes = readCommandMessage(message, decider) as readonly CommandEnvelope[];
     tries.push({ at: clock.now() - begunAt, timeoutMs, envelope: envelopes[0]! });
-    if (typeof outcome === 'function') return answerMessage([outcome(clock.now() - begunAt)], message.format);
-    if ('outcome' in outcome) return answerMessage([outcome], message.format);
+    if (typeof outcome === 'function') return replyMessage([outcome(clock.now() - begunAt)], message.format);
+    if ('outcome' in outcome) return replyMessage([outcome], message.format);
     if ('type' in outcome) return outcome;
     await clock.sleep(Math.min(outcome.after, timeoutMs));
     throw outcome.error;
@@ -71,7 +71,7 @@ async function send(outcomes: readonly Outcome[], { seed = 1, cutOffMs = 0, look
     random: seededRandom(seed),
     logger: silentLogger,
   });
-  let result: { answer?: Answer; commandId?: CommandId; error?: unknown } | undefined;
+  let result: { answer?: CommandReply; commandId?: CommandId; error?: unknown } | undefined;
   void client.send(ann, followBob, options).then(
     (value) => (result = value),
     (error: unknown) => (result = { error }),
@@ -86,17 +86,17 @@ test('one try is enough when the answer is certain', async () => {
 });
 
 describe('several commands of one user', () => {
-  const wanted = (name: string): Wanted => ({ commandId: name as CommandId, clientChose: false, command: followBob });
+  const wanted = (name: string): CommandRequest => ({ commandId: name as CommandId, clientChose: false, command: followBob });
 
   /** Over a network that answers so, a message at a time; `asked` has the ids of each. */
-  async function sendAll(names: string, network: (names: string, tries: number) => readonly Answer[] | Error | Message) {
+  async function sendAll(names: string, network: (names: string, tries: number) => readonly CommandReply[] | Error | Message) {
     const clock = createSimulatedClock();
     const asked: string[] = [];
     const request: Transport['request'] = async (_subject, message) => {
       const ids = (readCommandMessage(message, decider) as readonly CommandEnvelope[]).map(({ commandId }) => commandId).join('');
       const outcome = network(ids, asked.push(ids));
       if (outcome instanceof Error) throw outcome;
-      return 'type' in outcome ? outcome : answerMessage(outcome, message.format);
+      return 'type' in outcome ? outcome : replyMessage(outcome, message.format);
     };
     const ports = { space: 's', membership: fixedMembership(clock), clock, random: seededRandom(1), logger: silentLogger };
     const client = createCommandClient({ decider, ...ports, transport: { request } as Transport });
@@ -110,7 +110,7 @@ describe('several commands of one user', () => {
     return { result, asked };
   }
   const allAccepted = (names: string) =>
-    [...names].map((_name, n) => ({ ...accepted, position: { logId, commit: n, index: 0 } }) as Answer);
+    [...names].map((_name, n) => ({ ...accepted, position: { logId, commit: n, index: 0 } }) as CommandReply);
 
   test('travel in one message, and each has its own answer', async () => {
     const { result, asked } = await sendAll('abc', allAccepted);
@@ -153,12 +153,12 @@ test('a command that some node does not know yet is not sent, and may be repeate
   const asked: CommandEnvelope[] = [];
   const request: Transport['request'] = async (_subject, message) => {
     asked.push(...(readCommandMessage(message, decider) as readonly CommandEnvelope[]));
-    return answerMessage([accepted], message.format);
+    return replyMessage([accepted], message.format);
   };
   const ports = { space: 's', membership: fixedMembership(clock), clock, random: seededRandom(1), logger: silentLogger };
   const formats = { ...decider.formats, CreatePost: newestFormat(decider.formats) + 1 };
   const client = createCommandClient({ decider: { ...decider, formats }, ...ports, transport: { request } as Transport });
-  const upgrading: Answer = { outcome: 'unavailable', reason: 'upgrade-in-progress' };
+  const upgrading: CommandReply = { outcome: 'unavailable', reason: 'upgrade-in-progress' };
   const post: Command = { type: 'CreatePost', postId: post1, text: 'new' };
   const answers: unknown[] = [];
   void client.send(ann, post).then(({ answer }) => answers.push(answer));
@@ -208,7 +208,7 @@ describe('what may pass by itself is tried again under the same id', () => {
 });
 
 describe('at the deadline', () => {
-  test.each<[string, readonly Outcome[], Answer]>([
+  test.each<[string, readonly Outcome[], CommandReply]>([
     ['nobody there: unavailable', [noResponders], { outcome: 'unavailable', reason: 'stopping' }],
     ['overloaded stays overloaded', [overloaded], overloaded],
     [
@@ -281,7 +281,7 @@ describe('a log that takes nothing', () => {
 });
 
 test.each([1, 2, 3, 4, 5])('a node that has just started carries out what it must first know all others for (seed %i)', async (seed) => {
-  const unsure: Answer = { outcome: 'unavailable', reason: 'upgrade-in-progress' };
+  const unsure: CommandReply = { outcome: 'unavailable', reason: 'upgrade-in-progress' };
   const result = await send([(sinceMs) => (sinceMs < limits.memberSilentMs ? unsure : accepted)], { seed });
   expect(result.answer).toEqual(accepted);
 });
@@ -289,7 +289,7 @@ test.each([1, 2, 3, 4, 5])('a node that has just started carries out what it mus
 test('a rejection counts only when no lost try can be carried out after it', async () => {
   const result = await send([closed, rejected]);
   expect(result.answer).toEqual(rejected);
-  expect(result.tookMs).toBeGreaterThanOrEqual(commandTryTimeoutMs);
+  expect(result.tookMs).toBeGreaterThanOrEqual(attemptTimeoutMs);
   expect(result.tries).toHaveLength(3);
 });
 

@@ -1,6 +1,6 @@
 import { fc } from '../../support/fast-check.ts';
 import { expect, test } from 'vitest';
-import type { Answer } from '../../../src/actors/messages.ts';
+import type { CommandReply } from '../../../src/actors/messages.ts';
 import { Mailbox } from '../../../src/actors/runtime/mailbox.ts';
 import { pendingCommands } from '../../../src/actors/runtime/pending-command.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
@@ -31,12 +31,12 @@ test('commands that came together are answered together, and the first answer to
     deadline: { monotonicMs: 0, wallMs: 0 },
     command,
   }));
-  const answered: (readonly Answer[])[] = [];
+  const answered: (readonly CommandReply[])[] = [];
   const [first, second] = pendingCommands([registered!, followed!], (answers) => answered.push(answers));
-  first!.answer({ outcome: 'rejected', rejection: 'handle-taken' });
-  first!.answer({ outcome: 'unknown' });
+  first!.reply({ outcome: 'rejected', rejection: 'handle-taken' });
+  first!.reply({ outcome: 'unknown' });
   expect(answered).toEqual([]);
-  second!.answer({ outcome: 'unknown' });
-  second!.answer({ outcome: 'unknown' });
+  second!.reply({ outcome: 'unknown' });
+  second!.reply({ outcome: 'unknown' });
   expect(answered).toEqual([[{ outcome: 'rejected', rejection: 'handle-taken' }, { outcome: 'unknown' }]]);
 });

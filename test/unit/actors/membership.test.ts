@@ -133,7 +133,7 @@ describe('who is there', () => {
     expect(namesSeenBy(first)).toEqual(['a', 'b']);
     await clock.advance(2_000 - 2 * heartbeatMs);
     expect(namesSeenBy(first)).toEqual(['a']);
-    expect(first.membership.isAnswering('b')).toBe(false);
+    expect(first.membership.isReachable('b')).toBe(false);
     expect(sharesOf(first)).toEqual([shardCount]);
     second.cut.speaks = true;
     await clock.advance(heartbeatMs + soon);
@@ -186,7 +186,7 @@ describe('a node that has lost its connection', () => {
     expect(first.membership.lossesOf('b')).toBe(1);
     // Whoever asks itself hears of it from its transport, and nothing that it asks later is lost with it.
     expect(second.membership.lossesOf('b')).toBe(0);
-    expect(first.membership.isAnswering('b')).toBe(true);
+    expect(first.membership.isReachable('b')).toBe(true);
   });
 
   test('cannot say so if it is of an older version', async () => {

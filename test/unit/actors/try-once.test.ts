@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { commandDriftMs } from '../../../src/actors/deadline.ts';
 import { readCommandMessage } from '../../../src/actors/messages.ts';
-import type { Answer, CommandEnvelope } from '../../../src/actors/messages.ts';
+import type { CommandReply, CommandEnvelope } from '../../../src/actors/messages.ts';
 import type { Deadline } from '../../../src/actors/deadline.ts';
-import { createTryOnce, suspectMs } from '../../../src/actors/command-attempt.ts';
+import { createSendOnce, suspectMs } from '../../../src/actors/command-attempt.ts';
 import type { Peer } from '../../../src/actors/cluster/members.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
@@ -16,7 +16,7 @@ import { ann, bob } from '../../support/given.ts';
 import { decider } from '../../../src/network/commands.ts';
 
 const wanted = { commandId: 'c1' as CommandId, clientChose: true, command: { type: 'FollowUser', followeeId: bob } } as const;
-const answer: Answer = { outcome: 'unknown' };
+const answer: CommandReply = { outcome: 'unknown' };
 const reply: Message = { type: 'Answer', format: 3, body: [answer] };
 
 /** A node that sees `owner` own everything; what was asked is noted, and `respond` says how the transport takes it. */
@@ -24,7 +24,7 @@ function setUp(respond: () => Promise<Message> = () => Promise.resolve(reply)) {
   const clock = createSimulatedClock();
   const asked: { subject: string; deadline: Deadline }[] = [];
   const seen: { owner: Peer | undefined; alive: boolean; losses: number } = {
-    owner: { id: 'a', ahead: { monotonicMs: 0, wallMs: 0 } },
+    owner: { id: 'a', clockOffset: { monotonicMs: 0, wallMs: 0 } },
     alive: true,
     losses: 0,
   };
@@ -37,14 +37,14 @@ function setUp(respond: () => Promise<Message> = () => Promise.resolve(reply)) {
   const membership = {
     ...fixedMembership(clock),
     ownerOf: () => seen.owner,
-    isAnswering: () => seen.alive,
+    isReachable: () => seen.alive,
     lossesOf: () => seen.losses,
     onChange: (listener: () => void) => {
       changed = listener;
       return () => {};
     },
   };
-  const tryOnce = createTryOnce({ decider, transport: { request } as Transport, space: 's', clock, logger: silentLogger, membership });
+  const tryOnce = createSendOnce({ decider, transport: { request } as Transport, space: 's', clock, logger: silentLogger, membership });
   const ask = async (userId = ann) => (await tryOnce(userId, [wanted], 1_000))[0];
   return { clock, asked, seen, ask, change: () => changed() };
 }
@@ -53,7 +53,7 @@ test('the owner is asked, and the next one when it changes', async () => {
   const { asked, seen, ask } = setUp();
   await ask();
   await ask(bob);
-  seen.owner = { id: 'b', ahead: { monotonicMs: 0, wallMs: 0 } };
+  seen.owner = { id: 'b', clockOffset: { monotonicMs: 0, wallMs: 0 } };
   await ask();
   const [ofAnn, ofBob] = [shardOf(ann), shardOf(bob)];
   expect(asked.map(({ subject }) => subject)).toEqual([
@@ -65,7 +65,7 @@ test('the owner is asked, and the next one when it changes', async () => {
 
 test('a deadline is told in the clocks of the owner, and ends before the time of the sender does', async () => {
   const { clock, asked, seen, ask } = setUp();
-  seen.owner = { id: 'a', ahead: { monotonicMs: 300_000, wallMs: -300_000 } };
+  seen.owner = { id: 'a', clockOffset: { monotonicMs: 300_000, wallMs: -300_000 } };
   await ask();
   const ends = clock.monotonicMs() + 1_000 - commandDriftMs;
   expect(asked[0]?.deadline).toEqual({ monotonicMs: ends + 300_000, wallMs: ends - 300_000 });

@@ -1,8 +1,8 @@
 import { fc } from '../../support/fast-check.ts';
 import { describe, expect, test } from 'vitest';
-import { answerMessage, commandMessage, newestFormat, readAnswerMessage, readCommandMessage } from '../../../src/actors/messages.ts';
+import { replyMessage, commandMessage, newestFormat, readReplyMessage, readCommandMessage } from '../../../src/actors/messages.ts';
 import type { Command } from '../../../src/actors/decider.ts';
-import type { Answer, CommandEnvelope } from '../../../src/actors/messages.ts';
+import type { CommandReply, CommandEnvelope } from '../../../src/actors/messages.ts';
 import { fingerprintOf, isStorable } from '../../../src/actors/decider.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
 import { limits } from '../../../src/config/limits.ts';
@@ -134,20 +134,20 @@ describe('an envelope is malformed', () => {
   });
 });
 
-test.each<Answer>([
+test.each<CommandReply>([
   { outcome: 'accepted', position: { logId: 'x' as never, commit: 1, index: 0 }, repeated: true, postId: post1 },
   { outcome: 'rejected', rejection: 'post-empty' },
   { outcome: 'overloaded', retryAfterMs: 5 },
   { outcome: 'unavailable', reason: 'stopping' },
   { outcome: 'unknown' },
 ])('an answer arrives: $outcome', (answer) => {
-  expect(readAnswerMessage(sent(answerMessage([answer, answer], 3)), decider)).toEqual([answer, answer]);
+  expect(readReplyMessage(sent(replyMessage([answer, answer], 3)), decider)).toEqual([answer, answer]);
 });
 
 test('an answer that nobody knows is malformed', () => {
   for (const body of [null, 'x', {}, { outcome: 'perhaps' }, { outcome: 'rejected', rejection: 'too-late' }, { outcome: 'accepted' }]) {
-    expect(readAnswerMessage({ type: 'Answer', format: 3, body: [body] }, decider)).toBe('malformed');
-    expect(readAnswerMessage({ type: 'Answer', format: 3, body }, decider)).toBe('malformed');
+    expect(readReplyMessage({ type: 'Answer', format: 3, body: [body] }, decider)).toBe('malformed');
+    expect(readReplyMessage({ type: 'Answer', format: 3, body }, decider)).toBe('malformed');
   }
 });
 

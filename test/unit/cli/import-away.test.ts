@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { CommandClient } from '../../../src/actors/command-client.ts';
-import type { Answer } from '../../../src/actors/messages.ts';
+import type { CommandReply } from '../../../src/actors/messages.ts';
 import { importNetwork } from '../../../src/operations/import/import-network.ts';
 import { importAttemptsMax } from '../../../src/operations/import/sending/send-commands.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
@@ -11,7 +11,7 @@ import { tempDir } from '../../support/temp-dir.ts';
 
 const logId = '16708f7d-f48b-4346-a704-3323942f000b';
 const position = { logId: logId as LogId, commit: 1, index: 0 };
-const away: Answer = { outcome: 'unavailable', reason: 'log-unavailable' };
+const away: CommandReply = { outcome: 'unavailable', reason: 'log-unavailable' };
 
 /** One user follows another, in a system whose log is away for so many answers. */
 async function importWhileAway(answersAway: number) {
@@ -21,7 +21,7 @@ async function importWhileAway(answersAway: number) {
   const commands = {
     send: () => Promise.reject(new Error('an import sends together what belongs together')),
     async sendAll(_userId, wanted) {
-      const answer: Answer = left-- > 0 ? away : { outcome: 'accepted', position, repeated: false };
+      const answer: CommandReply = left-- > 0 ? away : { outcome: 'accepted', position, repeated: false };
       return wanted.map(() => answer);
     },
   } satisfies CommandClient;

@@ -2,9 +2,9 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { CommandClient } from '../../../src/actors/command-client.ts';
-import type { Wanted } from '../../../src/actors/command-attempt.ts';
+import type { CommandRequest } from '../../../src/actors/command-attempt.ts';
 import { commandMessage } from '../../../src/actors/messages.ts';
-import type { Answer } from '../../../src/actors/messages.ts';
+import type { CommandReply } from '../../../src/actors/messages.ts';
 import { importNetwork } from '../../../src/operations/import/import-network.ts';
 import { newPostId } from '../../../src/network/model/post-id.ts';
 import { limits } from '../../../src/config/limits.ts';
@@ -36,9 +36,9 @@ test('an import that was interrupted goes on days later, when actors have forgot
       async sendAll(userId, [first, ...rest]) {
         sent += 1 + rest.length;
         if (sent >= stopAfter) interrupted.abort(new Error('interrupted'));
-        const envelopeOf = (wanted: Wanted) => ({ userId, deadline: deadlineIn(node.clock, 10_000), ...wanted });
+        const envelopeOf = (wanted: CommandRequest) => ({ userId, deadline: deadlineIn(node.clock, 10_000), ...wanted });
         const reply = await node.ask(userId, commandMessage([envelopeOf(first), ...rest.map(envelopeOf)], decider));
-        return reply.body as readonly Answer[];
+        return reply.body as readonly CommandReply[];
       },
     };
     return importNetwork(

@@ -2,9 +2,9 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { CommandClient } from '../../../src/actors/command-client.ts';
-import type { Wanted } from '../../../src/actors/command-attempt.ts';
+import type { CommandRequest } from '../../../src/actors/command-attempt.ts';
 import { commandMessage } from '../../../src/actors/messages.ts';
-import type { Answer } from '../../../src/actors/messages.ts';
+import type { CommandReply } from '../../../src/actors/messages.ts';
 import { importNetwork } from '../../../src/operations/import/import-network.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { startNode } from '../actors/actor-node.ts';
@@ -23,9 +23,9 @@ test('an import does what it should, whatever ids users whose handles it takes h
   const commands: CommandClient = {
     send: () => Promise.reject(new Error('an import sends together what belongs together')),
     async sendAll(userId, [first, ...rest]) {
-      const envelopeOf = (wanted: Wanted) => ({ userId, deadline: deadlineIn(node.clock, 10_000), ...wanted });
+      const envelopeOf = (wanted: CommandRequest) => ({ userId, deadline: deadlineIn(node.clock, 10_000), ...wanted });
       const reply = await node.ask(userId, commandMessage([envelopeOf(first), ...rest.map(envelopeOf)], decider));
-      return reply.body as readonly Answer[];
+      return reply.body as readonly CommandReply[];
     },
   };
   const summary = await importNetwork(

@@ -1,4 +1,4 @@
-import type { Wanted } from '../../../actors/command-attempt.ts';
+import type { CommandRequest } from '../../../actors/command-attempt.ts';
 import type { NonEmpty } from '../../../events/event-log.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
@@ -23,7 +23,7 @@ export interface Phase<T> {
   readonly userOf: (item: T) => FileUser;
   /** The other user involved, if any. */
   readonly otherOf?: (item: T) => FileUser | undefined;
-  readonly commandOf: (item: T) => Wanted;
+  readonly commandOf: (item: T) => CommandRequest;
   /** True for an item that is known to be imported already. It is counted but not sent. */
   readonly isDone?: (item: T) => boolean;
   /** True for an item that is slow enough to get its own progress update. */
@@ -34,7 +34,7 @@ export interface Phase<T> {
   /** Delays `send` until the commands that these items depend on are in the log. */
   readonly afterDependencies?: (items: NonEmpty<T>, send: () => Promise<void>) => Promise<void>;
   /** A no-op command that checks the account status of a user whose command turned out to be a repeat. */
-  readonly statusProbe?: (item: T) => Wanted;
+  readonly statusProbe?: (item: T) => CommandRequest;
 }
 
 export interface PhaseContext extends Sender {

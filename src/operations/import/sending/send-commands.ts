@@ -1,7 +1,7 @@
 import type { CommandClient } from '../../../actors/command-client.ts';
-import type { Wanted } from '../../../actors/command-attempt.ts';
+import type { CommandRequest } from '../../../actors/command-attempt.ts';
 import type { Command, Rejection } from '../../../actors/decider.ts';
-import type { Answer } from '../../../actors/messages.ts';
+import type { CommandReply } from '../../../actors/messages.ts';
 import type { Clock } from '../../../platform/clock.ts';
 import type { NonEmpty } from '../../../events/event-log.ts';
 import type { CommandId, UserId } from '../../../events/ids.ts';
@@ -32,13 +32,13 @@ export interface SendResult {
  * Sends one user's commands, retrying until each is accepted or rejected. Retries are safe, because the command ids do not change. @throws
  * {JobFailed}
  */
-export async function sendCommands(sender: Sender, userId: UserId, all: NonEmpty<Wanted>): Promise<SendResult> {
+export async function sendCommands(sender: Sender, userId: UserId, all: NonEmpty<CommandRequest>): Promise<SendResult> {
   const { commands, clock, signal, shouldSkip } = sender;
-  let pending: readonly Wanted[] = all;
+  let pending: readonly CommandRequest[] = all;
   let known = 0;
   let refused = 0;
   let absence: InactiveReason | undefined;
-  let last: Answer | undefined;
+  let last: CommandReply | undefined;
   for (let attempt = 0; attempt < importAttemptsMax; attempt++) {
     const [first, ...others] = pending;
     if (first === undefined) break;
@@ -82,7 +82,7 @@ const mayDiffer = new Set<Command['type']>([
   'ChangeFaces',
 ]);
 
-function wasRepeated({ command }: Wanted, reply: Answer & { outcome: 'accepted' | 'rejected' }): boolean {
+function wasRepeated({ command }: CommandRequest, reply: CommandReply & { outcome: 'accepted' | 'rejected' }): boolean {
   if (reply.outcome === 'accepted') return reply.repeated;
   // An actor forgets command ids after a few days, but the user still exists.
   if (command.type === 'RegisterUser' && reply.rejection === 'handle-taken') return true;
@@ -90,7 +90,7 @@ function wasRepeated({ command }: Wanted, reply: Answer & { outcome: 'accepted' 
   throw new JobFailed('REFUSED', `an import command (${command.type}) was rejected: ${reply.rejection}`);
 }
 
-function retriesExhausted(last: Answer | undefined): JobFailed {
+function retriesExhausted(last: CommandReply | undefined): JobFailed {
   if (last?.outcome === 'unavailable' && last.reason === 'upgrade-in-progress')
     return new JobFailed('NO_ANSWER', 'some nodes still run an older release: finish the upgrade, then run the import again');
   if (last?.outcome === 'unavailable' && last.reason === 'log-unavailable') {
@@ -106,6 +106,6 @@ function retriesExhausted(last: Answer | undefined): JobFailed {
 }
 
 /** Import command ids derive from the content, so the log does not need to record commands that changed nothing. */
-export function commandRequest(commandId: CommandId, command: Command): Wanted {
+export function commandRequest(commandId: CommandId, command: Command): CommandRequest {
   return { commandId, clientChose: false, command };
 }
