@@ -90,7 +90,7 @@ test.each([
   expect(await appAt(system.urls[0], await logIn(handle)).post('statuses', { status: 'hello' })).toMatchObject({ visibility });
 });
 
-test('pictures are counted and verified, also those that await deletion', async () => {
+test('images are counted and verified, including those that await deletion', async () => {
   await expect.poll(() => sql('select from starling.uploads where bytes > 0')).toHaveLength(2);
   expect((await status()).pictures?.stored?.count).toBe(2);
   const { log, readSide, media } = system.node;
@@ -99,7 +99,7 @@ test('pictures are counted and verified, also those that await deletion', async 
   expect(looked.pictures).toEqual({ 'in use': 1, stored: 2, 'files compared with their SHA-256': 4 });
 });
 
-test('a posted picture can be attached again', async () => {
+test('a posted image can be attached again', async () => {
   expect((await postPictures(system.urls[0], await logIn('ada'), [{ id: postedId }])).userErrors).toEqual([]);
 });
 

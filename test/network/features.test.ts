@@ -47,12 +47,12 @@ describe('features', () => {
 });
 
 describe('the account deletion policy', () => {
-  it.for(tables.filter(({ onAccountDeletion: policy }) => typeof policy === 'string'))('of $name has events that carry it out', (table) => {
+  it.for(tables.filter(({ onAccountDeletion: policy }) => typeof policy === 'string'))('of $name is backed by event handlers', (table) => {
     const expected = table.onAccountDeletion === 'in-batches' ? /^(?:PostDeleted|UserUn\w+)$/ : /^AccountDeleted$/;
     expect(Object.keys({ ...table.removedBy, ...table.changedBy })).toContainEqual(expect.stringMatching(expected));
   });
 
-  it('finds its rows by an index', () => {
+  it('only uses indexed columns', () => {
     const unindexed = tables.flatMap(({ name, key, indexes, uniqueIndexes, onAccountDeletion: policy }) => {
       const leading = [key[0], ...Object.values({ ...indexes, ...uniqueIndexes }).map((on) => /\w+/.exec(on)![0])];
       const columns = typeof policy === 'object' && 'deleteBy' in policy ? policy.deleteBy : [];
@@ -65,7 +65,7 @@ describe('the account deletion policy', () => {
 describe('the order in which tables are written', () => {
   const named = (name: string, rest: Partial<Table> = {}): Table => ({ name, columns: {}, key: [], addedBy: {}, ...rest });
 
-  it('follows conditions, completions and counts', () => {
+  it('respects the dependencies in unless, completedBy and countedIn', () => {
     const declared = [
       named('d', { unless: ['exists (select from schema.c)'] }),
       named('c', { completedBy: 'select from batch, schema.c, schema.b' }),
@@ -75,7 +75,7 @@ describe('the order in which tables are written', () => {
     expect(inWriteOrder(declared).map(({ name }) => name)).toEqual(['a', 'b', 'c', 'd']);
   });
 
-  it('names a cycle and a missing table', () => {
+  it('reports a dependency cycle and a missing table', () => {
     expect(() => inWriteOrder([named('a', { unless: 'schema.b' }), named('b', { unless: 'schema.a' })])).toThrow('a -> b -> a');
     expect(() => inWriteOrder([named('a', { unless: 'schema.b' })])).toThrow('a depends on b');
   });

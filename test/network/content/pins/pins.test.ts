@@ -9,7 +9,7 @@ let system: WholeSystem;
 beforeAll(async () => void (system = await startWholeSystem({ livedIn: true })));
 afterAll(() => system?.stop());
 
-async function writer(handle: string, count: number) {
+async function createAuthor(handle: string, count: number) {
   const { token } = await register(system.urls[0], handle, 'correct horse');
   const act = async (field: string, input: string, more = '') =>
     (await gql(system.urls[0], `mutation { ${field}(input: { ${input} }) { userErrors { code } ${more} } }`, {}, token))[field];
@@ -25,8 +25,8 @@ async function pinsOf(handle: string, token?: string): Promise<string> {
   return user.pinnedPosts.map(({ text }: { text: string }) => text).join('');
 }
 
-test('the last pin stands first, and to unpin or delete makes room', async () => {
-  const { to } = await writer('pin_order', 6);
+test('lists the latest pin first, and frees a slot when a post is unpinned or deleted', async () => {
+  const { to } = await createAuthor('pin_order', 6);
   for (const post of [2, 0, 4, 1, 3, 0]) expect(await to('pin', post)).toBeUndefined();
   expect(await pinsOf('pin_order')).toBe('31402');
   expect(await to('pin', 5)).toBe('too-many-pins');
@@ -38,14 +38,14 @@ test('the last pin stands first, and to unpin or delete makes room', async () =>
   expect(await pinsOf('pin_order')).toBe('25310');
 });
 
-test('of eight pins at once, five get in', async () => {
-  const { to, ids } = await writer('pin_race', 8);
+test('accepts only five of eight concurrent pins', async () => {
+  const { to, ids } = await createAuthor('pin_race', 8);
   expect((await Promise.all(ids.map((_, post) => to('pin', post)))).filter((code) => code === 'too-many-pins')).toHaveLength(3);
   expect(await pinsOf('pin_race')).toHaveLength(5);
 });
 
-test('others cannot pin or unpin, and see no pins across a block', async () => {
-  const [author, other] = [await writer('pin_author', 1), await writer('pin_other', 0)];
+test('other users cannot pin or unpin a post, and blocked users see no pins', async () => {
+  const [author, other] = [await createAuthor('pin_author', 1), await createAuthor('pin_other', 0)];
   const id = `id: "${author.ids[0]}"`;
   expect((await author.act('pin', id, 'post { pinned }')).post).toEqual({ pinned: true });
   expect((await other.act('pin', id)).userErrors).toEqual([{ code: 'cannot-pin-others' }]);
@@ -55,8 +55,8 @@ test('others cannot pin or unpin, and see no pins across a block', async () => {
   expect(await pinsOf('pin_author', other.token)).toBe('');
 });
 
-test('pins go with their account; verify misses a lost one, and a replay brings it back', async () => {
-  const [stays, leaves] = [await writer('pin_stays', 1), await writer('pin_leaves', 1)];
+test('pins are deleted with their account, verify reports a missing pin, and a replay restores it', async () => {
+  const [stays, leaves] = [await createAuthor('pin_stays', 1), await createAuthor('pin_leaves', 1)];
   for (const { to } of [stays, leaves]) await to('pin', 0);
   await leaves.act('deleteAccount', 'password: "correct horse"');
   await system.caughtUp();

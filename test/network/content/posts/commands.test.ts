@@ -9,39 +9,37 @@ const deleted: UserEvent = { type: 'PostDeleted', postId: post1 };
 const post = (text: string): Command => ({ type: 'CreatePost', postId: post1, text });
 const deletePost = (authorId = ann): Command => ({ type: 'DeletePost', postId: post1, authorId });
 
-describe('posting', () => {
-  test('is recorded', () => given(annRegistered).when(post('hello')).isAcceptedWith(posted));
-  test('a reply names its parent', () => {
+describe('CreatePost', () => {
+  test('records the post', () => given(annRegistered).when(post('hello')).isAcceptedWith(posted));
+  test('records the parent of a reply', () => {
     const inReplyTo = { postId: post2, authorId: bob };
     given(annRegistered)
       .when({ type: 'CreatePost', postId: post1, text: 'yes', inReplyTo })
       .isAcceptedWith({ type: 'PostCreated', postId: post1, text: 'yes', inReplyTo });
   });
-  test('a reply to what is gone is refused', () =>
+  test('rejects a reply to an unavailable post', () =>
     given(annRegistered)
       .when({ type: 'CreatePost', postId: post1, text: 'yes', inReplyTo: { postId: post2 } })
       .isRejectedWith('post-not-found'));
-  test('an id that was there before changes nothing', () =>
-    given(annRegistered, posted).when(post('hello')).isAcceptedWithNothingToRecord());
-  test('does not bring a deleted post back', () =>
-    given(annRegistered, posted, deleted).when(post('hello')).isAcceptedWithNothingToRecord());
+  test('ignores a post id that already exists', () => given(annRegistered, posted).when(post('hello')).isAcceptedWithNothingToRecord());
+  test('does not restore a deleted post', () => given(annRegistered, posted, deleted).when(post('hello')).isAcceptedWithNothingToRecord());
 
   test.each([
-    ['nothing', ''],
-    ['blanks', ' \t\n\u3000\u00a0'],
-    ['joiners and fillers that nobody sees', '\u200b\u200d\ufeff\u3164\u2800'],
-    ['controls', '\u0001\u0002'],
-  ])('%s is refused', (_what, text) => given(annRegistered).when(post(text)).isRejectedWith('post-empty'));
+    ['no text', ''],
+    ['only white space', ' \t\n\u3000\u00a0'],
+    ['only invisible joiners and fillers', '\u200b\u200d\ufeff\u3164\u2800'],
+    ['only control characters', '\u0001\u0002'],
+  ])('rejects %s as empty', (_what, text) => given(annRegistered).when(post(text)).isRejectedWith('post-empty'));
 
   const family = '👨‍👩‍👧‍👦';
   test.each([
     ['500 letters', 'a'.repeat(500)],
     ['500 letters with an accent each', 'e\u0301'.repeat(500)],
-    ['300 families of four', family.repeat(300)],
+    ['300 family emoji', family.repeat(300)],
     ['one grapheme of 1,000 combining marks', `a${'\u0301'.repeat(1_000)}`],
     ['500 ideographs', '椋'.repeat(500)],
-    ['one visible letter among blanks', `${' '.repeat(499)}a`],
-  ])('%s are a post', (_what, text) => given(annRegistered).when(post(text)).isAcceptedWith({ type: 'PostCreated', postId: post1, text }));
+    ['one visible letter after spaces', `${' '.repeat(499)}a`],
+  ])('accepts %s', (_what, text) => given(annRegistered).when(post(text)).isAcceptedWith({ type: 'PostCreated', postId: post1, text }));
 
   test.each([
     ['501 letters', 'a'.repeat(501)],
@@ -49,15 +47,16 @@ describe('posting', () => {
     ['one grapheme of 5,000 combining marks, 10 kB', `a${'\u0301'.repeat(5_000)}`],
     ['a megabyte', 'a'.repeat(1 << 20)],
     ['a megabyte of one grapheme', `a${'\u0301'.repeat(1 << 19)}`],
-    ['a megabyte of blanks', ' '.repeat(1 << 20)],
-  ])('%s are too long', (_what, text) => given(annRegistered).when(post(text)).isRejectedWith('post-too-long'));
+    ['a megabyte of spaces', ' '.repeat(1 << 20)],
+  ])('rejects %s as too long', (_what, text) => given(annRegistered).when(post(text)).isRejectedWith('post-too-long'));
 });
 
-describe('deleting a post', () => {
-  test('is recorded', () => given(annRegistered, posted).when(deletePost()).isAcceptedWith(deleted));
-  test('twice changes nothing', () => given(annRegistered, posted, deleted).when(deletePost()).isAcceptedWithNothingToRecord());
-  test('of somebody else is refused', () => given(annRegistered).when(deletePost(bob)).isRejectedWith('not-the-author'));
-  test('that never was is refused', () => given(annRegistered).when(deletePost()).isRejectedWith('post-not-found'));
+describe('DeletePost', () => {
+  test('records the deletion', () => given(annRegistered, posted).when(deletePost()).isAcceptedWith(deleted));
+  test('ignores a post that is already deleted', () =>
+    given(annRegistered, posted, deleted).when(deletePost()).isAcceptedWithNothingToRecord());
+  test('rejects another user’s post', () => given(annRegistered).when(deletePost(bob)).isRejectedWith('not-the-author'));
+  test('rejects an unknown post', () => given(annRegistered).when(deletePost()).isRejectedWith('post-not-found'));
 });
 
 describe('the details of a post', () => {
@@ -65,8 +64,9 @@ describe('the details of a post', () => {
   const locked: UserEvent = { type: 'AccountLocked' };
   const followersOnly: UserEvent = { ...posted, details: { visibility: 'followers' } };
 
-  test('a locked account posts to its followers by default', () => given(annRegistered, locked).when(create).isAcceptedWith(followersOnly));
-  test('a locked account can post publicly', () =>
+  test('a private account posts to its followers by default', () =>
+    given(annRegistered, locked).when(create).isAcceptedWith(followersOnly));
+  test('a private account can post publicly', () =>
     given(annRegistered, locked)
       .when({ ...create, closed: false })
       .isAcceptedWith(posted));
@@ -80,7 +80,7 @@ describe('the details of a post', () => {
       .when({ ...create, closed: true, details })
       .isAcceptedWith({ ...posted, details });
   });
-  test('a post with a picture needs no text', () => {
+  test('a post with an image needs no text', () => {
     const content = { text: '', details: { media: [{ id: '0'.repeat(32), width: 1, height: 1, animated: false, blurhash: '' }] } };
     given(annRegistered)
       .when({ ...create, ...content })

@@ -16,8 +16,8 @@ let app: App;
 type Edge = { readonly cursor: string; readonly node: { readonly id: string; readonly text: string } };
 const edges = 'edges { cursor node { id text } }';
 const textsOf = (found: readonly Edge[]) => found.map(({ node }) => node.text);
-const ask = async (person: Online, field: string) => (await system.caughtUp(), await person.ask(`{ it: ${field} }`)).it;
-const read = async (person: Online, field: string) => textsOf((await ask(person, `${field} { ${edges} }`)).edges);
+const ask = async (user: Online, field: string) => (await system.caughtUp(), await user.ask(`{ it: ${field} }`)).it;
+const read = async (user: Online, field: string) => textsOf((await ask(user, `${field} { ${edges} }`)).edges);
 const contentsOf = (statuses: readonly { content: string }[]) => statuses.map(({ content }) => content.replaceAll(/<.*?>/g, ''));
 const statusesOf = async (handle: string) => `accounts/${(await app.get(`accounts/lookup?acct=${handle}`)).id}/statuses`;
 
@@ -28,7 +28,7 @@ beforeAll(async () => {
   [ada, ben, cyd] = await signUp(system.urls[0], 'ada', 'ben', 'cyd');
   app = appAt(system.urls[1], ben.token);
   await ada.post('#tide before');
-  // Several archives do not arrive in the order of their dates.
+  // Import out of date order, as happens with several archives.
   for (const text of ['2021 a', '2018', '2022', '2021 b', '2019']) await importerFor(system, 'ada').post(`#tide ${text}`, text.slice(0, 4));
   await importerFor(system, 'ada').post('#tide for followers', '2017', { closed: true });
   await ada.post('#tide after');
@@ -40,7 +40,7 @@ const profile = async (range: string, handle = 'ada') => (await ask(ben, `user(h
 const search = (range: string) =>
   ask(ben, `search(text: "tide", type: POSTS, ${range}) ${page.replace('id text', '... on Post { id text }')}`);
 
-describe('history comes after all other posts, ordered by its own date', () => {
+describe('imported history is listed after all other posts, ordered by its original date', () => {
   test.each([
     ['a profile', profile],
     ['search', search],

@@ -23,14 +23,14 @@ const textOfLength = (length: number) => `${'x'.repeat(length - 24)} ${link}`;
 
 test('a link counts as 23 characters in posts, edits and direct messages', async () => {
   const { id } = await ada.post('short');
-  for (const [mutation, input, max, refusal] of [
+  for (const [mutation, input, max, code] of [
     ['createPost', '', limits.postGraphemesMax, 'post-too-long'],
     ['editPost', `id: "${id}"`, limits.postGraphemesMax, 'post-too-long'],
     ['sendMessage', 'to: ["bob"]', limits.messageGraphemesMax, 'message-too-long'],
   ] as const) {
     expect(await ada.act(mutation, `${input} text: "${textOfLength(max)}"`)).toBeUndefined();
-    expect(await ada.act(mutation, `${input} text: "${textOfLength(max + 1)}"`)).toBe(refusal);
-    expect(await ada.act(mutation, `${input} text: "${link.padEnd(limits.postBytesMax + 1, 'a')}"`)).toBe(refusal);
+    expect(await ada.act(mutation, `${input} text: "${textOfLength(max + 1)}"`)).toBe(code);
+    expect(await ada.act(mutation, `${input} text: "${link.padEnd(limits.postBytesMax + 1, 'a')}"`)).toBe(code);
   }
   expect((await app.post('statuses', { status: textOfLength(500) })).content).toContain(link);
 });

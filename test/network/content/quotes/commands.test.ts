@@ -7,7 +7,7 @@ describe('RevokeQuote', () => {
   const revoke = { type: 'RevokeQuote', postId: post2, quotedId: post1 } as const;
   const revoked: UserEvent = { type: 'QuoteRevoked', postId: post2 };
 
-  test('revokes a quote of an own post', () => given(annRegistered, posted).when(revoke).isAcceptedWith(revoked));
+  test('revokes a quote of the user’s own post', () => given(annRegistered, posted).when(revoke).isAcceptedWith(revoked));
   test('ignores a revoked quote', () => given(annRegistered, posted, revoked).when(revoke).isAcceptedWithNothingToRecord());
   test('ignores a quote of a deleted post', () =>
     given(annRegistered, posted, { type: 'PostDeleted', postId: post1 }).when(revoke).isAcceptedWithNothingToRecord());

@@ -7,7 +7,7 @@ describe('ChangeAnswerRule', () => {
   const change = { type: 'ChangeAnswerRule', postId: post1, rule: 'nobody' } as const;
   const changed: UserEvent = { ...change, type: 'AnswerRuleChanged' };
 
-  test('changes the rule of an own thread', () => given(annRegistered, posted).when(change).isAcceptedWith(changed));
+  test('changes the rule of the user’s own thread', () => given(annRegistered, posted).when(change).isAcceptedWith(changed));
   test('records an unchanged rule again', () => given(annRegistered, posted, changed).when(change).isAcceptedWith(changed));
   test("rejects someone else's thread", () => given(annRegistered).when(change).isRejectedWith('not-your-thread'));
   test('rejects a thread whose first post was deleted', () =>

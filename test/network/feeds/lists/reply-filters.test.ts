@@ -20,11 +20,11 @@ const accountId = async (handle: string): Promise<string> => (await app.get(`acc
 
 beforeAll(async () => {
   system = await startWholeSystem();
-  const people = await signUp(system.urls[0], 'owner', 'author', 'member', 'friend', 'stranger');
-  [owner, author] = people;
+  const users = await signUp(system.urls[0], 'owner', 'author', 'member', 'friend', 'stranger');
+  [owner, author] = users;
   app = appAt(system.urls[1], owner.token);
   for (const handle of ['author', 'member', 'friend']) await owner.act('follow', `handle: "${handle}"`);
-  for (const person of people) parents.set(person.handle, (await person.post('root')).id);
+  for (const user of users) parents.set(user.handle, (await user.post('root')).id);
   await replyToEveryone();
 });
 afterAll(() => system?.stop());

@@ -12,11 +12,11 @@ import { createWriter } from '../../../integration/projections/writer.ts';
 
 const postgres = usePostgres();
 
-test('posts are found span by span: all of them, in their order, and few are read for a page', async () => {
+test('searching span by span finds all posts in order, and reads few rows per page', async () => {
   const writer = createWriter();
   const { database, readModel, reach } = await postgres.project(writer.log);
   await reach(await writer.register(0));
-  // The first thousand lie 50,000 commits apart, the others 100.
+  // The first thousand posts are 50,000 commits apart, and the others 100.
   const spread = `update written set place = 1024 * (least(place / 9216, 1000) * 50000 + place / 9216 * 100)`;
   const statements = writeNetwork({ people: 10, posts: 6_000, readers: 1, followed: 1 }).toSpliced(3, 0, spread);
   await database.transaction({}, async (session) => {
@@ -45,11 +45,11 @@ test('posts are found span by span: all of them, in their order, and few are rea
     await searchPosts(session, writer.log.id, null, { words: ['formerly'], authors: [] }, { take: 'first', count: 5 });
     return (await rowsRead()) - before;
   });
-  // 3,000 have the word.
+  // 3,000 posts contain the word.
   expect(read).toBeLessThan(1_600);
 });
 
-test('hashtags that are used very often are counted ahead, and still come and go at once', async () => {
+test('counts of popular hashtags are cached, but new and deleted hashtags take effect immediately', async () => {
   const writer = createWriter();
   const { database, readModel, reach } = await postgres.project(writer.log);
   for (const user of [0, 1]) await writer.register(user);

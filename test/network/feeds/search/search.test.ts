@@ -14,8 +14,8 @@ async function signUp(handle: string, name?: string) {
   const read = (document: string, variables: object = {}) => system.gql(document, variables, token);
   const reach = (position: string) => read('query ($position: Position!) { viewer(atLeast: $position) { id } }', { position });
   const act = async (mutation: string, fields = '') => {
-    const answer = await read(`mutation { ${mutation} { position userErrors { code } ${fields} } }`);
-    const { position, userErrors, ...rest } = Object.values(answer)[0] as Data;
+    const data = await read(`mutation { ${mutation} { position userErrors { code } ${fields} } }`);
+    const { position, userErrors, ...rest } = Object.values(data)[0] as Data;
     expect(userErrors).toEqual([]);
     await reach(position);
     return rest;
@@ -41,13 +41,13 @@ async function search(type: string, text: string, page = '', token?: string) {
   return found;
 }
 
-/** What each result shows first. */
+/** Summarizes each result as its handle, its text, or its hashtag and count. */
 async function find(type: string, text: string, page = '', token?: string): Promise<string[]> {
   const { edges } = await search(type, text, page, token);
   return edges.map(({ node }: Data) => node.handle ?? node.text ?? `${node.tag} ${node.postCount}`);
 }
 
-test('people are found by the beginnings of their names and handles: the exact handle, whom one follows, who is followed most', async () => {
+test('finds users by a prefix of their name or handle, ranked by exact handle, then followees, then follower count', async () => {
   const ada = await signUp('ada', 'Ada Lovelace');
   const [lov, lover, june] = [await signUp('lov'), await signUp('lover'), await signUp('june_moves', 'Zoë 東京太郎 Lovejoy')];
   await lov.act('follow(input: { handle: "lover" })');
@@ -68,7 +68,7 @@ test('people are found by the beginnings of their names and handles: the exact h
   expect(await ada.find('USERS', 'lover')).toEqual(['lover']);
 });
 
-test('the best are read in pages', async () => {
+test('paginates ranked results', async () => {
   for (let user = 1; user <= 5; user += 1) await signUp(`page_${user}`);
   const first = await search('USERS', 'page', 'first: 2');
   expect(first).toMatchObject({ edges: [{ node: { handle: 'page_1' } }, {}], pageInfo: { hasNextPage: true, hasPreviousPage: false } });
@@ -80,7 +80,7 @@ test('the best are read in pages', async () => {
   });
 });
 
-test('posts are found by all their words, in any script, newest first', async () => {
+test('finds posts that contain all the words, in any script, newest first', async () => {
   const [eve, fay] = [await signUp('eve'), await signUp('fay')];
   const texts = ['Café in Venice', '東京は夜の七時', 'ร้านกาแฟในกรุงเทพ', 'Venice: another cafe, https://example.org/hidden'];
   const ids: string[] = [];
@@ -110,7 +110,7 @@ test('posts are found by all their words, in any script, newest first', async ()
   expect(await fay.find('POSTS', 'cafe')).toEqual([]);
 });
 
-test('hashtags are found by their beginning, the most used first', async () => {
+test('finds hashtags by prefix, most used first', async () => {
   const gil = await signUp('gil');
   for (const text of ['#SanFrancisco', '#sanfrancisco and #sandiego', '#santa', '#2026wahl', '#東京']) await gil.post(text);
   await gil.post('#sandiego', 'visibility: UNLISTED');
@@ -127,7 +127,7 @@ test.each(['%', "'", '\\', '"', '*', '{}', '', '   ', '\0', '\ud800', 'from:nobo
   },
 );
 
-test('letters and marks that people leave out do not matter, and a hashtag is one in any spelling', async () => {
+test('ignores diacritics and special letters, and treats all spellings of a hashtag as one', async () => {
   const lukasz = await signUp('lk', 'Łukasz Øster');
   const texts = ['Đà Nẵng, ışık: #STRASSE', 'Eine #Straße: https://example.com/を見て'];
   for (const text of texts) await lukasz.post(text);
@@ -143,7 +143,7 @@ test('letters and marks that people leave out do not matter, and a hashtag is on
   ]);
 });
 
-test('a search may be as long as a sentence', async () => {
+test('accepts a search of sentence length, and rejects one over 200 characters', async () => {
   for (const type of ['USERS', 'POSTS', 'HASHTAGS']) {
     expect(await find(type, 'a b c d e f g h i j k l m n o p r s t u v w x y z 1 2 3 4 '.repeat(3))).toEqual([]);
     for (const text of ['a'.repeat(10_000), 'word '.repeat(1_000)])

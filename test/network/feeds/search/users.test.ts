@@ -8,7 +8,7 @@ import { handleOf, createWriter } from '../../../integration/projections/writer.
 
 const postgres = usePostgres();
 
-test('where very many fit, the best are found among the followed and the most followed', async () => {
+test('with very many matches, ranks the viewer’s followees and the most followed users first', async () => {
   const users = 1_500;
   const writer = createWriter();
   const { log } = writer;
@@ -24,20 +24,20 @@ test('where very many fit, the best are found among the followed and the most fo
     expect(new Set(rows.map(({ id }) => id)).size).toBe(100);
     return rows.slice(0, 4).map(({ handle }) => handle);
   };
-  const gains = async (followee: number, followers: number) => {
+  const addFollowers = async (followee: number, followers: number) => {
     for (let follower = 1; follower <= followers; follower += 1) await writer.follow(follower, followee);
   };
-  for (let rank = 0; rank < 6; rank += 1) await gains(900 + rank, 10 - rank);
+  for (let rank = 0; rank < 6; rank += 1) await addFollowers(900 + rank, 10 - rank);
   expect(await firstFor(null)).toEqual([777, 900, 901, 902].map(handleOf));
 
-  // All this counts at once.
+  // These changes apply immediately, except for user 999's new followers, which need a cache refresh.
   await writer.follow(0, 888);
-  const does = (user: number, event: DomainEvent) => writer.append(userStreamOf(writer.userId(user)), [event]);
-  await does(0, { type: 'UserBlocked', blockedId: writer.userId(900) });
-  await does(0, { type: 'UserMuted', mutedId: writer.userId(901) });
-  await does(902, { type: 'AccountSuspended' });
-  await does(903, { type: 'AccountDeleted' });
-  await gains(999, 20);
+  const append = (user: number, event: DomainEvent) => writer.append(userStreamOf(writer.userId(user)), [event]);
+  await append(0, { type: 'UserBlocked', blockedId: writer.userId(900) });
+  await append(0, { type: 'UserMuted', mutedId: writer.userId(901) });
+  await append(902, { type: 'AccountSuspended' });
+  await append(903, { type: 'AccountDeleted' });
+  await addFollowers(999, 20);
   expect(await firstFor(0)).toEqual([777, 888, 904, 905].map(handleOf));
 
   await clock.advance(10 * 60_000);

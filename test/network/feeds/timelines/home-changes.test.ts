@@ -48,42 +48,45 @@ async function subscribe(handle: string | undefined, since?: string): Promise<Li
     { query, variables: { since } },
     handle && `token-${system.idOf(handle)}`,
   );
-  const isOver = () => live.failure !== undefined;
-  await eventually(() => isOver() || (system.counts.catchUps > before && system.counts.catchUpsAtOnce === 0), 'the hand-over is done');
+  const hasFailed = () => live.failure !== undefined;
+  await eventually(
+    () => hasFailed() || (system.counts.catchUps > before && system.counts.catchUpsAtOnce === 0),
+    'the catch-up has finished',
+  );
   return live;
 }
 
-/** The whole home timeline as the query gives it: cursors, newest first, and where it was read. */
+/** Queries the whole home timeline. Returns its cursors, newest first, and the position that it was read at. */
 async function queryHome(handle: string): Promise<{ cursors: string[]; position: string }> {
   const { rows, position } = await system.readModel.homeTimeline(system.idOf(handle), { take: 'first', count: 2_000 });
   return { cursors: rows.map((row) => postEdge('home', row).cursor), position: formatPosition(position!) };
 }
 
-const says = (changes: readonly Change[]) =>
+const summarize = (changes: readonly Change[]) =>
   changes.map(({ __typename, edge }) => [__typename, edge?.node.text, edge?.repostedBy?.handle].filter(Boolean).join(' '));
 
-test('what comes and what goes is told, with the cursors of the timeline; relations that change begin it anew', async () => {
+test('delivers added and removed entries with their cursors, and a reset when a relationship changes', async () => {
   for (const user of ['ann', 'ben', 'eve', 'joe']) await system.register(user);
   const from = formatPosition(await system.follow('ann', 'ben'));
   const live = await subscribe('ann');
   const first = await system.post('ben', 'first');
-  const strange = await system.post('eve', 'by a stranger');
-  const repost = { postId: strange.postId, authorId: system.idOf('eve') };
+  const byStranger = await system.post('eve', 'by a stranger');
+  const repost = { postId: byStranger.postId, authorId: system.idOf('eve') };
   await system.append('ben', { type: 'PostReposted', ...repost });
-  await eventually(() => live.entries.length === 2, 'both are there');
+  await eventually(() => live.entries.length === 2, 'both entries are delivered');
   const added = live.entries.map(({ edge }) => edge!.cursor);
   expect(added).toEqual((await queryHome('ann')).cursors.toReversed());
   await system.append('ben', { type: 'RepostUndone', ...repost });
   await system.append('ben', { type: 'PostReposted', ...repost });
   await system.append('ann', { type: 'PostReposted', ...repost });
   await eventually(() => live.entries.length === 5, 'it is reposted again');
-  // Two entries go at once.
-  await system.remove('eve', strange.postId);
+  // Deleting this post removes both of its reposts.
+  await system.remove('eve', byStranger.postId);
   await system.remove('ben', first.postId);
   await system.follow('joe', 'ann');
   await system.follow('ann', 'joe');
-  await eventually(() => live.entries.length === 9, 'all went');
-  expect(says(live.entries)).toEqual([
+  await eventually(() => live.entries.length === 9, 'all removals are delivered');
+  expect(summarize(live.entries)).toEqual([
     'PostAdded first',
     'PostAdded by a stranger ben',
     'PostRemoved',
@@ -95,21 +98,21 @@ test('what comes and what goes is told, with the cursors of the timeline; relati
   const removed = live.entries.filter(({ __typename }) => __typename === 'PostRemoved');
   const cursors = live.entries.flatMap(({ edge }) => edge?.cursor ?? []);
   expect(removed.map(({ cursor }) => cursor)).toEqual([cursors[1], cursors[2], cursors[3], cursors[0]]);
-  expect(removed.map(({ id }) => id)).toEqual([strange.postId, strange.postId, strange.postId, first.postId]);
+  expect(removed.map(({ id }) => id)).toEqual([byStranger.postId, byStranger.postId, byStranger.postId, first.postId]);
 
-  // A client that was cut off between two entries that went at once gets both.
+  // Resuming from between those two removals gives only a reset, because Ann has followed someone since.
   const again = await subscribe('ann', removed[1]!.position);
   await eventually(() => again.entries.length > 0, 'it resumes');
-  expect(says(again.entries)).toEqual(['TimelineReset']);
+  expect(summarize(again.entries)).toEqual(['TimelineReset']);
   const ben = await subscribe('ben', from);
   await eventually(() => ben.entries.length >= 3, 'ben resumes');
-  expect(says(ben.entries)).toEqual(['PostRemoved', 'PostRemoved', 'PostRemoved']);
+  expect(summarize(ben.entries)).toEqual(['PostRemoved', 'PostRemoved', 'PostRemoved']);
   const halfway = await subscribe('ben', ben.entries[1]!.position);
-  await eventually(() => halfway.entries.length >= 1, 'ben resumes behind the second');
+  await eventually(() => halfway.entries.length >= 1, 'ben resumes after the second removal');
   expect(halfway.entries.map(({ cursor }) => cursor)).toEqual([removed[3]!.cursor]);
 });
 
-test('a block, a mute and their ends begin it anew, for both where both are hidden', async () => {
+test('muting and unmuting reset the user’s timeline, and blocking and unblocking reset both users’ timelines', async () => {
   for (const user of ['kim', 'lou']) await system.register(user);
   const [kim, lou] = [await subscribe('kim'), await subscribe('lou')];
   const other = { kim: system.idOf('lou') };
@@ -117,29 +120,29 @@ test('a block, a mute and their ends begin it anew, for both where both are hidd
   await system.append('kim', { type: 'UserUnmuted', mutedId: other.kim });
   await system.block('kim', 'lou');
   const last = await system.append('kim', { type: 'UserUnblocked', blockedId: other.kim });
-  await eventually(() => kim.entries.length >= 4 && lou.entries.length >= 2, 'all are told');
-  expect([says(kim.entries), says(lou.entries)]).toEqual([Array(4).fill('TimelineReset'), Array(2).fill('TimelineReset')]);
-  // One is enough after a break.
+  await eventually(() => kim.entries.length >= 4 && lou.entries.length >= 2, 'all resets are delivered');
+  expect([summarize(kim.entries), summarize(lou.entries)]).toEqual([Array(4).fill('TimelineReset'), Array(2).fill('TimelineReset')]);
+  // A resumed subscription gets a single reset.
   const resumed = await subscribe('lou', formatPosition({ ...last, commit: last.commit - 2 }));
   await system.post('lou', 'after it');
   await eventually(() => resumed.entries.length >= 2, 'it resumes');
-  expect(says(resumed.entries)).toEqual(['TimelineReset', 'PostAdded after it']);
+  expect(summarize(resumed.entries)).toEqual(['TimelineReset', 'PostAdded after it']);
 });
 
-test('an account that goes or comes back begins it anew for everybody', async () => {
+test('suspending or restoring an account resets every timeline', async () => {
   for (const user of ['mia', 'ned']) await system.register(user);
   const live = await subscribe('mia');
   const from = await system.append('ned', { type: 'AccountSuspended' });
   await system.append('ned', { type: 'AccountRestored' });
   await system.post('mia', 'after it');
-  await eventually(() => live.entries.length >= 3, 'all are told');
-  expect(says(live.entries)).toEqual(['TimelineReset', 'TimelineReset', 'PostAdded after it']);
+  await eventually(() => live.entries.length >= 3, 'all changes are delivered');
+  expect(summarize(live.entries)).toEqual(['TimelineReset', 'TimelineReset', 'PostAdded after it']);
   const resumed = await subscribe('mia', formatPosition(from));
   await eventually(() => resumed.entries.length >= 1, 'it resumes');
-  expect(says(resumed.entries)).toEqual(['TimelineReset']);
+  expect(summarize(resumed.entries)).toEqual(['TimelineReset']);
 });
 
-test('who is signed out, or missed too much, is told so', async () => {
+test('rejects an anonymous viewer, and a position that is too old', async () => {
   expect((await subscribe(undefined)).failure).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
   const from = await system.register('max');
   for (let posted = 0; posted <= limits.resumeEntriesMax / 2; posted += 1) {
@@ -148,12 +151,12 @@ test('who is signed out, or missed too much, is told so', async () => {
   }
   await system.caught();
   const live = await subscribe('max', formatPosition(from));
-  await eventually(() => live.failure, 'it is told');
+  await eventually(() => live.failure, 'the subscription fails');
   expect(live).toMatchObject({ entries: [], failure: [{ extensions: { code: 'CURSOR_TOO_OLD' } }] });
 });
 
-/** What a client does that keeps a timeline: it applies changes in their order, and queries anew where it is told to. */
-class Keeper {
+/** Models a client's copy of the timeline. It applies changes in order, and queries again after a reset. */
+class TimelineClient {
   readonly cursors = new Set<string>();
   position = '';
   resets = 0;
@@ -186,40 +189,40 @@ class Keeper {
 }
 
 test.each(sized([1], { soak: [1, 2, 3] }))(
-  'a client that applies the changes has what the query gives, whatever people do, and over cuts (seed %i)',
+  'a client that applies the changes matches the query, after random activity and reconnects (seed %i)',
   async (seed) => {
     const random = seededRandom(seed);
     const pick = (count: number) => Math.floor(random.float() * count);
-    const people = Array.from({ length: 6 }, (_, index) => `p_${seed}_${index}`);
-    for (const person of people) await system.register(person);
-    for (const person of people.slice(1, 4)) await system.follow(people[0]!, person);
+    const handles = Array.from({ length: 6 }, (_, index) => `p_${seed}_${index}`);
+    for (const handle of handles) await system.register(handle);
+    for (const handle of handles.slice(1, 4)) await system.follow(handles[0]!, handle);
     await system.caught();
-    const keeper = new Keeper(people[0]!);
-    await keeper.query();
+    const client = new TimelineClient(handles[0]!);
+    await client.query();
     const posts: { postId: PostId; author: string }[] = [];
 
-    const away = new Set<string>();
+    const suspended = new Set<string>();
     const blocks = new Set<string>();
     const act = async () => {
-      const [user, other] = [people[pick(6)]!, people[pick(6)]!];
+      const [user, other] = [handles[pick(6)]!, handles[pick(6)]!];
       const at = pick(posts.length);
       const post = posts[at];
-      const what = pick(100);
-      // Who is suspended can do nothing. The viewer never is.
-      if (other !== people[0] && pick(100) === 0) {
-        const isBack = away.delete(other);
-        if (!isBack) away.add(other);
-        await system.append(other, { type: isBack ? 'AccountRestored' : 'AccountSuspended' });
+      const roll = pick(100);
+      // Suspended users cannot act. The viewer is never suspended.
+      if (other !== handles[0] && pick(100) === 0) {
+        const isRestored = suspended.delete(other);
+        if (!isRestored) suspended.add(other);
+        await system.append(other, { type: isRestored ? 'AccountRestored' : 'AccountSuspended' });
       }
-      if (away.has(user) || (post !== undefined && away.has(post.author))) return;
-      if (what < 35 || post === undefined) {
+      if (suspended.has(user) || (post !== undefined && suspended.has(post.author))) return;
+      if (roll < 35 || post === undefined) {
         const text = pick(4) === 0 ? `to @${other}` : `post ${posts.length}`;
         posts.push({ postId: (await system.post(user, text, post && pick(3) === 0 ? post : undefined)).postId, author: user });
-      } else if (what < 60) {
+      } else if (roll < 60) {
         await system.append(user, { type: 'PostReposted', postId: post.postId, authorId: system.idOf(post.author) });
-      } else if (what < 78) {
+      } else if (roll < 78) {
         await system.append(user, { type: 'RepostUndone', postId: post.postId, authorId: system.idOf(post.author) });
-      } else if (what < 97) {
+      } else if (roll < 97) {
         posts.splice(at, 1);
         await system.remove(post.author, post.postId);
       } else if (user !== other) {
@@ -230,7 +233,7 @@ test.each(sized([1], { soak: [1, 2, 3] }))(
           { type: 'UserUnfollowed', followeeId: otherId },
           { type: 'UserMuted', mutedId: otherId },
           { type: 'UserUnmuted', mutedId: otherId },
-          // As actors decide: no block is ended that is none.
+          // An actor never records an unblock without a preceding block.
           { type: blocks.has(`${user} ${other}`) ? 'UserUnblocked' : 'UserBlocked', blockedId: otherId },
         ] as const;
         const relation = relations[pick(relations.length)]!;
@@ -241,26 +244,26 @@ test.each(sized([1], { soak: [1, 2, 3] }))(
     };
 
     for (let round = 0; round < 12; round += 1) {
-      // Some of it happens while nobody is connected, some during the hand-over, and some live.
+      // Some activity happens while the client is disconnected, some during the catch-up, and some live.
       for (let step = 0; step < 10; step += 1) await act();
-      const subscribing = subscribe(people[0], keeper.position);
+      const subscribing = subscribe(handles[0], client.position);
       for (let step = 0; step < 20; step += 1) await act();
       const live = await subscribing;
       for (let step = 0; step < 20; step += 1) await act();
-      const last = await system.post(people[0]!, 'the last of this round');
-      // A reset may have come in its place.
+      const last = await system.post(handles[0]!, 'the last of this round');
+      // A reset may be delivered instead of the last post.
       const hasLast = () => live.entries.some(({ position }) => comparePositions(parsePosition(position)!, last.position) >= 0);
-      await eventually(hasLast, 'it has the last one');
+      await eventually(hasLast, 'the last post is delivered');
       expect(live.failure).toBeUndefined();
-      // Cut off anywhere, but in the last round.
+      // Disconnect at a random point, except in the last round.
       const cut = round === 11 ? live.entries.length : pick(live.entries.length + 1);
       await live.stop();
-      for (const change of live.entries.slice(0, cut)) await keeper.apply(change);
+      for (const change of live.entries.slice(0, cut)) await client.apply(change);
     }
     await system.caught();
-    const { cursors } = await queryHome(people[0]!);
-    expect([...keeper.cursors].toSorted()).toEqual(cursors.toSorted());
+    const { cursors } = await queryHome(handles[0]!);
+    expect([...client.cursors].toSorted()).toEqual(cursors.toSorted());
     expect(cursors.length).toBeGreaterThan(5);
-    expect([keeper.resets > 0, keeper.removals > 3]).toEqual([true, true]);
+    expect([client.resets > 0, client.removals > 3]).toEqual([true, true]);
   },
 );

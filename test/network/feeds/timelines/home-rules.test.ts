@@ -17,7 +17,7 @@ import { isListedFor } from '../../../../src/network/visibility/policy.ts';
 const postgres = usePostgres();
 
 it.each(sized([1], { soak: [1, 2, 3] }))(
-  'queries, pushes and replays show the same entries, whatever people did (seed %i)',
+  'queries, subscriptions and replays agree on the entries after random activity (seed %i)',
   async (seed) => {
     const { writer, posts, reposts, last } = await writeHistory(seed);
     const { readModel, reach, database } = await postgres.project(writer.log);
@@ -44,15 +44,15 @@ it.each(sized([1], { soak: [1, 2, 3] }))(
       const { followees, blocked, blockedBy, muted } = await readModel.homeCatchUp(viewerId, undefined, 1);
       const sets = { followees: new Set(followees), blocked: new Set(blocked), blockedBy: new Set(blockedBy), muted: new Set(muted) };
       const view = { viewerId, owners: new Set([viewerId, ...followees]), ...sets };
-      const pushed = entries.filter(({ post, owner }) => view.owners.has(owner) && showsInHome(view, post, 'active'));
+      const delivered = entries.filter(({ post, owner }) => view.owners.has(owner) && showsInHome(view, post, 'active'));
       const home = await readModel.homeTimeline(viewerId, { take: 'first', count: 1_000 });
       expect(home.rows.map(({ position, entry }) => placeOf(entry?.position ?? position))).toEqual(
-        pushed.map(({ position }) => placeOf(position)),
+        delivered.map(({ position }) => placeOf(position)),
       );
-      shown += pushed.length;
+      shown += delivered.length;
 
-      const everybody = entries.filter(({ post }) => post.repost === null && isListedFor(view, post, 'active'));
-      const places = everybody.map(({ position }) => placeOf(position));
+      const publicEntries = entries.filter(({ post }) => post.repost === null && isListedFor(view, post, 'active'));
+      const places = publicEntries.map(({ position }) => placeOf(position));
       const listed = await readModel.publicTimeline(viewerId, { take: 'first', count: 1_000 });
       expect(listed.rows.map(({ position }) => placeOf(position))).toEqual(places);
       const resumed = await readModel.publicCatchUp(viewerId, null, { ...last, commit: 0, index: 0 }, 1_000);
@@ -63,7 +63,7 @@ it.each(sized([1], { soak: [1, 2, 3] }))(
     const rebuilt = await replay({ projections: bothProjections, log: writer.log, database, clock: systemClock, logger: silentLogger });
     expect(rebuilt.projections.flatMap(({ tables }) => tables.filter(({ equal }) => !equal))).toEqual([]);
 
-    // A third account of the same rules, from the log alone.
+    // The reference model implements the same rules a third time, from the log alone.
     expect(await compareWithModel(writer.log, database)).toEqual([]);
   },
 );

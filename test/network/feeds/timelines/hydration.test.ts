@@ -31,7 +31,8 @@ import type { WholeSystem } from '../../../support/whole-system.ts';
 import { oneOf } from '../../../api/graphql/generate-operation.ts';
 import { seed } from '../../../support/seeds.ts';
 
-// The site's home page, posts and profiles from memory and pieces, against a gateway without memory where GraphQL itself executes.
+// Compares two gateways. `fast` uses in-memory timelines, the hydration cache and compiled operations. `plain` uses PostgreSQL and standard
+// GraphQL execution.
 
 const random = seededRandom(seed);
 const page = homeQuery.replace('viewerMutes', 'viewerMutes followsViewer requestedViewer postCount followerCount followingCount');
@@ -41,13 +42,13 @@ const plainPage = page.replace('startsGroup', 'startsGroup @skip(if: false)');
 const stack = createShutdownStack(silentLogger);
 const tokens = new Map<UserId, string>();
 let system: WholeSystem;
-let fast: Awaited<ReturnType<typeof startElsewhere>>;
+let fast: Awaited<ReturnType<typeof startRemoteGateway>>;
 let plain: typeof fast;
 let ada: UserId, ben: UserId, cleo: UserId, iris: UserId, jack: UserId;
 
 beforeAll(async () => {
   system = await startWholeSystem({ livedIn: true });
-  [fast, plain] = [await startElsewhere(64), await startElsewhere(0)];
+  [fast, plain] = [await startRemoteGateway(64), await startRemoteGateway(0)];
   const idOf = (handle: string) => userIdOf(handle as Handle, system.node.log.namespace);
   [ada, ben, cleo, iris, jack] = [idOf('ada'), idOf('ben'), idOf('cleo'), idOf('iris'), idOf('jack')];
   for (const handle of ['ada', 'ben']) tokens.set(idOf(handle), await tokenOf(system.urls[0], handle));
@@ -59,8 +60,8 @@ afterAll(async () => {
   await system?.stop();
 });
 
-/** As on another node: it hears of the projection through PostgreSQL alone. */
-async function startElsewhere(timelineMemoryMb: number) {
+/** Starts a gateway as if on another node, which learns of the projection's progress only through PostgreSQL. */
+async function startRemoteGateway(timelineMemoryMb: number) {
   const { node } = system;
   const readSide = node.readSide!;
   const statements: string[] = [];
@@ -113,16 +114,14 @@ async function ask({ url }: typeof fast, viewer: UserId | null, query: string, v
 
 const read = (gateway: typeof fast, viewer: UserId, first: number) => ask(gateway, viewer, gateway === plain ? plainPage : page, { first });
 
-/** The newest posts and their authors, each asked for by itself. */
+/** `singles` queries these posts and their authors individually. */
 const newestPosts: PostId[] = [];
 function singles(): string {
   const posts = newestPosts
     .slice(-12)
     .map((id, at) => `p${at}: post(id: "${id}", atLeast: $atLeast) { ...Single thread(first: 9) { id } }`);
-  const people = ['cleo', 'iris', 'jack', 'nobody'].map(
-    (handle) => `${handle}: user(handle: "${handle}", atLeast: $atLeast) { ...Person }`,
-  );
-  return `query ($atLeast: Position) { ${[...posts, ...people].join(' ')} }
+  const users = ['cleo', 'iris', 'jack', 'nobody'].map((handle) => `${handle}: user(handle: "${handle}", atLeast: $atLeast) { ...Person }`);
+  return `query ($atLeast: Position) { ${[...posts, ...users].join(' ')} }
     fragment Single on Post { text likeCount repostCount replyCount viewerLikes viewerBookmarked inReplyTo { id } author { name } }
     fragment Person on User { name locked postCount followerCount followingCount viewerFollows viewerBlocks viewerMutes followsViewer }`;
 }
@@ -148,16 +147,16 @@ const withoutStatements = (first = 6) =>
     return fast.statements.length === 0;
   }, 'a page needs no statement');
 
-/** Cleo's newest entries bring along what Iris and Jack wrote. Returns what can happen to that, each with what takes it back. */
+/** Creates entries by Cleo that reply to, quote and repost posts by Iris and Jack. Returns sequences of events that affect them. */
 async function setScene(): Promise<(readonly [UserId, DomainEvent])[][]> {
   for (const followeeId of [iris, jack]) await append(ada, { type: 'UserUnfollowed', followeeId });
-  const answered = async (inReplyTo: { postId: PostId; authorId: UserId }) => post(cleo, { inReplyTo: await post(cleo, { inReplyTo }) });
+  const addReplies = async (inReplyTo: { postId: PostId; authorId: UserId }) => post(cleo, { inReplyTo: await post(cleo, { inReplyTo }) });
   const top = await post(jack);
   const open = await post(iris, { inReplyTo: top });
   const aside = await post(jack, { inReplyTo: open });
-  const answer = await answered(open);
-  await answered(await post(iris, { details: { visibility: 'followers' } }));
-  await answered(await post(iris, { text: 'for @ada and @jack', details: { visibility: 'followers' } }));
+  const reply = await addReplies(open);
+  await addReplies(await post(iris, { details: { visibility: 'followers' } }));
+  await addReplies(await post(iris, { text: 'for @ada and @jack', details: { visibility: 'followers' } }));
   const quote = await post(cleo, { details: { quote: top } });
   await append(cleo, { type: 'PostReposted', ...open });
   const by = (user: UserId, fields: object, ...types: DomainEvent['type'][]) =>
@@ -165,8 +164,8 @@ async function setScene(): Promise<(readonly [UserId, DomainEvent])[][]> {
   const follows = by(ada, { followeeId: iris }, 'UserFollowed');
   return [
     by(ada, open, 'PostLiked', 'PostUnliked'),
-    by(ben, answer, 'PostLiked', 'PostUnliked'),
-    by(ada, answer, 'PostReposted', 'RepostUndone'),
+    by(ben, reply, 'PostLiked', 'PostUnliked'),
+    by(ada, reply, 'PostReposted', 'RepostUndone'),
     by(ada, { postId: quote.postId }, 'PostBookmarked', 'BookmarkRemoved'),
     by(ada, { followeeId: iris }, 'UserFollowed', 'UserUnfollowed'),
     by(ada, { mutedId: jack }, 'UserMuted', 'UserUnmuted'),
@@ -180,7 +179,7 @@ async function setScene(): Promise<(readonly [UserId, DomainEvent])[][]> {
     by(jack, { postId: open.postId }, 'AnswerHidden', 'AnswerUnhidden'),
     by(cleo, { name: `Cleo ${random.float()}` }, 'ProfileChanged'),
     by(jack, { postId: top.postId, number: 1, text: 'edited' }, 'PostEdited'),
-    by(cleo, { postId: answer.postId, number: 1, text: 'edited too' }, 'PostEdited'),
+    by(cleo, { postId: reply.postId, number: 1, text: 'edited too' }, 'PostEdited'),
     by(jack, { postId: newPostId(system.node.clock, random), text: 'one more', inReplyTo: open }, 'PostCreated'),
     by(jack, { postId: quote.postId }, 'QuoteRevoked'),
     by(jack, { postId: aside.postId }, 'PostDeleted'),
@@ -188,29 +187,29 @@ async function setScene(): Promise<(readonly [UserId, DomainEvent])[][]> {
   ];
 }
 
-test('a page is the same, byte for byte, after each kind of change', async () => {
-  const stories = await setScene();
+test('both gateways return a byte-identical page after each kind of change', async () => {
+  const sequences = await setScene();
   await withoutStatements();
   await compare('the past', [ada, ben], 20);
-  for (const [user, event] of stories.flat()) {
+  for (const [user, event] of sequences.flat()) {
     await append(user, event);
     await compare(event.type);
   }
 });
 
-test(`and after changes in any order, while others read (STARLING_SEED=${seed})`, async () => {
+test(`both gateways agree after changes in random order, with concurrent reads (STARLING_SEED=${seed})`, async () => {
   for (let round = 0; round < sized(1, { soak: 20 }); round += 1) {
-    let stories = await setScene();
-    for (let step = 1; stories.length > 0; step += 1) {
-      const [user, event] = oneOf(stories, random).shift()!;
-      stories = stories.filter((story) => story.length > 0);
+    let sequences = await setScene();
+    for (let step = 1; sequences.length > 0; step += 1) {
+      const [user, event] = oneOf(sequences, random).shift()!;
+      sequences = sequences.filter((sequence) => sequence.length > 0);
       await Promise.all([read(fast, ada, 6), append(user, event)]);
       if (step % 4 === 0) await compare(`step ${step} of round ${round}`, [ada, ben]);
     }
   }
 });
 
-test('a post without answers and its author need no statement once they are known', async () => {
+test('a cached post without replies, and its author, need no query', async () => {
   const { postId } = await post(cleo);
   const query = `query ($atLeast: Position) { post(id: "${postId}", atLeast: $atLeast) { text viewerLikes thread(first: 9) { id } }
     user(handle: "cleo") { followerCount viewerFollows } }`;
@@ -221,7 +220,7 @@ test('a post without answers and its author need no statement once they are know
   }, 'they need no statement');
 });
 
-test('a new post of somebody who was shown needs no statement about either', async () => {
+test('a new post by a cached author needs no query for either', async () => {
   await withoutStatements();
   fast.statements.length = 0;
   const { postId } = await post(cleo);
@@ -232,9 +231,9 @@ test('a new post of somebody who was shown needs no statement about either', asy
   await compare('a new post');
 });
 
-test('a post counts once, also if its author was read when the read model had it already', async () => {
+test('a post is counted once, even if its author was cached after the read model had applied it', async () => {
   const { log, readSide, clock } = system.node;
-  const facts = new IndexedHydrationCache(
+  const cache = new IndexedHydrationCache(
     readSide!.database,
     log.id,
     { relations: { isInactive: () => false } } as unknown as TimelineIndex,
@@ -243,12 +242,12 @@ test('a post counts once, also if its author was read when the read model had it
   const event = { type: 'PostCreated', postId: newPostId(clock, random), text: 'early' } as const;
   const position = await append(cleo, event);
   await readSide!.caughtUp.waitFor(['network'], position, 5_000);
-  const { postCount } = (await facts.user(cleo))!;
-  facts.apply(event, cleo, position, clock.now());
-  expect((await facts.user(cleo))!.postCount).toBe(postCount);
+  const { postCount } = (await cache.user(cleo))!;
+  cache.apply(event, cleo, position, clock.now());
+  expect((await cache.user(cleo))!.postCount).toBe(postCount);
 });
 
-test('a post that is imported after its answer is the same', async () => {
+test('both gateways agree on a post that is imported after its reply', async () => {
   const postId = newPostId({ ...system.node.clock, now: () => Date.UTC(2024, 0) }, random);
   await post(iris, { inReplyTo: { postId, authorId: cleo } });
   await withoutStatements();
@@ -257,16 +256,16 @@ test('a post that is imported after its answer is the same', async () => {
   await compare('the import');
 });
 
-test('a page is the same with pictures, polls and muted words', async () => {
-  const picture = { id: 'a'.repeat(32), width: 4, height: 3, animated: false, blurhash: '000000', description: 'Möwe' };
-  await post(cleo, { details: { quote: await post(cleo, { text: 'a gull', details: { media: [picture] } }) } });
+test('both gateways agree on images, polls and muted words', async () => {
+  const image = { id: 'a'.repeat(32), width: 4, height: 3, animated: false, blurhash: '000000', description: 'Möwe' };
+  await post(cleo, { details: { quote: await post(cleo, { text: 'a gull', details: { media: [image] } }) } });
   const { postId } = await post(cleo, { details: { poll: { options: ['yes', 'no'], endsAt: Date.UTC(2100, 0), seconds: 3_600 } } });
-  await compare('a picture and a poll');
+  await compare('an image and a poll');
   await append(ada, { type: 'PollVoted', postId, choices: [1] }, { type: 'WordMuted', word: 'gull', until: null });
   await compare('a vote and a muted word', [ada, ben]);
 });
 
-test('a like shows also behind more likes than are kept', async () => {
+test('a like still appears after it has dropped out of the viewer’s cached reactions', async () => {
   const liked = await post(cleo);
   const others = await system.node.readSide!.database.query<typeof liked>({
     text: `select id as "postId", author_id as "authorId" from ${live}.posts
@@ -277,7 +276,7 @@ test('a like shows also behind more likes than are kept', async () => {
   await compare('many likes');
 });
 
-test('the likes of a deleted account go, though no event tells of them', async () => {
+test('the likes of a deleted account disappear, although no event removes them', async () => {
   await append(jack, { type: 'PostLiked', ...(await post(cleo)) });
   await compare('a like');
   await append(jack, { type: 'AccountDeleted' });
@@ -285,17 +284,17 @@ test('the likes of a deleted account go, though no event tells of them', async (
     async () => (await read(fast, ada, 6)) && !(await isDeletionInProgress(system.node.readSide!.database)),
     'the rows are gone',
   );
-  await eventually(async () => (await read(fast, ada, 6)) === (await read(plain, ada, 6)), 'the gateway has noticed', 5_000);
+  await eventually(async () => (await read(fast, ada, 6)) === (await read(plain, ada, 6)), 'the cache has been refreshed', 5_000);
   await compare('the deletion', [ada, ben]);
 });
 
 test.each([
   ['a lost connection', async () => (fast.caughtUp.databaseLost(), fast.caughtUp.databaseBack())],
   ['a replay', () => tellOfSwap(system.node.readSide!.database)],
-])('no fact outlives %s', async (_, happen) => {
+])('the cache is discarded after %s', async (_, trigger) => {
   const { postId } = await post(cleo);
   await withoutStatements(1);
   await system.node.readSide!.database.query({ text: `update ${live}.posts set like_count = 77 where id = $1`, values: [postId] });
-  await happen();
-  await eventually(async () => (await read(fast, ada, 1)).includes('"likeCount":77'), 'the other count shows');
+  await trigger();
+  await eventually(async () => (await read(fast, ada, 1)).includes('"likeCount":77'), 'the new count appears');
 });

@@ -15,7 +15,7 @@ import { createWriter, postIdOf, startTime } from '../../../integration/projecti
 
 const postgres = usePostgres();
 
-/** Lets all pass until it is shut. */
+/** Blocks callers of `pass` while it is shut. It starts open. */
 function createGate() {
   const gate = {
     waiting: 0,
@@ -31,7 +31,10 @@ function createGate() {
   return gate;
 }
 
-/** User 0 follows user 1, and has been pushed that one's first post. `isPatient`: pages wait for the index until the test calls their `timeOuts`. */
+/**
+ * User 0 follows user 1, and has received their first post. With `isPatient`, pages wait for the index until the test fires their
+ * `timeOuts`.
+ */
 async function start({ bytesMax = 2 ** 26, counts = false, isLoading = false, isPatient = false } = {}) {
   const writer = createWriter();
   const { database, readModel, caughtUp, reach } = await postgres.project(writer.log);
@@ -67,7 +70,7 @@ async function start({ bytesMax = 2 ** 26, counts = false, isLoading = false, is
       ...readModel,
       ...reads,
       countsOfPosts: (ids) => gates.counts.pass().then(() => readModel.countsOfPosts(ids)),
-      homeTimeline: (...asked) => ((seen.sqlPages += 1), readModel.homeTimeline(...asked)),
+      homeTimeline: (...args) => ((seen.sqlPages += 1), readModel.homeTimeline(...args)),
     },
     caughtUp,
     bytesMax,
@@ -85,99 +88,99 @@ async function start({ bytesMax = 2 ** 26, counts = false, isLoading = false, is
       const before = seen.sqlPages;
       const rows = await page();
       return seen.sqlPages === before ? rows : undefined;
-    }, 'memory answers');
+    }, 'a page is served from memory');
   if (isLoading) await eventually(() => gates.load.waiting > 0, 'the tables are read');
   else if (bytesMax > 0) await pageFromMemory();
-  const pushed: PostRow[] = [];
+  const delivered: PostRow[] = [];
   liveFeed
     .homeTimeline(writer.userId(0), since, counts)
-    .attach({ deliver: ({ entry }) => void pushed.push(entry!.row), whenWritable: () => gates.client.opened, ended() {} });
-  await eventually(() => pushed.pop(), 'the first post is pushed');
+    .attach({ deliver: ({ entry }) => void delivered.push(entry!.row), whenWritable: () => gates.client.opened, ended() {} });
+  await eventually(() => delivered.pop(), 'the first post is delivered');
   return {
     writer,
     readModel,
     gates,
     seen,
     timeOuts,
-    pushed,
+    delivered,
     page,
     pageFromMemory,
     rowsRead: () => Object.values(reads).flatMap(({ mock }) => mock.calls.flat(2)),
-    does: (user: number, ...events: DomainEvent[]) => writer.append(userStreamOf(writer.userId(user)), events),
+    append: (user: number, ...events: DomainEvent[]) => writer.append(userStreamOf(writer.userId(user)), events),
     async settled() {
       const { position } = (await writer.log.tail())!;
-      await eventually(() => comparePositions(liveFeed.position, position) >= 0, 'the feed is at the end');
+      await eventually(() => comparePositions(liveFeed.position, position) >= 0, 'the feed has caught up');
     },
   };
 }
 
 const textsOf = (rows: readonly PostRow[]) => rows.map(({ text }) => text);
 
-test('one subscription to the log serves pushes and pages, with the same row, which nobody reads', async () => {
-  const { writer, settled, pushed, pageFromMemory, rowsRead, seen } = await start();
+test('one log subscription serves both subscriptions and pages with the same row, without a query', async () => {
+  const { writer, settled, delivered, pageFromMemory, rowsRead, seen } = await start();
   await writer.post(1, 2);
   await settled();
-  expect(textsOf(pushed)).toEqual(['post 2']);
-  expect((await pageFromMemory())[0]).toBe(pushed[0]);
+  expect(textsOf(delivered)).toEqual(['post 2']);
+  expect((await pageFromMemory())[0]).toBe(delivered[0]);
   expect([seen.subscriptions, rowsRead()]).toEqual([1, []]);
 });
 
-test('the first post of an author and a repost are read once', async () => {
-  const { writer, does, settled, pushed, rowsRead } = await start();
+test('an author’s first post and a repost are each read only once', async () => {
+  const { writer, append, settled, delivered, rowsRead } = await start();
   await writer.post(0, 2);
   await writer.post(2, 3);
   await settled();
-  await does(1, { type: 'PostReposted', postId: postIdOf(3), authorId: writer.userId(2) });
+  await append(1, { type: 'PostReposted', postId: postIdOf(3), authorId: writer.userId(2) });
   await settled();
-  expect(textsOf(pushed)).toEqual(['post 2', 'post 3']);
+  expect(textsOf(delivered)).toEqual(['post 2', 'post 3']);
   expect(rowsRead()).toEqual([2, 3, 3].map(postIdOf));
 });
 
-test('who asks for counts is pushed the row that PostgreSQL has', async () => {
-  const { writer, does, settled, pushed, rowsRead, readModel } = await start({ counts: true });
+test('a subscriber who selects counts receives the same row that PostgreSQL has', async () => {
+  const { writer, append, settled, delivered, rowsRead, readModel } = await start({ counts: true });
   await writer.follow(2, 1);
-  await does(1, { type: 'ProfileChanged', name: 'Another' });
+  await append(1, { type: 'ProfileChanged', name: 'Another' });
   await writer.post(1, 2);
   await settled();
-  expect(pushed).toEqual((await readModel.postsToDeliver([postIdOf(2)])).posts.map((post) => post?.row));
+  expect(delivered).toEqual((await readModel.postsToDeliver([postIdOf(2)])).posts.map((post) => post?.row));
   expect(rowsRead()).toEqual([]);
 });
 
-test('without memory, pushes and pages come from PostgreSQL', async () => {
-  const { writer, settled, pushed, page, seen } = await start({ bytesMax: 0 });
+test('with the index disabled, subscriptions and pages are served from PostgreSQL', async () => {
+  const { writer, settled, delivered, page, seen } = await start({ bytesMax: 0 });
   await writer.post(1, 2);
   await settled();
-  expect([pushed, await page()].map(textsOf)).toEqual([['post 2'], ['post 2', 'post 1']]);
+  expect([delivered, await page()].map(textsOf)).toEqual([['post 2'], ['post 2', 'post 1']]);
   expect(seen).toMatchObject({ subscriptions: 1, sqlPages: 1 });
 });
 
-test('pushes go on while the index loads, and it misses nothing of that time', async () => {
-  const { writer, settled, pushed, page, pageFromMemory, gates, seen } = await start({ isLoading: true });
+test('subscriptions continue while the index loads, and the index includes the events from that time', async () => {
+  const { writer, settled, delivered, page, pageFromMemory, gates, seen } = await start({ isLoading: true });
   await writer.remove(1, 1);
   await writer.follow(0, 2);
   await settled();
   await writer.post(2, 2);
   await settled();
-  expect([pushed, await page()].map(textsOf)).toEqual([['post 2'], ['post 2']]);
+  expect([delivered, await page()].map(textsOf)).toEqual([['post 2'], ['post 2']]);
   gates.load.open();
   expect(textsOf(await pageFromMemory())).toEqual(['post 2']);
   expect(seen.subscriptions).toBe(1);
 });
 
-test('pages do not wait for pushes', async () => {
-  const { writer, settled, pushed, pageFromMemory, gates } = await start({ counts: true });
+test('pages do not wait for delivery to subscribers', async () => {
+  const { writer, settled, delivered, pageFromMemory, gates } = await start({ counts: true });
   gates.counts.shut();
   for (const post of [2, 3, 4]) {
     await writer.post(1, post);
     expect(await pageFromMemory()).toHaveLength(post);
   }
-  expect(pushed).toEqual([]);
+  expect(delivered).toEqual([]);
   gates.counts.open();
   await settled();
-  expect(textsOf(pushed)).toEqual(['post 2', 'post 3', 'post 4']);
+  expect(textsOf(delivered)).toEqual(['post 2', 'post 3', 'post 4']);
 });
 
-test('pages wait for an index that is late, ask PostgreSQL while it is overdue, and wait again once it has moved', async () => {
+test('pages wait for a lagging index, fall back to PostgreSQL after a timeout, and wait again once it has caught up', async () => {
   const { writer, settled, page, gates, seen, timeOuts } = await start({ isPatient: true });
   const before = seen.sqlPages;
   async function waitingPageAfter(post: number) {
@@ -198,12 +201,12 @@ test('pages wait for an index that is late, ask PostgreSQL while it is overdue, 
   expect([(await late.rows).length, seen.sqlPages - before]).toEqual([3, 2]);
 });
 
-test('pages do not wait for an index that pushes hold up', async () => {
+test('pages do not wait for an index that is paused by backpressure', async () => {
   const { writer, settled, page, gates } = await start({ counts: true, isPatient: true });
   await writer.post(2, 2);
   gates.counts.shut();
   await writer.post(1, 3);
-  await eventually(() => gates.counts.waiting > 0, 'a push is stuck');
+  await eventually(() => gates.counts.waiting > 0, 'delivery is blocked');
   for (let post = 4; post < 1_100; post++) await writer.post(2, post);
   await page();
   await writer.post(1, 1_100);
@@ -214,37 +217,37 @@ test('pages do not wait for an index that pushes hold up', async () => {
 
 const hiding: DomainEvent[] = [{ type: 'PostDeleted', postId: postIdOf(2) }, { type: 'AccountSuspended' }];
 
-test.each(hiding)('a post is not pushed with $type in the same batch', async (event) => {
-  const { does, settled, pushed } = await start();
-  await does(1, { type: 'PostCreated', postId: postIdOf(2), text: 'hidden' }, event);
+test.each(hiding)('a post is not delivered if the same batch contains $type', async (event) => {
+  const { append, settled, delivered } = await start();
+  await append(1, { type: 'PostCreated', postId: postIdOf(2), text: 'hidden' }, event);
   await settled();
-  expect(pushed).toEqual([]);
+  expect(delivered).toEqual([]);
 });
 
-test.each(hiding)('a gateway that hears late of a post does not push it after $type', async (event) => {
-  const { writer, does, settled, pushed, page, gates, seen } = await start();
+test.each(hiding)('a lagging gateway does not deliver a post after $type', async (event) => {
+  const { writer, append, settled, delivered, page, gates, seen } = await start();
   gates.log.shut();
   await writer.post(1, 2);
-  await eventually(() => gates.log.waiting > 0, 'the post is on its way');
-  await does(1, event);
+  await eventually(() => gates.log.waiting > 0, 'the post is in flight');
+  await append(1, event);
   await page();
   seen.now += 2 * lateMs;
   gates.log.open();
   await settled();
-  expect(pushed).toEqual([]);
+  expect(delivered).toEqual([]);
 });
 
-test('what a suspension keeps from a slow client is in pages again after the return', async () => {
-  const { writer, does, settled, pushed, pageFromMemory, gates } = await start();
+test('a suspension drops a post from a slow client’s queue, and restoring the account returns it to pages', async () => {
+  const { writer, append, settled, delivered, pageFromMemory, gates } = await start();
   gates.client.shut();
   await writer.post(1, 2);
   await settled();
-  await does(1, { type: 'AccountSuspended' });
+  await append(1, { type: 'AccountSuspended' });
   await writer.post(0, 3);
   await settled();
   gates.client.open();
-  await eventually(() => pushed.length > 0, 'the client reads');
-  expect(textsOf(pushed)).toEqual(['post 3']);
-  await does(1, { type: 'AccountRestored' });
+  await eventually(() => delivered.length > 0, 'the client reads');
+  expect(textsOf(delivered)).toEqual(['post 3']);
+  await append(1, { type: 'AccountRestored' });
   expect(textsOf(await pageFromMemory())).toEqual(['post 3', 'post 2', 'post 1']);
 });

@@ -21,10 +21,10 @@ beforeAll(async () => {
 afterAll(() => system?.stop());
 
 // Every test has users of its own.
-let test_ = 0;
-const name = (user: string) => `${user}_${test_}`;
+let testNumber = 0;
+const name = (user: string) => `${user}_${testNumber}`;
 beforeEach(() => {
-  test_ += 1;
+  testNumber += 1;
 });
 
 const home =
@@ -56,34 +56,34 @@ function collect(client: Client, query = home, variables: Record<string, unknown
   return Object.assign(received, { stop });
 }
 
-/** The subscription is part of the live feed: its hand-over is done. */
+/** Resolves when the subscription has caught up and joined the live feed. */
 async function subscribed(client: Client, query?: string, variables?: Record<string, unknown>): Promise<Received> {
   const before = system.counts.catchUps;
   const received = collect(client, query, variables);
-  await eventually(() => system.counts.catchUps > before && system.counts.catchUpsAtOnce === 0, 'the hand-over is done');
+  await eventually(() => system.counts.catchUps > before && system.counts.catchUpsAtOnce === 0, 'the catch-up has finished');
   return received;
 }
 
-test('posts of followed users are pushed, from the follow to the unfollow, and one’s own', async () => {
+test('delivers the viewer’s own posts, and a followee’s posts between the follow and the unfollow', async () => {
   const [ann, ben] = [name('ann'), name('ben')];
   await system.register(ann);
   await system.register(ben);
   await system.post(ben, 'before the subscription');
-  const pushes = await subscribed(system.client(gateway.url, ann));
+  const subscription = await subscribed(system.client(gateway.url, ann));
   await system.post(ben, 'before the follow');
   await system.follow(ann, ben);
   await system.post(ben, 'first');
   await system.post(ann, 'own');
-  await eventually(() => pushes.texts.includes('own'), 'both are pushed');
+  await eventually(() => subscription.texts.includes('own'), 'both posts are delivered');
   await system.unfollow(ann, ben);
   await system.post(ben, 'after the unfollow');
   await system.follow(ann, ben);
   await system.post(ben, 'last');
-  await eventually(() => pushes.texts.includes('last'), 'the last post is pushed');
-  expect(pushes).toMatchObject({ texts: ['first', 'own', 'last'], errors: [] });
+  await eventually(() => subscription.texts.includes('last'), 'the last post is delivered');
+  expect(subscription).toMatchObject({ texts: ['first', 'own', 'last'], errors: [] });
 });
 
-test('public posts are pushed to everybody, and with a tag to who watches the tag, but not from who is blocked', async () => {
+test('delivers public posts to public and hashtag subscriptions, except those of blocked users', async () => {
   const [ann, ben, eve] = [name('ann'), name('ben'), name('eve')];
   for (const user of [ann, ben, eve]) await system.register(user);
   const all = 'subscription ($after: String) { publicTimeline(after: $after) { cursor node { text } } }';
@@ -96,7 +96,7 @@ test('public posts are pushed to everybody, and with a tag to who watches the ta
   await system.block(ann, eve);
   await system.post(eve, `hidden #${tag}`);
   await system.post(ben, `3 #${tag}`);
-  await eventually(() => everything.texts.length >= 3 && birds.texts.length >= 2, 'all are pushed');
+  await eventually(() => everything.texts.length >= 3 && birds.texts.length >= 2, 'all posts are delivered');
   expect(everything).toMatchObject({ texts: [`1 #${tag}`, '2', `3 #${tag}`], errors: [] });
   expect(birds).toMatchObject({ texts: [`1 #${tag}`, `3 #${tag}`], errors: [] });
 
@@ -108,7 +108,7 @@ test('public posts are pushed to everybody, and with a tag to who watches the ta
   expect(again.map(({ texts }) => texts)).toEqual([['2', `3 #${tag}`], [`3 #${tag}`]]);
 });
 
-test('a cursor of a push resumes exactly behind it, and so does a position', async () => {
+test('resumes directly after a cursor or a position', async () => {
   const ann = name('ann');
   await system.register(ann);
   const positions = [];
@@ -127,7 +127,7 @@ test('a cursor of a push resumes exactly behind it, and so does a position', asy
   ]);
 });
 
-test('what was deleted in between is left out', async () => {
+test('omits posts that were deleted while the client was disconnected', async () => {
   const ann = name('ann');
   await system.register(ann);
   const from = await system.post(ann, 'start');
@@ -135,20 +135,26 @@ test('what was deleted in between is left out', async () => {
   const { postId } = await system.post(ann, 'deleted');
   await system.remove(ann, postId);
   await system.post(ann, 'also kept');
-  const pushes = collect(system.client(gateway.url, ann), home, { since: formatPosition(from.position) });
-  await eventually(() => pushes.texts.length === 2, 'two entries');
-  expect(pushes.texts).toEqual(['kept', 'also kept']);
+  const subscription = collect(system.client(gateway.url, ann), home, { since: formatPosition(from.position) });
+  await eventually(() => subscription.texts.length === 2, 'two entries');
+  expect(subscription.texts).toEqual(['kept', 'also kept']);
 });
 
-test('a position of the future is NOT_CAUGHT_UP after a bounded wait', { timeout: limits.caughtUpTimeoutMs + 5_000 }, async () => {
-  const ann = name('ann');
-  const { commit, logId } = await system.register(ann);
-  const pushes = collect(system.client(gateway.url, ann), home, { since: formatPosition({ logId, commit: commit + 1_000_000, index: 0 }) });
-  await eventually(() => pushes.errors.length > 0, 'an error', limits.caughtUpTimeoutMs + 2_000);
-  expect(pushes.errors).toMatchObject([{ extensions: { code: 'NOT_CAUGHT_UP' } }]);
-});
+test(
+  'fails with NOT_CAUGHT_UP after a timeout if the position is beyond the end of the log',
+  { timeout: limits.caughtUpTimeoutMs + 5_000 },
+  async () => {
+    const ann = name('ann');
+    const { commit, logId } = await system.register(ann);
+    const subscription = collect(system.client(gateway.url, ann), home, {
+      since: formatPosition({ logId, commit: commit + 1_000_000, index: 0 }),
+    });
+    await eventually(() => subscription.errors.length > 0, 'an error', limits.caughtUpTimeoutMs + 2_000);
+    expect(subscription.errors).toMatchObject([{ extensions: { code: 'NOT_CAUGHT_UP' } }]);
+  },
+);
 
-test('more than a thousand missed entries are CURSOR_TOO_OLD, a thousand are not', async () => {
+test('resumes after 1,000 missed entries, and fails with CURSOR_TOO_OLD after more', async () => {
   const ann = name('ann');
   const from = await system.register(ann);
   for (let posted = 0; posted < limits.resumeEntriesMax; posted += 1) await system.post(ann, `post ${posted}`);
@@ -163,13 +169,13 @@ test('more than a thousand missed entries are CURSOR_TOO_OLD, a thousand are not
   expect(tooOld).toMatchObject({ texts: [], errors: [{ extensions: { code: 'CURSOR_TOO_OLD' } }] });
 });
 
-test('resumes with no gap and no repeat while posts go on and the gateway is replaced, three times', async () => {
+test('resumes without gaps or duplicates across three gateway restarts while posts continue', async () => {
   const [ann, ben] = [name('ann'), name('ben')];
   await system.register(ann);
   await system.register(ben);
   const from = await system.follow(ann, ben);
-  let passing = await system.startGateway();
-  const { port, url } = passing;
+  let temporary = await system.startGateway();
+  const { port, url } = temporary;
   const texts: string[] = [];
   let last: string | undefined;
   let posted = 0;
@@ -183,26 +189,26 @@ test('resumes with no gap and no repeat while posts go on and the gateway is rep
     }
   })();
   for (let restart = 0; restart < 4; restart += 1) {
-    const pushes = collect(system.client(url, ann), home, last === undefined ? { since: formatPosition(from) } : { after: last });
+    const subscription = collect(system.client(url, ann), home, last === undefined ? { since: formatPosition(from) } : { after: last });
     const target = 50 + Math.floor(posted / 100);
-    await eventually(() => pushes.texts.length > target, 'some entries');
+    await eventually(() => subscription.texts.length > target, 'some entries');
     if (restart === 3) {
       posting = false;
       await poster;
-      await eventually(() => texts.length + pushes.texts.length >= posted, 'all of them');
+      await eventually(() => texts.length + subscription.texts.length >= posted, 'all posts are delivered');
     } else {
-      await passing.close();
-      passing = await system.startGateway(port);
+      await temporary.close();
+      temporary = await system.startGateway(port);
     }
-    texts.push(...pushes.texts);
-    last = pushes.cursors.at(-1) ?? last;
+    texts.push(...subscription.texts);
+    last = subscription.cursors.at(-1) ?? last;
   }
   expect(texts).toEqual(Array.from({ length: posted }, (_, index) => `post ${index + 1}`));
-  await passing.close();
+  await temporary.close();
 });
 
 test(
-  'a thousand clients that resume at once cost no scan of the log and a bounded number of snapshots at a time',
+  'a thousand clients resume at once without reading the log, and with a limited number of concurrent snapshots',
   { timeout: 60_000 },
   async () => {
     const count = 1_000;
@@ -215,11 +221,11 @@ test(
     await system.caught();
     const before = { ...system.counts };
     system.counts.catchUpsAtOnceMax = 0;
-    const began = performance.now();
+    const startedAt = performance.now();
     const all = viewers.map((viewer) => collect(system.client(gateway.url, viewer), home, { since: formatPosition(from) }));
     await system.post(star, 'live');
-    await eventually(() => all.every(({ texts }) => texts.length >= 6), 'everybody has everything', 50_000);
-    const tookMs = performance.now() - began;
+    await eventually(() => all.every(({ texts }) => texts.length >= 6), 'every client has all posts', 50_000);
+    const tookMs = performance.now() - startedAt;
     for (const { texts, errors } of all)
       expect([texts, errors]).toEqual([['missed 0', 'missed 1', 'missed 2', 'missed 3', 'missed 4', 'live'], []]);
     expect(system.counts).toMatchObject({ reads: before.reads, subscribes: before.subscribes });
@@ -229,23 +235,23 @@ test(
   },
 );
 
-test('PostgreSQL dies in mid-flight and comes back: nothing is lost and nothing doubled', { timeout: 60_000 }, async () => {
+test('loses and duplicates nothing when PostgreSQL crashes and restarts', { timeout: 60_000 }, async () => {
   const ann = name('ann');
   await system.register(ann);
-  const pushes = await subscribed(system.client(gateway.url, ann));
+  const subscription = await subscribed(system.client(gateway.url, ann));
   let posted = 0;
   const post = async (count: number) => {
     for (let more = 0; more < count; more += 1) await system.post(ann, `post ${(posted += 1)}`);
   };
   await post(20);
-  await eventually(() => pushes.texts.length > 0, 'pushes flow');
+  await eventually(() => subscription.texts.length > 0, 'the first post is delivered');
   process.kill(system.postgres.server.pid()!, 'SIGKILL');
   await post(50);
-  await eventually(() => pushes.texts.length >= posted, 'all of them', 40_000);
+  await eventually(() => subscription.texts.length >= posted, 'all posts are delivered', 40_000);
   await post(5);
-  await eventually(() => pushes.texts.length >= posted, 'those after it too', 20_000);
-  expect(pushes.texts).toEqual(Array.from({ length: posted }, (_, index) => `post ${index + 1}`));
-  expect(pushes.errors).toEqual([]);
+  await eventually(() => subscription.texts.length >= posted, 'the later posts are delivered', 20_000);
+  expect(subscription.texts).toEqual(Array.from({ length: posted }, (_, index) => `post ${index + 1}`));
+  expect(subscription.errors).toEqual([]);
 });
 
 interface Message {
@@ -254,7 +260,7 @@ interface Message {
   readonly payload?: { readonly data?: Record<string, { readonly node: Record<string, unknown> }> };
 }
 
-/** A bare WebSocket that subscribes to each document, by the name of its field. `connection`: the server's side. */
+/** Opens a raw WebSocket and subscribes to each document, with its key as the id. `connection` is the server's end of the socket. */
 async function openBareSocket(handle: string, documents: Readonly<Record<string, string>>) {
   const connections: Socket[] = [];
   const onConnection = (socket: Socket) => connections.push(socket);
@@ -273,7 +279,7 @@ async function openBareSocket(handle: string, documents: Readonly<Record<string,
   return { socket, messages, connection: connections[0]! };
 }
 
-test('a client that does not read for a while gets nothing that was hidden meanwhile', { timeout: 60_000 }, async () => {
+test('a slow client does not receive items that became hidden while they were queued', { timeout: 60_000 }, async () => {
   const ann = name('ann');
   const others = ['friend', 'unfollowed', 'muted', 'blocked', 'blocking', 'suspended', 'deleted'];
   const tag = `slow_${ann}`;
@@ -305,12 +311,15 @@ test('a client that does not read for a while gets nothing that was hidden meanw
   await system.append(name('deleted'), { type: 'AccountDeleted' });
   await system.remove(name('friend'), gone.postId);
   const last = await system.post(name('friend'), `@${ann} #${tag} the last`);
-  await eventually(() => comparePositions(gateway.liveFeed.position, last.position) >= 0, 'the feed has delivered all of it');
+  await eventually(() => comparePositions(gateway.liveFeed.position, last.position) >= 0, 'the feed has processed all events');
   socket.resume();
   const received = (id: string) => messages.filter((message) => message.id === id).map(({ payload }) => JSON.stringify(payload));
   const isLast = (text: string | undefined) => text?.includes('the last') ?? false;
-  await eventually(() => ['home', 'changes', 'everybody', 'tag'].every((id) => isLast(received(id).at(-1))), 'it has read all');
-  await eventually(() => received('notifications').length >= 3, 'and its notifications');
+  await eventually(
+    () => ['home', 'changes', 'everybody', 'tag'].every((id) => isLast(received(id).at(-1))),
+    'the client has read all posts',
+  );
+  await eventually(() => received('notifications').length >= 3, 'the client has read its notifications');
   const authors = (id: string) => others.filter((other) => received(id).some((text) => text.includes(`"${name(other)}"`)));
   expect(Object.fromEntries(['home', 'changes', 'everybody', 'tag', 'profile', 'notifications'].map((id) => [id, authors(id)]))).toEqual({
     home: ['friend'],
@@ -324,7 +333,7 @@ test('a client that does not read for a while gets nothing that was hidden meanw
   socket.terminate();
 });
 
-test('a client that does not read is told CONSUMER_TOO_SLOW and closed; what waits for it is bounded', { timeout: 60_000 }, async () => {
+test('a client that stops reading has a bounded buffer, and is disconnected with CONSUMER_TOO_SLOW', { timeout: 60_000 }, async () => {
   const [ann, ben] = [name('ann'), name('ben')];
   await system.register(ann);
   await system.register(ben);
@@ -334,16 +343,16 @@ test('a client that does not read is told CONSUMER_TOO_SLOW and closed; what wai
   slow.pause();
 
   const closed = once(slow, 'close');
-  const givenUp = async () => (await gateway.metrics.text()).includes('starling_slow_subscribers_total 1');
+  const isDisconnected = async () => (await gateway.metrics.text()).includes('starling_slow_subscribers_total 1');
   const text = 'x'.repeat(8_000);
   let posted = 0;
   let waitingMax = 0;
-  while (!(await givenUp())) {
+  while (!(await isDisconnected())) {
     for (let more = 0; more < 50; more += 1) await system.post(ann, `${(posted += 1)} ${text}`);
     await system.caught();
-    await eventually(() => healthy.texts.length === posted, 'the healthy one has them');
+    await eventually(() => healthy.texts.length === posted, 'the healthy client has all posts');
     waitingMax = Math.max(waitingMax, connection.writableLength);
-    expect(posted, 'it must be given up some time').toBeLessThan(5_000);
+    expect(posted, 'the slow client must eventually be disconnected').toBeLessThan(5_000);
   }
   expect(waitingMax).toBeLessThanOrEqual(limits.subscriberBufferBytesMax);
   expect(posted).toBeGreaterThan(limits.subscriberBufferEntriesMax);
@@ -356,7 +365,7 @@ test('a client that does not read is told CONSUMER_TOO_SLOW and closed; what wai
   expect(healthy.errors).toEqual([]);
 });
 
-test('throughput tells what the log and the nodes did, and not who was blocked or muted', async () => {
+test('the throughput subscription counts events and deliveries without revealing blocks and mutes', async () => {
   const [ann, ben] = [name('ann'), name('ben')];
   await system.register(ann);
   await system.register(ben);
@@ -375,14 +384,14 @@ test('throughput tells what the log and the nodes did, and not who was blocked o
       { query },
       { next: ({ data }) => data && samples.push(data.throughput), error: () => undefined, complete: () => undefined },
     );
-  await eventually(() => samples.length >= 1, 'a sample without anything');
+  await eventually(() => samples.length >= 1, 'the first sample');
   await system.block(ann, ben);
   await system.mute(ann, ben);
   for (let posted = 0; posted < 10; posted += 1) await system.post(ann, 'a post');
   const counted = (wanted: string) =>
     samples.flatMap(({ byType }) => byType.filter(({ type }) => type === wanted)).reduce((sum, { amount }) => sum + amount, 0);
   await eventually(() => counted('PostCreated') >= 10, 'the posts are counted');
-  await eventually(() => samples.some(({ pushedPerSecond }) => pushedPerSecond > 0), 'pushes are reported');
+  await eventually(() => samples.some(({ pushedPerSecond }) => pushedPerSecond > 0), 'deliveries are reported');
   stop();
   expect([counted('PostCreated'), counted('Private')]).toEqual([10, 2]);
   expect(new Set(samples.flatMap(({ byType }) => byType.map(({ type }) => type)))).toEqual(new Set(['PostCreated', 'Private']));
@@ -393,16 +402,16 @@ test('throughput tells what the log and the nodes did, and not who was blocked o
   }
 });
 
-test('counts in a push are those of that moment', async () => {
+test('a subscription event has current counts', async () => {
   const ann = name('ann');
   await system.register(ann);
   const before = system.counts.catchUps;
   const query = 'subscription { homeTimeline { node { author { postCount } } } }';
-  const pushes = system.client(gateway.url, ann).iterate({ query });
-  await eventually(() => system.counts.catchUps > before && system.counts.catchUpsAtOnce === 0, 'the hand-over is done');
+  const subscription = system.client(gateway.url, ann).iterate({ query });
+  await eventually(() => system.counts.catchUps > before && system.counts.catchUpsAtOnce === 0, 'the catch-up has finished');
   for (const postCount of [1, 2]) {
     await system.post(ann, 'one more');
-    expect((await pushes.next()).value).toEqual({ data: { homeTimeline: { node: { author: { postCount } } } } });
+    expect((await subscription.next()).value).toEqual({ data: { homeTimeline: { node: { author: { postCount } } } } });
   }
-  await pushes.return?.();
+  await subscription.return?.();
 });

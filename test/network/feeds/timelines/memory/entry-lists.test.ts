@@ -29,7 +29,7 @@ const rare: readonly Partial<PostRow>[] = [
   { unlisted: true, followersOnly: true, quotedId: 'quoted' as PostId },
 ];
 
-test.each([1, 2, 3])('packed entries are what a plain list of them is, whatever happens (seed %i)', (seed) => {
+test.each([1, 2, 3])('packed entries match a plain array after random operations (seed %i)', (seed) => {
   const { sizeMax } = unpackedCache;
   onTestFinished(() => void (unpackedCache.sizeMax = sizeMax));
   unpackedCache.sizeMax = 25;
@@ -84,7 +84,7 @@ test.each([1, 2, 3])('packed entries are what a plain list of them is, whatever 
   expect(index.bytes).toBe(index.relations.bytes);
 });
 
-test('a page that lies behind very many entries is left to PostgreSQL', () => {
+test('a page that would skip too many entries falls back to PostgreSQL', () => {
   const index = new TimelineIndex(null, undefined);
   const authors = Array.from({ length: 50 }, (_, user) => authorOf(user + 1));
   const posts = skippedMax + 1_000;
@@ -95,7 +95,7 @@ test('a page that lies behind very many entries is left to PostgreSQL', () => {
   expect(before(100)).toBeUndefined();
 });
 
-test('posts whose ids have the same hash are told apart', () => {
+test('distinguishes posts whose ids have the same hash', () => {
   const index = new TimelineIndex(null, undefined);
   const [first, second] = ['costarring', 'liquid'] as [PostId, PostId];
   index.add(new Entry(rowOf(authorOf(1), 1, 'first', first), null, []));
@@ -104,7 +104,7 @@ test('posts whose ids have the same hash are told apart', () => {
   expect([first, second].map((id) => index.entries.find(id)?.row.text)).toEqual(['first', undefined]);
 });
 
-test('posts and authors are no objects on the heap, also after all were read, and take about as much as is counted', () => {
+test('posts and authors stay off the heap even after being read, and the size estimate is accurate', () => {
   const { sizeMax } = unpackedCache;
   onTestFinished(() => void (unpackedCache.sizeMax = sizeMax));
   unpackedCache.sizeMax = 500;

@@ -7,12 +7,12 @@ import { FreshCounts } from '../../../../../src/network/feeds/timelines/hydratio
 const entryOf = (postId: string) =>
   ({ postId, row: { id: postId, text: `text of ${postId}`, author: { name: 'Ann' } } }) as unknown as Entry;
 
-test('who asks while counts are being read shares the next statement, and gets what is true by then', async () => {
-  const asked: (readonly PostId[])[] = [];
+test('callers that arrive during a query share the next query, and get current counts', async () => {
+  const queries: (readonly PostId[])[] = [];
   let likeCount = 0;
   const counts = new FreshCounts({
     async countsOfPosts(ids) {
-      asked.push(ids);
+      queries.push(ids);
       const post = { replyCount: 0, repostCount: 0, likeCount };
       const author = { postCount: 1, followerCount: 2, followingCount: 3 };
       await Promise.resolve();
@@ -36,7 +36,7 @@ test('who asks while counts are being read shares the next statement, and gets w
     ],
     undefined,
   ]);
-  expect(asked).toEqual([['a'], ['a', 'b', 'c', 'gone']]);
+  expect(queries).toEqual([['a'], ['a', 'b', 'c', 'gone']]);
   expect((await counts.rowsOf([entryOf('a')]))?.[0]).toEqual({
     ...entryOf('a').row,
     replyCount: 0,

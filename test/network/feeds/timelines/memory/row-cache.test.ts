@@ -3,7 +3,7 @@ import { RowCache } from '../../../../../src/network/feeds/timelines/hydration/r
 
 const oneRound = { round: 0, tryReload: () => true };
 
-test('a fact that was forgotten while it was read is read again', async () => {
+test('reloads a row that was invalidated while it was being read', async () => {
   let likes = 0;
   const counts: RowCache<string, { likes: number }> = new RowCache(async () => {
     const found = new Map([['post', { likes }]]);
@@ -15,21 +15,21 @@ test('a fact that was forgotten while it was read is read again', async () => {
   expect(counts.get('post')).toEqual({ likes: 1 });
 });
 
-test('a failed read is not remembered', async () => {
+test('does not cache a failed read', async () => {
   let reads = 0;
-  const counts = new RowCache(async () => (reads++ === 0 ? Promise.reject(new Error('away')) : new Map()), oneRound);
-  await expect(counts.get('post')).rejects.toThrow('away');
+  const counts = new RowCache(async () => (reads++ === 0 ? Promise.reject(new Error('unavailable')) : new Map()), oneRound);
+  await expect(counts.get('post')).rejects.toThrow('unavailable');
   expect(await counts.get('post')).toBeNull();
 });
 
-test('the oldest facts make room', async () => {
+test('evicts the least recently used rows', async () => {
   const texts = new RowCache(async (ids) => new Map(ids.map((id) => [id, { text: id.repeat(1_000) }])), oneRound, 5_000);
   for (const id of 'abc') await texts.get(id);
   expect(texts.get('c')).not.toBeInstanceOf(Promise);
   await expect(texts.get('a')).resolves.toBeDefined();
 });
 
-test('what a row begins with does not replace what was read of it', async () => {
+test('priming does not overwrite a row that was read or is being read', async () => {
   const counts = new RowCache(async (ids) => new Map(ids.map((id) => [id, { likes: 1 }])), oneRound);
   await counts.get('read');
   const reading = counts.get('being read');

@@ -36,7 +36,7 @@ function createIndex() {
   };
   return {
     index,
-    does: (user: number, event: DomainEvent) => index.apply(event, idOf(user), at(0)),
+    apply: (user: number, event: DomainEvent) => index.apply(event, idOf(user), at(0)),
     post(this: void, user: number, commit: number, end?: 'oldest') {
       const event = { type: 'PostCreated', postId: postIdOf(commit), text: 'x'.repeat(90) } as const;
       index.add(new Entry(index.withSharedAuthor(rowOfNewPost(event, { id: idOf(user), ...profile }, at(commit), 0)), null, []), end);
@@ -44,14 +44,14 @@ function createIndex() {
   };
 }
 
-test('with 100 MB for 100,000 people, over 99 % of first pages come from memory, though many posts do not fit', () => {
+test('with 100 MB per 100,000 users, over 99% of first pages come from memory even though many posts are evicted', () => {
   const users = sized(10_000, { soak: 100_000 });
   const [posts, bytesMax] = [3.3 * users, (100 * 2 ** 20 * users) / 100_000];
-  const { index, does, post } = createIndex();
+  const { index, apply, post } = createIndex();
   const { float } = seededRandom(3);
   const draw = (skew: number) => Math.floor(users * float() ** skew);
   for (let user = 0; user < users; user += 1)
-    for (let follow = 0; follow < 15; follow += 1) does(user, { type: 'UserFollowed', followeeId: idOf(draw(3)) });
+    for (let follow = 0; follow < 15; follow += 1) apply(user, { type: 'UserFollowed', followeeId: idOf(draw(3)) });
   for (let commit = 1; commit <= posts; commit += 1) {
     post(draw(4), commit);
     index.shrinkTo(bytesMax);
@@ -61,11 +61,11 @@ test('with 100 MB for 100,000 people, over 99 % of first pages come from memory,
   expect(pages.filter(Boolean).length / pages.length).toBeGreaterThan(0.99);
 });
 
-test('the oldest of all go first, and the last one takes its author along', () => {
-  const { index, does, post } = createIndex();
+test('evicts the oldest entries first, and frees an author with their last entry', () => {
+  const { index, apply, post } = createIndex();
   for (let commit = 700; commit > 0; commit -= 1) post(commit % 7, commit, 'oldest');
   for (let commit = 701; commit <= 1_400; commit += 1) post(commit % 5, commit);
-  for (let commit = 2; commit <= 1_400; commit += 2) does(0, { type: 'PostDeleted', postId: postIdOf(commit) });
+  for (let commit = 2; commit <= 1_400; commit += 2) apply(0, { type: 'PostDeleted', postId: postIdOf(commit) });
   for (let commit = 1; commit < 1_400; commit += 2) {
     expect(index.entries.find(postIdOf(commit))?.position).toEqual(at(commit));
     index.shrinkTo(index.bytes - 1);
@@ -74,18 +74,18 @@ test('the oldest of all go first, and the last one takes its author along', () =
   expect([index.author(idOf(1)), index.bytes]).toEqual([undefined, index.relations.bytes]);
 });
 
-test('posts keep their own bound, however much follows take', () => {
-  const kept = [0, 20_000].map((follows) => {
-    const { index, does, post } = createIndex();
-    for (let user = 1; user <= follows; user += 1) does(user, { type: 'UserFollowed', followeeId: idOf(0) });
+test('the memory limit for posts is independent of the size of the follow graph', () => {
+  const entryCounts = [0, 20_000].map((follows) => {
+    const { index, apply, post } = createIndex();
+    for (let user = 1; user <= follows; user += 1) apply(user, { type: 'UserFollowed', followeeId: idOf(0) });
     for (let commit = 1; commit <= 900; commit += 1) post(0, commit);
     index.shrinkTo(index.memoryLimit(2 ** 30, 150_000));
     return index.entries.count;
   });
-  for (const count of kept) expect(count > 100 && count < 500, `${count} posts`).toBe(true);
+  for (const count of entryCounts) expect(count > 100 && count < 500, `${count} posts`).toBe(true);
 });
 
-test('sets that share buffers hold what plain ones do', () => {
+test('NumberSets matches plain sets after random operations', () => {
   const { float } = seededRandom(1);
   const sets = new NumberSets();
   const plain = [70_000, 0, 0, 0, 1, 3, 4, 65_000, 7, 100, 0, 0].map((size, user) => {
@@ -105,18 +105,18 @@ test('sets that share buffers hold what plain ones do', () => {
   expect(sets.count).toBe(plain.reduce((sum, { size }) => sum + size, 0));
 });
 
-test('a gateway knows more people than fit into a Map or a Set', () => {
+test('a gateway can hold more users than fit in one Map or Set', () => {
   const { keysMax } = part;
   const { sizeMax } = unpackedCache;
   onTestFinished(() => void ([part.keysMax, unpackedCache.sizeMax] = [keysMax, sizeMax]));
   [part.keysMax, unpackedCache.sizeMax] = [10, 10];
   const users = Array.from({ length: 50 }, (_, user) => user + 1);
-  const { index, does, largest } = watchCollections(() => makeKnown(users));
+  const { index, apply, largest } = watchCollections(() => populate(users));
   expect(largest).toBe(10);
   expect(homePage(index, idOf(49), true, { count: 5 })?.entries.map(({ postId }) => postId)).toEqual([50, 49].map(postIdOf));
   expect(users.every((user) => index.relations.isInactive(idOf(100 + user)))).toBe(true);
-  does(1, { type: 'UserUnblocked', blockedId: idOf(0) });
-  does(50, { type: 'UserBlocked', blockedId: idOf(0) });
+  apply(1, { type: 'UserUnblocked', blockedId: idOf(0) });
+  apply(50, { type: 'UserBlocked', blockedId: idOf(0) });
   expect(index.relations.relationsOf(idOf(0)).blockedBy).toEqual(users.slice(1).map(idOf));
 });
 
@@ -126,50 +126,53 @@ test.each([
   ['a container', 1, 65_536, 1_024, 4_096, 128],
   ['a small heap', 1, 65_536, 2 ** 44, 600, 200],
   ['three heaps', 3, 65_536, 0, 4_096, 4_096],
-])('the default follows %s', (_, gateways, total, constrained, heap, expected) => {
+])('the default memory limit adapts to %s', (_, gateways, total, constrained, heap, expected) => {
   const machine = { total: total * 2 ** 20, constrained: constrained && constrained * 2 ** 20, heap: heap * 2 ** 20 };
   expect(defaultTimelineMemoryMb(gateways, machine)).toBe(expected);
 });
 
-function makeKnown(users: readonly number[]) {
-  const { index, does, post } = createIndex();
+function populate(users: readonly number[]) {
+  const { index, apply, post } = createIndex();
   const mutedWords = new MutedWords({ query: () => Promise.resolve([]) }, systemClock);
-  const tally = new SlidingWindowCounters(createManualClock());
+  const counters = new SlidingWindowCounters(createManualClock());
   for (const user of users) {
     post(user, user);
-    does(user, { type: 'UserFollowed', followeeId: idOf(user + 1) });
-    does(user, { type: 'UserBlocked', blockedId: idOf(0) });
-    does(user, { type: 'UserMuted', mutedId: idOf(0) });
-    does(user, { type: 'TagFollowed', tag: 'birds' });
-    does(100 + user, { type: 'AccountLimited' });
-    does(100 + user, { type: 'AccountDeleted' });
+    apply(user, { type: 'UserFollowed', followeeId: idOf(user + 1) });
+    apply(user, { type: 'UserBlocked', blockedId: idOf(0) });
+    apply(user, { type: 'UserMuted', mutedId: idOf(0) });
+    apply(user, { type: 'TagFollowed', tag: 'birds' });
+    apply(100 + user, { type: 'AccountLimited' });
+    apply(100 + user, { type: 'AccountDeleted' });
     mutedWords.apply([{ user: idOf(user), event: { type: 'WordMuted', word: 'cats', until: null } }], at(user));
-    tally.add(idOf(user), 1);
+    counters.add(idOf(user), 1);
   }
-  return { index, does };
+  return { index, apply };
 }
 
-/** What `work` gives, and the size of the largest Map or Set that it has made. */
+/** Returns the result of `work`, and the size of the largest Map or Set that it created. */
 function watchCollections<Given>(work: () => Given): Given & { readonly largest: number } {
-  const made: { readonly size: number }[] = [];
+  const created: { readonly size: number }[] = [];
   const real = { Map, Set };
-  const watching: ProxyHandler<Function> = { construct: (type, args) => made[made.push(Reflect.construct(type, args)) - 1]! };
+  const watching: ProxyHandler<Function> = { construct: (type, args) => created[created.push(Reflect.construct(type, args)) - 1]! };
   Object.assign(globalThis, { Map: new Proxy(Map, watching), Set: new Proxy(Set, watching) });
   try {
-    return { ...work(), largest: Math.max(...made.map(({ size }) => size)) };
+    return { ...work(), largest: Math.max(...created.map(({ size }) => size)) };
   } finally {
     Object.assign(globalThis, real);
   }
 }
 
-test.each(['AccountSuspended', 'AccountDeleted'] as const)('after %s, homes neither read nor miss the posts of somebody famous', (type) => {
-  const { index, does, post } = createIndex();
-  const [reader, famous, friend] = [1, 2, 3];
-  for (const followee of [famous, friend]) does(reader, { type: 'UserFollowed', followeeId: idOf(followee) });
-  post(friend, 1);
-  for (let commit = 2; commit < entriesPerOwnerMax + 10; commit += 1) post(famous, commit);
-  does(famous, { type });
-  const looks = vi.spyOn(index.relations, 'isInactive');
-  expect(homePage(index, idOf(reader), true, { count: 20 })?.entries.map(({ postId }) => postId)).toEqual([postIdOf(1)]);
-  expect(looks.mock.calls.length).toBeLessThan(10);
-});
+test.each(['AccountSuspended', 'AccountDeleted'] as const)(
+  'after %s, home timelines skip a prolific user’s posts without falling back to PostgreSQL',
+  (type) => {
+    const { index, apply, post } = createIndex();
+    const [reader, famous, friend] = [1, 2, 3];
+    for (const followee of [famous, friend]) apply(reader, { type: 'UserFollowed', followeeId: idOf(followee) });
+    post(friend, 1);
+    for (let commit = 2; commit < entriesPerOwnerMax + 10; commit += 1) post(famous, commit);
+    apply(famous, { type });
+    const isInactive = vi.spyOn(index.relations, 'isInactive');
+    expect(homePage(index, idOf(reader), true, { count: 20 })?.entries.map(({ postId }) => postId)).toEqual([postIdOf(1)]);
+    expect(isInactive.mock.calls.length).toBeLessThan(10);
+  },
+);

@@ -3,10 +3,10 @@ import type { UserId } from '../../../../../src/events/ids.ts';
 import { UserNumbers } from '../../../../../src/network/feeds/timelines/memory/user-numbers.ts';
 import { seededRandom } from '../../../../../src/platform/random.ts';
 
-test('each user gets the next number, and keeps it', () => {
+test('assigns consecutive, stable numbers to user ids', () => {
   const random = seededRandom(1);
   const numbers = new UserNumbers();
-  // Some share their first half.
+  // Some ids share their first half, to force hash collisions.
   const halves = Array.from({ length: 50 }, () => Buffer.from(random.bytes(8)).toString('hex'));
   const ids = Array.from({ length: 10_000 }, (_, user) => {
     const hex =

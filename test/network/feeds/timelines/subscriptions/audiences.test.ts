@@ -18,7 +18,7 @@ const viewOf = (owners: UserId[]) => ({
   muted: new Set<UserId>(),
 });
 
-test('an author whom nobody looks at any more leaves nothing behind', () => {
+test('releases an author’s routing entry when no subscriber needs it', () => {
   const audiences = new Audiences();
   const stream: PostStream = new LiveStream({ onEnd: () => undefined });
   const home = { kind: 'home', viewerId: ann! } as const;
@@ -26,13 +26,13 @@ test('an author whom nobody looks at any more leaves nothing behind', () => {
   audiences.applyRelationship({ type: 'UserFollowed', followeeId: cat! }, ann!);
   expect([ann, ben, cat].map((author) => audiences.of(postOf(author!)).size)).toEqual([1, 1, 1]);
   audiences.applyRelationship({ type: 'UserUnfollowed', followeeId: ben! }, ann!);
-  // As of somebody whom nobody ever looked at: not even an empty set of their own.
+  // The result is the same shared empty set as for an author who never had subscribers.
   expect(audiences.of(postOf(ben!))).toBe(audiences.of(postOf(nobody!)));
   audiences.leave(home, stream);
   for (const author of [ann, cat]) expect(audiences.of(postOf(author!))).toBe(audiences.of(postOf(nobody!)));
 });
 
-test('a block ends the follow on both sides, and none begins while it lasts', () => {
+test('a block in either direction removes the follow and prevents a new one', () => {
   const audiences = new Audiences();
   const stream: PostStream = new LiveStream({ onEnd: () => undefined });
   audiences.join({ kind: 'home', viewerId: ann! }, stream, { logId: 'log' as never, commit: 0, index: 0 }, viewOf([ann!, ben!, cat!]));

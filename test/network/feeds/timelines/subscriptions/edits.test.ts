@@ -12,19 +12,19 @@ const user = userIdNumber(1);
 const ids = ['a', 'b', 'c'] as PostId[];
 const rowOf = (id: PostId) => ({ id, author: { id: user }, position: { commit: 1, index: 0 } }) as PostRow;
 
-test('a post that waits for a slow subscriber is read again after an edit', () => {
+test('a post queued for a slow subscriber is reloaded after an edit', () => {
   const entry = new Entry(rowOf(ids[0]!), null, []);
-  const waiting = new PostItem(entry, entry);
+  const queued = new PostItem(entry, entry);
   const event = { type: 'PostEdited', postId: entry.postId, number: 1, text: 'new' } as const;
-  waiting.invalidate(invalidationsOf([{ event, user, position: { ...entry.position, commit: 2 }, items: [] }])!);
-  expect([waiting.loaded, waiting.gone]).toEqual([false, false]);
+  queued.invalidate(invalidationsOf([{ event, user, position: { ...entry.position, commit: 2 }, items: [] }])!);
+  expect([queued.loaded, queued.gone]).toEqual([false, false]);
 });
 
-test('a change that waits is not sent if its post is hidden before its turn', async () => {
+test('a queued change is dropped if its post becomes hidden before it is sent', async () => {
   const watchers = new PostWatchers({ readModel: { lastEdited: async () => ids, homesWith: async () => [] }, metrics: createMetrics() });
   const sent: PostId[] = [];
   const stream = await watchers.watch(user, ids, {
-    postsById: async (wanted) => wanted.map(({ id }) => (id === 'b' && sent.length > 0 ? null : rowOf(id))),
+    postsById: async (lookups) => lookups.map(({ id }) => (id === 'b' && sent.length > 0 ? null : rowOf(id))),
   });
   stream.attach({ deliver: ({ postId }) => void sent.push(postId), whenWritable: () => undefined, ended: () => undefined });
   await breathe();

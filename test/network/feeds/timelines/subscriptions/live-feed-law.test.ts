@@ -10,8 +10,9 @@ import type { Happened, World } from './world.ts';
 import type { PostItem } from '../../../../../src/network/feeds/timelines/subscriptions/post-item.ts';
 import { seedsToRun } from '../../../../support/seeds.ts';
 
-// The meaning of a push, checked over seeded interleavings of everything that can happen: an entry comes exactly once where the relation held from the
-// cursor (or from the entry, if that is later) to its delivery, either way where it changed in between, and never where it did not hold.
+// Checks the delivery guarantee over seeded random interleavings. Consider the time from an entry's creation to its delivery. If the viewer
+// followed the author throughout, the entry is delivered exactly once. If the viewer never did, it is not delivered. If the follow changed
+// in that time, either outcome is allowed.
 
 interface Delivery {
   readonly entry: PostItem;
@@ -20,7 +21,7 @@ interface Delivery {
   readonly feedAt: Position;
 }
 
-/** One client: its subscription may end and be resumed, and is then still the same one. */
+/** A client keeps its deliveries when its subscription ends and is resumed. */
 interface Client {
   readonly timeline: { home: UserId } | { user: UserId };
   readonly start: Position;
@@ -36,12 +37,16 @@ afterEach(() => world?.feed.close());
 
 const seeds = seedsToRun(200);
 
-test('an entry is pushed exactly once, either way or never, as its relation says', { timeout: 60_000 }, async () => {
-  let delivered = 0;
-  for (const seed of seeds) delivered += await check(seed);
-  // Were nothing delivered, everything above would hold for nothing.
-  expect(delivered).toBeGreaterThan(seeds.length * 5);
-});
+test(
+  'delivers an entry exactly once to continuous followers, never to non-followers, and at most once otherwise',
+  { timeout: 60_000 },
+  async () => {
+    let delivered = 0;
+    for (const seed of seeds) delivered += await check(seed);
+    // Guard against a vacuous pass, in which nothing was delivered.
+    expect(delivered).toBeGreaterThan(seeds.length * 5);
+  },
+);
 
 async function check(seed: number): Promise<number> {
   const random = seededRandom(seed);
@@ -129,7 +134,7 @@ async function check(seed: number): Promise<number> {
     await pick(steps)();
     await breathe(2);
   }
-  // Whatever failed is resumed, as a client would; then all comes to rest.
+  // Resume failed subscriptions, as a client would, and run until everything is idle.
   for (let round = 0; round < 500; round += 1) {
     here.advance(here.history.length);
     here.answerOne();
@@ -141,12 +146,12 @@ async function check(seed: number): Promise<number> {
     if (here.idle() && toRelease.length === 0 && round > 20) break;
   }
   await breathe(8);
-  for (const client of clients) judge(seed, client, here.history);
+  for (const client of clients) verifyDeliveries(seed, client, here.history);
   await here.feed.close();
   return clients.reduce((sum, { deliveries }) => sum + deliveries.length, 0);
 }
 
-function judge(seed: number, client: Client, history: readonly Happened[]): void {
+function verifyDeliveries(seed: number, client: Client, history: readonly Happened[]): void {
   const where = `seed ${seed}, ${JSON.stringify(client.timeline)} from ${client.start.commit}`;
   for (const [index, { entry }] of client.deliveries.entries()) {
     const before = index === 0 ? client.start : client.deliveries[index - 1]!.entry.position;
@@ -159,12 +164,12 @@ function judge(seed: number, client: Client, history: readonly Happened[]): void
     const held = relationBetween(client, userId, history, index, delivery?.logLength ?? history.length);
     const what = `${where}: post at ${position.commit}`;
     if (held === 'always' && deletedAt === undefined) expect(delivery, `${what} is missing`).toBeDefined();
-    if (held === 'never') expect(delivery, `${what} was none of its business`).toBeUndefined();
+    if (held === 'never') expect(delivery, `${what} was delivered to a non-follower`).toBeUndefined();
     if (delivery && deletedAt) expect(comparePositions(delivery.feedAt, deletedAt), `${what} had been deleted`).toBeLessThan(0);
   }
 }
 
-/** Did the client's timeline hold this author's posts from event `from` to the end of a log of `length` events? */
+/** Whether the client's timeline included the author between the events at the indexes `from` and `length`. */
 function relationBetween(
   client: Client,
   author: UserId,

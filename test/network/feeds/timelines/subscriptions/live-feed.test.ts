@@ -26,26 +26,26 @@ function collect(stream: PostStream, onDeliver: () => void = () => undefined): {
   return collected;
 }
 
-/** Takes as many items as it has been given room for. */
+/** Accepts only as many items as `makeRoom` has allowed. */
 function slowReceiver() {
-  let places = 0;
+  let capacity = 0;
   let wake = () => {};
   return {
-    room: () => (places > 0 ? undefined : new Promise<void>((resolve) => (wake = resolve))),
+    room: () => (capacity > 0 ? undefined : new Promise<void>((resolve) => (wake = resolve))),
     take(work: () => unknown): undefined {
-      places -= 1;
+      capacity -= 1;
       work();
     },
     makeRoom(more: number) {
-      places += more;
+      capacity += more;
       wake();
     },
   };
 }
 
-test('following pushes no past, and unfollowing ends it at once', async () => {
+test('a follow delivers no earlier posts, and an unfollow stops delivery immediately', async () => {
   world = createWorld();
-  const pushed = collect(world.feed.homeTimeline(ann, undefined));
+  const received = collect(world.feed.homeTimeline(ann, undefined));
   await breathe();
   await world.post(ben);
   await breathe();
@@ -55,14 +55,14 @@ test('following pushes no past, and unfollowing ends it at once', async () => {
   await world.unfollow(ann, ben);
   await world.post(ben);
   await breathe();
-  expect(pushed.ids).toEqual([after]);
+  expect(received.ids).toEqual([after]);
 });
 
-test('"from now" means from the moment of subscribing, however long the hand-over takes', async () => {
+test('a subscription without a cursor starts at the time of subscribing, however long the catch-up takes', async () => {
   world = createWorld({ manual: true });
   await world.post(ann);
   world.advance();
-  const pushed = collect(world.feed.userTimeline(null, ann, undefined));
+  const received = collect(world.feed.userTimeline(null, ann, undefined));
   await breathe();
   const since = await world.post(ann);
   world.advance();
@@ -70,26 +70,26 @@ test('"from now" means from the moment of subscribing, however long the hand-ove
   world.answerOne();
   world.deliverOne();
   await breathe();
-  expect(pushed.ids).toEqual([since]);
+  expect(received.ids).toEqual([since]);
 });
 
-test('a read model that falls back behind the cursor and stays there is NOT_CAUGHT_UP, and asked no more', async () => {
+test('fails with NOT_CAUGHT_UP, without further queries, if the read model falls behind the cursor and stays there', async () => {
   world = createWorld({ manual: true });
   await world.post(ann);
   world.advance();
   await breathe();
-  const pushed = collect(world.feed.userTimeline(null, ann, await world.tail()));
+  const received = collect(world.feed.userTimeline(null, ann, await world.tail()));
   await breathe();
   world.advance(-1);
   vi.spyOn(world.caughtUp, 'waitFor').mockResolvedValue(false);
   world.answerOne();
   world.deliverOne();
   await breathe();
-  expect(pushed.error).toMatchObject({ extensions: { code: 'NOT_CAUGHT_UP' } });
+  expect(received.error).toMatchObject({ extensions: { code: 'NOT_CAUGHT_UP' } });
   expect(world.counts.snapshots).toBe(1);
 });
 
-test('posts that nobody looks at are not read, and a batch is read in one statement', async () => {
+test('does not load posts that have no subscribers, and loads a batch with one query', async () => {
   world = createWorld({ manual: true });
   await breathe();
   collect(world.feed.userTimeline(null, ann, undefined));
@@ -97,7 +97,7 @@ test('posts that nobody looks at are not read, and a batch is read in one statem
   world.answerOne();
   world.deliverOne();
   await breathe();
-  // The feed waits for the read model to pass the first of them; the others are one batch by then.
+  // While the feed waits for the read model to apply the first post, the others accumulate into one batch.
   for (let post = 0; post < 10; post += 1) await world.post(ann);
   for (let post = 0; post < 10; post += 1) await world.post(ben);
   await breathe();
@@ -111,10 +111,10 @@ test('posts that nobody looks at are not read, and a batch is read in one statem
   expect(comparePositions(world.feed.position, await world.tail())).toBe(0);
 });
 
-test('a post that a crash of the database has taken back is not taken for one that is gone', async () => {
+test('does not treat a post as deleted when a database crash has temporarily lost it', async () => {
   world = createWorld({ manual: true });
   await breathe();
-  const pushed = collect(world.feed.userTimeline(null, ann, undefined));
+  const received = collect(world.feed.userTimeline(null, ann, undefined));
   await breathe();
   while (!world.idle()) {
     world.answerOne();
@@ -124,12 +124,12 @@ test('a post that a crash of the database has taken back is not taken for one th
   const post = await world.post(ann);
   world.advance();
   await breathe();
-  // The feed has heard that the read model is there; by the time it reads, the post is not there any more.
+  // The read model has announced the post, but loses it before the feed's query runs.
   world.advance(-1);
   world.answerOne();
   world.deliverOne();
   await breathe();
-  expect(pushed.ids).toEqual([]);
+  expect(received.ids).toEqual([]);
   world.advance();
   for (let turn = 0; turn < 10; turn += 1) {
     world.wakeOne();
@@ -138,10 +138,10 @@ test('a post that a crash of the database has taken back is not taken for one th
     world.deliverOne();
     await breathe();
   }
-  expect(pushed.ids).toEqual([post]);
+  expect(received.ids).toEqual([post]);
 });
 
-test('who joins while a post is being delivered gets it once', async () => {
+test('a subscriber who joins while a post is being delivered receives it once', async () => {
   world = createWorld({ manual: true });
   await breathe();
   const others = Array.from({ length: 130 }, () => collect(world.feed.userTimeline(null, ann, undefined)));
@@ -153,7 +153,7 @@ test('who joins while a post is being delivered gets it once', async () => {
   }
   const late = collect(world.feed.userTimeline(null, ann, undefined));
   await breathe();
-  // The snapshot of the late one is taken before the post, and on its way until the feed pauses in the middle of delivering it.
+  // The late subscriber's snapshot is taken before the post, and its result arrives while the feed is paused in the middle of the fan-out.
   world.answerOne();
   const post = await world.post(ann);
   world.advance();
@@ -166,17 +166,17 @@ test('who joins while a post is being delivered gets it once', async () => {
   world.answerOne();
   world.deliverOne('newest');
   await breathe(10);
-  expect(stopWatching(), 'it was delivered in the pause').toBe(true);
+  expect(stopWatching(), 'the snapshot arrived during the pause').toBe(true);
   expect(late.ids).toEqual([post]);
   for (const { ids } of others) expect(ids).toEqual([post]);
 });
 
-test('a post that came during the hand-over shows only if the rules say so, though nobody had read it before', async () => {
+test('applies the timeline’s rules to a post that arrived during the catch-up and was not loaded yet', async () => {
   world = createWorld({ manual: true });
   await breathe();
   const [birds, all] = ['bird', null].map((tag) => collect(world.feed.publicTimeline(null, tag, undefined)));
   await breathe();
-  // The read model has answered, but the answers are on their way.
+  // The queries have run, but their results are still in flight.
   world.answerOne();
   world.answerOne();
   const post = await world.post(ann);
@@ -190,7 +190,7 @@ test('a post that came during the hand-over shows only if the rules say so, thou
   expect([birds!.ids, all!.ids]).toEqual([[], [post]]);
 });
 
-test('the rules also hold for a post that waited unread, and was then read for somebody else', async () => {
+test('applies the timeline’s rules to a queued post that was later loaded for another subscriber', async () => {
   world = createWorld({ manual: true });
   await breathe();
   const slow = world.feed.publicTimeline(null, 'bird', undefined);
@@ -213,7 +213,7 @@ test('the rules also hold for a post that waited unread, and was then read for s
   expect([birds.ids, quick.ids]).toEqual([[], [post]]);
 });
 
-test('a thousand subscribers at once read the log not at all and the database a few at a time', async () => {
+test('a thousand simultaneous subscribers cause no log reads, and only a few concurrent queries', async () => {
   world = createWorld();
   await world.post(ann);
   const since = await world.tail();
@@ -227,7 +227,7 @@ test('a thousand subscribers at once read the log not at all and the database a 
   expect(world.counts.snapshotsAtOnceMax).toBeLessThanOrEqual(catchUpsMax);
 });
 
-test('clients that resume at the same state share the entries', async () => {
+test('clients that resume from the same snapshot position share their items', async () => {
   world = createWorld();
   await world.post(ann);
   const entries = new Set<unknown>();
@@ -239,7 +239,7 @@ test('clients that resume at the same state share the entries', async () => {
   expect(entries.size).toBe(1);
 });
 
-test('more than can be kept is CONSUMER_TOO_SLOW, and what waited is let go', async () => {
+test('a queue overflow fails with CONSUMER_TOO_SLOW and releases the queued items', async () => {
   world = createWorld();
   const stream = world.feed.homeTimeline(ann, undefined);
   let error: Error | undefined;
@@ -255,7 +255,7 @@ test('more than can be kept is CONSUMER_TOO_SLOW, and what waited is let go', as
   expect([...stream.waiting()]).toEqual([]);
 });
 
-test('who asks for fields that take us time gets a whole burst, and the line is bounded all the same', async () => {
+test('a subscriber with slow resolvers receives a whole burst, but its queue is still bounded', async () => {
   const item = { loaded: true, gone: false };
   let error: Error | undefined;
   let delivered = 0;
@@ -275,7 +275,7 @@ test('who asks for fields that take us time gets a whole burst, and the line is 
   expect(error).toMatchObject({ extensions: { code: 'CONSUMER_TOO_SLOW' } });
 });
 
-test('a stream ends with the feed, and is told so once', async () => {
+test('closing the feed ends a stream exactly once', async () => {
   world = createWorld();
   const ends: unknown[] = [];
   const stream = world.feed.homeTimeline(ann, undefined);
@@ -286,7 +286,7 @@ test('a stream ends with the feed, and is told so once', async () => {
   expect(ends).toEqual([undefined]);
 });
 
-test('what comes before anybody listens is there when somebody does', async () => {
+test('buffers items until a sink is attached', async () => {
   const stream = new LiveStream<{ loaded: boolean; gone: boolean }>({ onEnd: () => undefined });
   const items = Array.from({ length: 3 }, () => ({ loaded: true, gone: false }));
   stream.begin(items.slice(0, 2));
@@ -298,20 +298,20 @@ test('what comes before anybody listens is there when somebody does', async () =
   expect(delivered).toEqual(items);
 });
 
-test('what was missed waits, as the rest does, until the receiver has room', async () => {
+test('applies backpressure to catch-up items too', async () => {
   const stream = new LiveStream({ onEnd: () => undefined });
   let delivered = 0;
   const receiver = slowReceiver();
   stream.attach({ deliver: () => receiver.take(() => (delivered += 1)), whenWritable: receiver.room, ended: () => undefined });
   stream.begin(Array.from({ length: 3 }, () => ({ loaded: true, gone: false })));
-  for (const sofar of [0, 1, 2, 3]) {
+  for (const expected of [0, 1, 2, 3]) {
     await breathe();
-    expect(delivered).toBe(sofar);
+    expect(delivered).toBe(expected);
     receiver.makeRoom(1);
   }
 });
 
-test('what waits for a slow subscriber goes when the viewer unfollows its author, and what came before comes no more', async () => {
+test('an unfollow drops the author’s queued posts, and following again does not restore them', async () => {
   world = createWorld();
   const ids: string[] = [];
   const receiver = slowReceiver();
@@ -350,24 +350,24 @@ test('a sink that throws ends its own stream and no other', async () => {
   expect(other.ids).toEqual([post]);
 });
 
-test('a hand-over that takes longer than the feed can be kept for begins again, and misses nothing', async () => {
+test('a catch-up restarts when its recording overflows, and misses nothing', async () => {
   world = createWorld({ manual: true });
   const first = await world.post(ann);
   world.advance();
   await breathe();
-  const pushed = collect(world.feed.homeTimeline(ann, { ...(await world.tail()), commit: 0 }));
+  const received = collect(world.feed.homeTimeline(ann, { ...(await world.tail()), commit: 0 }));
   await breathe();
   world.answerOne();
   for (let change = 0; change <= catchUpEventsMax; change += 1) await world.unfollow(ann, ben);
   const last = await world.post(ann);
   world.advance(world.history.length);
   const end = await world.tail();
-  await eventually(() => comparePositions(world.feed.position, end) === 0, 'the feed has passed all of it');
+  await eventually(() => comparePositions(world.feed.position, end) === 0, 'the feed has processed all events');
   for (let turn = 0; turn < 2; turn += 1) {
     world.deliverOne();
     await breathe();
     world.answerOne();
   }
-  expect(pushed.ids).toEqual([first, last]);
+  expect(received.ids).toEqual([first, last]);
   expect(world.counts.snapshots).toBe(2);
 });

@@ -18,19 +18,19 @@ import { userIdNumber } from './world.ts';
 import { eventTypes } from '../../../../../src/network/events.ts';
 import { startTimelines } from '../../../../../src/network/feeds/timelines/start.ts';
 
-const damage = new LogCorrupt('commit 7: is not JSON');
+const corruption = new LogCorrupt('commit 7: is not JSON');
 
-/** A feed over a log whose subscription breaks when the test says so. */
+/** Creates a feed whose log subscription fails when the test calls `break`. */
 function createFeed() {
   const log = createMemoryLog({ eventTypes, random: seededRandom(1) });
   const broken = new AbortController();
   let subscribed = 0;
-  const damaged: EventLog = {
+  const corruptLog: EventLog = {
     ...log,
     async *subscribe(after, signal) {
       subscribed += 1;
       yield* log.subscribe(after, AbortSignal.any([signal, broken.signal]));
-      if (broken.signal.aborted) throw damage;
+      if (broken.signal.aborted) throw corruption;
     },
   };
   const caughtUp = { waitFor: async () => true, close: () => undefined } as unknown as CaughtUp;
@@ -40,7 +40,7 @@ function createFeed() {
   const { liveFeed: feed } = startTimelines({
     bytesMax: 0,
     database: undefined as never,
-    log: damaged,
+    log: corruptLog,
     readModel,
     caughtUp,
     throughput,
@@ -50,32 +50,32 @@ function createFeed() {
   return { feed, throughput, break: () => broken.abort(), subscribed: () => subscribed };
 }
 
-function told(stream: PostStream | ThroughputStream): () => Error | undefined {
+function captureError(stream: PostStream | ThroughputStream): () => Error | undefined {
   let failure: Error | undefined;
   stream.attach({ deliver: () => undefined, whenWritable: () => undefined, ended: (error) => (failure = error) });
   return () => failure;
 }
 
-test('a damaged log ends every subscription, and the feed says so instead of trying for ever', async () => {
+test('a corrupt log fails every subscription, and the feed stops instead of retrying', async () => {
   const world = createFeed();
-  const before = told(world.feed.homeTimeline(userIdNumber(1), undefined));
-  await eventually(() => world.subscribed() === 1, 'the feed follows');
+  const before = captureError(world.feed.homeTimeline(userIdNumber(1), undefined));
+  await eventually(() => world.subscribed() === 1, 'the feed has subscribed to the log');
   expect(world.feed.stoppedBy).toBeNull();
-  const sampled = told(world.throughput.open(1_000));
+  const sampled = captureError(world.throughput.open(1_000));
   world.break();
   await eventually(() => world.feed.stoppedBy !== null, 'the feed has stopped');
-  expect(before()).toBe(damage);
-  expect(sampled()).toBe(damage);
-  const after = told(world.feed.homeTimeline(userIdNumber(2), undefined));
-  await eventually(() => after() !== undefined, 'a new subscription is told');
-  expect(after()).toBe(damage);
-  expect(told(world.throughput.open(1_000))()).toBe(damage);
+  expect(before()).toBe(corruption);
+  expect(sampled()).toBe(corruption);
+  const after = captureError(world.feed.homeTimeline(userIdNumber(2), undefined));
+  await eventually(() => after() !== undefined, 'a new subscription fails');
+  expect(after()).toBe(corruption);
+  expect(captureError(world.throughput.open(1_000))()).toBe(corruption);
   expect(world.subscribed()).toBe(1);
 });
 
-test('who takes over a stream that has failed already is told', async () => {
+test('attaching to a stream that has already failed reports the error', async () => {
   const stream: PostStream = new LiveStream({ onEnd: () => undefined });
-  stream.fail(damage);
+  stream.fail(corruption);
   await nextTurn();
-  expect(told(stream)()).toBe(damage);
+  expect(captureError(stream)()).toBe(corruption);
 });
