@@ -6,41 +6,66 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 
 export const readPage = (path: string) => readFileSync(join(root, path), 'utf8');
 
-/** All that is written for people, but the changelog: that one names what is gone. */
-export const pages = [
-  'README.md',
-  'bench/README.md',
-  ...readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.md'))
-    .map((name) => `docs/${name}`),
-];
+const untrackedFolders = /^(\.git|\.cache|dist|coverage|lab-results|data(-.*)?|(.*\/)?node_modules)$/;
 
-const madeByTheReader = 'docker/.env';
-
-/** Links of a page and names of files in it that lead nowhere. */
-export function deadEnds(page: string): string[] {
-  const text = readPage(page);
-  const links = [...text.matchAll(/\]\((?!https?:)([^)\s]+)\)/g)].map(([, link]) => link!);
-  const files = [...text.matchAll(/`((?:src|test|docs|docker|scripts)\/[\w./-]+)`/g)].map(([, path]) => path!);
-  return [
-    ...links.filter((link) => !leadsSomewhere(page, link)),
-    ...files.filter((path) => path !== madeByTheReader && !existsSync(join(root, path))),
-  ];
+/** Lists every Markdown file of the repository. It does not use git, because the tests also run without it. */
+export function findPages(folder = ''): string[] {
+  return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
+    const path = join(folder, entry.name);
+    if (entry.isDirectory()) return untrackedFolders.test(path) ? [] : findPages(path);
+    return path.endsWith('.md') ? [path] : [];
+  });
 }
 
-function leadsSomewhere(page: string, link: string): boolean {
-  const [path = '', heading] = link.split('#');
-  const target = path === '' ? page : join(dirname(page), path);
-  if (!existsSync(join(root, target))) return false;
-  return heading === undefined || anchorsOf(readPage(target)).includes(heading);
+/** Returns the relative links whose file or heading does not exist. */
+export function brokenLinks(page: string, text = readPage(page)): string[] {
+  return linksOf(page, text)
+    .filter(({ target, anchor }) => !existsSync(join(root, target)) || (anchor && !anchorsOf(readPage(target)).has(anchor)))
+    .map(({ link }) => link);
 }
 
-/** As GitHub makes them of headings. */
-function anchorsOf(text: string): string[] {
-  return [...text.matchAll(/^#+ (.+)$/gm)].map(([, heading]) =>
-    heading!
+const createdByTheReader = /^docker\/\.env$|\/graph\/stars\//;
+
+/** Returns the repository paths in code spans that do not exist. */
+export function missingPaths(text: string): string[] {
+  return [...text.matchAll(/`((?:src|test|docs|docker|deploy|scripts|examples|web|lab|bench)\/[\w./-]+)`/g)]
+    .map(([, path]) => path!)
+    .filter((path) => !createdByTheReader.test(path) && !existsSync(join(root, path)));
+}
+
+/** Returns the pages that a reader can reach by following links from `start`. */
+export function reachablePages(start: string): Set<string> {
+  const reached = new Set([start]);
+  for (const page of reached) {
+    for (const { target } of linksOf(page, readPage(page))) {
+      if (target.endsWith('.md') && existsSync(join(root, target))) reached.add(target);
+    }
+  }
+  return reached;
+}
+
+/** Derives anchors from headings as GitHub does, which numbers repeated headings. */
+export function anchorsOf(text: string): Set<string> {
+  const anchors = new Set<string>();
+  for (const [, heading] of withoutCodeBlocks(text).matchAll(/^#+ (.+)$/gm)) {
+    const slug = heading!
       .toLowerCase()
-      .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
-      .replaceAll(' ', '-'),
-  );
+      .replaceAll(/\]\([^)]*\)|[^\p{L}\p{N} _-]/gu, '')
+      .replaceAll(' ', '-');
+    let anchor = slug;
+    for (let count = 1; anchors.has(anchor); count++) anchor = `${slug}-${count}`;
+    anchors.add(anchor);
+  }
+  return anchors;
+}
+
+function linksOf(page: string, text: string) {
+  return [...withoutCodeBlocks(text).matchAll(/\]\((?![a-z]+:)([^)\s]+)\)/g)].map(([, link = '']) => {
+    const [path, anchor] = link.split('#');
+    return { link, anchor, target: path ? join(dirname(page), path) : page };
+  });
+}
+
+function withoutCodeBlocks(text: string): string {
+  return text.replaceAll(/^ *```.*?^ *```$/gms, '');
 }

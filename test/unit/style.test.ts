@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { deadEnds, pages } from '../support/page-links.ts';
 import { rules, violations } from '../support/style-rules.ts';
 import type { SourceFile } from '../support/source-files.ts';
 import { sourceFiles } from '../support/source-files.ts';
@@ -28,11 +27,5 @@ describe('the style of the code', () => {
       { path: 'src/transport/nats-transport.ts', text: "import { connect } from 'nats';" },
     ];
     expect(violations(rules, good)).toEqual([]);
-  });
-});
-
-describe('the pages for people', () => {
-  it.each(pages)('%s links to, and names, files that are there', (page) => {
-    expect(deadEnds(page)).toEqual([]);
   });
 });

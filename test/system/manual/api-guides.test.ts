@@ -1,0 +1,49 @@
+import { copyFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { buildSchema, parse, validate } from 'graphql';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { readSchemaText } from '../../../src/api/graphql/schema-text.ts';
+import { codeBlocksOf, findExample, runShell } from '../../support/code-blocks.ts';
+import { gql, register } from '../../support/graphql-client.ts';
+import { findPages, readPage } from '../../support/page-links.ts';
+import { tempDir } from '../../support/temp-dir.ts';
+import { startWholeSystem } from '../../support/whole-system.ts';
+import type { WholeSystem } from '../../support/whole-system.ts';
+
+const schema = buildSchema(readSchemaText());
+const operations = findPages('docs/building').flatMap((page) =>
+  codeBlocksOf(readPage(page)).flatMap(({ language, code }, index, blocks) => {
+    const next = blocks[index + 1];
+    return language === 'graphql' ? { page, code, response: next?.language === 'json' ? next.code : undefined } : [];
+  }),
+);
+
+let system: WholeSystem;
+let token: string;
+beforeAll(async () => {
+  system = await startWholeSystem();
+  const signUp = 'mutation { register(input: { handle: "ada", password: "correct horse" }) { token } }';
+  ({ token } = (await gql(system.urls[0], signUp)).register);
+  await register(system.urls[0], 'ben');
+});
+afterAll(() => system.stop());
+
+test.each(operations)('operation %# in $page is valid', ({ code }) => {
+  expect(validate(schema, parse(code))).toEqual([]);
+});
+
+const runnable = operations.filter(({ code }) => !/^subscription|\$\w+: \w+!/.test(code));
+
+test.each(runnable)('operation %# in $page succeeds, or returns the documented response', async ({ code, response }) => {
+  const data = await gql(system.urls[0], code, {}, token);
+  expect(JSON.stringify({ data })).toEqual(response?.trim() ?? expect.not.stringContaining('"userErrors":[{'));
+});
+
+test.each(['graphql', 'authentication', 'media', 'rest'])('the curl example in %s.md returns the documented fields', async (name) => {
+  const cwd = await tempDir('guides');
+  await copyFile('test/pictures/location.jpg', join(cwd, 'dusk.jpg'));
+  const { command, output } = findExample(readPage(`docs/building/${name}.md`), 'curl');
+  const response = await runShell(command.replaceAll('localhost:8080', system.urls[0]), { cwd, env: { TOKEN: token } });
+  const keysOf = (json: string) => json.match(/"\w+":/g)!;
+  expect(keysOf(response)).toEqual(expect.arrayContaining(keysOf(output)));
+});

@@ -1,0 +1,44 @@
+import { cp, mkdir, readFile, readdir, symlink, writeFile } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { expect, test } from 'vitest';
+import { codeBlocksOf, runShell } from '../../support/code-blocks.ts';
+import { readPage } from '../../support/page-links.ts';
+import { tempDir } from '../../support/temp-dir.ts';
+
+test('the feature tutorial works when followed step by step in a copy of the checkout', async () => {
+  const cwd = await copyCheckout();
+  let output = '';
+  for (const { introduction, language, code } of codeBlocksOf(readPage('docs/contributing/adding-a-feature.md'))) {
+    if (language === 'sh') output = await runShell(code, { cwd });
+    else if (language === 'text') expect(output).toContain(code);
+    else {
+      const path = /^(?:Create|In) `(.+?)`/.exec(introduction)?.[1];
+      if (path === undefined) throw new Error(`"${introduction}" does not name the file for its code block.`);
+      if (language === 'diff') await applyDiff(join(cwd, path), code);
+      else await writeFile(join(cwd, path), code, { flag: 'wx' });
+    }
+  }
+  expect(output).toContain('Test Files  3 passed (3)');
+}, 400_000);
+
+async function copyCheckout(): Promise<string> {
+  const copy = await tempDir('feature');
+  const folders = ['bench', 'bin', 'docs', 'examples', 'lab', 'scripts', 'src', 'test', 'web'];
+  const files = (await readdir('.')).filter((name) => /\.(json|ts)$/.test(name));
+  for (const name of [...folders, ...files]) await cp(name, join(copy, name), { recursive: true });
+  await symlink(resolve('dist'), join(copy, 'dist'));
+  // Packages are linked one by one, so that the copy does not share the caches in node_modules.
+  await mkdir(join(copy, 'node_modules'));
+  for (const name of await readdir('node_modules')) {
+    if (name === '.bin' || !name.startsWith('.')) await symlink(resolve('node_modules', name), join(copy, 'node_modules', name));
+  }
+  return copy;
+}
+
+async function applyDiff(path: string, diff: string): Promise<void> {
+  const before = diff.replaceAll(/^\+.*\n|^./gm, '');
+  const after = diff.replaceAll(/^-.*\n|^./gm, '');
+  const parts = (await readFile(path, 'utf8')).split(before);
+  if (parts.length !== 2) throw new Error(`${path} must contain these lines exactly once:\n${before}`);
+  await writeFile(path, parts.join(after));
+}
