@@ -33,6 +33,7 @@ import { threadsTexts } from './catalogue/threads.ts';
 import { timelinesTexts } from './catalogue/timelines.ts';
 import { webPushTexts } from './catalogue/web-push.ts';
 import { welcomeTexts } from './catalogue/welcome.ts';
+import { serverTexts } from './server-message.ts';
 import { fill } from './text.ts';
 import type { Language, Translation, ValuesOf } from './text.ts';
 
@@ -67,6 +68,7 @@ export const catalogue = {
   ...registrationTexts,
   ...reportsTexts,
   ...searchTexts,
+  ...serverTexts,
   ...sessionsTexts,
   ...settingsTexts,
   ...threadsTexts,

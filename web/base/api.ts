@@ -1,8 +1,9 @@
 import { apiUrl } from './urls.ts';
 import { site } from './site.ts';
 import { stored } from './storage.ts';
-import { loadAllTexts, t, translated } from './texts.ts';
+import { loadAllTexts, t, translateServerMessage } from './texts.ts';
 import type { Operation, NoVariables } from './operation.ts';
+import type { ServerMessage } from '../../src/i18n/server-message.ts';
 
 /** The session token, or null when logged out. */
 export const token = stored<string | null>('token', null);
@@ -16,10 +17,13 @@ export function sessionEnded(rejectedToken: string | null): void {
 export class ApiError extends Error {
   override readonly name = 'ApiError';
   readonly code: string;
+  readonly messageId: ServerMessage['messageId'];
   readonly retryAfterMs: number | undefined;
 
-  constructor(message: string, code: string, retryAfterMs?: number) {
-    super(translated(message));
+  constructor(reason: string | ServerMessage, code: string, retryAfterMs?: number) {
+    const message = typeof reason === 'string' ? { message: reason } : reason;
+    super(translateServerMessage(message));
+    this.messageId = message.messageId;
     this.code = code;
     this.retryAfterMs = retryAfterMs;
   }
@@ -32,7 +36,7 @@ export class ApiError extends Error {
 
 export interface GraphqlError {
   readonly message: string;
-  readonly extensions?: { readonly code?: string; readonly retryAfterMs?: number };
+  readonly extensions?: Omit<ServerMessage, 'message'> & { readonly code?: string; readonly retryAfterMs?: number };
 }
 
 interface GraphqlResponse<T> {
@@ -62,7 +66,7 @@ export function apiErrorOf(error?: GraphqlError): ApiError {
   // While a cluster is upgraded, a gateway may be older than this page.
   if (error?.message.startsWith('Cannot query field')) return new ApiError(t('connection.upgrading', { site: site.name }), 'UPGRADING');
   const { code = 'INTERNAL', retryAfterMs } = error?.extensions ?? {};
-  return new ApiError(error?.message ?? t('connection.noResponse'), code, retryAfterMs);
+  return new ApiError(error ? { ...error.extensions, message: error.message } : t('connection.noResponse'), code, retryAfterMs);
 }
 
 export const unreachable = (): ApiError => new ApiError(t('connection.unreachable', { site: site.name }), 'OFFLINE');

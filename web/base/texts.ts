@@ -4,6 +4,7 @@ import type { MessageId, MessageValues } from '../../src/i18n/catalogue.ts';
 import { directionOf, fill, languageOfTag, withWesternDigits } from '../../src/i18n/text.ts';
 import type { Language, Translation } from '../../src/i18n/text.ts';
 import { stored } from './storage.ts';
+import type { ServerMessage } from '../../src/i18n/server-message.ts';
 
 /** The language chosen in the settings. Empty means the browser's language. */
 export const chosenLanguage = stored('language', '');
@@ -26,16 +27,11 @@ export const locale = withWesternDigits(
 page.lang = language;
 page.dir = directionOf(language);
 
-/** A sentence of the server, which speaks English. It needs `loadAllTexts`. */
-export let translated = (said: string): string => said;
-
 /** Loads the translations that the first load leaves out. */
 export async function loadAllTexts(): Promise<void> {
   if (!loaded) return;
   try {
-    const [rest, { recognise }] = await Promise.all([loaders[language]!.rest(), import('../../src/i18n/recognise.ts')]);
-    Object.assign(translations, rest.translations);
-    translated = (said) => recognise(language, translations, said);
+    Object.assign(translations, (await loaders[language]!.rest()).translations);
   } catch {
     // These messages fall back to English.
   }
@@ -54,4 +50,12 @@ export function t<Id extends MessageId>(id: Id, ...[values]: MessageValues<Id>):
 /** Like `t`, but the values can be elements, such as links. */
 export function rich<Id extends MessageId>(id: Id, ...[values]: MessageValues<Id, ComponentChild>): ComponentChild[] {
   return fill<ComponentChild>(language, translations[id] ?? english[id] ?? id, values);
+}
+
+/** Translates a message from the server by its id, or falls back to the server's English. Call `loadAllTexts` first. */
+export function translateServerMessage({ message, messageId, messageParameters = [] }: ServerMessage): string {
+  const translation = messageId && translations[messageId];
+  if (!translation) return message;
+  const values = messageParameters.map(({ name, value }) => [name, /^\d+(\.\d+)?$/.test(value) ? Number(value) : value]);
+  return fill<string>(language, translation, Object.fromEntries(values)).join('');
 }

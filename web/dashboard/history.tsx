@@ -1,4 +1,4 @@
-import { locale, t, translated } from '../base/texts.ts';
+import { locale, t, translateServerMessage } from '../base/texts.ts';
 import type { Run, State } from './metrics.ts';
 import { formatNumber } from './format.ts';
 
@@ -9,7 +9,7 @@ const day = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 's
 export function Headline({ happenings: [last] }: Pick<State, 'happenings'>) {
   return last ? (
     <p class="headline" key={`${last.at}${last.text}`}>
-      {translated(last.text)}
+      {translateServerMessage({ ...last, message: last.text })}
     </p>
   ) : null;
 }
@@ -19,12 +19,12 @@ export function NodeActivity({ happenings }: Pick<State, 'happenings'>) {
     <section class="card happenings">
       <h2>{t('dashboard.history.title')}</h2>
       <ol aria-live="polite">
-        {happenings.slice(0, 5).map(({ at, text }) => (
+        {happenings.slice(0, 5).map(({ at, text, messageId, messageParameters }) => (
           <li key={`${at}${text}`}>
             <time class="soft" dir="auto">
               {time.format(new Date(at))}
             </time>{' '}
-            {translated(text)}
+            {translateServerMessage({ message: text, messageId, messageParameters })}
           </li>
         ))}
       </ol>

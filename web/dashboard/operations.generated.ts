@@ -26,7 +26,12 @@ export type SystemStateQuery = {
       readonly stoppedBy: string | null;
     }> | null;
     readonly replay: { readonly done: number; readonly total: number } | null;
-    readonly happenings: ReadonlyArray<{ readonly at: string; readonly text: string }>;
+    readonly happenings: ReadonlyArray<{
+      readonly at: string;
+      readonly text: string;
+      readonly messageId: string | null;
+      readonly messageParameters: ReadonlyArray<{ readonly name: string; readonly value: string }>;
+    }>;
     readonly posts: ReadonlyArray<{
       readonly createdAt: string;
       readonly committedAt: string;
@@ -37,7 +42,7 @@ export type SystemStateQuery = {
   };
 };
 export const systemStateQuery = (
-  "{machineRoom{nodes{id name pid roles phase shards activeActors commandsPerSecond}rates{kind type perSecond}stages{stage medianMs slowMs}projections{name lagEvents rebuilding stoppedBy}replay{done total}happenings{at text}posts{createdAt committedAt projectedAt pushedAt post{id text author{name}}}}}"
+  "{machineRoom{nodes{id name pid roles phase shards activeActors commandsPerSecond}rates{kind type perSecond}stages{stage medianMs slowMs}projections{name lagEvents rebuilding stoppedBy}replay{done total}happenings{at text messageId messageParameters{name value}}posts{createdAt committedAt projectedAt pushedAt post{id text author{name}}}}}"
 ) as Operation<SystemStateQuery, Record<string, never>>;
 
 export type PictureStatusQuery = {

@@ -50,10 +50,10 @@ export function Form({ submit, kind = 'main', onSubmit, children }: FormProps) {
 
 const soon = new Intl.RelativeTimeFormat(locale);
 
-function sentenceOf({ message, retryAfterMs = 0 }: ApiError): string {
+function sentenceOf({ message, messageId, retryAfterMs = 0 }: ApiError): string {
   const minutes = Math.ceil(retryAfterMs / 60_000);
   // Other rate limits have messages that name their cause.
-  return message === t('common.tooManyAttempts') && minutes > 0
+  return messageId === 'error.tooManyAttempts' && minutes > 0
     ? t('common.tooManyAttemptsUntil', { when: soon.format(minutes, 'minute') })
     : message;
 }

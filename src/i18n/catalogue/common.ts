@@ -156,14 +156,6 @@ export const commonTexts = {
     ja: 'さらに古い項目',
     ar: 'عناصر أقدم',
   },
-  'common.tooManyAttempts': {
-    en: 'Too many attempts. Try again later.',
-    de: 'Zu viele Versuche. Versuch es später noch einmal.',
-    es: 'Demasiados intentos. Inténtalo más tarde.',
-    fr: 'Trop de tentatives. Réessaie plus tard.',
-    ja: '試行回数が多すぎます。後でお試しください。',
-    ar: 'محاولات كثيرة. حاول لاحقًا.',
-  },
   'common.tooManyAttemptsUntil': {
     en: 'Too many attempts. Try again {when}.',
     de: 'Zu viele Versuche. Versuch es {when} noch einmal.',

@@ -2,10 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAst } from 'vite';
 import { expect, test } from 'vitest';
-import { apiError } from '../../../src/gateway/errors.ts';
-import { userErrorMessages } from '../../../src/network/errors.ts';
 import { catalogue, translationsOf, translatorOf } from '../../../src/i18n/catalogue.ts';
-import { recognise } from '../../../src/i18n/recognise.ts';
 import type { Texts, Translation } from '../../../src/i18n/text.ts';
 
 const root = join(import.meta.dirname, '../../..');
@@ -59,22 +56,6 @@ test.for(['en', 'de', 'es', 'fr', 'ja', 'ar'] as const)(
     expect(Object.entries(translationsOf(language)).filter(([, text]) => /Starling|[٠-٩]/.test(JSON.stringify(text)))).toEqual([]);
   },
 );
-
-test('each refusal that the site can meet is translated', () => {
-  const ofProgramsAlone = /track|source|command-id|-self$|^not-the-author$|^cannot-pin-others$/;
-  const german = translationsOf('de');
-  const lacking = Object.entries(userErrorMessages).filter(
-    ([code, said]) => !ofProgramsAlone.test(code) && recognise('de', german, said) === said,
-  );
-  expect(lacking).toEqual([]);
-  expect(recognise('de', german, 'A password has at least 8 characters.')).toBe('Ein Passwort hat mindestens 8 Zeichen.');
-  const ofOverload = (['OVERLOADED', 'RATE_LIMITED', 'TIMEOUT', 'NOT_CAUGHT_UP'] as const).map((code) => apiError(code).message);
-  const sources = ['src/gateway', 'src/media', 'src/network'].flatMap(filesIn).filter((file) => !/mastodon|rest/.test(file));
-  const passing = sources.flatMap((file) => read(file).match(/(?<=')[A-Z][^'\n]+ Try again[^'\n]*(?=')/g) ?? []);
-  expect([...ofOverload, ...passing].filter((said) => recognise('de', german, said) === said)).toEqual([]);
-  expect(recognise('de', german, 'The read models cannot be reached at the moment. Try again.')).toContain('Datenbank');
-  expect(recognise('de', german, 'constructor')).toBe('constructor');
-});
 
 test('plurals and numbers follow the language, and placeholders inside values are not expanded', () => {
   const id = 'timelines.newPosts';

@@ -1,6 +1,7 @@
 import { ApiError, execute } from '../../base/api.ts';
 import { signInWithPass } from './suspension-pass.ts';
 import type { Operation, NoVariables } from '../../base/operation.ts';
+import type { ServerMessage } from '../../../src/i18n/server-message.ts';
 
 const pausesMs = [400, 1_500];
 
@@ -11,7 +12,7 @@ export function newCommandId(): string {
 
 export interface Payload {
   readonly pass?: string | null;
-  readonly userErrors: readonly { readonly code: string; readonly message: string }[];
+  readonly userErrors: readonly (Required<ServerMessage> & { readonly code: string })[];
 }
 
 /** The input of an idempotent mutation. */
@@ -50,6 +51,6 @@ export async function send(document: Operation<{ readonly result: Payload }, NoV
   const [refusal] = result.userErrors;
   // Any sign-in method can find that the account is suspended.
   if (result.pass) signInWithPass(result.pass);
-  if (refusal) throw new ApiError(refusal.message, refusal.code);
+  if (refusal) throw new ApiError(refusal, refusal.code);
   return result;
 }

@@ -42,6 +42,14 @@ export type PostVisibility = 'FOLLOWERS' | 'PUBLIC' | 'UNLISTED';
 
 export type WhoMayAnswer = 'EVERYBODY' | 'FOLLOWED' | 'MENTIONED' | 'NOBODY';
 
+export type UserError = {
+  readonly code: string;
+  readonly message: string;
+  readonly messageId: string | null;
+  readonly messageParameters: ReadonlyArray<{ readonly name: string; readonly value: string }>;
+};
+export const userErrorFragment = "fragment UserError on UserError{code message messageId messageParameters{name value}}";
+
 export type ViewerQuery = { readonly viewer: Profile | null; readonly unreadNotifications: number };
 export const viewerQuery = (
   "{viewer{...Profile}unreadNotifications}" + profileFragment + userFragment
@@ -67,11 +75,8 @@ export const postQuery = (
 ) as Operation<PostQuery, { readonly id: string }>;
 
 export type CreatePostMutation = {
-  readonly result: {
-    readonly post: Post | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly post: Post | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const createPostMutation = (
-  "mutation($input:CreatePostInput!){result:createPost(input:$input){post{...Post}userErrors{code message}}}" + postFragment + postContentFragment + userFragment + mediaFragment
+  "mutation($input:CreatePostInput!){result:createPost(input:$input){post{...Post}userErrors{...UserError}}}" + postFragment + userErrorFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<CreatePostMutation, { readonly input: CreatePostInput }>;

@@ -1,3 +1,5 @@
+import type { Texts } from '../../text.ts';
+
 export const accountErrorTexts = {
   'error.accountSuspended': {
     en: 'This account is suspended.',
@@ -159,4 +161,4 @@ export const accountErrorTexts = {
     ja: 'エクスポートが中断されました。もう一度お試しください。',
     ar: 'انقطع التصدير. حاول مجددًا.',
   },
-} as const;
+} as const satisfies Texts;

@@ -1,3 +1,5 @@
+import type { Texts } from '../../text.ts';
+
 export const directMessageErrorTexts = {
   'error.messageEmpty': {
     en: 'A message needs some text or an image.',
@@ -47,4 +49,4 @@ export const directMessageErrorTexts = {
     ja: 'メッセージの宛先は自分以外の1〜{max}人にしてください。',
     ar: 'اختر مستلمًا واحدًا على الأقل، والحد الأقصى {max}.',
   },
-} as const;
+} as const satisfies Texts;

@@ -1,3 +1,5 @@
+import type { Texts } from '../../text.ts';
+
 export const generalErrorTexts = {
   'error.loginRequired': {
     en: 'Log in first. API clients send the header "Authorization: Bearer TOKEN".',
@@ -127,4 +129,4 @@ export const generalErrorTexts = {
     ja: '「{field}」は1〜{max}の数値で入力してください。',
     ar: 'يجب أن يكون «{field}» عددًا موجبًا لا يتجاوز {max}.',
   },
-} as const;
+} as const satisfies Texts;

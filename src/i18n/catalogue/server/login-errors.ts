@@ -1,3 +1,5 @@
+import type { Texts } from '../../text.ts';
+
 export const loginErrorTexts = {
   'error.wrongCredentials': {
     en: 'Incorrect username or password.',
@@ -151,4 +153,4 @@ export const loginErrorTexts = {
     ja: 'このアプリは登録されていません。アプリからこのサーバーを削除し、追加し直してください。',
     ar: 'هذا التطبيق غير مسجّل هنا. أزل هذا الخادم من التطبيق ثم أضفه مجددًا.',
   },
-} as const;
+} as const satisfies Texts;

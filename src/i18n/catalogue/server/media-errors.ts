@@ -1,3 +1,5 @@
+import type { Texts } from '../../text.ts';
+
 export const mediaErrorTexts = {
   'error.uploadNotFound': {
     en: 'Image not found. Unused uploads expire after a day, so upload it again.',
@@ -135,4 +137,4 @@ export const mediaErrorTexts = {
     ja: '代替テキストは{max}文字（{bytes}バイト）以内にしてください。',
     ar: 'الحد الأقصى لعدد أحرف النص البديل هو {max} ({bytes} بايت).',
   },
-} as const;
+} as const satisfies Texts;

@@ -1,3 +1,5 @@
+import type { Texts } from '../../text.ts';
+
 export const moderationErrorTexts = {
   'error.operatorRequired': {
     en: 'Only operators have access to this. Operators are listed in the --operators setting.',
@@ -143,4 +145,4 @@ export const moderationErrorTexts = {
     ja: 'この変更に対応していない旧バージョンのノードがあります。先にすべてのノードを更新してください。',
     ar: 'تعمل بعض العقد بإصدار أقدم لا يدعم هذا التغيير. حدّث جميع العقد أولًا.',
   },
-} as const;
+} as const satisfies Texts;

@@ -1,3 +1,5 @@
+import type { Texts } from '../../text.ts';
+
 export const nodeEventTexts = {
   'nodeEvent.joined': {
     en: '{node} joined',
@@ -47,4 +49,4 @@ export const nodeEventTexts = {
     ja: '{node} が応答しなくなりました。{shards}個のシャードを他のノードへ移動しています',
     ar: 'توقفت العقدة {node} عن الاستجابة: تنتقل أجزاؤها ({shards}) إلى عقد أخرى',
   },
-} as const;
+} as const satisfies Texts;

@@ -1,3 +1,5 @@
+import type { Texts } from '../../text.ts';
+
 export const postErrorTexts = {
   'error.postNotFound': {
     en: 'Post not found.',
@@ -151,4 +153,4 @@ export const postErrorTexts = {
     ja: '検索語は{max}文字以内にしてください（現在{length}文字）。',
     ar: 'الحد الأقصى لعدد أحرف البحث هو {max}، وقد أدخلت {length}.',
   },
-} as const;
+} as const satisfies Texts;

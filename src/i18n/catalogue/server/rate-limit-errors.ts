@@ -1,3 +1,5 @@
+import type { Texts } from '../../text.ts';
+
 export const rateLimitErrorTexts = {
   'error.tooManyAttempts': {
     en: 'Too many attempts. Try again later.',
@@ -79,4 +81,4 @@ export const rateLimitErrorTexts = {
     ja: 'すべての操作が1時間あたりの上限（{max}件）に達しました。{minutes}分後にもう一度お試しください。',
     ar: 'بلغت الحد الأقصى من الإجراءات في الساعة ({max}). حاول مجددًا بعد {minutes} د.',
   },
-} as const;
+} as const satisfies Texts;

@@ -1,3 +1,5 @@
+import type { Texts } from '../../text.ts';
+
 export const relationshipErrorTexts = {
   'error.blocked': {
     en: 'You have blocked this user, or they have blocked you.',
@@ -143,4 +145,4 @@ export const relationshipErrorTexts = {
     ja: '非公開メモは{max}件までです。先に1件削除してください。',
     ar: 'الحد الأقصى للملاحظات الخاصة هو {max}. احذف إحداها أولًا.',
   },
-} as const;
+} as const satisfies Texts;

@@ -148,7 +148,7 @@ test('accepts a search of sentence length, and rejects one over 200 characters',
     expect(await find(type, 'a b c d e f g h i j k l m n o p r s t u v w x y z 1 2 3 4 '.repeat(3))).toEqual([]);
     for (const text of ['a'.repeat(10_000), 'word '.repeat(1_000)])
       expect(await errorOf(type, text)).toMatchObject({
-        message: `A search has at most 200 characters; this one has ${text.length.toLocaleString('en')}.`,
+        message: `A search can have at most 200 characters. This one has ${text.length}.`,
         extensions: { code: 'BAD_USER_INPUT' },
       });
   }

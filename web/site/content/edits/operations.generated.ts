@@ -1,8 +1,10 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
 import type { PostContent } from '../../model/fragments.generated.ts';
+import type { UserError } from '../../model/operations.generated.ts';
 import { mediaFragment } from '../../model/fragments.generated.ts';
 import { postContentFragment } from '../../model/fragments.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type EditPostInput = {
   readonly commandId?: string | null;
@@ -66,11 +68,8 @@ export const postChangesSubscription = (
 ) as Operation<PostChangesSubscription, { readonly ids?: ReadonlyArray<string> | null }>;
 
 export type EditPostMutation = {
-  readonly result: {
-    readonly post: PostContent | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly post: PostContent | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const editPostMutation = (
-  "mutation($input:EditPostInput!){result:editPost(input:$input){post{...PostContent}userErrors{code message}}}" + postContentFragment + mediaFragment
+  "mutation($input:EditPostInput!){result:editPost(input:$input){post{...PostContent}userErrors{...UserError}}}" + postContentFragment + userErrorFragment + mediaFragment
 ) as Operation<EditPostMutation, { readonly input: EditPostInput }>;

@@ -1,6 +1,8 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
 import type { User } from '../../model/fragments.generated.ts';
+import type { UserError } from '../../model/operations.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
 export type DeletePostInput = { readonly commandId?: string | null; readonly id: string };
@@ -29,11 +31,8 @@ export const completeHashtagQuery = (
 ) as Operation<CompleteHashtagQuery, { readonly text: string; readonly first?: number | null }>;
 
 export type DeletePostMutation = {
-  readonly result: {
-    readonly deletedId: string | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly deletedId: string | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const deletePostMutation = (
-  "mutation($input:DeletePostInput!){result:deletePost(input:$input){deletedId userErrors{code message}}}"
+  "mutation($input:DeletePostInput!){result:deletePost(input:$input){deletedId userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<DeletePostMutation, { readonly input: DeletePostInput }>;

@@ -3,10 +3,12 @@ import type { Operation } from '../../../base/operation.ts';
 import type { PageInfo } from '../../model/fragments.generated.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 import type { PostContent } from '../../model/fragments.generated.ts';
+import type { UserError } from '../../model/operations.generated.ts';
 import { mediaFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
 import { postContentFragment } from '../../model/fragments.generated.ts';
 import { postFragment } from '../../model/fragments.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
 export type RevokeQuoteInput = { readonly commandId?: string | null; readonly id: string };
@@ -29,20 +31,13 @@ export const quotesQuery = (
 ) as Operation<QuotesQuery, { readonly id: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type RevokeQuoteMutation = {
-  readonly result: {
-    readonly post: PostContent | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly post: PostContent | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const revokeQuoteMutation = (
-  "mutation($input:RevokeQuoteInput!){result:revokeQuote(input:$input){post{...PostContent}userErrors{code message}}}" + postContentFragment + mediaFragment
+  "mutation($input:RevokeQuoteInput!){result:revokeQuote(input:$input){post{...PostContent}userErrors{...UserError}}}" + postContentFragment + userErrorFragment + mediaFragment
 ) as Operation<RevokeQuoteMutation, { readonly input: RevokeQuoteInput }>;
 
-export type RevokeHiddenQuotesMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type RevokeHiddenQuotesMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const revokeHiddenQuotesMutation = (
-  "mutation($id:ID!){result:revokeHiddenQuotes(id:$id){userErrors{code message}}}"
+  "mutation($id:ID!){result:revokeHiddenQuotes(id:$id){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<RevokeHiddenQuotesMutation, { readonly id: string }>;

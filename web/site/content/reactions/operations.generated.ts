@@ -1,8 +1,10 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
+import type { UserError } from '../../model/operations.generated.ts';
 import type { UserPage } from '../../model/fragments.generated.ts';
 import { listedUserFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 import { userPageFragment } from '../../model/fragments.generated.ts';
 
@@ -15,61 +17,61 @@ export type RepostInput = { readonly commandId?: string | null; readonly id: str
 export type LikeMutation = {
   readonly result: {
     readonly post: { readonly id: string; readonly likeCount: number; readonly viewerLikes: boolean } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const likeMutation = (
-  "mutation($input:LikeInput!){result:like(input:$input){post{id likeCount viewerLikes}userErrors{code message}}}"
+  "mutation($input:LikeInput!){result:like(input:$input){post{id likeCount viewerLikes}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<LikeMutation, { readonly input: LikeInput }>;
 
 export type UnlikeMutation = {
   readonly result: {
     readonly post: { readonly id: string; readonly likeCount: number; readonly viewerLikes: boolean } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const unlikeMutation = (
-  "mutation($input:LikeInput!){result:unlike(input:$input){post{id likeCount viewerLikes}userErrors{code message}}}"
+  "mutation($input:LikeInput!){result:unlike(input:$input){post{id likeCount viewerLikes}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<UnlikeMutation, { readonly input: LikeInput }>;
 
 export type RepostMutation = {
   readonly result: {
     readonly post: { readonly id: string; readonly repostCount: number; readonly viewerReposted: boolean } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const repostMutation = (
-  "mutation($input:RepostInput!){result:repost(input:$input){post{id repostCount viewerReposted}userErrors{code message}}}"
+  "mutation($input:RepostInput!){result:repost(input:$input){post{id repostCount viewerReposted}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<RepostMutation, { readonly input: RepostInput }>;
 
 export type UndoRepostMutation = {
   readonly result: {
     readonly post: { readonly id: string; readonly repostCount: number; readonly viewerReposted: boolean } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const undoRepostMutation = (
-  "mutation($input:RepostInput!){result:undoRepost(input:$input){post{id repostCount viewerReposted}userErrors{code message}}}"
+  "mutation($input:RepostInput!){result:undoRepost(input:$input){post{id repostCount viewerReposted}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<UndoRepostMutation, { readonly input: RepostInput }>;
 
 export type BookmarkMutation = {
   readonly result: {
     readonly post: { readonly id: string; readonly viewerBookmarked: boolean } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const bookmarkMutation = (
-  "mutation($input:BookmarkInput!){result:bookmark(input:$input){post{id viewerBookmarked}userErrors{code message}}}"
+  "mutation($input:BookmarkInput!){result:bookmark(input:$input){post{id viewerBookmarked}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<BookmarkMutation, { readonly input: BookmarkInput }>;
 
 export type RemoveBookmarkMutation = {
   readonly result: {
     readonly post: { readonly id: string; readonly viewerBookmarked: boolean } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const removeBookmarkMutation = (
-  "mutation($input:BookmarkInput!){result:removeBookmark(input:$input){post{id viewerBookmarked}userErrors{code message}}}"
+  "mutation($input:BookmarkInput!){result:removeBookmark(input:$input){post{id viewerBookmarked}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<RemoveBookmarkMutation, { readonly input: BookmarkInput }>;
 
 export type LikedByQuery = { readonly parent: { readonly page: UserPage } | null };

@@ -1,9 +1,11 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
 import type { Post } from '../../model/fragments.generated.ts';
+import type { UserError } from '../../model/operations.generated.ts';
 import { mediaFragment } from '../../model/fragments.generated.ts';
 import { postContentFragment } from '../../model/fragments.generated.ts';
 import { postFragment } from '../../model/fragments.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
 export type ThreadInput = { readonly commandId?: string | null; readonly id: string };
@@ -51,39 +53,36 @@ export const threadChangesSubscription = (
 export type SetReplyControlMutation = {
   readonly result: {
     readonly post: { readonly id: string } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const setReplyControlMutation = (
-  "mutation($input:WhoMayAnswerInput!){result:setWhoMayAnswer(input:$input){post{id}userErrors{code message}}}"
+  "mutation($input:WhoMayAnswerInput!){result:setWhoMayAnswer(input:$input){post{id}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<SetReplyControlMutation, { readonly input: WhoMayAnswerInput }>;
 
 export type HideReplyMutation = {
   readonly result: {
     readonly post: { readonly id: string } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const hideReplyMutation = (
-  "mutation($input:ThreadInput!){result:hideAnswer(input:$input){post{id}userErrors{code message}}}"
+  "mutation($input:ThreadInput!){result:hideAnswer(input:$input){post{id}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<HideReplyMutation, { readonly input: ThreadInput }>;
 
 export type UnhideReplyMutation = {
   readonly result: {
     readonly post: { readonly id: string } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const unhideReplyMutation = (
-  "mutation($input:ThreadInput!){result:unhideAnswer(input:$input){post{id}userErrors{code message}}}"
+  "mutation($input:ThreadInput!){result:unhideAnswer(input:$input){post{id}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<UnhideReplyMutation, { readonly input: ThreadInput }>;
 
 export type HideRepliesOfMutation = {
-  readonly result: {
-    readonly count: number;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly count: number; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const hideRepliesOfMutation = (
-  "mutation($handle:String!){result:hideAnswersOf(handle:$handle){count userErrors{code message}}}"
+  "mutation($handle:String!){result:hideAnswersOf(handle:$handle){count userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<HideRepliesOfMutation, { readonly handle: string }>;

@@ -1,5 +1,7 @@
 // Generated from participation.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
+import type { UserError } from '../../model/operations.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type ThreadInput = { readonly commandId?: string | null; readonly id: string };
 
@@ -22,19 +24,19 @@ export const participationQuery = (
 export type LeaveThreadMutation = {
   readonly result: {
     readonly post: { readonly id: string } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const leaveThreadMutation = (
-  "mutation($input:ThreadInput!){result:leaveThread(input:$input){post{id}userErrors{code message}}}"
+  "mutation($input:ThreadInput!){result:leaveThread(input:$input){post{id}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<LeaveThreadMutation, { readonly input: ThreadInput }>;
 
 export type RejoinThreadMutation = {
   readonly result: {
     readonly post: { readonly id: string } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const rejoinThreadMutation = (
-  "mutation($input:ThreadInput!){result:rejoinThread(input:$input){post{id}userErrors{code message}}}"
+  "mutation($input:ThreadInput!){result:rejoinThread(input:$input){post{id}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<RejoinThreadMutation, { readonly input: ThreadInput }>;

@@ -5,12 +5,14 @@ import type { Operation } from '../../../base/operation.ts';
 import type { PageInfo } from '../../model/fragments.generated.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 import type { User } from '../../model/fragments.generated.ts';
+import type { UserError } from '../../model/operations.generated.ts';
 import { edgeFragment } from '../timelines/operations.generated.ts';
 import { groupedEdgesFragment } from '../timelines/operations.generated.ts';
 import { mediaFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
 import { postContentFragment } from '../../model/fragments.generated.ts';
 import { postFragment } from '../../model/fragments.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
 export type CreateListInput = {
@@ -98,59 +100,59 @@ export const listPostsSubscription = (
 export type CreateListMutation = {
   readonly result: {
     readonly list: { readonly id: string; readonly title: string } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const createListMutation = (
-  "mutation($input:CreateListInput!){result:createList(input:$input){list{id title}userErrors{code message}}}"
+  "mutation($input:CreateListInput!){result:createList(input:$input){list{id title}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<CreateListMutation, { readonly input: CreateListInput }>;
 
 export type RenameListMutation = {
   readonly result: {
     readonly list: { readonly id: string; readonly title: string } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const renameListMutation = (
-  "mutation($input:RenameListInput!){result:renameList(input:$input){list{id title}userErrors{code message}}}"
+  "mutation($input:RenameListInput!){result:renameList(input:$input){list{id title}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<RenameListMutation, { readonly input: RenameListInput }>;
 
 export type SetListReplyPolicyMutation = {
   readonly result: {
     readonly list: { readonly id: string; readonly title: string } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const setListReplyPolicyMutation = (
-  "mutation($input:SetListReplyPolicyInput!){result:setListReplyPolicy(input:$input){list{id title}userErrors{code message}}}"
+  "mutation($input:SetListReplyPolicyInput!){result:setListReplyPolicy(input:$input){list{id title}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<SetListReplyPolicyMutation, { readonly input: SetListReplyPolicyInput }>;
 
 export type DeleteListMutation = {
   readonly result: {
     readonly list: { readonly id: string; readonly title: string } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const deleteListMutation = (
-  "mutation($input:DeleteListInput!){result:deleteList(input:$input){list{id title}userErrors{code message}}}"
+  "mutation($input:DeleteListInput!){result:deleteList(input:$input){list{id title}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<DeleteListMutation, { readonly input: DeleteListInput }>;
 
 export type AddToListMutation = {
   readonly result: {
     readonly list: { readonly id: string; readonly title: string } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const addToListMutation = (
-  "mutation($input:ListMemberInput!){result:addToList(input:$input){list{id title}userErrors{code message}}}"
+  "mutation($input:ListMemberInput!){result:addToList(input:$input){list{id title}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<AddToListMutation, { readonly input: ListMemberInput }>;
 
 export type RemoveFromListMutation = {
   readonly result: {
     readonly list: { readonly id: string; readonly title: string } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const removeFromListMutation = (
-  "mutation($input:ListMemberInput!){result:removeFromList(input:$input){list{id title}userErrors{code message}}}"
+  "mutation($input:ListMemberInput!){result:removeFromList(input:$input){list{id title}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<RemoveFromListMutation, { readonly input: ListMemberInput }>;

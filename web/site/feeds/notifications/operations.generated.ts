@@ -3,10 +3,12 @@ import type { Operation } from '../../../base/operation.ts';
 import type { PageInfo } from '../../model/fragments.generated.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 import type { User } from '../../model/fragments.generated.ts';
+import type { UserError } from '../../model/operations.generated.ts';
 import { mediaFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
 import { postContentFragment } from '../../model/fragments.generated.ts';
 import { postFragment } from '../../model/fragments.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
 export type NotificationFilter = 'MENTIONS' | 'STRANGERS';
@@ -57,11 +59,7 @@ export const newNotificationsSubscription = (
   "subscription($after:String$since:Position){edge:notifications(after:$after since:$since){cursor node{...NotificationFields}}}" + notificationFieldsFragment + userFragment + postFragment + postContentFragment + mediaFragment
 ) as Operation<NewNotificationsSubscription, { readonly after?: string | null; readonly since?: string | null }>;
 
-export type MarkNotificationsReadMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type MarkNotificationsReadMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const markNotificationsReadMutation = (
-  "mutation($upTo:String!){result:markNotificationsRead(upTo:$upTo){userErrors{code message}}}"
+  "mutation($upTo:String!){result:markNotificationsRead(upTo:$upTo){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<MarkNotificationsReadMutation, { readonly upTo: string }>;

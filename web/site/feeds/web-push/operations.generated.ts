@@ -1,5 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
+import type { UserError } from '../../model/operations.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type WebPushInput = {
   readonly answers: boolean;
@@ -16,20 +18,12 @@ export const webPushKeyQuery = (
   "{webPushKey}"
 ) as Operation<WebPushKeyQuery, Record<string, never>>;
 
-export type SubscribeWebPushMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type SubscribeWebPushMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const subscribeWebPushMutation = (
-  "mutation($input:WebPushInput!){result:subscribeWebPush(input:$input){userErrors{code message}}}"
+  "mutation($input:WebPushInput!){result:subscribeWebPush(input:$input){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<SubscribeWebPushMutation, { readonly input: WebPushInput }>;
 
-export type UnsubscribeWebPushMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type UnsubscribeWebPushMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const unsubscribeWebPushMutation = (
-  "mutation{result:unsubscribeWebPush{userErrors{code message}}}"
+  "mutation{result:unsubscribeWebPush{userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<UnsubscribeWebPushMutation, Record<string, never>>;

@@ -2,8 +2,10 @@
 import type { ListedUser } from '../../model/fragments.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
 import type { PageInfo } from '../../model/fragments.generated.ts';
+import type { UserError } from '../../model/operations.generated.ts';
 import { listedUserFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
 export type BlockInput = { readonly commandId?: string | null; readonly handle: string };
@@ -72,59 +74,59 @@ export const suspendedAccountsQuery = (
 export type RemoveSuspendedFollowerMutation = {
   readonly result: {
     readonly viewer: { readonly followerCount: number; readonly followingCount: number } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const removeSuspendedFollowerMutation = (
-  "mutation($input:FollowInput!){result:removeFollower(input:$input){viewer{followerCount followingCount}userErrors{code message}}}"
+  "mutation($input:FollowInput!){result:removeFollower(input:$input){viewer{followerCount followingCount}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<RemoveSuspendedFollowerMutation, { readonly input: FollowInput }>;
 
 export type UnfollowSuspendedMutation = {
   readonly result: {
     readonly viewer: { readonly followerCount: number; readonly followingCount: number } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const unfollowSuspendedMutation = (
-  "mutation($input:FollowInput!){result:unfollow(input:$input){viewer{followerCount followingCount}userErrors{code message}}}"
+  "mutation($input:FollowInput!){result:unfollow(input:$input){viewer{followerCount followingCount}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<UnfollowSuspendedMutation, { readonly input: FollowInput }>;
 
 export type MuteSuspendedMutation = {
   readonly result: {
     readonly viewer: { readonly followerCount: number; readonly followingCount: number } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const muteSuspendedMutation = (
-  "mutation($input:MuteInput!){result:mute(input:$input){viewer{followerCount followingCount}userErrors{code message}}}"
+  "mutation($input:MuteInput!){result:mute(input:$input){viewer{followerCount followingCount}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<MuteSuspendedMutation, { readonly input: MuteInput }>;
 
 export type UnmuteSuspendedMutation = {
   readonly result: {
     readonly viewer: { readonly followerCount: number; readonly followingCount: number } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const unmuteSuspendedMutation = (
-  "mutation($input:MuteInput!){result:unmute(input:$input){viewer{followerCount followingCount}userErrors{code message}}}"
+  "mutation($input:MuteInput!){result:unmute(input:$input){viewer{followerCount followingCount}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<UnmuteSuspendedMutation, { readonly input: MuteInput }>;
 
 export type BlockSuspendedMutation = {
   readonly result: {
     readonly viewer: { readonly followerCount: number; readonly followingCount: number } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const blockSuspendedMutation = (
-  "mutation($input:BlockInput!){result:block(input:$input){viewer{followerCount followingCount}userErrors{code message}}}"
+  "mutation($input:BlockInput!){result:block(input:$input){viewer{followerCount followingCount}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<BlockSuspendedMutation, { readonly input: BlockInput }>;
 
 export type UnblockSuspendedMutation = {
   readonly result: {
     readonly viewer: { readonly followerCount: number; readonly followingCount: number } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const unblockSuspendedMutation = (
-  "mutation($input:BlockInput!){result:unblock(input:$input){viewer{followerCount followingCount}userErrors{code message}}}"
+  "mutation($input:BlockInput!){result:unblock(input:$input){viewer{followerCount followingCount}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<UnblockSuspendedMutation, { readonly input: BlockInput }>;

@@ -1,5 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
+import type { UserError } from '../../model/operations.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type CreateFilterInput = {
   readonly action?: FilterAction | null;
@@ -60,41 +62,29 @@ export const preferencesQuery = (
 ) as Operation<PreferencesQuery, { readonly atLeast?: string | null }>;
 
 export type MuteWordMutation = {
-  readonly result: {
-    readonly position: string | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly position: string | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const muteWordMutation = (
-  "mutation($input:MuteWordInput!){result:muteWord(input:$input){position userErrors{code message}}}"
+  "mutation($input:MuteWordInput!){result:muteWord(input:$input){position userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<MuteWordMutation, { readonly input: MuteWordInput }>;
 
 export type CreateFilterMutation = {
-  readonly result: {
-    readonly position: string | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly position: string | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const createFilterMutation = (
-  "mutation($input:CreateFilterInput!){result:createFilter(input:$input){position userErrors{code message}}}"
+  "mutation($input:CreateFilterInput!){result:createFilter(input:$input){position userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<CreateFilterMutation, { readonly input: CreateFilterInput }>;
 
 export type UpdateFilterMutation = {
-  readonly result: {
-    readonly position: string | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly position: string | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const updateFilterMutation = (
-  "mutation($input:UpdateFilterInput!){result:updateFilter(input:$input){position userErrors{code message}}}"
+  "mutation($input:UpdateFilterInput!){result:updateFilter(input:$input){position userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<UpdateFilterMutation, { readonly input: UpdateFilterInput }>;
 
 export type DeleteFilterMutation = {
-  readonly result: {
-    readonly position: string | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly position: string | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const deleteFilterMutation = (
-  "mutation($input:DeleteFilterInput!){result:deleteFilter(input:$input){position userErrors{code message}}}"
+  "mutation($input:DeleteFilterInput!){result:deleteFilter(input:$input){position userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<DeleteFilterMutation, { readonly input: DeleteFilterInput }>;

@@ -2,7 +2,9 @@
 import type { Operation } from '../../../base/operation.ts';
 import type { PageInfo } from '../../model/fragments.generated.ts';
 import type { User } from '../../model/fragments.generated.ts';
+import type { UserError } from '../../model/operations.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
 export type FollowInput = { readonly commandId?: string | null; readonly handle: string };
@@ -30,40 +32,40 @@ export type AcceptFollowerMutation = {
   readonly result: {
     readonly user: User & { readonly followsViewer: boolean } | null;
     readonly viewer: { readonly followerCount: number } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const acceptFollowerMutation = (
-  "mutation($input:FollowInput!){result:acceptFollower(input:$input){user{...User followsViewer}viewer{followerCount}userErrors{code message}}}" + userFragment
+  "mutation($input:FollowInput!){result:acceptFollower(input:$input){user{...User followsViewer}viewer{followerCount}userErrors{...UserError}}}" + userFragment + userErrorFragment
 ) as Operation<AcceptFollowerMutation, { readonly input: FollowInput }>;
 
 export type RemoveFollowerMutation = {
   readonly result: {
     readonly user: User & { readonly followsViewer: boolean } | null;
     readonly viewer: { readonly followerCount: number } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const removeFollowerMutation = (
-  "mutation($input:FollowInput!){result:removeFollower(input:$input){user{...User followsViewer}viewer{followerCount}userErrors{code message}}}" + userFragment
+  "mutation($input:FollowInput!){result:removeFollower(input:$input){user{...User followsViewer}viewer{followerCount}userErrors{...UserError}}}" + userFragment + userErrorFragment
 ) as Operation<RemoveFollowerMutation, { readonly input: FollowInput }>;
 
 export type LockAccountMutation = {
   readonly result: {
     readonly viewer: { readonly locked: boolean; readonly followerCount: number } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const lockAccountMutation = (
-  "mutation($input:LockInput!){result:lockAccount(input:$input){viewer{locked followerCount}userErrors{code message}}}"
+  "mutation($input:LockInput!){result:lockAccount(input:$input){viewer{locked followerCount}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<LockAccountMutation, { readonly input: LockInput }>;
 
 export type UnlockAccountMutation = {
   readonly result: {
     readonly viewer: { readonly locked: boolean; readonly followerCount: number } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const unlockAccountMutation = (
-  "mutation($input:LockInput!){result:unlockAccount(input:$input){viewer{locked followerCount}userErrors{code message}}}"
+  "mutation($input:LockInput!){result:unlockAccount(input:$input){viewer{locked followerCount}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<UnlockAccountMutation, { readonly input: LockInput }>;

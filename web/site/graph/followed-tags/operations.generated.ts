@@ -1,5 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
+import type { UserError } from '../../model/operations.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type FollowTagInput = { readonly commandId?: string | null; readonly tag: string };
 
@@ -8,20 +10,12 @@ export const followsTagQuery = (
   "query($tag:String!){followsTag(tag:$tag)}"
 ) as Operation<FollowsTagQuery, { readonly tag: string }>;
 
-export type FollowTagMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type FollowTagMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const followTagMutation = (
-  "mutation($input:FollowTagInput!){result:followTag(input:$input){userErrors{code message}}}"
+  "mutation($input:FollowTagInput!){result:followTag(input:$input){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<FollowTagMutation, { readonly input: FollowTagInput }>;
 
-export type UnfollowTagMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type UnfollowTagMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const unfollowTagMutation = (
-  "mutation($input:FollowTagInput!){result:unfollowTag(input:$input){userErrors{code message}}}"
+  "mutation($input:FollowTagInput!){result:unfollowTag(input:$input){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<UnfollowTagMutation, { readonly input: FollowTagInput }>;

@@ -1,5 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
+import type { UserError } from '../../model/operations.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type SetPrivateNoteInput = { readonly commandId?: string | null; readonly handle: string; readonly text: string };
 
@@ -11,9 +13,9 @@ export const privateNoteQuery = (
 export type SetPrivateNoteMutation = {
   readonly result: {
     readonly user: { readonly id: string } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const setPrivateNoteMutation = (
-  "mutation($input:SetPrivateNoteInput!){result:setPrivateNote(input:$input){user{id}userErrors{code message}}}"
+  "mutation($input:SetPrivateNoteInput!){result:setPrivateNote(input:$input){user{id}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<SetPrivateNoteMutation, { readonly input: SetPrivateNoteInput }>;

@@ -1,5 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
+import type { UserError } from '../../model/operations.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type ChangePasswordInput = {
   readonly commandId?: string | null;
@@ -71,87 +73,65 @@ export type UpdateProfileMutation = {
       readonly avatar: { readonly previewUrl: string } | null;
       readonly header: { readonly url: string; readonly description: string | null } | null;
     } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const updateProfileMutation = (
-  "mutation($input:UpdateProfileInput!){result:updateProfile(input:$input){user{name bio avatar{previewUrl}header{url description}}userErrors{code message}}}"
+  "mutation($input:UpdateProfileInput!){result:updateProfile(input:$input){user{name bio avatar{previewUrl}header{url description}}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<UpdateProfileMutation, { readonly input: UpdateProfileInput }>;
 
-export type EndSessionMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type EndSessionMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const endSessionMutation = (
-  "mutation($id:ID!){result:endSession(id:$id){userErrors{code message}}}"
+  "mutation($id:ID!){result:endSession(id:$id){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<EndSessionMutation, { readonly id: string }>;
 
-export type ChangePasswordMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type ChangePasswordMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const changePasswordMutation = (
-  "mutation($input:ChangePasswordInput!){result:changePassword(input:$input){userErrors{code message}}}"
+  "mutation($input:ChangePasswordInput!){result:changePassword(input:$input){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<ChangePasswordMutation, { readonly input: ChangePasswordInput }>;
 
-export type RemovePasswordMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type RemovePasswordMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const removePasswordMutation = (
-  "mutation{result:removePassword{userErrors{code message}}}"
+  "mutation{result:removePassword{userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<RemovePasswordMutation, Record<string, never>>;
 
-export type ProveByPasswordMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type ProveByPasswordMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const proveByPasswordMutation = (
-  "mutation($input:ProveByPasswordInput!){result:proveByPassword(input:$input){userErrors{code message}}}"
+  "mutation($input:ProveByPasswordInput!){result:proveByPassword(input:$input){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<ProveByPasswordMutation, { readonly input: ProveByPasswordInput }>;
 
 export type MakeRecoveryCodeMutation = {
-  readonly result: {
-    readonly code: string | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly code: string | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const makeRecoveryCodeMutation = (
-  "mutation{result:makeRecoveryCode{code userErrors{code message}}}"
+  "mutation{result:makeRecoveryCode{code userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<MakeRecoveryCodeMutation, Record<string, never>>;
 
 export type MakeLoginLinkMutation = {
-  readonly result: {
-    readonly url: string | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly url: string | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const makeLoginLinkMutation = (
-  "mutation{result:makeLoginLink{url userErrors{code message}}}"
+  "mutation{result:makeLoginLink{url userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<MakeLoginLinkMutation, Record<string, never>>;
 
 export type RecoverAccountMutation = {
   readonly result: {
     readonly token: string | null;
     readonly pass: string | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const recoverAccountMutation = (
-  "mutation($input:RecoverAccountInput!){result:recoverAccount(input:$input){token pass userErrors{code message}}}"
+  "mutation($input:RecoverAccountInput!){result:recoverAccount(input:$input){token pass userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<RecoverAccountMutation, { readonly input: RecoverAccountInput }>;
 
 export type LoginByLinkMutation = {
   readonly result: {
     readonly token: string | null;
     readonly pass: string | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const loginByLinkMutation = (
-  "mutation($input:LoginByLinkInput!){result:loginByLink(input:$input){token pass userErrors{code message}}}"
+  "mutation($input:LoginByLinkInput!){result:loginByLink(input:$input){token pass userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<LoginByLinkMutation, { readonly input: LoginByLinkInput }>;

@@ -1,5 +1,7 @@
 // Generated from session.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
+import type { UserError } from '../../model/operations.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type DeleteAccountInput = { readonly commandId?: string | null; readonly password?: string | null };
 
@@ -9,37 +11,26 @@ export type LoginMutation = {
   readonly result: {
     readonly token: string | null;
     readonly pass: string | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const loginMutation = (
-  "mutation($input:LoginInput!){result:login(input:$input){token pass userErrors{code message}}}"
+  "mutation($input:LoginInput!){result:login(input:$input){token pass userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<LoginMutation, { readonly input: LoginInput }>;
 
-export type LogoutMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type LogoutMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const logoutMutation = (
-  "mutation{result:logout{userErrors{code message}}}"
+  "mutation{result:logout{userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<LogoutMutation, Record<string, never>>;
 
-export type LogoutEverywhereMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type LogoutEverywhereMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const logoutEverywhereMutation = (
-  "mutation{result:logoutEverywhere{userErrors{code message}}}"
+  "mutation{result:logoutEverywhere{userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<LogoutEverywhereMutation, Record<string, never>>;
 
 export type DeleteAccountMutation = {
-  readonly result: {
-    readonly position: string | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly position: string | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const deleteAccountMutation = (
-  "mutation($input:DeleteAccountInput!){result:deleteAccount(input:$input){position userErrors{code message}}}"
+  "mutation($input:DeleteAccountInput!){result:deleteAccount(input:$input){position userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<DeleteAccountMutation, { readonly input: DeleteAccountInput }>;

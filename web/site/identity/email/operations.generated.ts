@@ -1,5 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
+import type { UserError } from '../../model/operations.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type AccountLinkInput = { readonly token: string };
 
@@ -47,57 +49,34 @@ export const undoLinksQuery = (
   "{waysIn{emailUndoLinks{address expiresAt}}}"
 ) as Operation<UndoLinksQuery, Record<string, never>>;
 
-export type ChangeEmailMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type ChangeEmailMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const changeEmailMutation = (
-  "mutation($input:ChangeEmailInput!){result:changeEmail(input:$input){userErrors{code message}}}"
+  "mutation($input:ChangeEmailInput!){result:changeEmail(input:$input){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<ChangeEmailMutation, { readonly input: ChangeEmailInput }>;
 
-export type CancelEmailChangeMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type CancelEmailChangeMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const cancelEmailChangeMutation = (
-  "mutation{result:cancelEmailChange{userErrors{code message}}}"
+  "mutation{result:cancelEmailChange{userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<CancelEmailChangeMutation, Record<string, never>>;
 
-export type ConfirmEmailMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type ConfirmEmailMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const confirmEmailMutation = (
-  "mutation($input:AccountLinkInput!){result:confirmEmail(input:$input){userErrors{code message}}}"
+  "mutation($input:AccountLinkInput!){result:confirmEmail(input:$input){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<ConfirmEmailMutation, { readonly input: AccountLinkInput }>;
 
-export type RemoveEmailMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type RemoveEmailMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const removeEmailMutation = (
-  "mutation($input:RemoveEmailInput!){result:removeEmail(input:$input){userErrors{code message}}}"
+  "mutation($input:RemoveEmailInput!){result:removeEmail(input:$input){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<RemoveEmailMutation, { readonly input: RemoveEmailInput }>;
 
-export type SetEmailLanguageMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type SetEmailLanguageMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const setEmailLanguageMutation = (
-  "mutation($input:EmailLanguageInput!){result:setEmailLanguage(input:$input){userErrors{code message}}}"
+  "mutation($input:EmailLanguageInput!){result:setEmailLanguage(input:$input){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<SetEmailLanguageMutation, { readonly input: EmailLanguageInput }>;
 
 export type UndoEmailChangeMutation = {
-  readonly result: {
-    readonly resetToken: string | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly resetToken: string | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const undoEmailChangeMutation = (
-  "mutation($input:AccountLinkInput!){result:undoEmailChange(input:$input){resetToken userErrors{code message}}}"
+  "mutation($input:AccountLinkInput!){result:undoEmailChange(input:$input){resetToken userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<UndoEmailChangeMutation, { readonly input: AccountLinkInput }>;

@@ -1,5 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
+import type { UserError } from '../../model/operations.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type AllowAppInput = { readonly query: string };
 
@@ -17,9 +19,9 @@ export type AllowAppMutation = {
   readonly result: {
     readonly code: string | null;
     readonly url: string | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const allowAppMutation = (
-  "mutation($input:AllowAppInput!){result:allowApp(input:$input){code url userErrors{code message}}}"
+  "mutation($input:AllowAppInput!){result:allowApp(input:$input){code url userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<AllowAppMutation, { readonly input: AllowAppInput }>;

@@ -1,5 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
+import type { UserError } from '../../model/operations.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type JoinByProviderInput = {
   readonly handle: string;
@@ -22,33 +24,33 @@ export type BeginProviderLoginMutation = {
   readonly result: {
     readonly url: string | null;
     readonly ticket: string | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const beginProviderLoginMutation = (
-  "mutation{result:beginProviderLogin{url ticket userErrors{code message}}}"
+  "mutation{result:beginProviderLogin{url ticket userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<BeginProviderLoginMutation, Record<string, never>>;
 
 export type BeginProviderLinkMutation = {
   readonly result: {
     readonly url: string | null;
     readonly ticket: string | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const beginProviderLinkMutation = (
-  "mutation{result:beginProviderLink{url ticket userErrors{code message}}}"
+  "mutation{result:beginProviderLink{url ticket userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<BeginProviderLinkMutation, Record<string, never>>;
 
 export type BeginProviderProofMutation = {
   readonly result: {
     readonly url: string | null;
     readonly ticket: string | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const beginProviderProofMutation = (
-  "mutation{result:beginProviderProof{url ticket userErrors{code message}}}"
+  "mutation{result:beginProviderProof{url ticket userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<BeginProviderProofMutation, Record<string, never>>;
 
 export type LoginByProviderMutation = {
@@ -63,46 +65,31 @@ export type LoginByProviderMutation = {
       readonly admitted: boolean;
       readonly application: string | null;
     } | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
+    readonly userErrors: ReadonlyArray<UserError>;
   };
 };
 export const loginByProviderMutation = (
-  "mutation($input:ProviderAnswerInput!){result:loginByProvider(input:$input){token pass logoutUrl newcomer{ticket handle name admitted application}userErrors{code message}}}"
+  "mutation($input:ProviderAnswerInput!){result:loginByProvider(input:$input){token pass logoutUrl newcomer{ticket handle name admitted application}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<LoginByProviderMutation, { readonly input: ProviderAnswerInput }>;
 
 export type JoinByProviderMutation = {
-  readonly result: {
-    readonly token: string | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly token: string | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const joinByProviderMutation = (
-  "mutation($input:JoinByProviderInput!){result:joinByProvider(input:$input){token userErrors{code message}}}"
+  "mutation($input:JoinByProviderInput!){result:joinByProvider(input:$input){token userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<JoinByProviderMutation, { readonly input: JoinByProviderInput }>;
 
-export type LinkProviderMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type LinkProviderMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const linkProviderMutation = (
-  "mutation($input:ProviderAnswerInput!){result:linkProvider(input:$input){userErrors{code message}}}"
+  "mutation($input:ProviderAnswerInput!){result:linkProvider(input:$input){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<LinkProviderMutation, { readonly input: ProviderAnswerInput }>;
 
-export type UnlinkProviderMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type UnlinkProviderMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const unlinkProviderMutation = (
-  "mutation{result:unlinkProvider{userErrors{code message}}}"
+  "mutation{result:unlinkProvider{userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<UnlinkProviderMutation, Record<string, never>>;
 
-export type ProveByProviderMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type ProveByProviderMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const proveByProviderMutation = (
-  "mutation($input:ProviderAnswerInput!){result:proveByProvider(input:$input){userErrors{code message}}}"
+  "mutation($input:ProviderAnswerInput!){result:proveByProvider(input:$input){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<ProveByProviderMutation, { readonly input: ProviderAnswerInput }>;

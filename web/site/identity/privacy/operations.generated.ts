@@ -1,5 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
+import type { UserError } from '../../model/operations.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type ChangePrivacyInput = {
   readonly commandId?: string | null;
@@ -9,11 +11,8 @@ export type ChangePrivacyInput = {
 };
 
 export type ChangePrivacyMutation = {
-  readonly result: {
-    readonly position: string | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly position: string | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const changePrivacyMutation = (
-  "mutation($input:ChangePrivacyInput!){result:changePrivacy(input:$input){position userErrors{code message}}}"
+  "mutation($input:ChangePrivacyInput!){result:changePrivacy(input:$input){position userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<ChangePrivacyMutation, { readonly input: ChangePrivacyInput }>;

@@ -1,5 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
+import type { UserError } from '../../model/operations.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type CreateInvitationInput = { readonly days?: number; readonly note?: string; readonly uses?: number };
 
@@ -66,65 +68,38 @@ export const applicationsQuery = (
 ) as Operation<ApplicationsQuery, { readonly first: number; readonly after?: string | null }>;
 
 export type RegisterMutation = {
-  readonly result: {
-    readonly token: string | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly token: string | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const registerMutation = (
-  "mutation($input:RegisterInput!){result:register(input:$input){token userErrors{code message}}}"
+  "mutation($input:RegisterInput!){result:register(input:$input){token userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<RegisterMutation, { readonly input: RegisterInput }>;
 
-export type SetJoiningMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type SetJoiningMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const setJoiningMutation = (
-  "mutation($way:Joining!){result:setJoining(way:$way){userErrors{code message}}}"
+  "mutation($way:Joining!){result:setJoining(way:$way){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<SetJoiningMutation, { readonly way: Joining }>;
 
-export type CreateInvitationMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type CreateInvitationMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const createInvitationMutation = (
-  "mutation($input:CreateInvitationInput!){result:createInvitation(input:$input){userErrors{code message}}}"
+  "mutation($input:CreateInvitationInput!){result:createInvitation(input:$input){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<CreateInvitationMutation, { readonly input: CreateInvitationInput }>;
 
-export type EndInvitationMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type EndInvitationMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const endInvitationMutation = (
-  "mutation($code:String!){result:endInvitation(code:$code){userErrors{code message}}}"
+  "mutation($code:String!){result:endInvitation(code:$code){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<EndInvitationMutation, { readonly code: string }>;
 
-export type ApproveApplicationMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type ApproveApplicationMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const approveApplicationMutation = (
-  "mutation($id:ID!){result:approveApplication(id:$id){userErrors{code message}}}"
+  "mutation($id:ID!){result:approveApplication(id:$id){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<ApproveApplicationMutation, { readonly id: string }>;
 
-export type RefuseApplicationMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type RefuseApplicationMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const refuseApplicationMutation = (
-  "mutation($id:ID!){result:refuseApplication(id:$id){userErrors{code message}}}"
+  "mutation($id:ID!){result:refuseApplication(id:$id){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<RefuseApplicationMutation, { readonly id: string }>;
 
-export type RefuseApplicationsMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type RefuseApplicationsMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const refuseApplicationsMutation = (
-  "mutation($ids:[ID!]!){result:refuseApplications(ids:$ids){userErrors{code message}}}"
+  "mutation($ids:[ID!]!){result:refuseApplications(ids:$ids){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<RefuseApplicationsMutation, { readonly ids: ReadonlyArray<string> }>;

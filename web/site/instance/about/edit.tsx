@@ -39,7 +39,7 @@ function Editor({ about }: { readonly about: About }) {
     identity.value = result.about;
     if (!refusal) return go('/about');
     setNewer(result.about);
-    throw new ApiError(refusal.message, refusal.code);
+    throw new ApiError(refusal, refusal.code);
   };
   return (
     <div class="about">

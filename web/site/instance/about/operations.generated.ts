@@ -1,5 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
+import type { UserError } from '../../model/operations.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type DescribeSiteInput = {
   readonly contact: string;
@@ -38,11 +40,8 @@ export const viewerRoleQuery = (
 ) as Operation<ViewerRoleQuery, Record<string, never>>;
 
 export type DescribeSiteMutation = {
-  readonly result: {
-    readonly about: About;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly about: About; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const describeSiteMutation = (
-  "mutation($input:DescribeSiteInput!){result:describeSite(input:$input){about{...About}userErrors{code message}}}" + aboutFragment
+  "mutation($input:DescribeSiteInput!){result:describeSite(input:$input){about{...About}userErrors{...UserError}}}" + aboutFragment + userErrorFragment
 ) as Operation<DescribeSiteMutation, { readonly input: DescribeSiteInput }>;

@@ -2,6 +2,7 @@ import { to } from '../../../base/urls.ts';
 import { ApiError, sessionEnded, token, unreachable } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { pictureBytesMax, scalePicture } from './scale-picture.ts';
+import type { ServerMessage } from '../../../../src/i18n/server-message.ts';
 
 /** Asked for these and no others, an iPhone hands its photos over as JPEG. */
 export const pictureTypes = ['image/jpeg', 'image/png', 'image/webp', 'image/gif', 'image/avif'];
@@ -52,12 +53,13 @@ export async function sendPicture(chosen: Blob, { purpose = 'post', onProgress, 
 
 function idOf(request: XMLHttpRequest): string {
   const { status } = request;
-  const { id, error } = (request.response ?? {}) as { id?: string; error?: { code: string; message: string } };
+  const { id, error } = (request.response ?? {}) as { id?: string; error?: ServerMessage & { code: string } };
   if (id !== undefined) return id;
-  if (error && (status === 503 || status === 408)) {
-    throw new ApiError(error.message, 'OVERLOADED', Number(request.getResponseHeader('retry-after')) * 1_000 || undefined);
+  if (status === 408) throw new ApiError(t('error.timeoutSafeToRetry'), 'OVERLOADED');
+  if (error && status === 503) {
+    throw new ApiError(error, 'OVERLOADED', Number(request.getResponseHeader('retry-after')) * 1_000 || undefined);
   }
-  if (error) throw new ApiError(error.message, error.code);
+  if (error) throw new ApiError(error, error.code);
   // A proxy with a lower limit than ours.
   if (status === 413) throw new ApiError(t('media.tooLargeForSite'), 'TOO_LARGE');
   throw unreachable();

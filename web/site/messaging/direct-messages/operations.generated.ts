@@ -4,9 +4,11 @@ import type { Media } from '../../model/fragments.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
 import type { PageInfo } from '../../model/fragments.generated.ts';
 import type { User } from '../../model/fragments.generated.ts';
+import type { UserError } from '../../model/operations.generated.ts';
 import { listedUserFragment } from '../../model/fragments.generated.ts';
 import { mediaFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
 export type ConversationInput = { readonly id: string; readonly upTo?: string | null };
@@ -139,67 +141,42 @@ export const messageChangesSubscription = (
 ) as Operation<MessageChangesSubscription, Record<string, never>>;
 
 export type SendMessageMutation = {
-  readonly result: {
-    readonly message: Message | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly message: Message | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const sendMessageMutation = (
-  "mutation($input:SendMessageInput!){result:sendMessage(input:$input){message{...Message}userErrors{code message}}}" + messageFragment + mediaFragment
+  "mutation($input:SendMessageInput!){result:sendMessage(input:$input){message{...Message}userErrors{...UserError}}}" + messageFragment + userErrorFragment + mediaFragment
 ) as Operation<SendMessageMutation, { readonly input: SendMessageInput }>;
 
 export type LikeMessageMutation = {
-  readonly result: {
-    readonly message: Message | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly message: Message | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const likeMessageMutation = (
-  "mutation($input:LikeMessageInput!){result:likeMessage(input:$input){message{...Message}userErrors{code message}}}" + messageFragment + mediaFragment
+  "mutation($input:LikeMessageInput!){result:likeMessage(input:$input){message{...Message}userErrors{...UserError}}}" + messageFragment + userErrorFragment + mediaFragment
 ) as Operation<LikeMessageMutation, { readonly input: LikeMessageInput }>;
 
 export type UnlikeMessageMutation = {
-  readonly result: {
-    readonly message: Message | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly message: Message | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const unlikeMessageMutation = (
-  "mutation($input:LikeMessageInput!){result:unlikeMessage(input:$input){message{...Message}userErrors{code message}}}" + messageFragment + mediaFragment
+  "mutation($input:LikeMessageInput!){result:unlikeMessage(input:$input){message{...Message}userErrors{...UserError}}}" + messageFragment + userErrorFragment + mediaFragment
 ) as Operation<UnlikeMessageMutation, { readonly input: LikeMessageInput }>;
 
-export type DeleteMessageMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type DeleteMessageMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const deleteMessageMutation = (
-  "mutation($input:DeleteMessageInput!){result:deleteMessage(input:$input){userErrors{code message}}}"
+  "mutation($input:DeleteMessageInput!){result:deleteMessage(input:$input){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<DeleteMessageMutation, { readonly input: DeleteMessageInput }>;
 
-export type MarkConversationReadMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type MarkConversationReadMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const markConversationReadMutation = (
-  "mutation($input:ConversationInput!){result:markConversationRead(input:$input){userErrors{code message}}}"
+  "mutation($input:ConversationInput!){result:markConversationRead(input:$input){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<MarkConversationReadMutation, { readonly input: ConversationInput }>;
 
-export type ArchiveConversationMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type ArchiveConversationMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const archiveConversationMutation = (
-  "mutation($input:ConversationInput!){result:archiveConversation(input:$input){userErrors{code message}}}"
+  "mutation($input:ConversationInput!){result:archiveConversation(input:$input){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<ArchiveConversationMutation, { readonly input: ConversationInput }>;
 
-export type MuteConversationMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type MuteConversationMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const muteConversationMutation = (
-  "mutation($id:ID!$muted:Boolean!){result:muteConversation(id:$id muted:$muted){userErrors{code message}}}"
+  "mutation($id:ID!$muted:Boolean!){result:muteConversation(id:$id muted:$muted){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<MuteConversationMutation, { readonly id: string; readonly muted: boolean }>;

@@ -1,8 +1,10 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Entry } from '../record/operations.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
+import type { UserError } from '../../model/operations.generated.ts';
 import { entryFragment } from '../record/operations.generated.ts';
 import { evidenceFragment } from '../evidence/fragments.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type AppealInput = {
   readonly commandId?: string | null;
@@ -55,29 +57,17 @@ export const unreadNoticesQuery = (
   "{standing{unread{id at kind measures rule words post{isMessage}}}}"
 ) as Operation<UnreadNoticesQuery, Record<string, never>>;
 
-export type MarkNoticesReadMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type MarkNoticesReadMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const markNoticesReadMutation = (
-  "mutation{result:markStandingRead{userErrors{code message}}}"
+  "mutation{result:markStandingRead{userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<MarkNoticesReadMutation, Record<string, never>>;
 
-export type AppealMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type AppealMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const appealMutation = (
-  "mutation($input:AppealInput!){result:appeal(input:$input){userErrors{code message}}}"
+  "mutation($input:AppealInput!){result:appeal(input:$input){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<AppealMutation, { readonly input: AppealInput }>;
 
-export type DeleteSuspendedAccountMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type DeleteSuspendedAccountMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const deleteSuspendedAccountMutation = (
-  "mutation($input:DeleteSuspendedAccountInput!){result:deleteSuspendedAccount(input:$input){userErrors{code message}}}"
+  "mutation($input:DeleteSuspendedAccountInput!){result:deleteSuspendedAccount(input:$input){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<DeleteSuspendedAccountMutation, { readonly input: DeleteSuspendedAccountInput }>;

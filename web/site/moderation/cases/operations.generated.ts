@@ -4,10 +4,12 @@ import type { Entry } from '../record/operations.generated.ts';
 import type { Evidence } from '../evidence/fragments.generated.ts';
 import type { ModeratedUser } from '../evidence/fragments.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
+import type { UserError } from '../../model/operations.generated.ts';
 import { appealFragment } from '../decisions/operations.generated.ts';
 import { entryFragment } from '../record/operations.generated.ts';
 import { evidenceFragment } from '../evidence/fragments.generated.ts';
 import { moderatedUserFragment } from '../evidence/fragments.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type MakeNoteInput = { readonly commandId?: string | null; readonly handle: string; readonly words: string };
 
@@ -87,11 +89,7 @@ export const lookAtCaseMutation = (
   "mutation($handle:String!$postId:ID){lookAtCase(handle:$handle postId:$postId)}"
 ) as Operation<LookAtCaseMutation, { readonly handle: string; readonly postId?: string | null }>;
 
-export type MakeNoteMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type MakeNoteMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const makeNoteMutation = (
-  "mutation($input:MakeNoteInput!){result:makeNote(input:$input){userErrors{code message}}}"
+  "mutation($input:MakeNoteInput!){result:makeNote(input:$input){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<MakeNoteMutation, { readonly input: MakeNoteInput }>;

@@ -1,6 +1,8 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Entry } from '../record/operations.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
+import type { UserError } from '../../model/operations.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type AnswerAppealInput = {
   readonly commandId?: string | null;
@@ -31,20 +33,12 @@ export type Appeal = {
 };
 export const appealFragment = "fragment Appeal on Appeal{at words viewerMayDecide decision{...Entry}}";
 
-export type DecideMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type DecideMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const decideMutation = (
-  "mutation($input:DecideInput!){result:decide(input:$input){userErrors{code message}}}"
+  "mutation($input:DecideInput!){result:decide(input:$input){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<DecideMutation, { readonly input: DecideInput }>;
 
-export type AnswerAppealMutation = {
-  readonly result: {
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
-};
+export type AnswerAppealMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const answerAppealMutation = (
-  "mutation($input:AnswerAppealInput!){result:answerAppeal(input:$input){userErrors{code message}}}"
+  "mutation($input:AnswerAppealInput!){result:answerAppeal(input:$input){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<AnswerAppealMutation, { readonly input: AnswerAppealInput }>;

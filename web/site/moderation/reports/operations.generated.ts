@@ -1,5 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
+import type { UserError } from '../../model/operations.generated.ts';
+import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type ReportInput = {
   readonly author?: string | null;
@@ -11,11 +13,8 @@ export type ReportInput = {
 };
 
 export type ReportMutation = {
-  readonly result: {
-    readonly commandId: string | null;
-    readonly userErrors: ReadonlyArray<{ readonly code: string; readonly message: string }>;
-  };
+  readonly result: { readonly commandId: string | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const reportMutation = (
-  "mutation($input:ReportInput!){result:report(input:$input){commandId userErrors{code message}}}"
+  "mutation($input:ReportInput!){result:report(input:$input){commandId userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<ReportMutation, { readonly input: ReportInput }>;

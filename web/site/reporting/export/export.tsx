@@ -4,6 +4,7 @@ import { ApiError, sessionEnded, token } from '../../../base/api.ts';
 import { language, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { viewer } from '../../model/viewer.ts';
+import type { ServerMessage } from '../../../../src/i18n/server-message.ts';
 
 /** By then every browser has begun to save it. */
 const keptMs = 60_000;
@@ -35,9 +36,9 @@ async function download(): Promise<Blob> {
   );
   if (response.ok) return response.blob().catch(brokeOff);
   if (response.status === 401) sessionEnded(requestToken);
-  const { error } = (await response.json().catch(brokeOff)) as { error?: { code: string; message?: string } };
+  const { error } = (await response.json().catch(brokeOff)) as { error?: ServerMessage & { code: string } };
   if (!error?.message) brokeOff();
-  throw new ApiError(error.message, error.code);
+  throw new ApiError(error, error.code);
 }
 
 function brokeOff(): never {
