@@ -116,8 +116,8 @@ export const mediaErrorTexts = {
   'error.mediaDisabled': {
     en: 'Image uploads are not set up on this site. The operator can enable them with STARLING_MEDIA.',
     de: 'Bild-Uploads sind auf dieser Website nicht eingerichtet. Der Betreiber kann sie mit STARLING_MEDIA aktivieren.',
-    es: 'La subida de imágenes no está configurada en este sitio. El operador puede activarla con STARLING_MEDIA.',
-    fr: 'L’envoi d’images n’est pas configuré sur ce site. L’opérateur peut l’activer avec STARLING_MEDIA.',
+    es: 'La subida de imágenes no está configurada en este sitio. El administrador puede activarla con STARLING_MEDIA.',
+    fr: 'L’envoi d’images n’est pas configuré sur ce site. L’administrateur peut l’activer avec STARLING_MEDIA.',
     ja: 'このサイトでは画像のアップロードが設定されていません。運営者がSTARLING_MEDIAで有効にできます。',
     ar: 'رفع الصور غير مفعّل في هذا الموقع. يمكن للمشغّل تفعيله عبر STARLING_MEDIA.',
   },

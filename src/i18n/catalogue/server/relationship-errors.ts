@@ -78,7 +78,7 @@ export const relationshipErrorTexts = {
     de: 'Du kannst höchstens {max} Wörter stummschalten. Entferne zuerst eines.',
     es: 'Puedes silenciar como máximo {max} palabras. Quita una primero.',
     fr: 'Tu peux masquer {max} mots au maximum. Retires-en d’abord un.',
-    ja: 'ミュートできるワードは{max}個までです。先に1つ解除してください。',
+    ja: 'ミュートできる言葉は{max}個までです。先に1つ解除してください。',
     ar: 'الحد الأقصى للكلمات المكتومة هو {max}. ألغِ كتم إحداها أولًا.',
   },
   'error.filterTitleInvalid': {
@@ -102,7 +102,7 @@ export const relationshipErrorTexts = {
     de: 'Ein stummgeschaltetes Wort muss einen Buchstaben, eine Ziffer oder ein Emoji enthalten und darf höchstens {max} Zeichen lang sein.',
     es: 'Una palabra silenciada debe contener una letra, un número o un emoji, y tener como máximo {max} caracteres.',
     fr: 'Un mot masqué doit contenir une lettre, un chiffre ou un émoji, et ne pas dépasser {max} caractères.',
-    ja: 'ミュートするワードは文字・数字・絵文字のいずれかを含む{max}文字以内にしてください。',
+    ja: 'ミュートする言葉は文字・数字・絵文字のいずれかを含む{max}文字以内にしてください。',
     ar: 'يجب أن تحتوي الكلمة المكتومة على حرف أو رقم أو رمز تعبيري، وألا يتجاوز عدد أحرفها {max}.',
   },
   'error.wordIsExpression': {
