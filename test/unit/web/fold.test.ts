@@ -28,6 +28,6 @@ test('what a group has shown or left out does not come again on an older page', 
       { postId: 'ab', folded: 1, hasReplyBelow: true },
       { postId: 'abc', isInThread: true },
     ],
-    [{ postId: 'abx', recalls: true, isInThread: false }],
+    [{ postId: 'abx', showsParentExcerpt: true, isInThread: false }],
   ]);
 });

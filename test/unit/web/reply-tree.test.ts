@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withReply, withoutIdle } from '../../../web/site/content/threads/reply-tree.ts';
+import { withReply, withoutRedundant } from '../../../web/site/content/threads/reply-tree.ts';
 
 /** `a1` answers `a`. */
 const lineOf = (id: string) => ({ id, parentId: id.slice(0, -1) });
@@ -13,5 +13,5 @@ test('a new answer stands behind the older ones to the same post, where a reload
 });
 
 test('a line stays for what hangs below it', () => {
-  expect(withoutIdle(lines('a a1 a2 a2x b b1'), ({ id }) => id !== 'a2x')).toEqual(lines('a a2 a2x'));
+  expect(withoutRedundant(lines('a a1 a2 a2x b b1'), ({ id }) => id !== 'a2x')).toEqual(lines('a a2 a2x'));
 });

@@ -18,8 +18,8 @@ import { waiting } from '../moderation/account-status/live.ts';
 import { Muting } from '../graph/blocks/muting.tsx';
 import { PostDialog } from '../content/posts/post-dialog.tsx';
 import { ReportDialog } from '../moderation/reports/dialog.tsx';
-import { write } from '../content/posts/composer/open.ts';
-import { WritingDialog } from '../content/posts/composer/lazy.tsx';
+import { openComposer } from '../content/posts/composer/open.ts';
+import { ComposerDialog } from '../content/posts/composer/lazy.tsx';
 import { route } from '../navigation/router.ts';
 import { NewRecoveryCode } from '../identity/accounts/lazy.tsx';
 import './shell.css';
@@ -43,7 +43,7 @@ export function Shell({ children }: { readonly children: ComponentChildren }) {
         </main>
         {me && <Sidebar />}
       </div>
-      <WritingDialog />
+      <ComposerDialog />
       <Muting />
       <PostDialog />
       <ReportDialog />
@@ -100,7 +100,7 @@ function Rail({ handle }: { readonly handle: string }) {
         <UserAvatar handle={handle} size="s" />
         <span>{t('profile.title')}</span>
       </a>
-      <button class="rail-write" type="button" onClick={() => write()}>
+      <button class="rail-write" type="button" onClick={() => openComposer()}>
         <Icon name="feather" />
         <span>{t('nav.newPost')}</span>
       </button>

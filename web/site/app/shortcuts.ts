@@ -2,7 +2,7 @@ import { useEffect } from 'preact/hooks';
 import { stored } from '../../base/storage.ts';
 import { t } from '../../base/texts.ts';
 import { react } from '../content/reactions/react.ts';
-import { write } from '../content/posts/composer/open.ts';
+import { openComposer } from '../content/posts/composer/open.ts';
 import { go } from '../navigation/router.ts';
 
 /** The keyboard shortcuts, as listed in Settings. */
@@ -33,12 +33,12 @@ export function useShortcuts(): void {
       const focusedPost = document.activeElement?.closest<HTMLElement>('[data-post]');
       const id = focusedPost?.dataset['post'];
       if (event.key === 'j' || event.key === 'k') moveFocus(focusedPost, event.key === 'j' ? 1 : -1);
-      else if (event.key === 'n') write();
+      else if (event.key === 'n') openComposer();
       else if (event.key === 'h') go('/');
       else if (id === undefined) return;
       else if (event.key === 'l') react('like', id);
       else if (event.key === 'b') react('bookmark', id);
-      else if (event.key === 'r') write(id);
+      else if (event.key === 'r') openComposer(id);
       else if (event.key === 'Enter' && event.target === focusedPost) focusedPost?.click();
       else return;
       event.preventDefault();

@@ -50,26 +50,28 @@ export const emptyDraft: Draft = {
 
 export const drafts = stored<Readonly<Record<string, Draft>>>('drafts', {});
 
-/** `about` is the draft's key, such as the id of the parent post, the `commandId` of a rejected post, or "new". */
-export function draftOf(about: string): Draft {
-  return drafts.value[keyOf(about)] ?? newDraft(about);
+/** `draftKey` is the draft's key, such as the id of the parent post, the `commandId` of a rejected post, or "new". */
+export function draftOf(draftKey: string): Draft {
+  return drafts.value[keyOf(draftKey)] ?? newDraft(draftKey);
 }
 
 /** A reply starts with its parent's content warning, and is unlisted if its parent is. See `isForFollowers` for followers-only parents. */
-function newDraft(about: string): Draft {
-  const parent = postOf(about).value;
+function newDraft(draftKey: string): Draft {
+  const parent = postOf(draftKey).value;
   if (!parent) return emptyDraft;
   const warning = parent.contentWarning;
   return { ...emptyDraft, warning, inheritedWarning: warning, isUnlisted: parent.visibility === 'UNLISTED' };
 }
 
-export function saveDraft(about: string, draft: Partial<Draft>): void {
-  const { [keyOf(about)]: before = untracked(() => newDraft(about)), ...others } = drafts.peek();
+export function saveDraft(draftKey: string, draft: Partial<Draft>): void {
+  const { [keyOf(draftKey)]: before = untracked(() => newDraft(draftKey)), ...others } = drafts.peek();
   const next = { ...before, ...draft };
   // Clearing the text must not widen the audience.
   const hasAudience = next.isForFollowers || next.isUnlisted || next.without?.length || (next.whoMayAnswer ?? 'EVERYBODY') !== 'EVERYBODY';
   drafts.value =
-    isEmpty(next) && !hasAudience && !next.quote && !next.poll && draft.text !== undefined ? others : { ...others, [keyOf(about)]: next };
+    isEmpty(next) && !hasAudience && !next.quote && !next.poll && draft.text !== undefined
+      ? others
+      : { ...others, [keyOf(draftKey)]: next };
 }
 
 export function isEmpty({ text, further = [], warning, inheritedWarning, pictures = [] }: Draft): boolean {
@@ -80,6 +82,6 @@ export function draftsOf(handle: string): Draft[] {
   return Object.entries(drafts.value).flatMap(([key, draft]) => (key.startsWith(`${handle} `) ? draft : []));
 }
 
-function keyOf(about: string): string {
-  return `${viewer.peek()?.handle} ${about}`;
+function keyOf(draftKey: string): string {
+  return `${viewer.peek()?.handle} ${draftKey}`;
 }

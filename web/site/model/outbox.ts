@@ -40,9 +40,9 @@ export function restoreDraft({ commandId, input, further = [], pictures = [] }: 
 }
 
 /** Also discards the pending post that the draft was restored from. */
-export function discardDraft(about: string): void {
-  saveDraft(about, emptyDraft);
-  drop(about);
+export function discardDraft(draftKey: string): void {
+  saveDraft(draftKey, emptyDraft);
+  drop(draftKey);
 }
 
 export function drop(commandId: string): void {

@@ -27,15 +27,15 @@ export function DeleteDialog({ id, onClose }: PostDialogProps) {
 }
 
 async function deletePost(id: string): Promise<void> {
-  const known = postOf(id);
-  const post = known.peek();
-  known.value = null;
+  const cached = postOf(id);
+  const post = cached.peek();
+  cached.value = null;
   try {
     await mutate(deletePostMutation, { id });
     markDeleted(id);
     showToast(t('posts.deleted'));
   } catch (error) {
-    known.value = post;
+    cached.value = post;
     showToast((error as ApiError).message);
   }
 }

@@ -2,7 +2,7 @@ import { to } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { fullTime } from '../../../ui/time.tsx';
 import { UserAvatar } from '../../components/user-avatar.tsx';
-import { WhoReacted } from '../reactions/who-reacted.tsx';
+import { ReactionLinks } from '../reactions/who-reacted.tsx';
 import { FollowButton } from '../../graph/relationships/user-row.tsx';
 import { PostActions } from './post-actions.tsx';
 import type { MoreItems } from './post-actions.tsx';
@@ -10,7 +10,7 @@ import { PostText } from './post-text.tsx';
 import { MissingParent } from './missing-parent.tsx';
 import type { Post } from '../../model/fragments.generated.ts';
 
-/** The post that a page is about. */
+/** The main post on a thread page. */
 export function FocalPost({ post, joins, more }: { readonly post: Post; readonly joins: boolean; readonly more: MoreItems }) {
   const { author } = post;
   return (
@@ -44,7 +44,7 @@ export function FocalPost({ post, joins, more }: { readonly post: Post; readonly
         {post.visibility === 'UNLISTED' && <span title={t('posts.unlistedHint')}> · {t('posts.unlisted')}</span>}
       </p>
       <PostActions post={post} more={more} />
-      <WhoReacted post={post} />
+      <ReactionLinks post={post} />
     </article>
   );
 }

@@ -15,10 +15,11 @@ import type { Post } from '../../model/fragments.generated.ts';
 import { leaveThread } from '../threads/participation.ts';
 
 /** Offered where the post itself shows that the viewer takes part. The thread's page knows all participants, and has a button. */
-export function leaving({ id, isReply, replyCount, author, inReplyTo, text }: Post): readonly MenuItem[] {
+export function leaveThreadItems({ id, isReply, replyCount, author, inReplyTo, text }: Post): readonly MenuItem[] {
   const mentioned = textParts(text).flatMap((part) => (part.type === 'mention' ? part.handle : []));
-  const takesPart = route.peek().path === '/notifications' || [author.handle, inReplyTo?.author.handle ?? '', ...mentioned].some(isViewer);
-  const canLeave = takesPart && (isReply || replyCount > 0);
+  const isParticipant =
+    route.peek().path === '/notifications' || [author.handle, inReplyTo?.author.handle ?? '', ...mentioned].some(isViewer);
+  const canLeave = isParticipant && (isReply || replyCount > 0);
   return canLeave ? [{ icon: 'leave', text: t('threads.leave'), run: () => void leaveThread(id) }] : [];
 }
 
@@ -35,14 +36,14 @@ export function postMenuItems(post: Post): readonly MenuItem[] {
     return [
       link,
       { icon: 'feather', text: t('common.edit'), run: () => openPostDialog('edit', post.id) },
-      ...quoting(post),
+      ...quoteItems(post),
       { icon: 'pin', text: isOn ? t('posts.unpin') : t('posts.pin'), run: () => void setPinned(post.id, !isOn) },
       { icon: 'trash', text: t('common.delete'), isDanger: true, run: () => openPostDialog('delete', post.id) },
     ];
   }
   return [
     link,
-    ...quoting(post),
+    ...quoteItems(post),
     ...relationshipMenuItems(handle),
     ...moderatorItems(handle, post.id),
     {
@@ -53,7 +54,7 @@ export function postMenuItems(post: Post): readonly MenuItem[] {
   ];
 }
 
-function quoting({ id, author, visibility, quote }: Post): readonly MenuItem[] {
+function quoteItems({ id, author, visibility, quote }: Post): readonly MenuItem[] {
   const { handle } = viewer.peek()!;
   const items: MenuItem[] = [];
   if (visibility !== 'FOLLOWERS' && author.handle === handle)

@@ -7,20 +7,20 @@ import { react } from '../reactions/react.ts';
 import type { Reaction } from '../reactions/react.ts';
 import { viewer } from '../../model/viewer.ts';
 import { go } from '../../navigation/router.ts';
-import { write, writeQuote } from './composer/open.ts';
-import { leaving, postMenuItems } from './menu-items.ts';
+import { openComposer, composeQuote } from './composer/open.ts';
+import { leaveThreadItems, postMenuItems } from './menu-items.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 
 const count = new Intl.NumberFormat(locale, { notation: 'compact' });
 
-/** Items of its menu that only the place of a post knows. */
+/** Extra menu items supplied by the view that shows the post. */
 export type MoreItems = (() => readonly MenuItem[]) | undefined;
 
 export function PostActions({ post, more }: { readonly post: Post; readonly more?: MoreItems }) {
   const act = (reaction: Reaction) => () => (viewer.peek() ? react(reaction, post.id) : go('/join'));
   return (
     <div class="post-actions">
-      <Action icon="reply" label={t('posts.reply')} count={post.replyCount} onClick={() => write(post.id)} />
+      <Action icon="reply" label={t('posts.reply')} count={post.replyCount} onClick={() => openComposer(post.id)} />
       {viewer.value && post.visibility !== 'FOLLOWERS' ? (
         <RepostMenu post={post} />
       ) : (
@@ -33,7 +33,7 @@ export function PostActions({ post, more }: { readonly post: Post; readonly more
       )}
       <Action icon="heart" label={t('posts.like')} count={post.likeCount} isOn={post.viewerLikes} onClick={act('like')} />
       <Action icon="bookmark" label={t('posts.bookmark')} isOn={post.viewerBookmarked} onClick={act('bookmark')} />
-      <Menu label={t('common.more')} items={() => [...postMenuItems(post), ...(more ? more() : leaving(post))]} />
+      <Menu label={t('common.more')} items={() => [...postMenuItems(post), ...(more ? more() : leaveThreadItems(post))]} />
     </div>
   );
 }
@@ -42,7 +42,7 @@ function RepostMenu({ post: { id, repostCount, viewerReposted } }: { readonly po
   const label = viewerReposted ? t('posts.undoRepost') : t('posts.repost');
   const items = (): MenuItem[] => [
     { icon: 'repost', text: label, run: () => react('repost', id) },
-    { icon: 'quote', text: t('quotes.quote'), run: () => writeQuote(id) },
+    { icon: 'quote', text: t('quotes.quote'), run: () => composeQuote(id) },
   ];
   return (
     <Menu

@@ -13,20 +13,20 @@ import type { Post } from '../../model/fragments.generated.ts';
 const PollCard = lazy(async () => (await import('../polls/poll.tsx')).PollCard, { isQuiet: true });
 const QuoteCard = lazy(async () => (await import('../quotes/quote.tsx')).QuoteCard, { isQuiet: true });
 
-/** Text, pictures, poll and quote: behind the warning, if there is one. Of a sensitive post without one, only the pictures are. */
+/** A post's text, images, poll and quote. A content warning hides all of them. The sensitive flag alone hides only the images. */
 export function PostText({ post, isFocal = false }: { readonly post: Post; readonly isFocal?: boolean }) {
   const { text, media, contentWarning, sensitive } = post;
   const [isOpen, setOpen] = useState(false);
-  const [isWanted, setWanted] = useState(false);
+  const [isFilterDismissed, setFilterDismissed] = useState(false);
   useChanges(post);
   const isShown = contentWarning === null || isOpen;
   const filtered = filterWarningOf(post.viewerFilters);
-  if (filtered && !isWanted) return <FilteredPost warning={filtered} onShow={() => setWanted(true)} />;
+  if (filtered && !isFilterDismissed) return <FilteredPost warning={filtered} onShow={() => setFilterDismissed(true)} />;
   const warning = contentWarning ?? (sensitive && media.length > 0 ? t('posts.sensitive') : null);
-  const words = text !== '' && <LongText text={text} language={post.language} />;
+  const body = text !== '' && <LongText text={text} language={post.language} />;
   return (
     <>
-      {contentWarning === null && words}
+      {contentWarning === null && body}
       {warning !== null && (
         <p class="post-warning">
           <bdi>{warning}</bdi>
@@ -35,7 +35,7 @@ export function PostText({ post, isFocal = false }: { readonly post: Post; reado
           </button>
         </p>
       )}
-      {contentWarning !== null && isOpen && words}
+      {contentWarning !== null && isOpen && body}
       {media.length > 0 && <Gallery media={media} isHidden={warning !== null && !isOpen} onShow={() => setOpen(true)} isSharp={isFocal} />}
       {isShown && post.poll && <PollCard key={post.id} id={post.id} poll={post.poll} />}
       {isShown && post.quote && <QuoteCard quote={post.quote} />}

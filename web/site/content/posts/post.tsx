@@ -18,21 +18,21 @@ import './post.css';
 interface PostRowProps {
   readonly id: string;
   readonly reposters?: readonly UserName[];
-  /** Stands in a thread: joined to the post above or below. */
+  /** A CSS class that connects the post to its neighbor in a thread. */
   readonly joins?: string;
-  /** Whom it answers is plain from where it stands. */
+  /** Omits the "Replying to" line, because the parent is clear from the layout. */
   readonly isInThread?: boolean;
-  /** Stands where a mute hides nothing. */
+  /** Shows the post even if its author is muted. */
   readonly showsMuted?: boolean;
   readonly isPinned?: boolean;
-  /** Posts right above it that are left out. */
+  /** The number of collapsed posts directly above this one. */
   readonly folded?: number | undefined;
-  /** What it answers stands further up: a line recalls it. */
-  readonly recalls?: boolean | undefined;
+  /** Adds an excerpt of the parent, which appears further up the page. */
+  readonly showsParentExcerpt?: boolean | undefined;
   readonly more?: MoreItems;
 }
 
-/** A post in a list. A click on its empty parts opens it. */
+/** A post in a list. Clicking its background opens its thread. */
 export function PostRow({
   id,
   reposters = [],
@@ -41,7 +41,7 @@ export function PostRow({
   showsMuted = false,
   isPinned = false,
   folded = 0,
-  recalls,
+  showsParentExcerpt,
   more,
 }: PostRowProps) {
   const post = postOf(id).value;
@@ -49,7 +49,7 @@ export function PostRow({
   const { author, inReplyTo } = post;
   const person = userOf(author.handle).value;
   if (person?.viewerBlocks || (person?.viewerMutes && !showsMuted)) return null;
-  const recalled = recalls && inReplyTo && postOf(inReplyTo.id).value;
+  const excerptedParent = showsParentExcerpt && inReplyTo && postOf(inReplyTo.id).value;
   const path = pathOfPost(post);
   return (
     <article class={`post ${joins}`} tabIndex={-1} data-post={id} aria-label={`${author.name}: ${summaryOf(post)}`} {...leadsTo(path)}>
@@ -94,10 +94,10 @@ export function PostRow({
             <Icon name="reply" />
             <a href={to(pathOfPost(inReplyTo))}>
               {rich('posts.replyingTo', { name: <bdi>{inReplyTo.author.name}</bdi> })}
-              {recalled && (
+              {excerptedParent && (
                 <>
                   {' '}
-                  · <bdi>{summaryOf(recalled)}</bdi>
+                  · <bdi>{summaryOf(excerptedParent)}</bdi>
                 </>
               )}
             </a>

@@ -19,11 +19,13 @@ import { createPostMutation } from '../../model/operations.generated.ts';
 
 const retryMs = 3_000;
 
-export function publishDraft(about: string, input: PendingPost['input']): void {
-  const further = (draftOf(about).further ?? []).flatMap((text) => (text.trim() ? { commandId: newCommandId(), text: text.trim() } : []));
-  const pending = { commandId: newCommandId(), author: viewer.peek()!.handle, input, further, pictures: draftOf(about).pictures ?? [] };
+export function publishDraft(draftKey: string, input: PendingPost['input']): void {
+  const further = (draftOf(draftKey).further ?? []).flatMap((text) =>
+    text.trim() ? { commandId: newCommandId(), text: text.trim() } : [],
+  );
+  const pending = { commandId: newCommandId(), author: viewer.peek()!.handle, input, further, pictures: draftOf(draftKey).pictures ?? [] };
   pendingPosts.value = [...pendingPosts.peek(), pending];
-  discardDraft(about);
+  discardDraft(draftKey);
   void deliverWithPictures(pending);
 }
 
@@ -36,7 +38,7 @@ export function inputOf({ input, commandId, pictures = [] }: PendingPost): Creat
   return media.length < pictures.length ? undefined : { ...input, commandId, ...(media.length > 0 && { media }) };
 }
 
-function refuse(pending: PendingPost, why: string): void {
+function fail(pending: PendingPost, why: string): void {
   markFailed(pending, why);
   showToast(t('composer.failed'), { text: t('common.show'), href: to('/') });
 }
@@ -46,14 +48,14 @@ const unsent = () => outbox.peek().filter(({ refusal }) => refusal === undefined
 async function deliverWithPictures(pending: PendingPost): Promise<void> {
   const keys = keysOf(pending);
   await Promise.all(keys.map(upload));
-  const refused = keys.map(uploadOf).find((sent) => sent.state === 'refused');
-  if (refused) refuse(pending, refused.why);
+  const rejected = keys.map(uploadOf).find((sent) => sent.state === 'refused');
+  if (rejected) fail(pending, rejected.why);
   else await deliver();
 }
 
 let isDelivering = false;
 /** The command ids of posts whose pictures were uploaded a second time. */
-const renewed = new Set<string>();
+const reuploaded = new Set<string>();
 
 /** Sends the pending posts in order. A post that is waiting for its pictures does not delay the others. */
 async function deliver(): Promise<void> {
@@ -71,12 +73,12 @@ async function deliver(): Promise<void> {
       if (token.peek() === null) break;
       const { code, isTransient, message, retryAfterMs = retryMs } = error as ApiError;
       if (isTransient) await new Promise((resolve) => setTimeout(resolve, retryAfterMs));
-      else if (code === 'media-not-found' && !renewed.has(pending.commandId)) {
+      else if (code === 'media-not-found' && !reuploaded.has(pending.commandId)) {
         // The server keeps an upload for a day, and a draft may be older.
-        renewed.add(pending.commandId);
+        reuploaded.add(pending.commandId);
         keysOf(pending).forEach(uploadAgain);
         void deliverWithPictures(pending);
-      } else refuse(pending, message);
+      } else fail(pending, message);
     }
   }
   isDelivering = false;

@@ -5,16 +5,16 @@ import { draftOf, saveDraft } from '../../model/drafts.ts';
 import { refreshPost, postOf } from '../../model/posts.ts';
 import { Quoted } from './quote.tsx';
 
-export function QuoteOfDraft({ about }: { readonly about: string }) {
-  const { quote } = draftOf(about);
+export function QuoteOfDraft({ draftKey }: { readonly draftKey: string }) {
+  const { quote } = draftOf(draftKey);
   const post = quote && postOf(quote).value;
-  // After a reload it is not known yet.
+  // After a reload, the quoted post is not cached yet.
   useEffect(() => void (quote && !post && refreshPost(quote)), [quote]);
   if (!quote) return null;
   return (
     <div class="quote">
       {post ? <Quoted post={post} /> : <div>{t('quotes.unavailable')}</div>}
-      <button class="round-button" type="button" aria-label={t('quotes.remove')} onClick={() => saveDraft(about, { quote: undefined })}>
+      <button class="round-button" type="button" aria-label={t('quotes.remove')} onClick={() => saveDraft(draftKey, { quote: undefined })}>
         <Icon name="close" />
       </button>
     </div>

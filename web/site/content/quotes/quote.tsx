@@ -20,7 +20,7 @@ export function QuoteCard({ quote: { state, post } }: { readonly quote: Quote })
   return <p class="quote gone">{state === 'REVOKED' ? t('quotes.revoked') : t('quotes.unavailable')}</p>;
 }
 
-/** Without what it hides. */
+/** A preview of a quoted post that respects content warnings and filters. */
 export function Quoted({ post }: { readonly post: QuotedPost }) {
   const { author, createdAt, editedAt, contentWarning, sensitive, viewerFilters } = post;
   const [picture] = sensitive || contentWarning || filterWarningOf(viewerFilters) ? [] : post.media;

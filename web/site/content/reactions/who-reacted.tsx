@@ -10,12 +10,12 @@ import type { Post } from '../../model/fragments.generated.ts';
 import { repostedByQuery, likedByQuery } from './operations.generated.ts';
 import './who-reacted.css';
 
-const whoReacted = { likeCount: likedByQuery, repostCount: repostedByQuery };
-type Count = keyof typeof whoReacted;
+const queries = { likeCount: likedByQuery, repostCount: repostedByQuery };
+type Count = keyof typeof queries;
 
 const titles: Record<Count, string> = { repostCount: t('posts.repostedBy'), likeCount: t('posts.likedBy') };
 
-export function WhoReacted({ post }: { readonly post: Post }) {
+export function ReactionLinks({ post }: { readonly post: Post }) {
   const [open, setOpen] = useState<Count>();
   const counts = (['repostCount', 'likeCount'] as const).filter((count) => post[count] > 0);
   return (
@@ -28,15 +28,15 @@ export function WhoReacted({ post }: { readonly post: Post }) {
       <QuoteCount key={post.id} id={post.id} />
       {open && (
         <Dialog title={titles[open]} onClose={() => setOpen(undefined)}>
-          <People id={post.id} count={open} />
+          <ReactingUsers id={post.id} count={open} />
         </Dialog>
       )}
     </div>
   );
 }
 
-function People({ id, count }: { readonly id: string; readonly count: Count }) {
-  const list = useMemo(() => createPaged(whoReacted[count], { id }, ({ node }) => storeUser(node)), [id, count]);
+function ReactingUsers({ id, count }: { readonly id: string; readonly count: Count }) {
+  const list = useMemo(() => createPaged(queries[count], { id }, ({ node }) => storeUser(node)), [id, count]);
   return (
     <PagedList
       label={titles[count]}

@@ -14,7 +14,7 @@ const choices: Readonly<Record<WhoMayAnswer, string>> = {
   NOBODY: t('threads.allowNobody'),
 };
 
-/** The same, as others are told. */
+/** The reply controls as described to users other than the thread's author. */
 export const replyControlLabels: typeof choices = {
   ...choices,
   FOLLOWED: t('threads.onlyFollowed'),
@@ -39,14 +39,14 @@ export function ReplyControlPicker({ rule, onChange }: { readonly rule: WhoMayAn
   );
 }
 
-/** Who else is told of an answer to the post `to`. `about` names the draft. */
-export function Addressees({ to, about }: { readonly to: string; readonly about: string }) {
+/** Lists the other participants that a reply to the post `to` will notify, and lets the author remove them. */
+export function Addressees({ to, draftKey }: { readonly to: string; readonly draftKey: string }) {
   useEffect(() => void loadParticipation(to), [to]);
   const others = participationOf(to)?.othersInTalk ?? [];
-  const { without = [] } = draftOf(about);
+  const { without = [] } = draftOf(draftKey);
   if (others.length === 0) return null;
   const toggle = (id: string) =>
-    saveDraft(about, { without: without.includes(id) ? without.filter((each) => each !== id) : [...without, id] });
+    saveDraft(draftKey, { without: without.includes(id) ? without.filter((each) => each !== id) : [...without, id] });
   return (
     <div class="addressees" role="group" aria-label={t('threads.alsoReplyingTo')}>
       <span aria-hidden="true">{t('threads.alsoReplyingTo')}</span>
@@ -57,7 +57,7 @@ export function Addressees({ to, about }: { readonly to: string; readonly about:
         </button>
       ))}
       <span>
-        {isForFollowers(about) && `${t('posts.followersOnly')} · `}
+        {isForFollowers(draftKey) && `${t('posts.followersOnly')} · `}
         {t('threads.addOthers')}
       </span>
     </div>

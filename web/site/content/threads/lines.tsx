@@ -15,41 +15,41 @@ import { unhideReplyMutation, hideReplyMutation, hideRepliesOfMutation } from '.
 
 interface LineRowProps {
   readonly line: Line;
-  /** The next line answers it. */
+  /** Whether the next line is a reply to this one. */
   readonly joins: boolean;
-  /** Whom it answers is plain from where it stands. */
-  readonly isPlain: boolean;
+  /** Whether the parent is clear from the layout. */
+  readonly isParentClear: boolean;
 }
 
-/** A post of a thread, or the line that stands for it. */
-export function LineRow({ line, joins, isPlain }: LineRowProps) {
+/** A post in a thread, or a placeholder if it is deleted, hidden or unavailable. */
+export function LineRow({ line, joins, isParentClear }: LineRowProps) {
   const [isOpen, setOpen] = useState(false);
   const { id, hidden, absent } = line;
   return (
     <div data-line={id}>
       {(absent || hidden) && (
-        <Gap line={line}>
+        <Placeholder line={line}>
           {!absent && (
             <button class="button small" type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
               {isOpen ? t('common.close') : t('common.show')}
             </button>
           )}
-        </Gap>
+        </Placeholder>
       )}
       {!absent && (!hidden || isOpen) && (
-        <PostRow id={id} joins={joins ? 'joins-below' : ''} isInThread={isPlain} more={() => menuOfLine(line)} />
+        <PostRow id={id} joins={joins ? 'joins-below' : ''} isInThread={isParentClear} more={() => menuOfLine(line)} />
       )}
     </div>
   );
 }
 
-export function Gap({ line, children }: { readonly line: Line; readonly children?: ComponentChildren }) {
+export function Placeholder({ line, children }: { readonly line: Line; readonly children?: ComponentChildren }) {
   const { id, deleted, hidden, viewerMayUnhide } = line;
-  const unseen = hidden ? t('threads.hiddenReply') : t('threads.unavailablePost');
+  const label = hidden ? t('threads.hiddenReply') : t('threads.unavailablePost');
   return (
     <p class="thread-gap">
       <Icon name={deleted ? 'trash' : 'mute'} />
-      <span>{deleted ? t('threads.deletedPost') : unseen}</span>
+      <span>{deleted ? t('threads.deletedPost') : label}</span>
       {viewerMayUnhide && (
         <button class="button small" type="button" onClick={() => void changeThread(unhideReplyMutation, { id })}>
           {t('threads.unhide')}

@@ -15,14 +15,14 @@ import { Windowed } from '../../components/windowed.tsx';
 import { Composer } from '../posts/composer/composer.tsx';
 import { FocalPost } from '../posts/focal-post.tsx';
 import { Outbox } from '../posts/composer/outbox-list.tsx';
-import { writeApart } from '../posts/composer/open.ts';
-import { Gap, LineRow, menuOfLine } from './lines.tsx';
+import { composeDetached } from '../posts/composer/open.ts';
+import { Placeholder, LineRow, menuOfLine } from './lines.tsx';
 import { loadParticipation, participationOf } from './participation.ts';
 import { ThreadBar } from './thread-bar.tsx';
 import { Empty } from '../../components/empty.tsx';
 import './page.css';
 
-/** One post, with what it answers above it and the answers below. */
+/** Shows a post with its ancestors above and its replies below. */
 export function Thread({ path }: { readonly path: string }) {
   const thread = useViewCache('thread', () => createThread(path, replyAtTop));
   const lines = thread.lines.value;
@@ -33,7 +33,7 @@ export function Thread({ path }: { readonly path: string }) {
   const focal = useRef<HTMLDivElement>(null);
   const { above = [], below = [] } = lines ?? {};
   const ids = lines ? [...above, lines.focal, ...below].map((line) => line.id) : [];
-  useEffect(() => (lines ? thread.follow(lines.focal.id) : thread.more()), [thread, lines?.focal.id]);
+  useEffect(() => (lines ? thread.subscribe(lines.focal.id) : thread.more()), [thread, lines?.focal.id]);
   useEffect(() => {
     postsInView.value = ids;
     return () => void (postsInView.value = []);
@@ -42,7 +42,7 @@ export function Thread({ path }: { readonly path: string }) {
   useEffect(() => void (reply && thread.add(reply)), [reply]);
   // Replying makes the viewer a participant.
   useEffect(() => void (reply && id && !participationOf(id)?.viewerInThread && loadParticipation(id)), [reply]);
-  // What is above comes later: the post that one came for stays where it is.
+  // Ancestors load later, so keep the main post in view when they arrive.
   useLayoutEffect(() => {
     if (above.length > 0) focal.current?.scrollIntoView();
   }, [lines?.focal.id]);
@@ -60,15 +60,15 @@ export function Thread({ path }: { readonly path: string }) {
       <Head title={t('threads.title')} hasBack />
       <NewReplies thread={thread} />
       {above.map((line) => (
-        <LineRow key={line.id} line={line} joins isPlain />
+        <LineRow key={line.id} line={line} joins isParentClear />
       ))}
       <div ref={focal} class="focal-place">
-        {lines && (!post || lines.focal.hidden) && <Gap line={lines.focal} />}
+        {lines && (!post || lines.focal.hidden) && <Placeholder line={lines.focal} />}
         {post && <FocalPost post={post} joins={above.length > 0} more={() => (lines ? menuOfLine(lines.focal) : [])} />}
       </div>
       {post && <ThreadBar id={id} />}
       {viewer.value && <ReplyComposer id={id} />}
-      <Outbox about={[id, ...ids]} />
+      <Outbox parentIds={[id, ...ids]} />
       {lines && <Replies {...lines} />}
       <div class="list-end">
         {state === 'loading' && <Spinner />}
@@ -97,32 +97,32 @@ function MissingPost({ error }: { readonly error: ApiError | undefined }) {
   );
 }
 
-/** What somebody has begun to write stays when the post closes or goes. */
+/** Stays visible while it has a draft, even if the post is deleted or replies are turned off. */
 function ReplyComposer({ id }: { readonly id: string }) {
   const isOpen = postOf(id).value !== null && participationOf(id)?.viewerMayAnswer !== false;
   if (!isOpen && isEmpty(draftOf(id))) return null;
   return (
     <div class="home-composer">
-      <Composer key={id} inReplyTo={id} onApart={writeApart} />
+      <Composer key={id} inReplyTo={id} onDetach={composeDetached} />
     </div>
   );
 }
 
-const partLength = 50;
+const sectionLength = 50;
 
-/** Depth first. A line joins an answer to what it answers, where that stands right above it. */
+/** Lists replies depth first. A line connects a reply to its parent when they are adjacent. */
 function Replies({ focal, below }: ThreadLines) {
   const show = (index: number) => {
     const line = below[index]!;
-    const isPlain = line.parentId === focal.id || line.parentId === below[index - 1]?.id;
-    return <LineRow key={line.id} line={line} joins={below[index + 1]?.parentId === line.id} isPlain={isPlain} />;
+    const isParentClear = line.parentId === focal.id || line.parentId === below[index - 1]?.id;
+    return <LineRow key={line.id} line={line} joins={below[index + 1]?.parentId === line.id} isParentClear={isParentClear} />;
   };
-  const starts = below.flatMap((_, index) => (index % partLength === 0 ? index : []));
+  const starts = below.flatMap((_, index) => (index % sectionLength === 0 ? index : []));
   return (
     <section class="answers" aria-label={t('threads.replies')}>
       {starts.map((start) => (
         <Windowed key={start} name={`below ${focal.id} ${start}`}>
-          {() => below.slice(start, start + partLength).map((_, index) => show(start + index))}
+          {() => below.slice(start, start + sectionLength).map((_, index) => show(start + index))}
         </Windowed>
       ))}
     </section>
@@ -135,15 +135,15 @@ function NewReplies({ thread: { waiting, lines } }: { readonly thread: OpenThrea
     waiting.value = [];
     const { below } = lines.peek()!;
     const at = below.findIndex(({ id }) => ids.includes(id));
-    // A part that is far away is drawn only once it is near.
-    document.querySelector('.answers')!.children[Math.floor(at / partLength)]?.scrollIntoView();
-    const reach = (frames: number) => {
+    // The list is virtualized, so scroll to the section first and wait for it to render.
+    document.querySelector('.answers')!.children[Math.floor(at / sectionLength)]?.scrollIntoView();
+    const scrollToReply = (frames: number) => {
       const found = document.querySelector(`[data-line="${below[at]?.id}"]`);
       found?.scrollIntoView();
       found?.querySelector('article')?.focus({ preventScroll: true });
-      if (!found && frames > 0) requestAnimationFrame(() => reach(frames - 1));
+      if (!found && frames > 0) requestAnimationFrame(() => scrollToReply(frames - 1));
     };
-    reach(10);
+    scrollToReply(10);
   };
   return (
     <div class="new-posts" role="status">

@@ -9,7 +9,7 @@ import type { Mutation } from '../../model/mutate.ts';
 import type { ThreadInput, ParticipationQuery } from './participation.generated.ts';
 import { participationQuery, leaveThreadMutation } from './participation.generated.ts';
 
-/** How the viewer stands to the thread of a post. */
+/** A thread's reply controls and participants, and the viewer's role in it. */
 export type Participation = NonNullable<ParticipationQuery['post']>;
 
 const participations = signal<Readonly<Record<string, Participation>>>({});
@@ -17,7 +17,7 @@ const keyOf = (id: string) => `${viewer.peek()?.handle} ${id}`;
 
 export const participationOf = (id: string): Participation | undefined => participations.value[keyOf(id)];
 
-/** Without it one can still write: the server decides. */
+/** Ignores errors, because the server enforces reply controls anyway. */
 export async function loadParticipation(id: string): Promise<void> {
   const key = keyOf(id);
   const response = await execute(participationQuery, { id }).catch(() => undefined);

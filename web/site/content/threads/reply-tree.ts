@@ -1,22 +1,25 @@
-// The answers below a post stand depth first, the older before the newer, as the API gives them.
+// Replies are ordered depth first, oldest first, as the API returns them.
 
-interface Placed {
+interface TreeNode {
   readonly id: string;
   readonly parentId: string | null;
 }
 
-/** Puts a new answer where a reload shows it: behind the older answers to the same post, and all that hangs below those. */
-export function withReply<Line extends Placed>(lines: readonly Line[], reply: Line): readonly Line[] {
-  let place = lines.findIndex(({ id }) => id === reply.parentId) + 1;
-  if (place === 0 || lines.some(({ id }) => id === reply.id)) return lines;
+/** Inserts a reply where a reload would show it: after its older siblings and their descendants. */
+export function withReply<Line extends TreeNode>(lines: readonly Line[], reply: Line): readonly Line[] {
+  let index = lines.findIndex(({ id }) => id === reply.parentId) + 1;
+  if (index === 0 || lines.some(({ id }) => id === reply.id)) return lines;
   const branch = new Set([reply.parentId]);
-  while (place < lines.length && branch.has(lines[place]!.parentId)) branch.add(lines[place++]!.id);
-  return lines.toSpliced(place, 0, reply);
+  while (index < lines.length && branch.has(lines[index]!.parentId)) branch.add(lines[index++]!.id);
+  return lines.toSpliced(index, 0, reply);
 }
 
-/** Leaves out the lines that say nothing, unless something hangs below them. */
-export function withoutIdle<Line extends Placed>(lines: readonly Line[], isIdle: (line: Line, next: Line | undefined) => boolean): Line[] {
+/** Removes redundant placeholders, unless they have replies. */
+export function withoutRedundant<Line extends TreeNode>(
+  lines: readonly Line[],
+  isRedundant: (line: Line, next: Line | undefined) => boolean,
+): Line[] {
   const kept: Line[] = [];
-  for (const line of lines.toReversed()) if (kept.at(-1)?.parentId === line.id || !isIdle(line, kept.at(-1))) kept.push(line);
+  for (const line of lines.toReversed()) if (kept.at(-1)?.parentId === line.id || !isRedundant(line, kept.at(-1))) kept.push(line);
   return kept.toReversed();
 }

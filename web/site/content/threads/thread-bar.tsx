@@ -5,7 +5,7 @@ import { leaveThread, changeThread, participationOf } from './participation.ts';
 import { rejoinThreadMutation } from './participation.generated.ts';
 import { setReplyControlMutation } from './operations.generated.ts';
 
-/** Who may answer in the thread of a post, and whether the viewer hears of it. */
+/** Shows a thread's reply controls, and a button to leave or rejoin it. */
 export function ThreadBar({ id }: { readonly id: string }) {
   const { whoMayAnswer: rule, viewerBeganThread, viewerInThread, viewerLeftThread: hasLeft } = participationOf(id) ?? {};
   if (!viewer.value && (rule ?? 'EVERYBODY') === 'EVERYBODY') return null;

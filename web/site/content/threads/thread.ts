@@ -4,7 +4,7 @@ import { ApiError, execute } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
 import { t } from '../../../base/texts.ts';
 import { loadParticipation } from './participation.ts';
-import { withReply, withoutIdle } from './reply-tree.ts';
+import { withReply, withoutRedundant } from './reply-tree.ts';
 import type { PagedState } from '../../model/pagination.ts';
 import { isHidden } from '../../model/users.ts';
 import { refreshPost, storePost, postOf, recordReply } from '../../model/posts.ts';
@@ -13,10 +13,9 @@ import type { Post } from '../../model/fragments.generated.ts';
 import type { ThreadLine } from './operations.generated.ts';
 import { threadQuery, threadChangesSubscription, moreRepliesQuery } from './operations.generated.ts';
 
-/** Answers that are asked for at a time. */
 const pageSize = 100;
 
-/** The place of a post, which is kept elsewhere. */
+/** A post's position in a thread. The post itself is in the post cache. */
 export interface Line extends Partial<Omit<ThreadLine, 'post'>> {
   readonly id: string;
   readonly parentId: string | null;
@@ -25,42 +24,42 @@ export interface Line extends Partial<Omit<ThreadLine, 'post'>> {
 }
 
 export interface ThreadLines {
-  /** What the post answers, the first one on top. */
+  /** The post's ancestors, root first. */
   readonly above: readonly Line[];
   readonly focal: Line;
-  /** Its answers, depth first. */
+  /** The post's descendants, depth first. */
   readonly below: readonly Line[];
 }
 
-/** One post, with what it answers and what answers it. */
+/** A post with its ancestors and descendants. */
 export interface Thread {
   readonly lines: ReadonlySignal<ThreadLines | null>;
-  /** New answers that would move what somebody reads. They show when this is emptied. */
+  /** New replies that are held back because they would shift the page. Clear this to show them. */
   readonly waiting: Signal<readonly string[]>;
   readonly state: ReadonlySignal<PagedState>;
-  /** Reads the post and its first answers, or those that come after the ones shown. */
+  /** Loads the post and its first replies, or the next page of replies. */
   more(): void;
-  /** Takes in an answer of the viewer, without waiting for its push. */
+  /** Adds the viewer's own reply without waiting for the subscription event. */
   add(reply: Post): void;
-  /** Is pushed changes until the function that it returns is called. */
-  follow(id: string): () => void;
+  /** Subscribes to changes, and returns a function that unsubscribes. */
+  subscribe(id: string): () => void;
 }
 
-/** `readAt`: the id of the answer at the top of the window, if it is scrolled that far. */
-export function createThread(path: string, readAt: () => string | undefined): Thread {
+/** `topReplyId` returns the reply at the top of the viewport, if the page is scrolled that far. */
+export function createThread(path: string, topReplyId: () => string | undefined): Thread {
   const above = signal<readonly Line[]>([]);
-  /** The post itself, and its answers. */
+  /** The main post, followed by its descendants. */
   const tree = signal<readonly Line[]>([]);
   const waiting = signal<readonly string[]>([]);
   const state = signal<PagedState>('more');
-  /** The last line that was read. What came by itself does not count. */
-  let end: string | undefined;
-  let turn = Promise.resolve();
+  /** The pagination cursor: the last line loaded by a query. Subscription events do not advance it. */
+  let cursor: string | undefined;
+  let queue = Promise.resolve();
 
   const indexOf = (id: string | undefined) => tree.peek().findIndex((line) => line.id === id);
-  /** A push waits for a reading that may be older than it. */
-  const inTurn = (work: () => void | Promise<void>) =>
-    void (turn = turn.then(work).catch((error: unknown) => void (state.value = error as ApiError)));
+  /** Runs queries and subscription events in order, so that a stale response cannot overwrite a newer event. */
+  const enqueue = (work: () => void | Promise<void>) =>
+    void (queue = queue.then(work).catch((error: unknown) => void (state.value = error as ApiError)));
 
   function requirePost<Found>({ postByUrl }: { readonly postByUrl: Found | null }): Found {
     if (postByUrl) return postByUrl;
@@ -84,35 +83,37 @@ export function createThread(path: string, readAt: () => string | undefined): Th
 
   function showPage(before: readonly Line[], page: readonly ThreadLine[], after?: string): void {
     tree.value = tree.peek().reduce(withReply<Line>, [...before, ...page.map(storeLine)]);
-    end = page.at(-1)?.id ?? after;
+    cursor = page.at(-1)?.id ?? after;
     state.value = page.length < pageSize ? 'end' : 'more';
   }
 
   /** Reads one page, and further pages up to the line `upTo`. */
   async function read(after: string | undefined, upTo?: string): Promise<void> {
     await (after ? readNextPage(after) : readFirstPage());
-    if (state.peek() === 'more' && indexOf(upTo) > indexOf(end)) await read(end, upTo);
+    if (state.peek() === 'more' && indexOf(upTo) > indexOf(cursor)) await read(cursor, upTo);
   }
 
-  function take(pushed: ThreadLine): void {
-    const line = storeLine(pushed);
+  function applyChange(changed: ThreadLine): void {
+    const line = storeLine(changed);
     const isNew = indexOf(line.id) < 0;
     const replace = (known: Line) => (known.id === line.id ? line : known);
     above.value = above.peek().map(replace);
     tree.value = withReply(tree.peek().map(replace), line);
-    // Its count of answers has changed.
+    // The parent's reply count has changed.
     if (!isNew && line.deleted && line.parentId) void refreshPost(line.parentId);
-    if (!isNew || !pushed.post || indexOf(line.id) < 0) return;
-    if (pushed.post.inReplyTo) recordReply(pushed.post);
-    const wouldMove = indexOf(line.id) < indexOf(readAt()) || waiting.peek().includes(line.parentId!);
-    if (wouldMove && !isOwn(pushed.post)) waiting.value = [...waiting.peek(), line.id];
+    if (!isNew || !changed.post || indexOf(line.id) < 0) return;
+    if (changed.post.inReplyTo) recordReply(changed.post);
+    const wouldMove = indexOf(line.id) < indexOf(topReplyId()) || waiting.peek().includes(line.parentId!);
+    if (wouldMove && !isOwn(changed.post)) waiting.value = [...waiting.peek(), line.id];
   }
 
   let shown: ThreadLines | null = null;
-  // A like changes posts, but not which are there.
+  // Returns the same object while the structure is unchanged, so that a like does not rerender the thread.
   const lines = computed(() => {
     const [focal, ...below] = tree.value.filter(({ id }) => !waiting.value.includes(id));
-    const next = focal ? { above: above.value.map(asNow), focal, below: withoutIdle(below.map(asNow), isIdle) } : null;
+    const next = focal
+      ? { above: above.value.map(withLocalChanges), focal, below: withoutRedundant(below.map(withLocalChanges), isRedundant) }
+      : null;
     return JSON.stringify(next) === JSON.stringify(shown) ? shown : (shown = next);
   });
 
@@ -124,19 +125,19 @@ export function createThread(path: string, readAt: () => string | undefined): Th
       if (state.peek() === 'loading') return;
       const hasFailed = state.peek() instanceof ApiError;
       state.value = 'loading';
-      if (hasFailed && end) inTurn(() => read(undefined, end));
-      else inTurn(() => read(end));
+      if (hasFailed && cursor) enqueue(() => read(undefined, cursor));
+      else enqueue(() => read(cursor));
     },
     add(reply) {
-      if (isOwn(reply)) inTurn(() => void (tree.value = withReply(tree.peek(), { id: reply.id, parentId: reply.inReplyTo!.id })));
+      if (isOwn(reply)) enqueue(() => void (tree.value = withReply(tree.peek(), { id: reply.id, parentId: reply.inReplyTo!.id })));
     },
-    follow: (id) =>
+    subscribe: (id) =>
       subscribe({
         query: threadChangesSubscription,
         variables: () => ({ id }),
         onNext({ change: { line } }) {
           if (!line) void loadParticipation(id);
-          inTurn(() => (line ? batch(() => take(line)) : read(undefined, end)));
+          enqueue(() => (line ? batch(() => applyChange(line)) : read(undefined, cursor)));
         },
       }),
   };
@@ -150,14 +151,14 @@ function storeLine({ post, ...line }: ThreadLine): Line {
   return { ...line, absent: post === null };
 }
 
-/** With what the viewer has deleted, muted or blocked a moment ago. */
-function asNow(line: Line): Line {
+/** Applies deletions, mutes and blocks that the viewer made after the line was loaded. */
+function withLocalChanges(line: Line): Line {
   if (line.absent) return line;
   const post = postOf(line.id).value;
   return { ...line, deleted: post === null, absent: post === null || isHidden(post.author.handle) };
 }
 
-/** Who mutes or blocks is not reminded of it. One line stands for deleted posts in a row. */
-function isIdle({ absent = false, deleted, viewerMayUnhide }: Line, next: Line | undefined): boolean {
+/** Muted and blocked users get no placeholder, and consecutive deleted posts share one. */
+function isRedundant({ absent = false, deleted, viewerMayUnhide }: Line, next: Line | undefined): boolean {
   return deleted ? next?.deleted === true : absent && !viewerMayUnhide;
 }

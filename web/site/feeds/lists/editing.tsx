@@ -8,7 +8,7 @@ import type { ToggleProps } from '../../../ui/toggle-button.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
 import { removeFromListMutation, createListMutation, addToListMutation } from './operations.generated.ts';
 
-/** Counts changes of lists, after which what was kept of them is out of date. */
+/** Incremented whenever a list changes, to invalidate cached views. */
 export const listsVersion = signal(0);
 
 export async function setMember(id: string, handle: string, isMember: boolean): Promise<void> {
@@ -16,10 +16,10 @@ export async function setMember(id: string, handle: string, isMember: boolean): 
   listsVersion.value += 1;
 }
 
-export function NewList({ onMade }: { readonly onMade: (id: string) => void | Promise<void> }) {
+export function NewList({ onCreated }: { readonly onCreated: (id: string) => void | Promise<void> }) {
   const create = async ({ title = '' }: FormValues) => {
     const { list } = await mutate(createListMutation, { title });
-    if (list) await onMade(list.id);
+    if (list) await onCreated(list.id);
   };
   return (
     <Form submit={t('lists.create')} onSubmit={create}>

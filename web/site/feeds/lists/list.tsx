@@ -20,15 +20,15 @@ import type { List } from './operations.generated.ts';
 import { renameListMutation, listTimelineQuery, listQuery, listPostsSubscription, deleteListMutation } from './operations.generated.ts';
 
 export function ListPage({ id }: { readonly id: string }) {
-  // Going back finds the posts at once, and so the place among them.
-  const known = cachedView(`list ${id} ${route.value.key} ${listsVersion.peek()}`, (): { list?: List } => ({}));
-  const [list] = useState(known.list);
+  // Caching the list lets Back render its posts immediately and restore the scroll position.
+  const cached = cachedView(`list ${id} ${route.value.key} ${listsVersion.peek()}`, (): { list?: List } => ({}));
+  const [list] = useState(cached.list);
   if (list) return <ListView list={list} />;
   return (
     <Query query={listQuery} variables={{ id }}>
       {(found) =>
         found.list ? (
-          <ListView list={(known.list = found.list)} />
+          <ListView list={(cached.list = found.list)} />
         ) : (
           <>
             <Head title={t('lists.title')} hasBack />

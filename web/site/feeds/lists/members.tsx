@@ -17,8 +17,8 @@ import { listsWithUserQuery, listMembersQuery } from './operations.generated.ts'
 export function Members({ id }: { readonly id: string }) {
   const [list] = useState(() => candidatesOf(id));
   const show = (person: Candidate) => {
-    // Rows that scroll far away are made anew.
-    const change = (wanted: boolean) => setMember(id, person.handle, wanted).then(() => (person.isMember = wanted));
+    // Store the change on the item, because virtualized rows lose their state.
+    const change = (isMember: boolean) => setMember(id, person.handle, isMember).then(() => (person.isMember = isMember));
     return (
       <UserRow
         key={person.id}
@@ -33,25 +33,25 @@ export function Members({ id }: { readonly id: string }) {
 
 type Candidate = User & { isMember: boolean };
 
-/** First all members, then the others whom the viewer follows. */
+/** Lists the members first, then the other users that the viewer follows. */
 function candidatesOf(id: string) {
   const candidate = (user: User, isMember: boolean): Candidate => ({ ...storeUser(user), isMember });
-  const inside = createPaged(listMembersQuery, { id }, ({ node }) => candidate(node, true));
+  const members = createPaged(listMembersQuery, { id }, ({ node }) => candidate(node, true));
   const followed = createPaged(followingQuery, { handle: viewer.peek()!.handle }, ({ node }) => candidate(node, false));
-  const current = computed(() => (inside.state.value === 'end' ? followed : inside));
+  const current = computed(() => (members.state.value === 'end' ? followed : members));
   const pages = computed(() => {
-    const shown = new Set(inside.pages.value.flat().map(({ handle }) => handle));
-    return [...inside.pages.value, ...followed.pages.value.map((page) => page.filter(({ handle }) => !shown.has(handle)))];
+    const shown = new Set(members.pages.value.flat().map(({ handle }) => handle));
+    return [...members.pages.value, ...followed.pages.value.map((page) => page.filter(({ handle }) => !shown.has(handle)))];
   });
   return { pages, state: computed(() => current.value.state.value), more: () => current.peek().more() };
 }
 
-/** From a profile: in which lists that person is. */
+/** Lets the viewer add a user to lists from that user's profile. */
 export function ListsDialog({ handle, onClose }: { readonly handle: string; readonly onClose: () => void }) {
   return (
     <Dialog title={t('lists.memberships', { handle })} onClose={onClose}>
       <Query query={listsWithUserQuery} variables={{ handle }}>
-        {({ lists, having }, reload) => (
+        {({ lists, having: memberships }, reload) => (
           <>
             <ul class="chosen-rows">
               {lists.map(({ id, title }) => (
@@ -59,13 +59,13 @@ export function ListsDialog({ handle, onClose }: { readonly handle: string; read
                   <bdi>{title}</bdi>
                   <MemberButton
                     name={title}
-                    isOn={having.some((list) => list.id === id)}
-                    change={(wanted) => setMember(id, handle, wanted)}
+                    isOn={memberships.some((list) => list.id === id)}
+                    change={(isMember) => setMember(id, handle, isMember)}
                   />
                 </li>
               ))}
             </ul>
-            <NewList onMade={(id) => setMember(id, handle, true).finally(reload)} />
+            <NewList onCreated={(id) => setMember(id, handle, true).finally(reload)} />
           </>
         )}
       </Query>

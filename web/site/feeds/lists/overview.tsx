@@ -29,7 +29,7 @@ export function Overview() {
                   </li>
                 ))}
               </ul>
-              <NewList onMade={(id) => go(`/lists/${id}`)} />
+              <NewList onCreated={(id) => go(`/lists/${id}`)} />
             </section>
             <section class="chosen">
               <h2>{t('lists.hashtags')}</h2>

@@ -1,28 +1,28 @@
 import type { Notification } from './live.ts';
 import type { User } from '../../model/fragments.generated.ts';
 
-/** A line: the newest of several who did the same with the same post, or followed. */
+/** Similar notifications shown as one row. It has the fields of the newest one. */
 export interface NotificationGroup extends Notification {
   readonly actors: User[];
 }
 
-/** Likes of one post make one line, whatever stands between them; so do reposts. Follows fold with their neighbours. What people wrote stays apart. */
+/** Groups all likes of a post, all reposts of a post, and consecutive follows. Mentions and replies are never grouped. */
 export function foldNotifications(pages: readonly (readonly Notification[])[]): NotificationGroup[][] {
   const groups = new Map<string, NotificationGroup>();
   const seen = new Set<string>();
   return pages.map((page) => {
-    const lines: NotificationGroup[] = [];
+    const rows: NotificationGroup[] = [];
     for (const each of page) {
-      // Pushed, and read too.
+      // A notification can arrive through both the subscription and a query.
       if (seen.has(each.id)) continue;
       seen.add(each.id);
-      const last = lines.at(-1);
-      const goesOn = each.kind === 'FOLLOW' && last?.kind === 'FOLLOW' && last.isNew === each.isNew;
-      let line = each.group ? groups.get(each.group) : goesOn ? last : undefined;
-      if (!line) lines.push((line = { ...each, actors: [] }));
-      if (each.group) groups.set(each.group, line);
-      line.actors.push(each.actor);
+      const last = rows.at(-1);
+      const continuesGroup = each.kind === 'FOLLOW' && last?.kind === 'FOLLOW' && last.isNew === each.isNew;
+      let row = each.group ? groups.get(each.group) : continuesGroup ? last : undefined;
+      if (!row) rows.push((row = { ...each, actors: [] }));
+      if (each.group) groups.set(each.group, row);
+      row.actors.push(each.actor);
     }
-    return lines;
+    return rows;
   });
 }

@@ -12,14 +12,14 @@ import { notificationsPositionQuery, newNotificationsSubscription, markNotificat
 export type NotificationEdge = NotificationsQuery['page']['edges'][number];
 export type Notification = NotificationEdge['node'];
 
-/** What the viewer was pushed on this page, the oldest first. */
+/** Notifications received through the subscription since the page loaded, oldest first. */
 export const arrived = signal<readonly NotificationEdge[]>([]);
 
-/** How often more was missed than the server pushes again: then lists are read anew. */
+/** Incremented when the subscription cannot resume from its cursor, so that lists reload. */
 export const gaps = signal(0);
 
-/** Did somebody write something? */
-export function isWritten({ kind }: Pick<Notification, 'kind'>): boolean {
+/** Whether the notification is about a new post, rather than a reaction or a follow. */
+export function isPostNotification({ kind }: Pick<Notification, 'kind'>): boolean {
   return ['MENTION', 'REPLY', 'CONVERSATION', 'QUOTE'].includes(kind);
 }
 
@@ -31,35 +31,35 @@ export function storeNotification(edge: NotificationEdge): NotificationEdge {
 
 const handle = computed(() => viewer.value?.handle);
 
-// As long as somebody is signed in, the badge counts by itself.
+// Keeps the unread badge up to date while a user is logged in.
 effect(() => {
   arrived.value = [];
-  return handle.value === undefined ? undefined : untracked(follow);
+  return handle.value === undefined ? undefined : untracked(subscribeToNotifications);
 });
 
-// Nobody is told of a like that was taken back: as long as the badge counts something, it is counted again.
+// An undone like sends no event, so poll the count while there are unread notifications.
 const recountMs = 30_000;
 setInterval(() => unread.peek() > 0 && document.visibilityState === 'visible' && void recount(), recountMs);
 
-/** Returns what ends it. */
-function follow(): () => void {
-  let isOver = false;
+/** Returns a function that unsubscribes. */
+function subscribeToNotifications(): () => void {
+  let isStopped = false;
   let unsubscribe = () => {};
   async function run(): Promise<void> {
     unsubscribe();
-    // A connection that comes late, or again, goes on from here.
+    // Fetch a starting position, so that a slow or dropped connection misses nothing.
     const now = await execute(notificationsPositionQuery).catch(() => undefined);
-    if (isOver) return;
-    let place: { since?: string; after?: string } = { since: now?.page.pageInfo.position };
+    if (isStopped) return;
+    let resumeFrom: { since?: string; after?: string } = { since: now?.page.pageInfo.position };
     unsubscribe = subscribe({
       query: newNotificationsSubscription,
-      variables: () => place,
+      variables: () => resumeFrom,
       onNext: ({ edge: { cursor, node } }) =>
         batch(() => {
-          place = { after: cursor };
+          resumeFrom = { after: cursor };
           unread.value += 1;
           arrived.value = [...arrived.peek(), storeNotification({ cursor, node: { ...node, isNew: true } })];
-          if (isWritten(node) && node.post?.inReplyTo && !node.post.editedAt) recordReply(node.post);
+          if (isPostNotification(node) && node.post?.inReplyTo && !node.post.editedAt) recordReply(node.post);
         }),
       onError: ({ code }) => {
         if (code.startsWith('CURSOR'))
@@ -71,12 +71,12 @@ function follow(): () => void {
   }
   void run();
   return () => {
-    isOver = true;
+    isStopped = true;
     unsubscribe();
   };
 }
 
-/** This one and all older ones were seen. */
+/** Marks this notification and all older ones as read. */
 export function markRead(newest: NotificationEdge | undefined): void {
   if (newest === undefined) return;
   unread.value = 0;

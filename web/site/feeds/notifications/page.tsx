@@ -10,7 +10,7 @@ import { showToast } from '../../../ui/toast.tsx';
 import type { NotificationGroup } from './fold.ts';
 import { createNotificationList } from './list.ts';
 import type { Tab } from './list.ts';
-import { gaps, isWritten, markRead } from './live.ts';
+import { gaps, isPostNotification, markRead } from './live.ts';
 import { Head } from '../../components/head.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
 import { useViewCache } from '../../navigation/use-view-cache.ts';
@@ -28,21 +28,21 @@ import { readMarkerQuery } from './operations.generated.ts';
 
 const tabs = { ALL: t('notifications.all'), MENTIONS: t('notifications.mentions'), STRANGERS: t('notifications.filtered') };
 
-const whatComes = {
+const hints = {
   ALL: t('notifications.empty'),
   MENTIONS: t('notifications.emptyMentions'),
   STRANGERS: t('notifications.filterHint'),
 };
 
-/** From so many strangers with something new to say, the page offers to keep them apart. */
-const crowd = 3;
+/** The page suggests filtering when this many users that the viewer does not follow have sent unread mentions or replies. */
+const suggestionThreshold = 3;
 
-/** Going back finds it as it was left. New is what was unread when it began. */
+/** Loads the read marker once per visit, so that the same notifications are still highlighted after Back. */
 function beginVisit() {
   const since = signal<string | null | undefined>(undefined);
   void Promise.all([execute(readMarkerQuery), loadPreferences()]).then(
-    ([opening]) => (since.value = opening.since),
-    // The list says what is wrong, and tries again.
+    ([marker]) => (since.value = marker.since),
+    // The list shows its own error and retry button.
     () => (since.value = null),
   );
   return since;
@@ -51,19 +51,19 @@ function beginVisit() {
 export function Notifications() {
   const since = useViewCache('notifications', beginVisit);
   const [chosen, choose] = useHistoryState<Tab>('tab', 'ALL');
-  const [isChoosing, setChoosing] = useState(false);
-  const offered: Tab[] = preferences.value?.privacy.strangersApart ? ['ALL', 'MENTIONS', 'STRANGERS'] : ['ALL', 'MENTIONS'];
-  const tab = offered.includes(chosen) ? chosen : 'ALL';
+  const [areFiltersOpen, setFiltersOpen] = useState(false);
+  const visibleTabs: Tab[] = preferences.value?.privacy.strangersApart ? ['ALL', 'MENTIONS', 'STRANGERS'] : ['ALL', 'MENTIONS'];
+  const tab = visibleTabs.includes(chosen) ? chosen : 'ALL';
   return (
     <>
       <Head title={t('notifications.title')}>
-        <button class="button small news-peace" type="button" onClick={() => setChoosing(true)}>
+        <button class="button small news-peace" type="button" onClick={() => setFiltersOpen(true)}>
           <Icon name="mute" />
           {t('filters.title')}
         </button>
       </Head>
       <div class="tabs" role="group" aria-label={t('notifications.title')}>
-        {offered.map((name) => (
+        {visibleTabs.map((name) => (
           <button key={name} type="button" aria-pressed={tab === name} onClick={() => choose(name)}>
             {tabs[name]}
           </button>
@@ -76,10 +76,10 @@ export function Notifications() {
           <Spinner />
         </div>
       ) : (
-        <Lines key={tab} tab={tab} since={since.value} />
+        <NotificationList key={tab} tab={tab} since={since.value} />
       )}
-      {isChoosing && (
-        <Dialog title={t('settings.filtersAndPrivacy')} onClose={() => setChoosing(false)}>
+      {areFiltersOpen && (
+        <Dialog title={t('settings.filtersAndPrivacy')} onClose={() => setFiltersOpen(false)}>
           <FilterSettings />
         </Dialog>
       )}
@@ -87,15 +87,15 @@ export function Notifications() {
   );
 }
 
-function Lines({ tab, since }: { readonly tab: Tab; readonly since: string | null }) {
+function NotificationList({ tab, since }: { readonly tab: Tab; readonly since: string | null }) {
   const list = useViewCache(`news ${tab} ${changedAt.value} ${gaps.value}`, () => createNotificationList(tab, since));
   const newest = list.newest.value;
-  // There is one mark for all, and the other tabs leave some out.
+  // All tabs share one read marker, so only the unfiltered tab advances it.
   useEffect(() => (tab === 'ALL' ? markRead(newest) : undefined), [newest]);
   const show = (group: NotificationGroup) => (
     <div key={group.id} class={group.isNew && tab !== 'STRANGERS' ? 'news-line new' : 'news-line'}>
       {group.isNew && tab !== 'STRANGERS' && <span class="unseen">{t('notifications.new')}</span>}
-      {isWritten(group) ? group.post && <PostRow id={group.post.id} /> : <NotificationRow group={group} />}
+      {isPostNotification(group) ? group.post && <PostRow id={group.post.id} /> : <NotificationRow group={group} />}
     </div>
   );
   return (
@@ -106,27 +106,27 @@ function Lines({ tab, since }: { readonly tab: Tab; readonly since: string | nul
         list={list}
         keyOf={({ id }) => `${tab} ${id}`}
         show={show}
-        empty={<Empty title={t('common.empty')} text={whatComes[tab]} />}
+        empty={<Empty title={t('common.empty')} text={hints[tab]} />}
       />
     </>
   );
 }
 
-/** Who is set upon should not have to search the settings. */
+/** Offers the filter in place, so that a user who is being harassed need not search the settings. */
 function FilterSuggestion({ lines }: { readonly lines: readonly NotificationGroup[] }) {
   const strangers = new Set(
-    lines.flatMap((group) => (group.isNew && isWritten(group) && !group.actor.viewerFollows ? group.actor.id : [])),
+    lines.flatMap((group) => (group.isNew && isPostNotification(group) && !group.actor.viewerFollows ? group.actor.id : [])),
   );
-  if (strangers.size < crowd) return null;
-  const keepApart = async () => {
+  if (strangers.size < suggestionThreshold) return null;
+  const enableFilter = async () => {
     await changePreferences(changePrivacyMutation, { strangersApart: true });
     document.querySelector<HTMLElement>('.news-peace')?.focus();
-    showToast(whatComes.STRANGERS);
+    showToast(hints.STRANGERS);
   };
   return (
     <div class="news-offer">
       <p>{t('notifications.filterOffer')}</p>
-      <button class="button main" type="button" onClick={() => void keepApart().catch(({ message }: ApiError) => showToast(message))}>
+      <button class="button main" type="button" onClick={() => void enableFilter().catch(({ message }: ApiError) => showToast(message))}>
         {t('notifications.filter')}
       </button>
     </div>

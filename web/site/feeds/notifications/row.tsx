@@ -3,7 +3,7 @@ import { rich } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
 import type { NotificationGroup } from './fold.ts';
-import { fullLine } from './list.ts';
+import { groupSizeMax } from './list.ts';
 import { isHidden } from '../../model/users.ts';
 import { pathOfPost, postOf } from '../../model/posts.ts';
 import { UserAvatar } from '../../components/user-avatar.tsx';
@@ -12,7 +12,7 @@ import { summaryOf } from '../../content/posts/summary.ts';
 import { Excerpt } from '../../components/rich-text.tsx';
 import { leadsTo } from '../../navigation/router.ts';
 
-const did = {
+const displayByKind = {
   FOLLOW: { icon: 'person', text: 'notifications.follow' },
   FOLLOW_REQUEST: { icon: 'person', text: 'notifications.followRequest' },
   LIKE: { icon: 'heart', text: 'notifications.like' },
@@ -24,13 +24,13 @@ const did = {
 const editedPoll = { icon: 'poll', text: 'notifications.pollEdited' } as const;
 
 export function NotificationRow({ group }: { readonly group: NotificationGroup }) {
-  const kind = group.kind as keyof typeof did;
+  const kind = group.kind as keyof typeof displayByKind;
   const actors = group.actors.filter(({ handle }) => !isHidden(handle));
   const post = group.post && postOf(group.post.id).value;
   if (actors.length === 0) return null;
-  const all = post && group.actors.length >= fullLine ? post[kind === 'LIKE' ? 'likeCount' : 'repostCount'] : 0;
+  const all = post && group.actors.length >= groupSizeMax ? post[kind === 'LIKE' ? 'likeCount' : 'repostCount'] : 0;
   const count = Math.max(actors.length, all);
-  const { icon, text } = kind === 'EDIT' && post?.poll?.viewerChoices.length ? editedPoll : did[kind];
+  const { icon, text } = kind === 'EDIT' && post?.poll?.viewerChoices.length ? editedPoll : displayByKind[kind];
   const path = post ? pathOfPost(post) : kind === 'FOLLOW_REQUEST' ? '/requests' : `/@${actors[0]!.handle}`;
   return (
     <article class={`news news-${icon}`} {...leadsTo(path)}>

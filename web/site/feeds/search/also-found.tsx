@@ -15,7 +15,7 @@ interface Found {
   readonly tags: readonly string[];
 }
 
-function look(text: string): Signal<Found | null> {
+function search(text: string): Signal<Found | null> {
   const found = signal<Found | null>(null);
   void execute(alsoFoundQuery, { text })
     .then(({ people, hashtags }) => {
@@ -28,9 +28,9 @@ function look(text: string): Signal<Found | null> {
   return found;
 }
 
-/** People and hashtags that a search among posts alone would miss. */
+/** Shows matching users and hashtags above the post results. */
 export function AlsoFound({ text, onPeople }: { readonly text: string; readonly onPeople: () => void }) {
-  const found = useViewCache('also found', () => look(text)).value;
+  const found = useViewCache('also found', () => search(text)).value;
   if (!found || found.handles.length + found.tags.length === 0) return null;
   return (
     <section class="also-found" aria-label={t('search.peopleAndHashtags')}>

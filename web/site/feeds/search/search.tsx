@@ -23,16 +23,16 @@ const kinds = { posts: t('posts.title'), people: t('common.people'), hashtags: t
 type Kind = keyof typeof kinds;
 
 const count = new Intl.NumberFormat(locale, { notation: 'compact' });
-const pauseMs = 250;
+const debounceMs = 250;
 
-/** What is searched stands in the address: it can be shared, and going back finds it. */
+/** The query is stored in the URL, so that it can be shared and Back restores it. */
 export function Search() {
   const { query } = route.value;
   const text = query.get('q') ?? '';
-  const asked = query.get('in') ?? '';
-  const kind = Object.hasOwn(kinds, asked) ? (asked as Kind) : 'posts';
-  const search = (next: string, what: Kind) =>
-    go(`/search?${new URLSearchParams({ q: next, ...(what !== 'posts' && { in: what }) }).toString()}`, { replace: true });
+  const requestedKind = query.get('in') ?? '';
+  const kind = Object.hasOwn(kinds, requestedKind) ? (requestedKind as Kind) : 'posts';
+  const search = (next: string, nextKind: Kind) =>
+    go(`/search?${new URLSearchParams({ q: next, ...(nextKind !== 'posts' && { in: nextKind }) }).toString()}`, { replace: true });
   useTitle(text === '' ? t('search.title') : `${text} · ${t('search.title')}`);
   return (
     <>
@@ -55,7 +55,7 @@ export function Search() {
             ))}
           </div>
           {kind === 'posts' && <AlsoFound key={text} text={text} onPeople={() => search(text, 'people')} />}
-          <Found key={`${kind} ${text}`} text={text} kind={kind} />
+          <Results key={`${kind} ${text}`} text={text} kind={kind} />
         </>
       )}
     </>
@@ -63,12 +63,12 @@ export function Search() {
 }
 
 function SearchField({ text, onSearch }: { readonly text: string; readonly onSearch: (text: string) => void }) {
-  let pause: ReturnType<typeof setTimeout> | undefined;
-  useEffect(() => () => clearTimeout(pause), []);
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  useEffect(() => () => clearTimeout(timer), []);
   const onInput = (event: Event) => {
     const { value } = event.currentTarget as HTMLInputElement;
-    clearTimeout(pause);
-    pause = setTimeout(() => onSearch(value.trim()), pauseMs);
+    clearTimeout(timer);
+    timer = setTimeout(() => onSearch(value.trim()), debounceMs);
   };
   return (
     <label class="search-field">
@@ -87,7 +87,7 @@ function SearchField({ text, onSearch }: { readonly text: string; readonly onSea
   );
 }
 
-function Found({ text, kind }: { readonly text: string; readonly kind: Kind }) {
+function Results({ text, kind }: { readonly text: string; readonly kind: Kind }) {
   switch (kind) {
     case 'people':
       return <Users text={text} />;

@@ -1,7 +1,7 @@
 import { computed, signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { execute } from '../../../base/api.ts';
-import { arrived, isWritten } from '../notifications/live.ts';
+import { arrived, isPostNotification } from '../notifications/live.ts';
 import { isHidden, storeUser, userOf } from '../../model/users.ts';
 import { postOf, postsInView } from '../../model/posts.ts';
 import { viewer } from '../../model/viewer.ts';
@@ -13,36 +13,38 @@ import { suggestionsQuery } from './operations.generated.ts';
 type Suggestion = SuggestionsQuery['suggestions'][number];
 
 const shownMax = 5;
-const freshMs = 5 * 60_000;
+const cacheMs = 5 * 60_000;
 
 const suggested = signal<readonly Suggestion[]>([]);
-let asked: { readonly of: string | undefined; readonly at: number; readonly route: string } | undefined;
+let lastRequest: { readonly of: string | undefined; readonly at: number; readonly route: string } | undefined;
 
-/** Who has just written to the viewer, or in the thread in view, may have insulted: they do not stand beside their words as somebody to follow. */
-const leftOut = computed(() => {
-  const speakers = arrived.value.flatMap(({ node }) => (isWritten(node) ? node.actor.handle : []));
-  return new Set([...speakers, ...reported.value, ...postsInView.value.map((id) => postOf(id).value?.author.handle)]);
+/**
+ * Excludes users who were just reported, just mentioned the viewer or appear in the open thread. Their post may be abusive, and must not
+ * appear beside a suggestion to follow them.
+ */
+const excluded = computed(() => {
+  const senders = arrived.value.flatMap(({ node }) => (isPostNotification(node) ? node.actor.handle : []));
+  return new Set([...senders, ...reported.value, ...postsInView.value.map((id) => postOf(id).value?.author.handle)]);
 });
 
-/** Has the viewer just followed one of them? */
 export const hasFollowedSuggestion = computed(() => suggested.value.some(({ user }) => userOf(user.handle).value?.viewerFollows));
 
-/** They change only when one goes to another place, so that no button moves away. */
+/** Suggestions refresh only on navigation, so that buttons do not move under the pointer. */
 export function useSuggestions(): readonly Suggestion[] {
   const me = viewer.value?.handle;
   const { key } = route.value;
   useEffect(() => {
-    if (!asked || asked.of !== me) suggested.value = [];
-    else if (asked.route === key || (Date.now() - asked.at < freshMs && !hasFollowedSuggestion.peek())) return;
-    const request = (asked = { of: me, at: Date.now(), route: key });
+    if (!lastRequest || lastRequest.of !== me) suggested.value = [];
+    else if (lastRequest.route === key || (Date.now() - lastRequest.at < cacheMs && !hasFollowedSuggestion.peek())) return;
+    const request = (lastRequest = { of: me, at: Date.now(), route: key });
     void execute(suggestionsQuery).then(
       ({ suggestions }) => {
-        if (asked !== request) return;
+        if (lastRequest !== request) return;
         for (const { user } of suggestions) storeUser(user);
         suggested.value = suggestions;
       },
-      () => (asked = undefined),
+      () => (lastRequest = undefined),
     );
   }, [me, key]);
-  return suggested.value.filter(({ user: { handle } }) => !isHidden(handle) && !leftOut.value.has(handle)).slice(0, shownMax);
+  return suggested.value.filter(({ user: { handle } }) => !isHidden(handle) && !excluded.value.has(handle)).slice(0, shownMax);
 }

@@ -26,7 +26,7 @@ export interface Row {
   /** By the row below. */
   readonly hasReplyBelow?: boolean;
   /** What it answers stands further up. */
-  readonly recalls?: boolean;
+  readonly showsParentExcerpt?: boolean;
   readonly folded?: number;
 }
 
@@ -44,11 +44,17 @@ export function foldReposts(pages: readonly (readonly Entry[])[]): Row[][] {
     const members = group?.filter(({ id }) => !seen.has(id)) ?? [{ id: postId, parentId: undefined, foldedIds: [] }];
     return members.map(({ id, parentId, foldedIds }, at) => {
       const row = { key: id === postId ? cursor : `${cursor} ${id}`, postId: id, reposters: reposters.get(id) ?? [] };
-      const recalls = seen.has(parentId);
+      const showsParentExcerpt = seen.has(parentId);
       for (const each of [id, ...foldedIds]) seen.add(each);
       if (!group) return row;
       const isInThread = at > 0 && members[at - 1]!.id === parentId;
-      return { ...row, isInThread, hasReplyBelow: members[at + 1]?.parentId === id, recalls, folded: recalls ? 0 : foldedIds.length };
+      return {
+        ...row,
+        isInThread,
+        hasReplyBelow: members[at + 1]?.parentId === id,
+        showsParentExcerpt,
+        folded: showsParentExcerpt ? 0 : foldedIds.length,
+      };
     });
   };
   return pages.map((page) => page.flatMap(rowsOf));

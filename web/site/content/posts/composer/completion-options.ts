@@ -9,32 +9,32 @@ import { completeMentionQuery, completeHashtagQuery } from '../operations.genera
 import { expectType } from '../../../../base/operation.ts';
 
 export interface Completion {
-  /** What is inserted. */
+  /** The text to insert. */
   readonly text: string;
   readonly note: string;
   readonly handle?: string;
 }
 
-/** So many fit above the keyboard of a phone. */
-const offersMax = 5;
+/** The number of suggestions that fit above a phone's keyboard. */
+const completionsMax = 5;
 
-/** `parentId`: the id of a post. */
+/** `parentId` is the post being replied to, if any. */
 export async function findCompletions(
   { sign, typed }: CompletionToken,
   parentId: string | undefined,
   signal: AbortSignal,
 ): Promise<Completion[]> {
-  const offers = await (sign === '@' ? people(typed, parentId, signal) : sign === '#' ? hashtags(typed, signal) : emojis(typed));
-  const isComplete = offers.length === 1 && offers[0]!.text === sign + typed.toLowerCase();
-  return isComplete ? [] : offers.slice(0, offersMax);
+  const completions = await (sign === '@' ? users(typed, parentId, signal) : sign === '#' ? hashtags(typed, signal) : emojis(typed));
+  const isComplete = completions.length === 1 && completions[0]!.text === sign + typed.toLowerCase();
+  return isComplete ? [] : completions.slice(0, completionsMax);
 }
 
-/** Those of this talk, then as the search ranks them: whom one follows before others. */
-async function people(text: string, parentId: string | undefined, signal: AbortSignal): Promise<Completion[]> {
-  const { post, search } = await execute(completeMentionQuery, { text, parentId: parentId ?? '', first: offersMax + 1 }, signal);
-  const fits = ({ handle, name }: User) => fold(` ${handle} ${handle.replaceAll('_', ' ')} ${name}`).includes(` ${fold(text)}`);
+/** Lists the thread's participants first, then search results, which rank followed users first. */
+async function users(text: string, parentId: string | undefined, signal: AbortSignal): Promise<Completion[]> {
+  const { post, search } = await execute(completeMentionQuery, { text, parentId: parentId ?? '', first: completionsMax + 1 }, signal);
+  const matches = ({ handle, name }: User) => fold(` ${handle} ${handle.replaceAll('_', ' ')} ${name}`).includes(` ${fold(text)}`);
   const all = [
-    ...(post ? [post.author, ...post.othersInTalk].filter(fits) : []),
+    ...(post ? [post.author, ...post.othersInTalk].filter(matches) : []),
     ...search.edges.map(({ node }) => expectType(node, 'User')),
   ];
   all.forEach(storeUser);
@@ -45,7 +45,7 @@ async function people(text: string, parentId: string | undefined, signal: AbortS
 
 async function hashtags(text: string, signal: AbortSignal): Promise<Completion[]> {
   if (text === '') return [];
-  const { search } = await execute(completeHashtagQuery, { text, first: offersMax }, signal);
+  const { search } = await execute(completeHashtagQuery, { text, first: completionsMax }, signal);
   const found = search.edges.map(({ node }) => expectType(node, 'Hashtag'));
   return found.map(({ tag, postCount }) => ({
     text: `#${tag}`,

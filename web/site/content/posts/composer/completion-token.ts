@@ -1,17 +1,17 @@
 import { textParts } from '../../../../../src/text/text-parts.ts';
 
-/** A mention, hashtag or name of an emoji that is being typed. */
+/** A mention, hashtag or emoji shortcode that is being typed. */
 export interface CompletionToken {
   readonly sign: '@' | '#' | ':';
-  /** Between the sign and the caret. */
+  /** The text between the sign and the caret. */
   readonly typed: string;
-  /** What a completion replaces. */
+  /** The range that a completion replaces. */
   readonly from: number;
   readonly to: number;
 }
 
 const mentionOrTag = /[@#\uff20\uff03][\p{L}\p{M}\p{N}_]{0,100}$/u;
-/** Neither "12:30" nor ":D" nor ":-D". */
+/** Does not match "12:30", ":D" or ":-D". */
 const emoji = /(?<![\p{Cased}\p{N}:/]):(?:[\w+][\w-]{1,40}|-1)$/u;
 
 export function completionTokenAt(text: string, caret: number): CompletionToken | undefined {
@@ -19,10 +19,10 @@ export function completionTokenAt(text: string, caret: number): CompletionToken 
   const found = mentionOrTag.exec(before) ?? emoji.exec(before);
   if (!found) return undefined;
   const sign = found[0][0]!.normalize('NFKC') as CompletionToken['sign'];
-  // Would it count there? Not in a link or an address of e-mail.
+  // Ignore a sign that is part of a URL or an email address.
   const { type } = textParts(`${text.slice(0, found.index)}${sign}a`).at(-1)!;
   if (type === 'link' || (type === 'text' && sign !== ':')) return undefined;
-  // The rest of the word goes too; in a script without spaces that would be the rest of the sentence.
+  // Replace the rest of the word too, but only cased letters. In a script without spaces, it would be the rest of the sentence.
   const [rest] = /^[\p{Cased}\d_]*/u.exec(text.slice(caret))!;
   return { sign, typed: found[0].slice(1), from: found.index, to: caret + rest.length };
 }

@@ -7,85 +7,93 @@ import type { CompletionToken } from './completion-token.ts';
 import { findCompletions } from './completion-options.ts';
 import type { Completion } from './completion-options.ts';
 
-/** Who types fast asks once. */
-const pauseMs = 80;
+const debounceMs = 80;
 
-/** Completes what is typed in `field`, which takes `attributes` and calls `onTyped`. The focus never leaves it. */
+/** Adds autocomplete to a textarea, which must spread `attributes` and call `onTyped`. Focus stays in the textarea. */
 export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text: string, parentId: string | undefined) {
   const id = useId();
-  const [begun, setBegun] = useState<CompletionToken>();
-  const [offers, setOffers] = useState<readonly Completion[]>([]);
-  /** By its text, since a late answer may change the order. */
-  const [chosen, setChosen] = useState<string>();
-  const at = offers.findIndex((offer) => offer.text === chosen);
+  const [token, setToken] = useState<CompletionToken>();
+  const [completions, setCompletions] = useState<readonly Completion[]>([]);
+  /** The selection is tracked by text, because a late response can change the order. */
+  const [selected, setSelected] = useState<string>();
+  const selectedIndex = completions.findIndex((completion) => completion.text === selected);
   const atCaret = () => completionTokenAt(field.current!.value, field.current!.selectionEnd);
 
-  const begin = (next?: CompletionToken) => {
-    if (!next || next.from !== begun?.from || next.sign !== begun.sign) setOffers([]);
-    setBegun(next);
-    setChosen(undefined);
+  const reset = (next?: CompletionToken) => {
+    if (!next || next.from !== token?.from || next.sign !== token.sign) setCompletions([]);
+    setToken(next);
+    setSelected(undefined);
   };
   const closeIfLeft = () => {
-    if (begun && atCaret()?.from !== begun.from) begin();
+    if (token && atCaret()?.from !== token.from) reset();
   };
   useLayoutEffect(closeIfLeft, [text]);
   useLayoutEffect(() => {
-    if (!begun) return undefined;
+    if (!token) return undefined;
     const request = new AbortController();
     const timer = setTimeout(async () => {
-      // One can write without offers.
-      const found = await findCompletions(begun, parentId, request.signal).catch(() => []);
-      if (!request.signal.aborted) setOffers(found);
-    }, pauseMs);
+      // Autocomplete is optional, so ignore errors.
+      const found = await findCompletions(token, parentId, request.signal).catch(() => []);
+      if (!request.signal.aborted) setCompletions(found);
+    }, debounceMs);
     return () => {
       clearTimeout(timer);
       request.abort();
     };
-  }, [begun]);
-  useEffect(() => void document.getElementById(`${id}-${Math.max(at, 0)}`)?.scrollIntoView({ block: 'nearest' }), [at, offers.length]);
+  }, [token]);
+  useEffect(
+    () => void document.getElementById(`${id}-${Math.max(selectedIndex, 0)}`)?.scrollIntoView({ block: 'nearest' }),
+    [selectedIndex, completions.length],
+  );
 
-  const take = (offer: Completion) => {
-    const { from, to } = begun!;
+  const accept = (completion: Completion) => {
+    const { from, to } = token!;
     field.current!.setSelectionRange(from, text[to] === ' ' ? to + 1 : to);
     // Unlike `setRangeText`, this can be undone.
-    document.execCommand('insertText', false, `${offer.text} `);
+    document.execCommand('insertText', false, `${completion.text} `);
   };
   const onKeyDown = (event: KeyboardEvent) => {
-    // An input method has these keys for its own list. Safari says so by the code alone.
-    if (offers.length === 0 || event.isComposing || event.keyCode === 229 || event.ctrlKey || event.metaKey || event.shiftKey) return;
-    if (event.key === 'ArrowDown') setChosen(offers[(at + 1) % offers.length]!.text);
-    else if (event.key === 'ArrowUp') setChosen(offers.at(Math.max(at, 0) - 1)!.text);
-    else if (event.key === 'Escape') begin();
-    // Only what an arrow key chose: else the end of a line would replace a word.
-    else if (at >= 0 && (event.key === 'Enter' || event.key === 'Tab')) take(offers[at]!);
+    // An IME uses these keys for its own candidate list. Safari signals composition only through key code 229.
+    if (completions.length === 0 || event.isComposing || event.keyCode === 229 || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    if (event.key === 'ArrowDown') setSelected(completions[(selectedIndex + 1) % completions.length]!.text);
+    else if (event.key === 'ArrowUp') setSelected(completions.at(Math.max(selectedIndex, 0) - 1)!.text);
+    else if (event.key === 'Escape') reset();
+    // Accept only a suggestion selected with the arrow keys. Otherwise, typing a line break would replace a word.
+    else if (selectedIndex >= 0 && (event.key === 'Enter' || event.key === 'Tab')) accept(completions[selectedIndex]!);
     else return;
     event.preventDefault();
     event.stopPropagation();
   };
 
-  const isOpen = offers.length > 0;
+  const isOpen = completions.length > 0;
   return {
-    onTyped: () => begin(atCaret()),
+    onTyped: () => reset(atCaret()),
     attributes: {
       'aria-autocomplete': 'list' as const,
       'aria-controls': isOpen ? id : undefined,
-      'aria-activedescendant': at >= 0 ? `${id}-${at}` : undefined,
+      'aria-activedescendant': selectedIndex >= 0 ? `${id}-${selectedIndex}` : undefined,
       onKeyDown,
       onKeyUp: closeIfLeft,
       onClick: closeIfLeft,
-      onBlur: () => begin(),
+      onBlur: () => reset(),
     },
     list: (
       <>
         <span class="unseen" aria-live="polite">
-          {isOpen && t('composer.suggestionCount', { count: offers.length })}
+          {isOpen && t('composer.suggestionCount', { count: completions.length })}
         </span>
         {isOpen && (
           <div id={id} class="offers" role="listbox" aria-label={t('composer.suggestions')} onMouseDown={(event) => event.preventDefault()}>
-            {offers.map((offer, index) => (
-              <div key={offer.text} id={`${id}-${index}`} role="option" aria-selected={index === at} onClick={() => take(offer)}>
-                {offer.handle && <UserAvatar handle={offer.handle} size="s" />}
-                <bdi translate={false}>{offer.text}</bdi> <bdi>{offer.note}</bdi>
+            {completions.map((completion, index) => (
+              <div
+                key={completion.text}
+                id={`${id}-${index}`}
+                role="option"
+                aria-selected={index === selectedIndex}
+                onClick={() => accept(completion)}
+              >
+                {completion.handle && <UserAvatar handle={completion.handle} size="s" />}
+                <bdi translate={false}>{completion.text}</bdi> <bdi>{completion.note}</bdi>
               </div>
             ))}
           </div>

@@ -23,37 +23,37 @@ import { languageOf } from './language.ts';
 import './composer.css';
 
 interface ComposerProps {
-  /** The id of the post that is answered. */
+  /** The id of the post being replied to. */
   readonly inReplyTo?: string;
-  /** Whose draft it is: by default that of the answer, or of a new post. */
-  readonly about?: string | undefined;
+  /** Defaults to the parent's id for a reply, and to "new" otherwise. */
+  readonly draftKey?: string | undefined;
   readonly isFocused?: boolean;
   readonly onPosted?: () => void;
-  /** The draft of an answer that cannot be sent shall become a post of its own. */
-  readonly onApart?: (about: string) => void;
+  /** Called to turn a reply that cannot be sent into a standalone post. */
+  readonly onDetach?: (draftKey: string) => void;
 }
 
-/** What is typed is kept with each key, and sent until the server has it. */
-export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = false, onPosted, onApart }: ComposerProps) {
-  const { text, further = [], warning, isUnlisted, pictures = [], whoMayAnswer = 'EVERYBODY', without = [] } = draftOf(about);
-  const { quote, poll } = draftOf(about);
+/** The form for writing a post. It saves a draft on every keystroke, and submits through the outbox, which retries. */
+export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused = false, onPosted, onDetach }: ComposerProps) {
+  const { text, further = [], warning, isUnlisted, pictures = [], whoMayAnswer = 'EVERYBODY', without = [] } = draftOf(draftKey);
+  const { quote, poll } = draftOf(draftKey);
   const participation = inReplyTo === undefined ? undefined : participationOf(inReplyTo);
-  const isClosed = participation?.viewerMayAnswer === false;
-  const isBegun = text.trim() !== '' || pictures.length > 0;
-  const [leftOut, setLeftOut] = useState<string>();
+  const isReplyForbidden = participation?.viewerMayAnswer === false;
+  const hasContent = text.trim() !== '' || pictures.length > 0;
+  const [attachError, setAttachError] = useState<string>();
   const form = useRef<HTMLFormElement>(null);
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
   const fits = [text, ...further].every((each) => excessAt(each) === undefined);
-  const canPost = isBegun && !isClosed && fits && pictures.every(isPostable) && (!poll || isValidPoll(poll));
+  const canPost = hasContent && !isReplyForbidden && fits && pictures.every(isPostable) && (!poll || isValidPoll(poll));
   const onFiles = (files: readonly File[]) => {
-    setLeftOut(attach(about, files));
+    setAttachError(attach(draftKey, files));
     if (!form.current!.contains(document.activeElement)) field.current?.focus();
   };
   const onPictures = (changed: readonly Attachment[]) => {
     if (changed.length < pictures.length) field.current?.focus({ preventScroll: true });
-    setLeftOut(undefined);
-    saveDraft(about, { pictures: changed });
+    setAttachError(undefined);
+    saveDraft(draftKey, { pictures: changed });
   };
   const isDropping = useDrop(form, onFiles);
   useEffect(() => {
@@ -65,11 +65,11 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
   const onSubmit = (event: Event) => {
     event.preventDefault();
     if (!canPost) return;
-    setLeftOut(undefined);
+    setAttachError(undefined);
     const language = languageOf(text, navigator.languages);
-    publishDraft(about, {
+    publishDraft(draftKey, {
       text: text.trim(),
-      visibility: isForFollowers(about) ? 'FOLLOWERS' : isUnlisted ? 'UNLISTED' : 'PUBLIC',
+      visibility: isForFollowers(draftKey) ? 'FOLLOWERS' : isUnlisted ? 'UNLISTED' : 'PUBLIC',
       ...(inReplyTo !== undefined && { inReplyTo }),
       ...(inReplyTo !== undefined && without.length > 0 && { without }),
       ...(inReplyTo === undefined && whoMayAnswer !== 'EVERYBODY' && { whoMayAnswer }),
@@ -78,7 +78,7 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
       ...(poll && { poll: filledPoll(poll) }),
       ...(language !== undefined && { language }),
     });
-    // On to the next one. On a phone, the keyboard would hide what was posted.
+    // Keep focus for the next post, except on phones, where the keyboard would cover the new post.
     if (matchMedia('(hover: none)').matches) field.current?.blur();
     else field.current?.focus();
     onPosted?.();
@@ -87,12 +87,12 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
     if (event.key !== 'Enter' || event.isComposing) return;
     if (event.ctrlKey || event.metaKey) onSubmit(event);
     else if (event.target instanceof HTMLInputElement) {
-      // The end of the warning, not of the post.
+      // Enter in a single-line field moves to the text instead of submitting.
       event.preventDefault();
       field.current?.focus();
     }
   };
-  // Who presses a button or the space beside the text is still writing.
+  // Clicking a button or the padding must not take focus from the text.
   const onMouseDown = (event: MouseEvent) => {
     if (event.target instanceof Element && event.target.closest('input, textarea, select')) return;
     event.preventDefault();
@@ -100,7 +100,7 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
   };
   const toggleWarning = () => {
     field.current?.focus();
-    saveDraft(about, { warning: warning === null ? '' : null });
+    saveDraft(draftKey, { warning: warning === null ? '' : null });
   };
   const parent = inReplyTo === undefined ? null : postOf(inReplyTo).value;
   const label = parent ? t('composer.replyTo', { name: parent.author.name }) : t('composer.placeholder');
@@ -119,13 +119,13 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
         {warning !== null && (
           <input
             class="composer-warning"
-            ref={goOnIn}
+            ref={focusIfEmpty}
             data-secondary
             dir="auto"
             aria-label={t('composer.warning')}
             placeholder={t('composer.warningHint')}
             value={warning}
-            onInput={(event) => saveDraft(about, { warning: event.currentTarget.value })}
+            onInput={(event) => saveDraft(draftKey, { warning: event.currentTarget.value })}
           />
         )}
         <TextField
@@ -134,25 +134,25 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
           describedBy={`${id}-left`}
           inReplyTo={inReplyTo}
           text={text}
-          onText={(typed) => saveDraft(about, { text: typed })}
+          onText={(typed) => saveDraft(draftKey, { text: typed })}
         />
         <Attachments pictures={pictures} onChange={onPictures} />
-        {leftOut && (
+        {attachError && (
           <p class="wrong" role="alert">
-            {leftOut}
+            {attachError}
           </p>
         )}
-        <PollOfDraft about={about} />
-        <QuoteOfDraft about={about} />
-        <FurtherPosts about={about} inReplyTo={inReplyTo} />
-        {inReplyTo !== undefined && <Addressees to={inReplyTo} about={about} />}
-        {isClosed && (
+        <PollOfDraft draftKey={draftKey} />
+        <QuoteOfDraft draftKey={draftKey} />
+        <FurtherPosts draftKey={draftKey} inReplyTo={inReplyTo} />
+        {inReplyTo !== undefined && <Addressees to={inReplyTo} draftKey={draftKey} />}
+        {isReplyForbidden && (
           <p class="answers-closed">
             <span class="wrong" role="alert">
               {replyControlLabels[participation.whoMayAnswer]}
             </span>
-            {isBegun && (
-              <button class="button small" type="button" onClick={() => onApart?.(about)}>
+            {hasContent && (
+              <button class="button small" type="button" onClick={() => onDetach?.(draftKey)}>
                 {t('composer.detach')}
               </button>
             )}
@@ -165,31 +165,31 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
           <FilePicker class="round-button composer-camera" label={t('media.camera')} from="camera" onFiles={onFiles}>
             <Icon name="camera" />
           </FilePicker>
-          <PollToggle about={about} />
+          <PollToggle draftKey={draftKey} />
           <Toggle icon="warning" label={t('composer.warning')} isOn={warning !== null} onClick={toggleWarning} />
           <Toggle
             icon="quiet"
             label={t('composer.unlisted')}
             isOn={isUnlisted}
-            onClick={() => saveDraft(about, { isUnlisted: !isUnlisted })}
+            onClick={() => saveDraft(draftKey, { isUnlisted: !isUnlisted })}
           />
           <Counter id={`${id}-left`} text={text} />
           <button class="button main small" type="submit" aria-disabled={!canPost}>
             {further.length > 0 ? t('composer.postAll') : inReplyTo === undefined ? t('composer.post') : t('posts.reply')}
           </button>
         </footer>
-        <VisibilityPicker about={about} />
-        {inReplyTo === undefined && (isBegun || whoMayAnswer !== 'EVERYBODY') && (
-          <ReplyControlPicker rule={whoMayAnswer} onChange={(rule) => saveDraft(about, { whoMayAnswer: rule })} />
+        <VisibilityPicker draftKey={draftKey} />
+        {inReplyTo === undefined && (hasContent || whoMayAnswer !== 'EVERYBODY') && (
+          <ReplyControlPicker rule={whoMayAnswer} onChange={(rule) => saveDraft(draftKey, { whoMayAnswer: rule })} />
         )}
-        <VisibilityNote about={about} />
+        <VisibilityNote draftKey={draftKey} />
       </div>
     </form>
   );
 }
 
-/** An empty field that comes while somebody writes is what they write in next. */
-function goOnIn(field: HTMLInputElement | null): void {
+/** Focuses an empty field that appears while the form has focus. */
+function focusIfEmpty(field: HTMLInputElement | null): void {
   if (field?.value === '' && field.closest('form')!.contains(document.activeElement)) field.focus();
 }
 

@@ -1,7 +1,7 @@
 import { t } from '../../../../base/texts.ts';
 import { graphemesLeft, graphemesMax } from './post-length.ts';
 
-/** A ring that fills. The number comes when it matters. */
+/** Shows a post's length as a ring, and the remaining characters when it nears the limit. */
 export function Counter({ id, text }: { readonly id: string; readonly text: string }) {
   const left = graphemesLeft(text);
   const part = Math.min(1, (graphemesMax - left) / graphemesMax);

@@ -4,38 +4,38 @@ import { Dialog } from '../../../../ui/dialog.tsx';
 import { refreshPost, postOf } from '../../../model/posts.ts';
 import { Composer } from './composer.tsx';
 import { PostText } from '../post-text.tsx';
-import { writeApart, writing } from './open.ts';
+import { composeDetached, composerState } from './open.ts';
 
-export function WritingDialog() {
-  if (!writing.value) return null;
-  const { to, about } = writing.value;
-  const close = () => (writing.value = null);
-  if (to !== undefined) return <ReplyDialog to={to} about={about} onClose={close} />;
+export function ComposerDialog() {
+  if (!composerState.value) return null;
+  const { to, draftKey } = composerState.value;
+  const close = () => (composerState.value = null);
+  if (to !== undefined) return <ReplyDialog to={to} draftKey={draftKey} onClose={close} />;
   return (
     <Dialog title={t('composer.title')} onClose={close}>
-      <Composer about={about} isFocused onPosted={close} />
+      <Composer draftKey={draftKey} isFocused onPosted={close} />
     </Dialog>
   );
 }
 
 interface ReplyDialogProps {
   readonly to: string;
-  readonly about: string | undefined;
+  readonly draftKey: string | undefined;
   readonly onClose: () => void;
 }
 
-function ReplyDialog({ to, about, onClose }: ReplyDialogProps) {
+function ReplyDialog({ to, draftKey, onClose }: ReplyDialogProps) {
   const [isGone, setGone] = useState(false);
   useEffect(() => {
-    // Refused, perhaps because what it answers is no longer there. Nor may it be known yet, after a reload.
-    if (about !== undefined) void refreshPost(to).then((isFound) => setGone(!isFound));
-  }, [to, about]);
+    // The reply may have been rejected because its parent was deleted. After a reload, the parent may also not be cached yet.
+    if (draftKey !== undefined) void refreshPost(to).then((isFound) => setGone(!isFound));
+  }, [to, draftKey]);
   const post = postOf(to).value;
   if (isGone) {
     return (
       <Dialog title={t('composer.title')} onClose={onClose}>
         <p class="answered">{t('composer.parentDeleted')}</p>
-        <Composer about={about} isFocused onPosted={onClose} />
+        <Composer draftKey={draftKey} isFocused onPosted={onClose} />
       </Dialog>
     );
   }
@@ -46,7 +46,7 @@ function ReplyDialog({ to, about, onClose }: ReplyDialogProps) {
           <PostText post={post} />
         </blockquote>
       )}
-      <Composer inReplyTo={to} about={about} onApart={writeApart} isFocused onPosted={onClose} />
+      <Composer inReplyTo={to} draftKey={draftKey} onDetach={composeDetached} isFocused onPosted={onClose} />
     </Dialog>
   );
 }

@@ -2,17 +2,17 @@ import shortcodes from 'emojibase-data/en/shortcodes/github.json';
 
 const all = Object.entries<string | string[]>(shortcodes).map(([hexcode, names]) => ({ emoji: emojiOf(hexcode), names: [names].flat() }));
 
-/** Those with a word in a name that begins so: first where it is the first word, and the shortest first. */
+/** Finds shortcodes with a word that starts with `typed`. Matches on the first word rank first, then shorter names. */
 export function findEmoji(typed: string): { readonly emoji: string; readonly name: string }[] {
   const start = typed.toLowerCase();
-  const byFit = (one: string, other: string) =>
+  const byRelevance = (one: string, other: string) =>
     Number(other.startsWith(start)) - Number(one.startsWith(start)) || one.length - other.length;
   return all
     .flatMap(({ emoji, names }) => {
-      const [name] = names.filter((each) => `_${each}`.includes(`_${start}`)).toSorted(byFit);
+      const [name] = names.filter((each) => `_${each}`.includes(`_${start}`)).toSorted(byRelevance);
       return name === undefined ? [] : { emoji, name };
     })
-    .toSorted((one, other) => byFit(one.name, other.name));
+    .toSorted((one, other) => byRelevance(one.name, other.name));
 }
 
 /** Old symbols such as the heart are drawn as text unless a variation selector follows. */

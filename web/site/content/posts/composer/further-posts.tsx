@@ -5,14 +5,14 @@ import { Counter } from './counter.tsx';
 import { excessAt, splitIntoPosts } from './post-length.ts';
 import { TextField } from './text-field.tsx';
 
-/** The posts of a thread after its first, in the draft `about`. One moves a cut by joining two posts and cutting at the caret. */
-export function FurtherPosts({ about, inReplyTo }: { readonly about: string; readonly inReplyTo: string | undefined }) {
-  const { text, further = [] } = draftOf(about);
+/** Edits the posts after the first in a draft thread. To move a split, the user merges two posts and splits again at the caret. */
+export function FurtherPosts({ draftKey, inReplyTo }: { readonly draftKey: string; readonly inReplyTo: string | undefined }) {
+  const { text, further = [] } = draftOf(draftKey);
   const texts = [text, ...further];
   const id = useId();
   const box = useRef<HTMLDivElement>(null);
   const [caret, setCaret] = useState<{ readonly post: number; readonly at: number }>();
-  const [unsplit, setUnsplit] = useState<string>();
+  const [unsplittableText, setUnsplittableText] = useState<string>();
   const fields = () => [...box.current!.closest('form')!.querySelectorAll<HTMLTextAreaElement>('.text-field textarea')];
   useLayoutEffect(() => {
     if (!caret) return;
@@ -21,23 +21,23 @@ export function FurtherPosts({ about, inReplyTo }: { readonly about: string; rea
     field?.setSelectionRange(caret.at, caret.at);
   }, [caret]);
 
-  const keep = ([first = '', ...others]: readonly string[]) => saveDraft(about, { text: first, further: others });
-  const cut = () => {
+  const save = ([first = '', ...others]: readonly string[]) => saveDraft(draftKey, { text: first, further: others });
+  const splitAtCaret = () => {
     const all = fields();
     const field = all.find((each) => each === document.activeElement) ?? all.at(-1)!;
     const { value, selectionEnd } = field;
     const [post, at] = [all.indexOf(field), selectionEnd || value.length];
-    keep(texts.toSpliced(post, 1, value.slice(0, at).trimEnd(), value.slice(at).trimStart()));
+    save(texts.toSpliced(post, 1, value.slice(0, at).trimEnd(), value.slice(at).trimStart()));
     setCaret({ post: post + 1, at: 0 });
   };
   const joinWithNext = (post: number) => {
-    keep(texts.toSpliced(post, 2, `${texts[post]} ${texts[post + 1]}`.trim()));
+    save(texts.toSpliced(post, 2, `${texts[post]} ${texts[post + 1]}`.trim()));
     setCaret({ post, at: texts[post]!.length });
   };
   const split = () => {
     const posts = texts.flatMap(splitIntoPosts);
-    if (!posts.every((post) => post !== undefined)) return setUnsplit(texts.join());
-    keep(posts);
+    if (!posts.every((post) => post !== undefined)) return setUnsplittableText(texts.join());
+    save(posts);
     setCaret({ post: posts.length - 1, at: posts.at(-1)!.length });
   };
   const isTooLong = texts.some((each) => excessAt(each) !== undefined);
@@ -59,14 +59,14 @@ export function FurtherPosts({ about, inReplyTo }: { readonly about: string; rea
               describedBy={`${id}-${index}`}
               inReplyTo={inReplyTo}
               text={each}
-              onText={(typed) => keep(texts.with(index + 1, typed))}
+              onText={(typed) => save(texts.with(index + 1, typed))}
             />
           </div>
         );
       })}
       {isTooLong && (
         <p class="wrong" role="alert">
-          {unsplit === texts.join() ? t('composer.linkTooLong') : t('composer.tooLong')}
+          {unsplittableText === texts.join() ? t('composer.linkTooLong') : t('composer.tooLong')}
         </p>
       )}
       {texts.some((each) => each.trim() !== '') && (
@@ -76,7 +76,7 @@ export function FurtherPosts({ about, inReplyTo }: { readonly about: string; rea
               {t('composer.split')}
             </button>
           )}
-          <button type="button" onClick={cut}>
+          <button type="button" onClick={splitAtCaret}>
             {t('composer.splitHere')}
           </button>
         </p>

@@ -1,6 +1,6 @@
 import { textParts } from '../../../../../src/text/text-parts.ts';
 
-// A guess is enough: the language chooses voices and fonts. Without a good one, the post says nothing.
+// Guesses a post's language, which selects screen reader voices and fonts. If the guess is uncertain, the post has no language.
 
 const scripts: readonly (readonly [RegExp, string])[] = [
   [/[\p{Script=Hiragana}\p{Script=Katakana}]/u, 'ja'],
@@ -16,7 +16,7 @@ const scripts: readonly (readonly [RegExp, string])[] = [
   [/\p{Script=Cyrillic}/u, 'ru'],
 ];
 
-/** Short words that one language has and its neighbours have not. */
+/** Common short words that help to distinguish each language. */
 const words: Readonly<Record<string, string>> = {
   en: 'the and is are was to of you it that this with for what have not my',
   de: 'der die das und ist nicht ich ein eine mit auf für wir sie auch zu es',
@@ -32,20 +32,20 @@ const words: Readonly<Record<string, string>> = {
 
 export const knownLanguages = [...Object.keys(words), ...scripts.map(([, language]) => language)];
 
-/** BCP 47, or undefined. `preferred`: the languages of the reader, who mostly writes in them. */
+/** Returns a BCP 47 tag, or undefined. `preferred` lists the user's languages, which break ties. */
 export function languageOf(text: string, preferred: readonly string[]): string | undefined {
-  const own = preferred.map((tag) => tag.toLowerCase().split('-')[0]!);
-  const bare = textParts(text)
+  const preferredLanguages = preferred.map((tag) => tag.toLowerCase().split('-')[0]!);
+  const plainText = textParts(text)
     .map((part) => (part.type === 'text' ? part.text : ' '))
     .join('')
     .toLowerCase();
-  const script = scripts.find(([pattern]) => pattern.test(bare))?.[1];
+  const script = scripts.find(([pattern]) => pattern.test(plainText))?.[1];
   if (script !== undefined) return script;
-  const found = bare.match(/\p{L}+/gu) ?? [];
+  const found = plainText.match(/\p{L}+/gu) ?? [];
   const scores = Object.entries(words).map(([language, list]) => {
     const known = new Set(list.split(' '));
     const hits = found.filter((word) => known.has(word)).length;
-    return { language, score: hits + (hits > 0 && own.includes(language) ? 0.5 : 0) };
+    return { language, score: hits + (hits > 0 && preferredLanguages.includes(language) ? 0.5 : 0) };
   });
   const [best, next] = scores.sort((a, b) => b.score - a.score);
   if (best!.score >= 1 && best!.score > next!.score) return best!.language;

@@ -2,14 +2,14 @@ import { token } from '../../../../base/api.ts';
 import { lazy } from '../../../../ui/lazy.tsx';
 import { viewer } from '../../../model/viewer.ts';
 
-// What one writes with is loaded only for who is signed in, and then at once: it must be there when the connection breaks.
+// The composer is preloaded at login, so that it is available if the connection drops later.
 const load = () => Promise.all([import('./composer.tsx'), import('./outbox-list.tsx'), import('./dialog.tsx')]);
-token.subscribe((known) => void (known && load().catch(() => undefined)));
+token.subscribe((sessionToken) => void (sessionToken && load().catch(() => undefined)));
 
 export const Composer = lazy(async () => (await load())[0].Composer, { isQuiet: true });
 export const Outbox = lazy(async () => (await load())[1].Outbox, { isQuiet: true });
-const LoadedDialog = lazy(async () => (await load())[2].WritingDialog, { isQuiet: true });
+const LoadedDialog = lazy(async () => (await load())[2].ComposerDialog, { isQuiet: true });
 
-export function WritingDialog() {
+export function ComposerDialog() {
   return viewer.value ? <LoadedDialog /> : null;
 }

@@ -6,36 +6,36 @@ import { postOf } from '../../../model/posts.ts';
 import { viewer } from '../../../model/viewer.ts';
 import { go } from '../../../navigation/router.ts';
 
-interface Writing {
+interface ComposerState {
   /** The id of the post being replied to. */
   readonly to?: string | undefined;
   /** The key of the draft, if it is not the default for a reply or a new post. */
-  readonly about?: string | undefined;
+  readonly draftKey?: string | undefined;
 }
 
 /** The state of the composer dialog, or null while it is closed. */
-export const writing = signal<Writing | null>(null);
+export const composerState = signal<ComposerState | null>(null);
 
 /** Opens the composer dialog. Signed-out visitors are sent to the sign-up page. */
-export function write(to?: string): void {
-  if (viewer.peek()) writing.value = { to };
+export function openComposer(to?: string): void {
+  if (viewer.peek()) composerState.value = { to };
   else go('/join');
 }
 
-export function writeQuote(quote: string): void {
-  const about = `quote ${quote}`;
+export function composeQuote(quote: string): void {
+  const draftKey = `quote ${quote}`;
   // A public quote would carry an unlisted post into the public timeline.
-  saveDraft(about, { quote, ...(isEmpty(draftOf(about)) && { isUnlisted: postOf(quote).peek()?.visibility === 'UNLISTED' }) });
-  writing.value = { about };
+  saveDraft(draftKey, { quote, ...(isEmpty(draftOf(draftKey)) && { isUnlisted: postOf(quote).peek()?.visibility === 'UNLISTED' }) });
+  composerState.value = { draftKey };
 }
 
 /** Opens the composer with a post that the server rejected. */
-export function writeAgain(pending: PendingPost): void {
+export function editFailedPost(pending: PendingPost): void {
   restoreDraft(pending);
-  writing.value = { to: pending.input.inReplyTo ?? undefined, about: pending.commandId };
+  composerState.value = { to: pending.input.inReplyTo ?? undefined, draftKey: pending.commandId };
 }
 
 /** Opens the composer to turn the draft of a reply into a standalone post. */
-export function writeApart(about: string): void {
-  writing.value = { about };
+export function composeDetached(draftKey: string): void {
+  composerState.value = { draftKey };
 }

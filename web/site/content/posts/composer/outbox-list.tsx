@@ -6,21 +6,21 @@ import type { PendingPost } from '../../../model/outbox.ts';
 import { uploadOf } from '../../../instance/media/uploads.ts';
 import { Thumbnail } from '../../../instance/media/attachments.tsx';
 import { UserAvatar } from '../../../components/user-avatar.tsx';
-import { writeAgain } from './open.ts';
+import { editFailedPost } from './open.ts';
 
-/** What is written and not posted yet. `about`: answers to these posts alone. */
-export function Outbox({ about }: { readonly about?: readonly string[] }) {
-  const pendingPosts = outbox.value.filter(({ input }) => about === undefined || about.includes(input.inReplyTo!));
+/** Lists pending posts. With `parentIds`, it lists only replies to those posts. */
+export function Outbox({ parentIds }: { readonly parentIds?: readonly string[] }) {
+  const pendingPosts = outbox.value.filter(({ input }) => parentIds === undefined || parentIds.includes(input.inReplyTo!));
   return (
     <>
       {pendingPosts.map((pending) => (
-        <Waiting key={pending.commandId} pending={pending} />
+        <PendingPostRow key={pending.commandId} pending={pending} />
       ))}
     </>
   );
 }
 
-function Waiting({ pending }: { readonly pending: PendingPost }) {
+function PendingPostRow({ pending }: { readonly pending: PendingPost }) {
   const { commandId, author, input, refusal } = pending;
   const draft = draftOf(commandId);
   const { text, pictures = [] } = isEmpty(draft) ? { ...pending, ...input } : draft;
@@ -49,7 +49,7 @@ function Waiting({ pending }: { readonly pending: PendingPost }) {
           )}
           {refusal !== undefined && (
             <>
-              <button class="button small" type="button" onClick={() => writeAgain(pending)}>
+              <button class="button small" type="button" onClick={() => editFailedPost(pending)}>
                 {t('common.edit')}
               </button>
               <button class="button small" type="button" onClick={() => discardDraft(commandId)}>

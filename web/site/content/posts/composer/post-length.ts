@@ -2,19 +2,19 @@ import { overflowOffset, textLength } from '../../../../../src/text/text-length.
 import { textParts } from '../../../../../src/text/text-parts.ts';
 
 export const graphemesMax = 500;
-/** With links in full. */
+/** The byte limit counts links at their full length. */
 const bytesMax = 8_192;
 
 const graphemes = new Intl.Segmenter(undefined, { granularity: 'grapheme' });
 const sentences = new Intl.Segmenter(undefined, { granularity: 'sentence' });
 const words = new Intl.Segmenter(undefined, { granularity: 'word' });
 
-/** Space around a text is not posted, so it does not count. */
+/** Leading and trailing whitespace is not posted, so it does not count. */
 export function graphemesLeft(text: string): number {
   return graphemesMax - textLength(text.trim());
 }
 
-/** The index of the first character that does not fit into a post. Undefined if all do. */
+/** Returns the index of the first character over the limit, or undefined if the text fits. */
 export function excessAt(text: string): number | undefined {
   const posted = text.trim();
   const { read: withinBytes } = new TextEncoder().encodeInto(posted, new Uint8Array(bytesMax));
@@ -22,7 +22,7 @@ export function excessAt(text: string): number | undefined {
   return end < posted.length ? end + text.search(/\S/) : undefined;
 }
 
-/** Cuts a text into posts, never inside a link, mention or hashtag. Undefined if a link is longer than a post. */
+/** Splits text into posts, never inside a link, mention or hashtag. Returns undefined if a link is too long for one post. */
 export function splitIntoPosts(text: string): string[] | undefined {
   const posts: string[] = [];
   let rest = text.trim();
@@ -35,17 +35,21 @@ export function splitIntoPosts(text: string): string[] | undefined {
   return [...posts, rest];
 }
 
-/** At a paragraph, else at a sentence, a space, a word or a character; but no post shall be a mere scrap for that. */
+/**
+ * Prefers a boundary between paragraphs, then sentences, spaces, words and characters. It skips any that would leave a post under a third
+ * full.
+ */
 function bestCut(text: string, end: number): number | undefined {
   const near = text.slice(0, 2 * end);
   let offset = 0;
-  const whole = textParts(near).flatMap((part) => {
+  const unbreakable = textParts(near).flatMap((part) => {
     const from = offset;
     offset += part.text.length;
     return part.type === 'text' ? [] : { from, to: offset };
   });
-  const last = (places: Iterable<{ readonly index: number }>) =>
-    [...places].findLast(({ index }) => index > 0 && index <= end && !whole.some(({ from, to }) => from < index && index < to))?.index;
+  const last = (boundaries: Iterable<{ readonly index: number }>) =>
+    [...boundaries].findLast(({ index }) => index > 0 && index <= end && !unbreakable.some(({ from, to }) => from < index && index < to))
+      ?.index;
   const cuts = [near.matchAll(/\n\s*\n/g), sentences.segment(near), near.matchAll(/ /g), words.segment(near)].map(last);
   return cuts.find((cut = 0) => cut > end / 3) ?? last(graphemes.segment(near));
 }

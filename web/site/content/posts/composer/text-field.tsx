@@ -7,20 +7,20 @@ import './text-field.css';
 interface TextFieldProps {
   readonly field?: RefObject<HTMLTextAreaElement | null>;
   readonly label: string;
-  /** The id of its counter. */
+  /** The id of the character counter. */
   readonly describedBy: string;
   readonly inReplyTo?: string | undefined;
   readonly text: string;
   readonly onText: (text: string) => void;
 }
 
-/** The text of one post. A field cannot mark a part of itself, so what is too long is marked in a copy behind it. */
+/** The textarea for one post. A textarea cannot style part of its text, so a copy behind it highlights the excess. */
 export function TextField({ label, describedBy, inReplyTo, text, onText, ...props }: TextFieldProps) {
   const own = useRef<HTMLTextAreaElement>(null);
   const field = props.field ?? own;
   const completion = useCompletion(field, text, inReplyTo);
   const excess = excessAt(text);
-  useGrowth(field, text);
+  useAutoHeight(field, text);
   return (
     <>
       <div class="text-field">
@@ -51,8 +51,8 @@ export function TextField({ label, describedBy, inReplyTo, text, onText, ...prop
   );
 }
 
-/** As high as its text. */
-function useGrowth(field: RefObject<HTMLTextAreaElement | null>, text: string): void {
+/** Grows the textarea with its content in browsers without `field-sizing`. */
+function useAutoHeight(field: RefObject<HTMLTextAreaElement | null>, text: string): void {
   useEffect(() => {
     const { current } = field;
     if (!current || CSS.supports('field-sizing', 'content')) return;

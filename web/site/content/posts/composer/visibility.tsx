@@ -5,24 +5,26 @@ import { postOf } from '../../../model/posts.ts';
 import { viewer } from '../../../model/viewer.ts';
 import './visibility.css';
 
-/** Unless its author says otherwise, a draft is for followers if the account is private, or what it answers is for followers. */
-export function isForFollowers(about: string): boolean {
-  return draftOf(about).isForFollowers ?? (viewer.value?.locked === true || postOf(about).value?.visibility === 'FOLLOWERS');
+/** A draft defaults to followers-only if the account is private or its parent is followers-only. */
+export function isForFollowers(draftKey: string): boolean {
+  return draftOf(draftKey).isForFollowers ?? (viewer.value?.locked === true || postOf(draftKey).value?.visibility === 'FOLLOWERS');
 }
 
-/** Who may read the draft `about`. */
-export function VisibilityPicker({ about }: { readonly about: string }) {
-  const isClosed = isForFollowers(about);
-  const isBegun = !isEmpty(draftOf(about));
-  // What was begun for followers stays so, also when what it answers goes.
-  useEffect(() => void (isClosed && isBegun && saveDraft(about, { isForFollowers: true })), [about, isClosed, isBegun]);
-  if (!isBegun && !isClosed && draftOf(about).isForFollowers === undefined) return null;
+export function VisibilityPicker({ draftKey }: { readonly draftKey: string }) {
+  const isFollowersOnly = isForFollowers(draftKey);
+  const hasContent = !isEmpty(draftOf(draftKey));
+  // Store the choice, so that the draft stays followers-only if its parent is deleted.
+  useEffect(
+    () => void (isFollowersOnly && hasContent && saveDraft(draftKey, { isForFollowers: true })),
+    [draftKey, isFollowersOnly, hasContent],
+  );
+  if (!hasContent && !isFollowersOnly && draftOf(draftKey).isForFollowers === undefined) return null;
   return (
     <select
-      class={isClosed ? 'answer-rule readers closed' : 'answer-rule readers'}
+      class={isFollowersOnly ? 'answer-rule readers closed' : 'answer-rule readers'}
       aria-label={t('composer.visibility')}
-      value={isClosed ? 'FOLLOWERS' : 'PUBLIC'}
-      onChange={(event) => saveDraft(about, { isForFollowers: event.currentTarget.value === 'FOLLOWERS' })}
+      value={isFollowersOnly ? 'FOLLOWERS' : 'PUBLIC'}
+      onChange={(event) => saveDraft(draftKey, { isForFollowers: event.currentTarget.value === 'FOLLOWERS' })}
     >
       <option value="PUBLIC">{t('composer.public')}</option>
       <option value="FOLLOWERS">{t('posts.followersOnly')}</option>
@@ -30,8 +32,8 @@ export function VisibilityPicker({ about }: { readonly about: string }) {
   );
 }
 
-export function VisibilityNote({ about }: { readonly about: string }) {
-  if (!isForFollowers(about) || isEmpty(draftOf(about))) return null;
+export function VisibilityNote({ draftKey }: { readonly draftKey: string }) {
+  if (!isForFollowers(draftKey) || isEmpty(draftOf(draftKey))) return null;
   return (
     <p class="readers-note">
       {t('composer.followersOnlyHint')} {!viewer.value?.locked && t('privateAccount.off')}
