@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { referencePages } from '../../scripts/reference-pages.ts';
+import { referencePages } from '../../scripts/reference/pages.ts';
 import type { Run } from '../../bench/harness.ts';
 import { allResults } from '../../bench/results-page.ts';
 import { readPage } from '../support/page-links.ts';

@@ -88,24 +88,27 @@ export function helpText(spec: CommandSpec): string {
     ([name, option]) => [`--${name}${option.placeholder ? ` ${option.placeholder}` : ''}`, describe(option)] as const,
   );
   const positionals = (spec.positionals ?? []).map((positional) => [positional.name, positional.description] as const);
-  const usage = [
-    'Usage: starling',
-    spec.name,
-    ...(spec.positionals ?? []).map((positional) => (positional.optional ? `[${positional.name}]` : positional.name)),
-    ...Object.entries(spec.options ?? {}).flatMap(([name, { required, placeholder }]) => (required ? [`--${name} ${placeholder}`] : [])),
-    '[OPTIONS]',
-  ];
   const environment = (spec.environment ?? []).map((name) => [settings[name].environment, describeSetting(spec, name)] as const);
   const notes = (spec.notes ?? []).flatMap((note) => ['', ...wrapWords(note)]);
   return [
     spec.summary,
     '',
-    usage.join(' '),
+    `Usage: ${usageOf(spec)}`,
     ...section('Arguments', positionals),
     ...section('Options', options),
     ...section('Environment', environment),
     ...notes,
   ].join('\n');
+}
+
+export function usageOf(spec: CommandSpec): string {
+  return [
+    'starling',
+    spec.name,
+    ...(spec.positionals ?? []).map((positional) => (positional.optional ? `[${positional.name}]` : positional.name)),
+    ...Object.entries(spec.options ?? {}).flatMap(([name, { required, placeholder }]) => (required ? [`--${name} ${placeholder}`] : [])),
+    '[OPTIONS]',
+  ].join(' ');
 }
 
 function wrapWords(text: string): string[] {

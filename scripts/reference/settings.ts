@@ -1,0 +1,58 @@
+import { settings } from '../../src/config/settings.ts';
+import type { Setting, SettingName } from '../../src/config/settings.ts';
+import { capitalize, code, codeBlock, fromHelpText, page, table } from './markdown.ts';
+
+const groups: Readonly<Record<string, readonly SettingName[]>> = {
+  'Site and users': ['publicUrl', 'operators', 'mail', 'oidc', 'rates', 'suggest', 'pushServices'],
+  HTTP: ['host', 'port', 'trustProxy', 'origins', 'keepAlive', 'stopDelay'],
+  Storage: ['data', 'database', 'media', 'mediaUrl', 'sweepMax', 'siteKey'],
+  Resources: ['cores', 'timelineMemory', 'databaseConnections'],
+  Monitoring: ['logLevel', 'metricsPort', 'name', 'label'],
+  Cluster: ['roles', 'log', 'replicas', 'space', 'nats', 'natsNkey', 'natsCa', 'natsCert', 'natsKey', 'eventStoreDb'],
+  Trackers: ['sources', 'keepDays'],
+};
+
+export function settingsPage(): string {
+  const grouped = new Set<string>(Object.values(groups).flat());
+  const missing = Object.keys(settings).filter((name) => !grouped.has(name));
+  if (missing.length > 0) throw new Error(`Add ${missing.join(', ')} to a group in scripts/reference/settings.ts.`);
+  return page(
+    'Settings',
+    'You configure Starling with flags or environment variables. These two commands are equivalent:',
+    codeBlock('sh', 'npx starling start --port 3000', 'STARLING_PORT=3000 npx starling start'),
+    "A flag overrides the variable, and an empty variable counts as unset. Settings that may contain a password have no flag, because every user of a machine can see a process's arguments. Starling warns about `STARLING_` variables that it does not recognize. [Commands](commands.md) lists the settings that each command accepts.",
+    ...Object.entries(groups).flatMap(([title, names]) => [
+      `## ${title}`,
+      table(
+        ['Variable', 'Flag', 'Description'],
+        names.map((name) => rowOf(settings[name])),
+      ),
+    ]),
+    '## Other variables',
+    table(
+      ['Variable', 'Description'],
+      [
+        ['`STARLING_NATS_SERVER`', 'Path of the `nats-server` executable for `starling cluster` and the tests (default: found on `PATH`)'],
+        [
+          '`STARLING_POSTGRES_BIN`',
+          'Directory that contains `postgres` and `initdb` for the [embedded PostgreSQL](../running/postgresql.md)',
+        ],
+        [
+          '`PGHOST`, `PGPORT`, `PGUSER`, `PGPASSWORD`, `PGDATABASE`, `PGSSLMODE`, `PGSSLROOTCERT`, `PGSSLCERT`, `PGSSLKEY`',
+          'Supply the parts that `DATABASE_URL` leaves out',
+        ],
+        ['`NO_COLOR`', 'Disables colors'],
+        ['`CI`', 'Prints progress as plain lines instead of a bar'],
+        ['`TERM=dumb`', 'Disables both colors and progress bars'],
+        [
+          '`NODE_OPTIONS`',
+          '`--max-semi-space-size=64 --v8-pool-size=0` gives you the Node.js options of `npm start`: faster replays and shorter garbage collection pauses, for up to 150 MB more memory',
+        ],
+      ],
+    ),
+  );
+}
+
+function rowOf({ environment, flag, placeholder, description }: Setting): string[] {
+  return [code(environment), flag === undefined ? '' : code(`--${flag} ${placeholder}`), capitalize(fromHelpText(description))];
+}
