@@ -3,7 +3,7 @@ import { configDefaults, defineConfig } from 'vitest/config';
 import { shortLived } from './test/support/short-lived.ts';
 import { SkipReporter } from './test/support/skip-reporter.ts';
 
-// As Node itself resolves it: two copies of graphql in one process refuse each other's schemas.
+// Resolve graphql as Node does, because two copies in one process reject each other's schemas.
 const alias = [{ find: /^graphql$/, replacement: createRequire(import.meta.url).resolve('graphql') }];
 
 const deciders = 'test/network/**/commands.test.ts';

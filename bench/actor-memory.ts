@@ -26,17 +26,17 @@ import { decider } from '../src/network/commands.ts';
 import { eventTypes } from '../src/network/events.ts';
 
 export interface ActorMemory {
-  /** Mean of an idle active actor, all that goes when it is put away, remembered commands included. */
+  /** The mean memory freed by passivating an idle actor, including its deduplication entries. */
   readonly bytesPerActor: number;
-  /** The same without 32 bytes for each remembered command. */
+  /** The same, minus 32 bytes per deduplication entry. */
   readonly bytesPerActorBesideCommands: number;
   readonly actors: number;
   readonly commandsPerActor: number;
-  /** An actor with 10,000 posts of the last year, of whose commands it remembers 256. */
+  /** An actor with 10,000 posts over a year, and therefore 256 deduplication entries. */
   readonly bytesOf10kPosts: number;
-  /** An actor with 10,000 posts of one day, all of whose commands it remembers. */
+  /** An actor with 10,000 posts in one day, and therefore a deduplication entry for each. */
   readonly bytesOf10kPostsToday: number;
-  /** What is left of 100,000 actors that were put away, as a share of the heap while all were active (which holds the log too). */
+  /** Memory retained after 100,000 actors were passivated, as a share of the heap while all were active. That heap includes the log. */
   readonly leftAfterPassivation: number;
   readonly leftBytes: number;
 }
@@ -48,14 +48,14 @@ export interface Population {
   readonly postCount: number;
 }
 
-/** Needs `node --expose-gc`: what is garbage is nobody's memory. */
+/** Requires `node --expose-gc`, so that garbage is not counted. */
 export async function measureActorMemory(population: Population, sizes = { posts: 10_000, passivated: 100_000 }): Promise<ActorMemory> {
-  // The few first, while the heap is small: a full collection leaves the more behind the more there was.
+  // Measure the small cases first, because a full collection leaves more residue after a larger heap.
   const year = 365 * 24 * 3_600_000;
   const old = await measure(await prolific(sizes.posts, year / sizes.posts));
   const today = await measure(await prolific(sizes.posts, 1_000));
   const everybody = await measure(await populated(population));
-  const crowd = await measure(await populated({ follows: [], userCount: sizes.passivated, postCount: 0 }));
+  const many = await measure(await populated({ follows: [], userCount: sizes.passivated, postCount: 0 }));
   const commandsPerActor = (population.userCount + population.follows.length + population.postCount) / population.userCount;
   return {
     bytesPerActor: everybody.bytes / population.userCount,
@@ -64,8 +64,8 @@ export async function measureActorMemory(population: Population, sizes = { posts
     commandsPerActor,
     bytesOf10kPosts: old.bytes / prolificUsers,
     bytesOf10kPostsToday: today.bytes / prolificUsers,
-    leftAfterPassivation: crowd.leftBytes / crowd.heapBytes,
-    leftBytes: crowd.leftBytes,
+    leftAfterPassivation: many.leftBytes / many.heapBytes,
+    leftBytes: many.leftBytes,
   };
 }
 
@@ -90,7 +90,7 @@ interface World {
   readonly clock: ReturnType<typeof createSimulatedClock>;
 }
 
-/** A log in which everybody has registered, followed and posted; authors are drawn by the number of their followers. */
+/** Builds a log of registrations, follows and posts. Authors are weighted by follower count. */
 async function populated({ follows, userCount, postCount }: Population): Promise<World> {
   const world = createWorld(Array.from({ length: userCount }, (_, n) => `u${n}`));
   const { append, users, random, clock } = world;
@@ -102,7 +102,7 @@ async function populated({ follows, userCount, postCount }: Population): Promise
   return world;
 }
 
-/** Several, since one alone would drown in the noise of the collector. */
+/** A single actor would be lost in garbage collection noise. */
 const prolificUsers = 10;
 
 async function prolific(posts: number, pauseMs: number): Promise<World> {
@@ -145,7 +145,7 @@ function createWorld(names: readonly string[]) {
   };
 }
 
-/** Brings up everybody by a command that changes nothing, and puts everybody away again; the difference is what actors take. */
+/** Activates every actor with a no-op command, passivates them all, and measures the difference in heap size. */
 async function measure({ log, users, clock }: World): Promise<{ bytes: number; leftBytes: number; heapBytes: number }> {
   const transport = createLocalTransport({ clock });
   const limits = { activeActorsMax: users.length + 1, passivateAfterMs: 1_000, snapshotEveryEvents: Infinity };
@@ -162,27 +162,33 @@ async function measure({ log, users, clock }: World): Promise<{ bytes: number; l
   };
   const host = await startActorHost({ decider, eventTypes, ...ports, limits });
 
-  const inTime = { monotonicMs: clock.monotonicMs() + 1e9, wallMs: clock.now() + 1e9 };
+  const distantDeadline = { monotonicMs: clock.monotonicMs() + 1e9, wallMs: clock.now() + 1e9 };
 
-  async function bringUp(someone: readonly UserId[]): Promise<void> {
-    for (const userId of someone) {
+  async function activate(userIds: readonly UserId[]): Promise<void> {
+    for (const userId of userIds) {
       const command: Command = { type: 'UnfollowUser', followeeId: '00000000-0000-5000-8000-000000000000' as UserId };
-      const envelope: CommandEnvelope = { userId, commandId: 'measure' as CommandId, clientChose: false, deadline: inTime, command };
-      // As over a wire: strings of the actor's own.
+      const envelope: CommandEnvelope = {
+        userId,
+        commandId: 'measure' as CommandId,
+        clientChose: false,
+        deadline: distantDeadline,
+        command,
+      };
+      // Serialize as a real transport does, so that each actor has its own strings.
       const message = JSON.parse(JSON.stringify(commandMessage([envelope], decider))) as Message;
       const reply = await transport.request(commandSubject('s', ports.membership.nodeId, shardOf(userId)), message, { timeoutMs: 1e9 });
       if ((reply.body as { outcome?: string }[])[0]?.outcome !== 'accepted') throw new Error(`not accepted: ${JSON.stringify(reply)}`);
     }
   }
 
-  // What is made once and for all (code, caches) is not the actors'.
-  await bringUp(users.slice(0, 100));
+  // Warm up, so that one-time allocations such as code and caches are not counted.
+  await activate(users.slice(0, 100));
   await clock.advance(10_000);
   const before = await heapBytes();
-  await bringUp(users);
+  await activate(users);
   const active = await heapBytes();
   await clock.advance(10_000);
-  if (host.activeActors > 0) throw new Error('some actors were not put away');
+  if (host.activeActors > 0) throw new Error('some actors were not passivated');
   const after = await heapBytes();
   await host.stop();
   await transport.close();
@@ -191,7 +197,7 @@ async function measure({ log, users, clock }: World): Promise<{ bytes: number; l
 
 async function heapBytes(): Promise<number> {
   if (globalThis.gc === undefined) throw new Error('run with node --expose-gc');
-  // Buffers are given back in a later turn than the objects that held them.
+  // Buffers are freed in a later tick than the objects that referenced them.
   for (let round = 0; round < 4; round++) {
     globalThis.gc();
     await new Promise((resolve) => setImmediate(resolve));

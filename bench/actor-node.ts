@@ -4,18 +4,18 @@ import { cpuSecondsOf } from './cpu.ts';
 
 export interface ActorNode {
   readonly pid: number;
-  /** Seconds of CPU, of all threads, since it began. */
+  /** The total CPU time of all threads. */
   cpuSeconds(): Promise<number>;
   stop(): Promise<void>;
 }
 
-/** One `starling actors`, as an operator starts it. */
+/** Runs `starling actors` as a child process. */
 export async function startActorNode(env: Readonly<Record<string, string>>): Promise<ActorNode> {
   const { child, output, ended } = launchStarling(['actors', '--log-level', 'warn'], env);
-  let over = false;
-  void ended.then(() => (over = true));
-  await eventually(() => over || output().includes('is ready'), 'the actor node is ready', 60_000);
-  if (over) throw new Error(`an actor node ended: ${output()}`);
+  let hasExited = false;
+  void ended.then(() => (hasExited = true));
+  await eventually(() => hasExited || output().includes('is ready'), 'the actor node is ready', 60_000);
+  if (hasExited) throw new Error(`an actor node exited: ${output()}`);
   return {
     pid: child.pid!,
     cpuSeconds: () => cpuSecondsOf(child.pid!),

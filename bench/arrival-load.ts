@@ -6,26 +6,26 @@ export interface ArrivalPlan {
   readonly connections: number;
   readonly author: string;
   readonly followers: readonly string[];
-  /** Nobody has posted it before. */
+  /** Must be unique. */
   readonly text: string;
 }
 
 const withinMs = 60_000;
 
 /**
- * One post, and then the home page of every follower, each read until the post stands on it. Returns the milliseconds from the beginning of the post to the
- * end of the last page. Tokens stand for the author and the followers.
+ * Creates a post, and then polls each follower's home timeline until the post appears. Returns the total time in milliseconds. `author` and
+ * `followers` are session tokens.
  */
 export async function runArrival({ author, followers, text, ...where }: ArrivalPlan): Promise<number> {
   const startedAt = performance.now();
   const post = { ...where, connections: 1, tokens: [author], bodies: [createPost(text)], expect: expected.mutation };
-  const pages = { ...where, tokens: followers, bodies: [homeTimeline], expect: JSON.stringify(text), again: true };
+  const pages = { ...where, tokens: followers, bodies: [homeTimeline], expect: JSON.stringify(text), pollUntilExpected: true };
   for (const plan of [
     { ...post, requestsMax: 1 },
     { ...pages, requestsMax: followers.length },
   ]) {
-    const { answered, firstFailure } = await runLoad({ ...plan, forMs: withinMs });
-    if (answered < plan.requestsMax) throw new Error(`a post did not arrive everywhere in a minute: ${firstFailure ?? ''}`);
+    const { succeeded, firstFailure } = await runLoad({ ...plan, forMs: withinMs });
+    if (succeeded < plan.requestsMax) throw new Error(`a post did not reach all followers within a minute: ${firstFailure ?? ''}`);
   }
   return performance.now() - startedAt;
 }

@@ -59,8 +59,8 @@ interface Modules {
 }
 
 /**
- * A module of the system as `npm run build` compiled it: what is measured is what users run, not what a loader for development
- * makes of the sources.
+ * Imports a module from the output of `npm run build`, so that the benchmark measures production code and not the output of a development
+ * loader.
  */
 export async function built<Path extends keyof Modules>(path: Path): Promise<Modules[Path]> {
   const url = new URL(`../${path}`, import.meta.url);

@@ -1,16 +1,17 @@
 import { fork } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 
-// Calls between the bench and its child processes: the system under test, the load, the memory probe. Plain values over Node's own channel.
+// RPC over Node's IPC channel between the benchmark and its child processes: the system under test, the load generator and the memory
+// probe.
 
 type Handlers = Record<string, (argument: never) => unknown>;
 type Reply = { readonly id: number; readonly result?: unknown; readonly error?: string; readonly progress?: string };
 
-/** What a child serves, as its caller sees it. */
+/** A typed client for a child's handlers. */
 export interface Child<Served extends Handlers> {
   call<Name extends keyof Served & string>(name: Name, argument: Parameters<Served[Name]>[0]): Promise<Awaited<ReturnType<Served[Name]>>>;
   readonly pid: number;
-  /** Asks it to end; kills it when it does not. */
+  /** Asks the child to exit, and kills it after a timeout. */
   stop(): Promise<void>;
 }
 
@@ -29,7 +30,7 @@ export function startChild<Served extends Handlers>(
   let nextId = 0;
   const ended = new Promise<void>((resolve) => {
     child.once('exit', (code, signal) => {
-      for (const { reject } of waiting.values()) reject(new Error(`${script.pathname} ended (${signal ?? code})`));
+      for (const { reject } of waiting.values()) reject(new Error(`${script.pathname} exited (${signal ?? code})`));
       waiting.clear();
       resolve();
     });
@@ -45,7 +46,7 @@ export function startChild<Served extends Handlers>(
     pid: child.pid ?? 0,
     call: (name, argument) =>
       new Promise((resolve, reject) => {
-        if (!child.connected) return reject(new Error(`${script.pathname} has ended`));
+        if (!child.connected) return reject(new Error(`${script.pathname} has exited`));
         const id = nextId++;
         waiting.set(id, { resolve, reject });
         child.send({ id, name, argument });
@@ -54,7 +55,7 @@ export function startChild<Served extends Handlers>(
   };
 }
 
-/** The child's side: answers calls until its parent goes, and then ends. `stop` runs before the end. */
+/** Serves calls in the child until the parent disconnects, then runs `stop` and exits. */
 export function serveCalls(handlers: Handlers, stop: () => Promise<void> = () => Promise.resolve()): void {
   process.on('message', (call: { id: number; name: string; argument: never }) => {
     void (async () => {
@@ -68,12 +69,11 @@ export function serveCalls(handlers: Handlers, stop: () => Promise<void> = () =>
     })();
   });
   process.once('disconnect', () => void stop().finally(() => process.exit()));
-  // Ctrl-C reaches the whole group; the parent decides when its children end.
+  // Ctrl-C reaches the whole process group, but the parent controls shutdown.
   process.on('SIGINT', () => {});
 }
 
-/** Tells the parent how far a long call is. */
-export function tellProgress(text: string): void {
+export function reportProgress(text: string): void {
   if (process.connected) process.send?.({ id: -1, progress: text } satisfies Reply);
 }
 

@@ -1,53 +1,53 @@
-import { reach } from './harness.ts';
+import { targetRatio } from './harness.ts';
 import type { Machine, Result } from './harness.ts';
 import { figure } from './table.ts';
 
-// One bar for each scenario that has a target: how much of the target was reached. Bars end at three times the target,
-// since what matters is on which side of the line they end.
+// Draws one bar per result, relative to its target. Bars are capped at three times the target, because what matters is whether they reach
+// it.
 
 const width = 1_120;
 const left = 460;
 const right = 240;
 const rowHeight = 34;
 const top = 74;
-const reachMax = 3;
-const colours = { reached: '#2e7d4f', short: '#c0452c', line: '#1f2933', grid: '#d9dee3', text: '#1f2933', faint: '#66727f' };
+const ratioMax = 3;
+const colors = { reached: '#2e7d4f', short: '#c0452c', line: '#1f2933', grid: '#d9dee3', text: '#1f2933', faint: '#66727f' };
 
 /** The chart as SVG: plain shapes and text, no script, light background. */
-export function chart(results: readonly Result[], facts: Machine, data: string): string {
+export function chart(results: readonly Result[], machine: Machine, data: string): string {
   const bars = results.flatMap((result) => {
-    const part = reach(result);
-    return part === undefined ? [] : [{ result, part }];
+    const ratio = targetRatio(result);
+    return ratio === undefined ? [] : [{ result, part: ratio }];
   });
   const height = top + bars.length * rowHeight + 56;
-  const scale = (part: number) => left + (Math.min(part, reachMax) / reachMax) * (width - left - right);
+  const scale = (ratio: number) => left + (Math.min(ratio, ratioMax) / ratioMax) * (width - left - right);
   const bottom = top + bars.length * rowHeight;
   const parts = [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="DejaVu Sans, Liberation Sans, Helvetica, Arial, sans-serif" font-size="13">`,
     `<rect width="${width}" height="${height}" fill="#ffffff"/>`,
     text(24, 32, 'Starling: measured against its targets', { size: 18, weight: 'bold' }),
-    text(24, 52, `${data}; ${facts.cores} cores, Node ${facts.node}, ${facts.date.slice(0, 10)}`, { fill: colours.faint, size: 12 }),
+    text(24, 52, `${data}; ${machine.cores} cores, Node ${machine.node}, ${machine.date.slice(0, 10)}`, { fill: colors.faint, size: 12 }),
   ];
-  for (const part of [0, 1, 2, 3]) {
-    const x = scale(part);
-    parts.push(line(x, top - 6, bottom, part === 1 ? colours.line : colours.grid, part === 1 ? 2 : 1));
+  for (const ratio of [0, 1, 2, 3]) {
+    const x = scale(ratio);
+    parts.push(line(x, top - 6, bottom, ratio === 1 ? colors.line : colors.grid, ratio === 1 ? 2 : 1));
     parts.push(
-      text(x, bottom + 18, part === 1 ? 'target' : part === reachMax ? `${part}× and more` : `${part}×`, {
+      text(x, bottom + 18, ratio === 1 ? 'target' : ratio === ratioMax ? `${ratio}× and more` : `${ratio}×`, {
         anchor: 'middle',
-        fill: colours.faint,
+        fill: colors.faint,
         size: 12,
       }),
     );
   }
-  bars.forEach(({ result, part }, index) => {
+  bars.forEach(({ result, part: ratio }, index) => {
     const y = top + index * rowHeight;
-    const fill = part >= 1 ? colours.reached : colours.short;
+    const fill = ratio >= 1 ? colors.reached : colors.short;
     parts.push(text(left - 12, y + 21, result.title, { anchor: 'end' }));
-    parts.push(`<rect x="${left}" y="${y + 7}" width="${round(Math.max(1, scale(part) - left))}" height="20" rx="2" fill="${fill}"/>`);
+    parts.push(`<rect x="${left}" y="${y + 7}" width="${round(Math.max(1, scale(ratio) - left))}" height="20" rx="2" fill="${fill}"/>`);
     parts.push(text(width - right + 14, y + 21, label(result), { size: 12 }));
   });
-  // The line of the target stands over the bars, so that one sees how far they pass it.
-  parts.push(line(scale(1), top - 6, bottom, colours.line, 2), '</svg>');
+  // Draw the target line again on top of the bars.
+  parts.push(line(scale(1), top - 6, bottom, colors.line, 2), '</svg>');
   return parts.join('\n');
 }
 
@@ -64,7 +64,7 @@ function text(
   style: { anchor?: string; fill?: string; size?: number; weight?: string } = {},
 ): string {
   const escaped = content.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
-  return `<text x="${round(x)}" y="${y}" text-anchor="${style.anchor ?? 'start'}" fill="${style.fill ?? colours.text}" font-size="${style.size ?? 13}" font-weight="${style.weight ?? 'normal'}">${escaped}</text>`;
+  return `<text x="${round(x)}" y="${y}" text-anchor="${style.anchor ?? 'start'}" fill="${style.fill ?? colors.text}" font-size="${style.size ?? 13}" font-weight="${style.weight ?? 'normal'}">${escaped}</text>`;
 }
 
 function line(x: number, from: number, to: number, stroke: string, strokeWidth: number): string {

@@ -11,7 +11,7 @@ import { serveCalls } from './calls.ts';
 import { percentilesOf } from './percentiles.ts';
 import { eventTypes } from '../src/network/events.ts';
 
-// Sends commands to a cluster as a gateway does, and does the bare equivalents with the same library from the same process.
+// Sends commands to a cluster as a gateway does. As a baseline, it performs the equivalent raw NATS operations from the same process.
 
 interface Connected {
   readonly log: EventLog & { close(): Promise<void> };
@@ -25,23 +25,23 @@ interface Connected {
 }
 
 let connected: Connected | undefined;
-const now = (): Connected => {
+const connection = (): Connected => {
   if (connected === undefined) throw new Error('connect first');
   return connected;
 };
 
 const text = 'a post of a length that posts have, on the whole, give or take a few words: this is it';
-const floorStream = 'FLOOR';
-/** Last sequence of each floor subject, for the fence. */
-const floorSequences = new Map<string, number>();
+const baselineStream = 'FLOOR';
+/** The last sequence of each baseline subject, for optimistic concurrency. */
+const baselineSequences = new Map<string, number>();
 
-async function floorPublish(subject: string, bytes: Uint8Array): Promise<void> {
-  const options = { expect: { lastSubjectSequence: floorSequences.get(subject) ?? 0 }, timeout: 10_000 };
-  const { seq } = await now().bareJetStream.publish(subject, bytes, options);
-  floorSequences.set(subject, seq);
+async function baselinePublish(subject: string, bytes: Uint8Array): Promise<void> {
+  const options = { expect: { lastSubjectSequence: baselineSequences.get(subject) ?? 0 }, timeout: 10_000 };
+  const { seq } = await connection().bareJetStream.publish(subject, bytes, options);
+  baselineSequences.set(subject, seq);
 }
 
-async function inFlight(count: number, limit: number, work: (index: number) => Promise<void>): Promise<number> {
+async function runConcurrently(count: number, limit: number, work: (index: number) => Promise<void>): Promise<number> {
   let next = 0;
   const startedAt = performance.now();
   await Promise.all(
@@ -53,7 +53,7 @@ async function inFlight(count: number, limit: number, work: (index: number) => P
 }
 
 async function post(user: number): Promise<string> {
-  const { commands, users, newPostId } = now();
+  const { commands, users, newPostId } = connection();
   const { answer } = await commands.send(users[user % users.length]!, { type: 'CreatePost', postId: newPostId(), text });
   return answer.outcome;
 }
@@ -82,11 +82,11 @@ const handlers = {
       understands: { events: 1, messages: newestFormat(decider.formats) },
       describe: () => ({ activeActors: 0, commandsAnswered: 0 }),
     });
-    // As lean as the library can be: a stack trace for each request would cost more than the request.
+    // Capturing a stack trace for each request would cost more than the request.
     const bare = await connect({ servers: [...servers], noAsyncTraces: true });
     const manager = await bare.jetstreamManager();
     await manager.streams.add({
-      name: floorStream,
+      name: baselineStream,
       subjects: ['floor.>'],
       num_replicas: replicas,
       storage: StorageType.File,
@@ -106,9 +106,9 @@ const handlers = {
   },
 
   async register({ count }: { count: number }): Promise<void> {
-    const { commands, log, users } = now();
+    const { commands, log, users } = connection();
     const { parseHandle, userIdOf } = await built('dist/events/ids.js');
-    await inFlight(count, 64, async (index) => {
+    await runConcurrently(count, 64, async (index) => {
       const handle = parseHandle(`bench_${index}`)!;
       const userId = userIdOf(handle, log.namespace);
       const { answer } = await commands.send(userId, { type: 'RegisterUser', handle, name: handle, passwordHash: '!' });
@@ -117,38 +117,38 @@ const handlers = {
     });
   },
 
-  /** Commands per second, each user with at most one on its way. */
+  /** Returns commands per second, with at most one in flight per user. */
   commands: async ({ count, limit }: { count: number; limit: number }): Promise<number> =>
-    inFlight(count, limit, async (index) => {
+    runConcurrently(count, limit, async (index) => {
       const outcome = await post(index);
       if (outcome !== 'accepted') throw new Error(`a command was ${outcome}`);
     }),
 
-  /** Publishes per second with expected sequences, on as many subjects, of as many bytes as a commit has. */
+  /** Returns publishes per second, with expected sequences and commit-sized messages. */
   async publishes({ count, limit, subjects }: { count: number; limit: number; subjects: number }): Promise<number> {
     const bytes = new Uint8Array(await commitBytes());
-    return inFlight(count, limit, (index) => floorPublish(`floor.${index % subjects}`, bytes));
+    return runConcurrently(count, limit, (index) => baselinePublish(`floor.${index % subjects}`, bytes));
   },
 
-  /** Median milliseconds of commands one at a time. */
+  /** The median latency of sequential commands, in milliseconds. */
   async roundTrip({ count }: { count: number }): Promise<number> {
     return medianOf(count, async (index) => {
       if ((await post(index)) !== 'accepted') throw new Error('a command failed');
     });
   },
 
-  /** Median milliseconds of a request to a bare responder, and one publish, one after the other. */
+  /** The median latency of an echo request followed by a publish, in milliseconds. */
   async bareRoundTrip({ count, subject }: { count: number; subject: string }): Promise<number> {
     const bytes = new Uint8Array(await commitBytes());
     return medianOf(count, async (index) => {
-      await now().bare.request(subject, bytes, { timeout: 5_000 });
-      await floorPublish(`floor.${index % 100}`, bytes);
+      await connection().bare.request(subject, bytes, { timeout: 5_000 });
+      await baselinePublish(`floor.${index % 100}`, bytes);
     });
   },
 
-  /** Messages per second of a bare consumer over the whole stream of the log, as many at once as the log asks for. */
+  /** Returns messages per second for a raw consumer that reads the whole log, with the log's batch size. */
   async bareRead({ stream }: { stream: string }): Promise<number> {
-    const { bare, bareJetStream } = now();
+    const { bare, bareJetStream } = connection();
     const { messages } = (await (await bare.jetstreamManager()).streams.info(stream)).state;
     const startedAt = performance.now();
     const consumer = await bareJetStream.consumers.get(stream);
@@ -160,21 +160,21 @@ const handlers = {
     return (read * 1_000) / (performance.now() - startedAt);
   },
 
-  /** Commits per second of the log's own subscription, decoded and checked. */
+  /** Returns commits per second for a log subscription, including decoding and validation. */
   async logRead(): Promise<number> {
-    const { log } = now();
+    const { log } = connection();
     const { position } = (await log.tail())!;
-    const over = new AbortController();
+    const finished = new AbortController();
     const startedAt = performance.now();
     let read = 0;
-    for await (const batch of log.subscribe('start', over.signal)) {
+    for await (const batch of log.subscribe('start', finished.signal)) {
       read += batch.length;
-      if (batch.at(-1)!.commit >= position.commit) over.abort();
+      if (batch.at(-1)!.commit >= position.commit) finished.abort();
     }
     return (read * 1_000) / (performance.now() - startedAt);
   },
 
-  /** An open loop: whatever the answers take, commands go out at this rate. */
+  /** Open loop: sends commands at a fixed rate, regardless of latency. */
   async steady({ perSecond, forMs }: { perSecond: number; forMs: number }) {
     const latencies: number[] = [];
     const outcomes: Record<string, number> = {};
@@ -195,31 +195,31 @@ const handlers = {
     return { outcomes, latencyMs: percentilesOf(latencies) };
   },
 
-  /** Actor nodes that serve, as this client sees them. */
+  /** The number of serving actor nodes that this client sees. */
   async actorNodes(): Promise<number> {
-    return now()
+    return connection()
       .membership.members()
       .filter(({ roles, phase, shards }) => roles.includes('actors') && phase === 'serving' && shards.length > 0).length;
   },
 };
 export type ClusterClientCalls = typeof handlers;
 
-/** Of the last commit in the log, as it travels. */
+/** The encoded size of the last commit. */
 async function commitBytes(): Promise<number> {
-  const { log } = now();
+  const { log } = connection();
   const { encodeCommit } = await built('dist/events/codec.js');
   const last = await log.commitAt((await log.tail())!.position);
   return encodeCommit(last!, eventTypes).length;
 }
 
 async function medianOf(count: number, work: (index: number) => Promise<void>): Promise<number> {
-  const took: number[] = [];
+  const durations: number[] = [];
   for (let index = 0; index < count; index++) {
     const startedAt = performance.now();
     await work(index);
-    took.push(performance.now() - startedAt);
+    durations.push(performance.now() - startedAt);
   }
-  return percentilesOf(took).p50;
+  return percentilesOf(durations).p50;
 }
 
 serveCalls(handlers, async () => {

@@ -12,17 +12,17 @@ import type { PushCounts } from '../src/gateway/live/push-counts.ts';
 import type { Throughput } from '../src/gateway/live/throughput.ts';
 import type { TimelinePages } from '../src/network/feeds/timelines/pages.ts';
 
-/** The floor of everything that goes through the gateway. */
+/** The baseline for scenarios that go through the gateway. */
 export interface ConstantGateway {
   readonly port: number;
-  /** What `homeTimeline` returns from now on, whoever asks. */
+  /** Sets the page that `homeTimeline` returns to every caller. */
   setPage(page: Page<PostRow>): void;
   close(): Promise<void>;
 }
 
 /**
- * The same gateway in the same process (schema, limits, sessions, serialisation), where `createPost` and `homeTimeline` return a
- * constant: plain objects that were made before, down to the cursors.
+ * Starts a second gateway in this process, with the real schema, limits, sessions and serialization. Its `createPost` and `homeTimeline`
+ * resolvers return precomputed constants, including the cursors.
  */
 export async function startConstantGateway(node: Node): Promise<ConstantGateway> {
   const { createGateway } = await built('dist/gateway/http/server.js');
@@ -56,7 +56,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     popular: {} as NetworkServices['popular'],
     mutedWords: {} as NetworkServices['mutedWords'],
     timelinePages: {} as TimelinePages,
-    // Nobody subscribes here.
+    // Subscriptions are not used.
     liveFeed: {} as LiveFeed,
     liveUpdates: {} as never,
     postWatchers: {} as never,
@@ -87,7 +87,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
   attachResolvers(schema, {
     Query: { homeTimeline: () => connection },
     Mutation: { createPost: () => payload },
-    // The constant holds its post already; the real resolver of this field waits for the projection.
+    // The real resolver of this field waits for the projection.
     PostPayload: { post: (constant: { readonly post: PostRow }) => constant.post },
   });
   const gateway = await createGateway(services, { schema, ready: () => Promise.resolve({ ready: true, details: {} }) });

@@ -1,6 +1,6 @@
 import { readFile, readdir } from 'node:fs/promises';
 
-/** Seconds of CPU, user and system, that a process and all that it has started have taken since they began. */
+/** The total user and system CPU time of a process and its descendants, in seconds. */
 export async function cpuSecondsOf(pid: number): Promise<number> {
   const numbers = (await readdir('/proc')).filter((name) => /^\d+$/.test(name));
   const all = (await Promise.all(numbers.map(readTimes))).filter((times) => times !== undefined);
@@ -19,7 +19,8 @@ interface Times {
 async function readTimes(pid: string): Promise<Times | undefined> {
   const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => '');
   if (stat === '') return undefined;
-  // Behind the name in brackets. Times are in hundredths of a second: user and system, its own and then those of children that have ended.
+  // The fields follow the name in parentheses. Times are in hundredths of a second: user and system time of the process, then of its exited
+  // children.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   const hundredths = fields.slice(11, 15).reduce((sum, field) => sum + Number(field), 0);
   return { pid: Number(pid), parent: Number(fields[1]), seconds: hundredths / 100 };

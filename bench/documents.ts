@@ -1,6 +1,6 @@
 import { siteHomeQuery } from './site-home.generated.ts';
 
-// What the load sends: the documents of an ordinary client, the same for floor and subject.
+// The GraphQL requests of a typical client. Starling and the baselines receive the same ones.
 
 const createPostDocument =
   'mutation ($text: String!) { createPost(input: { text: $text }) { commandId position userErrors { code message } } }';
@@ -34,7 +34,7 @@ export const like = (id: string) =>
 export const repost = (id: string) =>
   request('mutation ($id: ID!) { repost(input: { id: $id }) { position userErrors { code message } } }', { id });
 
-/** What stands in every good answer, and in no other. */
+/** Substrings that identify a successful response. */
 export const expected = {
   mutation: '"userErrors":[]',
   homeTimeline: '{"data":{"homeTimeline":{"edges":[',

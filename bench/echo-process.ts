@@ -2,7 +2,7 @@ import { connect } from 'nats';
 import type { NatsConnection } from 'nats';
 import { serveCalls } from './calls.ts';
 
-// What a bare round trip over NATS needs at its other end: a process that answers at once with what it got.
+// An echo responder for the baseline NATS round trip.
 
 let connection: NatsConnection | undefined;
 

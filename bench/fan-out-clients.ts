@@ -4,13 +4,13 @@ import type { Socket } from 'node:net';
 import { eventually } from '../test/support/wait-for.ts';
 import { serveCalls } from './calls.ts';
 
-// The clients of the fan-out run in a process of their own. They are lean: after the first message, whose length they note, they count bytes alone, so
-// that floor and subject are limited by who sends and not by who listens.
+// The fan-out clients run in a separate process. After recording the length of the first message, they only count bytes, so that the sender
+// is the bottleneck.
 
 export interface ClientPlan {
   readonly port: number;
   readonly path: string;
-  /** For each client: its token and its document; none for the floor, whose server sends without being asked. */
+  /** The token and subscription of each client. For the baseline, which needs neither, this is just the number of clients. */
   readonly clients: readonly { readonly token: string; readonly query: string }[] | number;
 }
 
@@ -49,7 +49,7 @@ async function openOne(plan: ClientPlan, index: number): Promise<Listener> {
   const listener: Listener = { socket, bytes: 0, messageBytes: 0 };
   socket.on('data', (chunk: Buffer) => {
     if (listener.messageBytes === 0) {
-      if (client && !chunk.includes('"type":"next"')) throw new Error(`not a push: ${chunk.toString().slice(0, 300)}`);
+      if (client && !chunk.includes('"type":"next"')) throw new Error(`not a subscription event: ${chunk.toString().slice(0, 300)}`);
       listener.messageBytes = chunk.length;
     }
     listener.bytes += chunk.length;
@@ -77,7 +77,7 @@ async function chunkWith(socket: Socket, text: string): Promise<void> {
   socket.resume();
 }
 
-/** A client's frame; its mask is zero, which masks nothing. */
+/** Builds a client frame with a zero mask, which leaves the payload unchanged. */
 function textFrame(text: string): Buffer {
   const payload = Buffer.from(text);
   const head = payload.length < 126 ? Buffer.alloc(6) : Buffer.alloc(8);
@@ -92,7 +92,7 @@ function textFrame(text: string): Buffer {
 
 const handlers = {
   open,
-  /** Resolves when every client has its first message: its length is the length of all that follow. Returns the mean. */
+  /** Waits until every client has its first message, and returns the mean length. All later messages have the same length. */
   async first(): Promise<number> {
     await eventually(() => listeners.every(({ messageBytes }) => messageBytes > 0), 'every client has a message', 60_000);
     return listeners.reduce((sum, { messageBytes }) => sum + messageBytes, 0) / listeners.length;
@@ -106,7 +106,7 @@ const handlers = {
     });
     awaited = undefined;
   },
-  /** What comes from now on counts for the next `receive`. */
+  /** Resets the count for the next `receive`. */
   mark(): void {
     start = received;
   },

@@ -10,25 +10,25 @@ import type { Child } from './calls.ts';
 import type { ClientCalls } from './fan-out-clients.ts';
 
 export interface FanOutRound {
-  /** Deliveries per second of a bare `ws` broadcast of a message as long as the subject's. */
+  /** The baseline: deliveries per second for a plain `ws` broadcast of a message of the same length. */
   readonly floor: number;
-  /** Of posts to subscribers with one document, through log, projection, read model and live feed. */
+  /** End-to-end deliveries per second when all subscribers use the same document. */
   readonly same: number;
-  /** Of the same, where every subscriber's document is another one. */
+  /** The same when every subscriber uses a different document. */
   readonly different: number;
 }
 
 export interface FanOutOptions {
   readonly subscribers: number;
   readonly rounds: number;
-  /** Posts of one round. With one it compares like with like: posts that come together share writes, and a broadcast has none. */
+  /** Posts per round. Use 1 for a fair comparison: concurrent posts share writes, which the baseline's messages do not. */
   readonly posts: number;
   readonly progress?: (text: string) => void;
 }
 
 const fields = (author: string) => `subscription { homeTimeline { cursor node { id text createdAt ${author}: author { handle name } } } }`;
 
-/** A user posts, and all followers are subscribed, each with a socket of their own, in another process. */
+/** Measures the delivery of one user's posts to all followers. Each follower has a socket in another process. */
 export async function measureFanOut(options: FanOutOptions): Promise<readonly FanOutRound[]> {
   const system = await startPushingSystem(await startTestPostgres({ asInstalled: true }));
   const stops: (() => Promise<unknown>)[] = [() => system.stop()];
@@ -41,7 +41,7 @@ export async function measureFanOut(options: FanOutOptions): Promise<readonly Fa
       await system.follow(handle, 'star');
     }
     await system.caught();
-    // The lean clients answer no pings.
+    // The benchmark's clients do not respond to pings.
     const gateway = await system.startGateway(0, { pingMs: 3_600_000 });
 
     const post = async (count: number) => {
@@ -59,17 +59,17 @@ export async function measureFanOut(options: FanOutOptions): Promise<readonly Fa
       return clients;
     };
 
-    // One after the other, since a post goes to all who are subscribed.
+    // The two cases run in sequence, because a post goes to every open subscription.
     const results: { [kind in keyof FanOutRound]: number[] } = { floor: [], same: [], different: [] };
     let messageBytes = 0;
     let expected = 0;
     const measure = async (clients: Child<ClientCalls>, kind: keyof FanOutRound, send: (count: number) => Promise<void>) => {
       await clients.call('mark', undefined);
-      const began = performance.now();
+      const startedAt = performance.now();
       const received = clients.call('receive', options.posts);
       await send(options.posts);
       await received;
-      results[kind].push((options.subscribers * options.posts * 1_000) / (performance.now() - began));
+      results[kind].push((options.subscribers * options.posts * 1_000) / (performance.now() - startedAt));
     };
     for (const [kind, query] of [
       ['same', () => fields('a')],
@@ -77,8 +77,12 @@ export async function measureFanOut(options: FanOutOptions): Promise<readonly Fa
     ] as const) {
       const clients = await subscribed(`${kind} documents`, query);
       expected += options.subscribers;
-      await eventually(() => system.counts.catchUps >= expected && system.counts.catchUpsAtOnce === 0, 'every hand-over is done', 60_000);
-      const floor = await startFloor(options.subscribers, (stop) => stops.push(stop));
+      await eventually(
+        () => system.counts.catchUps >= expected && system.counts.catchUpsAtOnce === 0,
+        'every subscriber has caught up',
+        60_000,
+      );
+      const floor = await startBaseline(options.subscribers, (stop) => stops.push(stop));
       const first = clients.call('first', undefined);
       await post(1);
       messageBytes = await first;
@@ -103,7 +107,7 @@ export async function measureFanOut(options: FanOutOptions): Promise<readonly Fa
   }
 }
 
-async function startFloor(subscribers: number, onStop: (stop: () => Promise<unknown>) => void) {
+async function startBaseline(subscribers: number, onStop: (stop: () => Promise<unknown>) => void) {
   const server = createServer();
   const sockets = new WebSocketServer({ server, perMessageDeflate: false });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -126,7 +130,7 @@ async function startFloor(subscribers: number, onStop: (stop: () => Promise<unkn
     clients,
     send,
     async warmUp(bytes: number) {
-      // The head of the frame has four bytes.
+      // The frame header takes four bytes.
       message = Buffer.alloc(bytes - 4, 'x');
       const first = clients.call('first', undefined);
       await send(1);
@@ -140,7 +144,7 @@ if (process.argv[1] === import.meta.filename) {
   const rounds = await measureFanOut({ subscribers, rounds: 5, posts: 20, progress: (text) => process.stderr.write(`${text}\n`) });
   for (const { floor, same, different } of rounds) {
     process.stdout.write(
-      `floor ${Math.round(floor)}/s, same ${Math.round(same)}/s (${(same / floor).toFixed(2)}), different ${Math.round(different)}/s (${(different / floor).toFixed(2)})\n`,
+      `baseline ${Math.round(floor)}/s, same ${Math.round(same)}/s (${(same / floor).toFixed(2)}), different ${Math.round(different)}/s (${(different / floor).toFixed(2)})\n`,
     );
   }
 }

@@ -6,10 +6,13 @@ export interface FollowsSize {
   readonly followsPerUser: number;
 }
 
-const rowsTogether = 5_000;
+const batchSize = 5_000;
 const goldenRatio = 0.618_033_988_75;
 
-/** A database that holds follows alone, and makes them while they are read: those of a million users would take minutes to store. Degrees follow a power law. */
+/**
+ * A fake database that generates follows as they are read, because storing them for a million users would take minutes. Degrees follow a
+ * power law.
+ */
 export function createGeneratedFollows({ users, followsPerUser }: FollowsSize): Database {
   let rows: Iterator<object[]> | undefined;
   const query = ({ text }: Statement): object[] => {
@@ -21,36 +24,36 @@ export function createGeneratedFollows({ users, followsPerUser }: FollowsSize): 
   return {
     ...session,
     transaction: (_, work) => work(session),
-    listen: () => Promise.reject(new Error('nothing is told')),
+    listen: () => Promise.reject(new Error('listen is not supported')),
     isBusy: () => false,
     close: () => Promise.resolve(),
   };
 }
 
 function* generate(users: number, followsPerUser: number): Generator<object[]> {
-  for (let from = 0; from < users; from += rowsTogether)
-    yield Array.from({ length: Math.min(rowsTogether, users - from) }, (_, index) => {
+  for (let from = 0; from < users; from += batchSize)
+    yield Array.from({ length: Math.min(batchSize, users - from) }, (_, index) => {
       const follower = from + index;
       const count = Math.min(users - 1, Math.round((followsPerUser / 2) * Math.sqrt(users / (follower + 1))));
       return { follower: idOf(follower), followees: idsOf(followeesOf(follower, count, users)) };
     });
 }
 
-/** Ranks by a power law, each once: from the most followed of all to those whom nearly nobody follows. */
+/** Picks distinct followees with power-law ranks, from most to least popular. */
 function followeesOf(follower: number, count: number, users: number): number[] {
   const found: number[] = [];
   const shift = (follower * goldenRatio) % 1;
   let rank = -1;
-  for (let made = 0; made < count; made += 1) {
-    rank = Math.max(rank + 1, Math.floor(users * ((made + shift) / count) ** (1 / (1 - followeeExponent))));
-    // Whoever is much followed need not be busy: the ranks run the other way round.
+  for (let index = 0; index < count; index += 1) {
+    rank = Math.max(rank + 1, Math.floor(users * ((index + shift) / count) ** (1 / (1 - followeeExponent))));
+    // Popular users need not follow many, so the ranks are reversed.
     const followee = users - 1 - rank;
     if (followee >= 0 && followee !== follower) found.push(followee);
   }
   return found;
 }
 
-/** 16 bytes for each. */
+/** Encodes each id as 16 bytes. */
 function idsOf(found: readonly number[]): Buffer {
   const ids = Buffer.alloc(16 * found.length);
   for (const [at, user] of found.entries()) ids.writeUInt32BE(user, 16 * at);

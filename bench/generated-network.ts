@@ -12,24 +12,27 @@ import type { PostId } from '../src/network/model/post-id.ts';
 import { seededRandom } from '../src/platform/random.ts';
 import type { Random } from '../src/platform/random.ts';
 
-// A network that has been lived in, written straight into a log, without actors. People are called p0, p1 and so on, by
-// their fame. Half of all follow p0.
+// Generates a network's history directly into a log, without actors. Users are named p0, p1 and so on, in order of popularity. Half of them
+// follow p0.
 
 export const generatedPassword = 'correct horse';
 export const generatedHandle = (rank: number) => `p${rank}` as Handle;
 
-/** What a person has done, in the mean. */
-const perPerson = { follows: 6.6, posts: 3.3, reactions: 0.8 };
+/** Mean activity per user. */
+const perUser = { follows: 6.6, posts: 3.3, reactions: 0.8 };
 const begin = Date.UTC(2025, 4, 1);
 const msBetweenCommits = 200;
-const commitsTogether = 8_192;
+const batchSize = 8_192;
 
-/** Makes a data directory without read models: `starling replay` builds them fastest. A seed always gives the same, but for the password's salt. */
-export async function generateNetwork(directory: string, people: number, seed = 1): Promise<{ readonly commits: number }> {
+/**
+ * Creates a data directory without read models, which `starling replay` builds fastest. The same seed yields the same data, except for the
+ * password salt.
+ */
+export async function generateNetwork(directory: string, userCount: number, seed = 1): Promise<{ readonly commits: number }> {
   const random = seededRandom(seed);
   const source = { id: newLogId(random), namespace: newNamespace(random), dense: true };
-  const ids = Array.from({ length: people }, (_, rank) => userIdOf(generatedHandle(rank), source.namespace));
-  const [versions, lastCommits] = [new Uint32Array(people), new Uint32Array(people)];
+  const ids = Array.from({ length: userCount }, (_, rank) => userIdOf(generatedHandle(rank), source.namespace));
+  const [versions, lastCommits] = [new Uint32Array(userCount), new Uint32Array(userCount)];
   const passwordHash = await hashPassword(generatedPassword);
   const batch: RecordedCommit[] = [];
   let commit = 0;
@@ -37,19 +40,19 @@ export async function generateNetwork(directory: string, people: number, seed = 
   const log = await openCopyTarget({ engine: 'lmdb', directory }, source, { clock, random, logger: silentLogger });
   try {
     await log.begin();
-    for (const [person, event] of live(ids, passwordHash, random, () => newPostId(clock, random))) {
+    for (const [user, event] of generateEvents(ids, passwordHash, random, () => newPostId(clock, random))) {
       commit += 1;
       batch.push({
         commit,
-        stream: userStreamOf(ids[person]!),
-        firstVersion: versions[person]!++,
-        predecessor: lastCommits[person] || null,
+        stream: userStreamOf(ids[user]!),
+        firstVersion: versions[user]!++,
+        predecessor: lastCommits[user] || null,
         time: clock.now(),
         metadata: { commandId: `generated-${commit}` as CommandId, fingerprint: 'generated00' },
         events: [event],
       });
-      lastCommits[person] = commit;
-      if (batch.length === commitsTogether) await log.append(batch.splice(0));
+      lastCommits[user] = commit;
+      if (batch.length === batchSize) await log.append(batch.splice(0));
     }
     if (batch.length > 0) await log.append(batch);
     await log.finish();
@@ -59,36 +62,41 @@ export async function generateNetwork(directory: string, people: number, seed = 
   return { commits: commit };
 }
 
-/** Who does what, in the order of the log. */
-function* live(ids: readonly UserId[], passwordHash: string, random: Random, newId: () => PostId): Generator<[number, DomainEvent]> {
-  const people = ids.length;
-  /** The higher the power, the more often the first ones. */
+/** Yields pairs of user index and event, in log order. */
+function* generateEvents(
+  ids: readonly UserId[],
+  passwordHash: string,
+  random: Random,
+  newId: () => PostId,
+): Generator<[number, DomainEvent]> {
+  const userCount = ids.length;
+  /** A higher power skews the result toward low indexes. */
   const draw = (count: number, power: number) => Math.floor(count * random.float() ** power);
   const posts: { readonly postId: PostId; readonly authorId: UserId }[] = [];
   const recentPost = () => posts[posts.length - 1 - draw(posts.length, 4)]!;
   const followed = new Set<number>();
 
-  for (let rank = 0; rank < people; rank++)
+  for (let rank = 0; rank < userCount; rank++)
     yield [rank, { type: 'UserRegistered', handle: generatedHandle(rank), name: `${wordOf(random)} ${wordOf(random)}`, passwordHash }];
 
-  const all = perPerson.follows + perPerson.posts + perPerson.reactions;
-  for (let left = Math.round(people * all); left > 0; left--) {
-    const dice = random.float() * all;
-    if (dice < perPerson.follows) {
-      // Those who follow most are not the famous.
-      const follower = people - 1 - draw(people, 1.6);
-      const followee = random.float() < 0.1 ? 0 : draw(people, 3);
-      const other = followed.has(follower * people + followee) ? draw(people, 1) : followee;
-      if (follower === other || followed.has(follower * people + other)) continue;
-      followed.add(follower * people + other);
+  const all = perUser.follows + perUser.posts + perUser.reactions;
+  for (let left = Math.round(userCount * all); left > 0; left--) {
+    const roll = random.float() * all;
+    if (roll < perUser.follows) {
+      // The users who follow the most are not the most popular ones.
+      const follower = userCount - 1 - draw(userCount, 1.6);
+      const followee = random.float() < 0.1 ? 0 : draw(userCount, 3);
+      const other = followed.has(follower * userCount + followee) ? draw(userCount, 1) : followee;
+      if (follower === other || followed.has(follower * userCount + other)) continue;
+      followed.add(follower * userCount + other);
       yield [follower, { type: 'UserFollowed', followeeId: ids[other]! }];
-    } else if (dice < perPerson.follows + perPerson.posts || posts.length === 0) {
-      const [author, postId] = [draw(people, 2.5), newId()];
-      const isAnswer = posts.length > 0 && random.float() < 0.1;
-      yield [author, { type: 'PostCreated', postId, text: textOf(random), ...(isAnswer && { inReplyTo: recentPost() }) }];
+    } else if (roll < perUser.follows + perUser.posts || posts.length === 0) {
+      const [author, postId] = [draw(userCount, 2.5), newId()];
+      const isReply = posts.length > 0 && random.float() < 0.1;
+      yield [author, { type: 'PostCreated', postId, text: textOf(random), ...(isReply && { inReplyTo: recentPost() }) }];
       posts.push({ postId, authorId: ids[author]! });
     } else {
-      yield [draw(people, 1), { type: random.float() < 0.9 ? 'PostLiked' : 'PostReposted', ...recentPost() }];
+      yield [draw(userCount, 1), { type: random.float() < 0.9 ? 'PostLiked' : 'PostReposted', ...recentPost() }];
     }
   }
 }

@@ -2,15 +2,15 @@ import { execFileSync } from 'node:child_process';
 import { cpus, loadavg, platform, release, totalmem } from 'node:os';
 import type { Percentiles } from './load.ts';
 
-/** What one scenario found: one line of the table, one bar of the chart. */
+/** One measurement: a row in the table and a bar in the chart. `subject` is Starling's figure, and `floor` is the baseline's. */
 export interface Result {
   readonly scenario: string;
   readonly title: string;
-  /** What is compared with the target: mostly a ratio to the floor, the median of the rounds. */
+  /** The value that is compared with the target, usually a ratio to the baseline. */
   readonly measured: Spread;
-  /** `x`: times the floor; or a unit such as `B`. */
+  /** `x` for a ratio, or a unit such as `B`. */
   readonly unit: string;
-  /** Absent: told for information. */
+  /** Omitted for informational results. */
   readonly target?: Target;
   readonly subject?: Rate;
   readonly floor?: Rate & { readonly what: string };
@@ -44,12 +44,12 @@ export function spreadOf(rounds: readonly number[]): Spread {
 
 export const median = (values: readonly number[]): number => spreadOf(values).median;
 
-/** How much of the target was reached: 1 is exactly the target, more is better. */
-export function reach(result: Result): number | undefined {
+/** The result relative to its target: 1 meets it exactly, and more is better. */
+export function targetRatio(result: Result): number | undefined {
   if (result.target === undefined) return undefined;
   const { kind, value } = result.target;
   if (kind === 'at least') return result.measured.median / value;
-  // What must not happen, and did not, is as good as it gets.
+  // Zero satisfies any upper limit, including a limit of zero.
   return result.measured.median === 0 ? Infinity : value / result.measured.median;
 }
 
@@ -59,8 +59,8 @@ export interface Round {
 }
 
 /**
- * Measures floor and subject in turn, in every second round the other way round, so that what drifts (heat, neighbours,
- * a growing log) meets both alike. Ratios are made within a round; their median is the result.
+ * Alternates between the baseline and Starling, swapping their order every round, so that drift (heat, other tenants, a growing log)
+ * affects both equally. The result is the median of the per-round ratios.
  */
 export async function interleave(count: number, floor: () => Promise<number>, subject: () => Promise<number>): Promise<readonly Round[]> {
   const rounds: Round[] = [];
@@ -77,7 +77,7 @@ export async function interleave(count: number, floor: () => Promise<number>, su
 }
 
 export function ratioResult(
-  about: { scenario: string; title: string; target?: Target; unit: string; floorIs: string; notes?: readonly string[] },
+  about: { scenario: string; title: string; target?: Target; unit: string; baselineDescription: string; notes?: readonly string[] },
   rounds: readonly Round[],
 ): Result {
   return {
@@ -87,12 +87,12 @@ export function ratioResult(
     unit: 'x',
     ...(about.target === undefined ? {} : { target: about.target }),
     subject: { median: median(rounds.map((round) => round.subject)), unit: about.unit },
-    floor: { median: median(rounds.map((round) => round.floor)), unit: about.unit, what: about.floorIs },
+    floor: { median: median(rounds.map((round) => round.floor)), unit: about.unit, what: about.baselineDescription },
     notes: about.notes ?? [],
   };
 }
 
-/** Where and when it was measured; figures of different machines are not to be compared. */
+/** The measurement environment. Absolute figures from different machines are not comparable. */
 export interface Machine {
   readonly date: string;
   readonly node: string;
@@ -100,15 +100,14 @@ export interface Machine {
   readonly cpu: string;
   readonly cores: number;
   readonly memoryGb: number;
-  /** Load of the machine in the minute before the bench began: neighbours make the figures worse. */
+  /** The one-minute load average before the benchmark started. */
   readonly loadBefore: number;
   readonly commit: string;
 }
 
-/** All that one run found. */
 export interface Run {
   readonly machine: Machine;
-  /** Which users and posts it measured with. */
+  /** Describes the data set. */
   readonly data: string;
   readonly results: readonly Result[];
 }

@@ -4,7 +4,7 @@ import { serveCalls } from './calls.ts';
 import { createGeneratedFollows } from './generated-follows.ts';
 import type { FollowsSize } from './generated-follows.ts';
 
-// Needs `--expose-gc`, and a process in which nothing else lives.
+// Requires `--expose-gc` and a dedicated process.
 
 export interface IndexMemory {
   readonly follows: number;
@@ -21,7 +21,7 @@ const handlers = {
     const index = await loadTimelineIndex(createGeneratedFollows(size), { id: 'generated' as LogId }, Infinity);
     const seconds = (performance.now() - startedAt) / 1_000;
     const bytes = residentBytes() - before;
-    // Looked at last, or the index would be garbage before it is measured.
+    // Use the index last, so that it is not collected before it is measured.
     return { follows: index.relations.size.follows, bytes, seconds };
   },
 };
@@ -29,7 +29,7 @@ export type IndexMemoryCalls = typeof handlers;
 
 serveCalls(handlers);
 
-/** What the operating system sees, after full collections. */
+/** The resident set size after full collections. */
 function residentBytes(): number {
   for (let pass = 0; pass < 3; pass += 1) globalThis.gc!();
   return process.memoryUsage.rss();

@@ -5,17 +5,17 @@ import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { writePopulation } from './population.ts';
 
-/** The files that the import reads. `label` says in every output what was measured. */
+/** The files to import. `label` identifies the data set in all output. */
 export interface Input {
   readonly follows: string;
   readonly posts: string;
   readonly label: string;
 }
 
-const besideTheProject = fileURLToPath(new URL('../../shared/data', import.meta.url));
+const defaultDataFolder = fileURLToPath(new URL('../../shared/data', import.meta.url));
 const seed = 2;
 
-/** The real data from `--data`, `STARLING_TEST_DATA` or beside the project; else a generated population, labelled as such. */
+/** Uses real data from `--data`, `STARLING_TEST_DATA` or `../shared/data`. Otherwise generates a population and labels it as such. */
 export async function findInput(options: {
   data: string | undefined;
   generatedUsers: number;
@@ -23,7 +23,7 @@ export async function findInput(options: {
   generate: boolean;
 }): Promise<Input> {
   const named = options.data ?? process.env['STARLING_TEST_DATA'];
-  const data = resolve(named ?? besideTheProject);
+  const data = resolve(named ?? defaultDataFolder);
   const files = { follows: join(data, 'follows.tsv.gz'), posts: join(data, 'posts.txt.gz') };
   const found = existsSync(files.follows) && existsSync(files.posts);
   if (!found && named !== undefined) throw new Error(`${data} has no follows.tsv.gz and posts.txt.gz`);
@@ -35,7 +35,7 @@ export async function findInput(options: {
   };
 }
 
-/** The first texts of the posts file: what the load posts. */
+/** Returns the first texts of the posts file, for the load generator to post. */
 export async function readTexts(input: Input, count: number): Promise<readonly string[]> {
   return (await readLines(input.posts)).slice(0, count);
 }

@@ -3,41 +3,44 @@ import type { Socket } from 'node:net';
 import { build } from 'hdr-histogram-js';
 import type { Histogram } from 'hdr-histogram-js';
 
-// The load generator: HTTP/1.1 over raw sockets that stay open. A general client costs more per request than the gateway
-// with a constant resolver does, and would measure itself.
+// An HTTP/1.1 load generator on raw keep-alive sockets. A general-purpose client costs more per request than the baseline gateway, so it
+// would be the bottleneck.
 
 /** What to send where. Request number `i` carries `tokens[i % tokens.length]` and `bodies[i % bodies.length]`. */
 export interface LoadPlan {
   readonly port: number;
   readonly connections: number;
-  /** Session tokens; empty: signed out. */
+  /** Session tokens. If empty, requests are anonymous. */
   readonly tokens: readonly string[];
-  /** JSON of GraphQL requests. */
+  /** JSON-encoded GraphQL requests. */
   readonly bodies: readonly string[];
-  /** Asks for this file instead, with GET. */
+  /** Sends GET requests for this path instead. */
   readonly path?: string;
-  /** Must stand in every answer, or it counts as a failure. */
+  /** A response without this substring counts as a failure. */
   readonly expect: string;
-  /** An answer without what is expected is no failure: the same is asked again at once. Closed loop alone. */
-  readonly again?: boolean;
-  /** The load ends after so long, or after so many requests, whichever comes first. */
+  /** Repeats a request until its response contains `expect`. Closed loop only. */
+  readonly pollUntilExpected?: boolean;
+  /** The load stops after `forMs` or `requestsMax`, whichever comes first. */
   readonly forMs: number;
   readonly requestsMax?: number;
-  /** Number of the first request, so that rounds go on where the one before ended. */
+  /** The index of the first request, so that a round can continue where the previous one stopped. */
   readonly from?: number;
-  /** Open loop: requests start by the clock, whether earlier ones were answered or not. Absent: closed loop, each connection at once again. */
+  /**
+   * If set, requests start on a fixed schedule (open loop). Otherwise each connection sends its next request when it gets a response
+   * (closed loop).
+   */
   readonly ratePerSecond?: number;
 }
 
 export interface LoadResult {
-  /** Answered well within the time. */
-  readonly answered: number;
+  /** Successful responses within the time limit. */
+  readonly succeeded: number;
   readonly failed: number;
-  /** The first answer that was not as expected, cut. */
+  /** The first unexpected response, truncated. */
   readonly firstFailure?: string;
   readonly elapsedMs: number;
   readonly perSecond: number;
-  /** Milliseconds from the intended start of a request to the end of its answer; open loop alone. */
+  /** Measured from the scheduled start of each request to the end of its response. Open loop only. */
   readonly latencyMs?: Percentiles;
 }
 
@@ -49,10 +52,10 @@ export interface Percentiles {
   readonly max: number;
 }
 
-/** How long stragglers may take after the end before the run is given up. */
+/** The timeout for requests that are still in flight at the end. */
 const stragglersMs = 20_000;
 
-/** Runs one load from this process. @throws when a connection breaks or stragglers never end. */
+/** @throws if a connection fails or requests are still in flight after the timeout. */
 export async function runLoad(plan: LoadPlan): Promise<LoadResult> {
   const state = new LoadRun(plan);
   await Promise.all(Array.from({ length: plan.connections }, () => state.open()));
@@ -71,18 +74,18 @@ class LoadRun {
     highestTrackableValue: 120_000_000,
     numberOfSignificantValueDigits: 3,
   });
-  /** Intended starts of requests that found no free connection, oldest first. */
+  /** The scheduled start times of requests that are waiting for a connection, oldest first. */
   readonly #waiting: number[] = [];
   #waitingFrom = 0;
   #next: number;
   #sent = 0;
-  #answered = 0;
+  #succeeded = 0;
   #failed = 0;
   #firstFailure: string | undefined;
   #outstanding = 0;
   #endsAt = Infinity;
   #allStarted = false;
-  #lastAnswerAt = 0;
+  #lastResponseAt = 0;
   #settle: { resolve: () => void; reject: (cause: Error) => void } | undefined;
   #broken: Error | undefined;
 
@@ -100,7 +103,7 @@ class LoadRun {
   async open(): Promise<void> {
     const connection = await Connection.open(
       this.#plan.port,
-      (status, body, from, to) => this.#onAnswer(connection, status, body, from, to),
+      (status, body, from, to) => this.#onResponse(connection, status, body, from, to),
       (cause) => this.#onBroken(cause),
     );
     this.#connections.push(connection);
@@ -119,19 +122,19 @@ class LoadRun {
           this.#idle.push(...this.#connections);
           this.#tick(1_000 / ratePerSecond, startedAt);
         }
-        setTimeout(() => reject(new Error(`load: ${this.#outstanding} requests were never answered`)), forMs + stragglersMs).unref();
+        setTimeout(() => reject(new Error(`load: ${this.#outstanding} requests got no response`)), forMs + stragglersMs).unref();
       });
     } finally {
       for (const connection of this.#connections) connection.close();
     }
-    // A load that ends by its number of requests ends with its last answer, one that ends by the clock with the clock.
-    const elapsedMs = (this.#ended() ? Math.min(this.#lastAnswerAt, this.#endsAt) : this.#endsAt) - startedAt;
+    // A run limited by request count ends at its last response. A run limited by time ends at its deadline.
+    const elapsedMs = (this.#ended() ? Math.min(this.#lastResponseAt, this.#endsAt) : this.#endsAt) - startedAt;
     return {
-      answered: this.#answered,
+      succeeded: this.#succeeded,
       failed: this.#failed,
       ...(this.#firstFailure === undefined ? {} : { firstFailure: this.#firstFailure }),
       elapsedMs,
-      perSecond: (this.#answered * 1_000) / elapsedMs,
+      perSecond: (this.#succeeded * 1_000) / elapsedMs,
       ...(ratePerSecond === undefined ? {} : { latencyMs: percentiles(this.#histogram) }),
     };
   }
@@ -140,11 +143,11 @@ class LoadRun {
     return this.#sent >= (this.#plan.requestsMax ?? Infinity);
   }
 
-  /** Starts what is due. A millisecond is as fine as timers are; since latency counts from the intended start, it is in the figure. */
+  /** Starts the requests that are due. The 1 ms timer resolution is included in the measured latency. */
   #tick(everyMs: number, dueAt: number): void {
     const now = performance.now();
     let due = dueAt;
-    // Half a step early, since sums of fractions miss the end by a little.
+    // Stop half a step early to allow for floating-point error.
     const last = this.#endsAt - everyMs / 2;
     for (; due <= now && due < last && !this.#ended(); due += everyMs) {
       const connection = this.#idle.pop();
@@ -166,17 +169,17 @@ class LoadRun {
     connection.send(this.#heads[index % this.#heads.length]! + this.#tails[index % this.#tails.length]!);
   }
 
-  #onAnswer(connection: Connection, status: number, body: Buffer, from: number, to: number): void {
+  #onResponse(connection: Connection, status: number, body: Buffer, from: number, to: number): void {
     const now = performance.now();
     const found = body.indexOf(this.#expect, from);
-    if (this.#plan.again && status === 200 && (found < 0 || found >= to) && now < this.#endsAt) return connection.sendAgain();
+    if (this.#plan.pollUntilExpected && status === 200 && (found < 0 || found >= to) && now < this.#endsAt) return connection.sendAgain();
     this.#outstanding--;
     if (status !== 200 || found < 0 || found >= to) this.#onFailure(status, body.toString('utf8', from, Math.min(to, from + 400)));
     else if (this.#plan.ratePerSecond !== undefined) {
-      this.#answered++;
+      this.#succeeded++;
       this.#histogram.recordValue(Math.max(1, Math.round((now - connection.intendedAt) * 1_000)));
-    } else if (now <= this.#endsAt) this.#answered++;
-    this.#lastAnswerAt = now;
+    } else if (now <= this.#endsAt) this.#succeeded++;
+    this.#lastResponseAt = now;
     if (this.#plan.ratePerSecond === undefined) {
       if (now < this.#endsAt && !this.#ended()) return this.#send(connection, now);
     } else if (this.#waitingFrom < this.#waiting.length) return this.#send(connection, this.#waiting[this.#waitingFrom++]!);
@@ -190,7 +193,7 @@ class LoadRun {
   }
 
   #finishIfDone(): void {
-    // In the closed loop whoever sends no more comes here; the open loop says itself when it has started all.
+    // A closed loop gets here only when a connection stops sending. An open loop sets the flag explicitly.
     const allStarted = this.#allStarted || this.#plan.ratePerSecond === undefined;
     if (allStarted && this.#outstanding === 0 && this.#waitingFrom === this.#waiting.length) this.#settle?.resolve();
   }
@@ -201,32 +204,32 @@ class LoadRun {
   }
 }
 
-type OnAnswer = (status: number, body: Buffer, from: number, to: number) => void;
+type OnResponse = (status: number, body: Buffer, from: number, to: number) => void;
 
-/** One keep-alive connection with one request on its way at a time. */
+/** A keep-alive connection with at most one request in flight. */
 class Connection {
   intendedAt = 0;
   readonly #socket: Socket;
-  readonly #onAnswer: OnAnswer;
+  readonly #onResponse: OnResponse;
   #pending: Buffer | undefined;
   #request = '';
 
-  private constructor(socket: Socket, onAnswer: OnAnswer, onBroken: (cause: Error) => void) {
+  private constructor(socket: Socket, onResponse: OnResponse, onBroken: (cause: Error) => void) {
     this.#socket = socket;
-    this.#onAnswer = onAnswer;
+    this.#onResponse = onResponse;
     socket.setNoDelay(true);
     socket.on('data', (chunk: Buffer) => this.#onData(chunk));
     socket.on('error', onBroken);
     socket.on('end', () => onBroken(new Error('load: the server closed a connection')));
   }
 
-  static async open(port: number, onAnswer: OnAnswer, onBroken: (cause: Error) => void): Promise<Connection> {
+  static async open(port: number, onResponse: OnResponse, onBroken: (cause: Error) => void): Promise<Connection> {
     const socket = connect({ port, host: '127.0.0.1' });
     await new Promise<void>((resolve, reject) => {
       socket.once('connect', resolve);
       socket.once('error', reject);
     });
-    return new Connection(socket, onAnswer, onBroken);
+    return new Connection(socket, onResponse, onBroken);
   }
 
   send(request: string): void {
@@ -248,11 +251,11 @@ class Connection {
     if (headEnd >= 0) {
       const head = data.toString('latin1', 0, headEnd).toLowerCase();
       const at = head.indexOf('\r\ncontent-length:');
-      if (at < 0) throw new Error(`load: an answer without a length: ${head}`);
+      if (at < 0) throw new Error(`load: a response has no Content-Length: ${head}`);
       const end = headEnd + 4 + Number.parseInt(head.slice(at + 17), 10);
       if (data.length >= end) {
         this.#pending = undefined;
-        return this.#onAnswer(Number.parseInt(head.slice(9, 12), 10), data, headEnd + 4, end);
+        return this.#onResponse(Number.parseInt(head.slice(9, 12), 10), data, headEnd + 4, end);
       }
     }
     this.#pending = data;

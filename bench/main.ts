@@ -8,9 +8,9 @@ import type { Result, Run } from './harness.ts';
 import { findInput, readTexts } from './input.ts';
 import { parseOptions, usage } from './options.ts';
 import type { Options } from './options.ts';
-import { runScenario, usualScenarios } from './scenarios.ts';
+import { runScenario, defaultScenarios } from './scenarios.ts';
 import { fullSizes, quickSizes } from './sizes.ts';
-import { createStand } from './stand.ts';
+import { createTestbed } from './testbed.ts';
 import { createProgress, table } from './table.ts';
 import { allResults } from './results-page.ts';
 
@@ -18,7 +18,7 @@ const results = fileURLToPath(new URL('results', import.meta.url));
 
 process.exitCode = await main(process.argv.slice(2));
 
-/** Returns the exit code: 0 when everything was measured, whether targets were reached or not; 1 when a scenario failed; 2 for wrong arguments. */
+/** Returns the exit code: 0 if all scenarios ran (even if targets were missed), 1 if one failed, and 2 for invalid arguments. */
 async function main(argv: readonly string[]): Promise<number> {
   let options: Options;
   try {
@@ -31,13 +31,13 @@ async function main(argv: readonly string[]): Promise<number> {
     process.stdout.write(usage);
     return 0;
   }
-  const facts = machine();
+  const environment = machine();
   const { found, failed, label } = await measure(options);
-  if (found.length > 0) process.stdout.write(`${table(found, facts, label)}\n`);
-  // Some scenarios alone would take the place of all the others.
-  const isWhole = !options.quick && usualScenarios.every((name) => options.scenarios.includes(name));
-  const folder = options.out ?? (isWhole ? results : undefined);
-  const run: Run = { machine: facts, data: label, results: found };
+  if (found.length > 0) process.stdout.write(`${table(found, environment, label)}\n`);
+  // A partial run must not overwrite the published results.
+  const isComplete = !options.quick && defaultScenarios.every((name) => options.scenarios.includes(name));
+  const folder = options.out ?? (isComplete ? results : undefined);
+  const run: Run = { machine: environment, data: label, results: found };
   if (folder !== undefined && found.length > 0) await writeResults(folder, run);
   return failed ? 1 : 0;
 }
@@ -53,7 +53,7 @@ async function measure(options: Options): Promise<{ found: readonly Result[]; fa
       folder,
       generate: options.quick && options.data === undefined,
     });
-    const stand = createStand({
+    const testbed = createTestbed({
       sizes,
       busyDay: options.busyDay,
       input,
@@ -63,13 +63,13 @@ async function measure(options: Options): Promise<{ found: readonly Result[]; fa
     });
     const found: Result[] = [];
     let failed = false;
-    // Ctrl-C ends the children too: they end when their channel to us is gone.
+    // The children exit too, when their IPC channel closes.
     const onInterrupt = () => process.exit(130);
     process.once('SIGINT', onInterrupt);
     try {
       for (const name of options.scenarios) {
         try {
-          found.push(...(await runScenario(name, stand)));
+          found.push(...(await runScenario(name, testbed)));
         } catch (cause) {
           failed = true;
           progress.clear();
@@ -78,7 +78,7 @@ async function measure(options: Options): Promise<{ found: readonly Result[]; fa
       }
     } finally {
       process.off('SIGINT', onInterrupt);
-      await stand.close();
+      await testbed.close();
       progress.clear();
     }
     return { found, failed, label: input.label };

@@ -5,7 +5,7 @@ import { readLines } from './input.ts';
 import type { Input } from './input.ts';
 import type { Sizes } from './sizes.ts';
 
-// Needs `--expose-gc`, and a heap in which nothing else lives.
+// Requires `--expose-gc` and a dedicated process.
 const handlers = {
   async measure({ input, sizes }: { input: Input; sizes: Sizes['memory'] }): Promise<ActorMemory> {
     const indexes = new Map<string, number>();

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { scenarioNames, usualScenarios } from './scenarios.ts';
+import { scenarioNames, defaultScenarios } from './scenarios.ts';
 import type { ScenarioName } from './scenarios.ts';
 
 export interface Options {
@@ -19,22 +19,22 @@ export interface Options {
 
 export const usage = `npm run bench [-- [options] SCENARIO…]
 
-Measures Starling against its targets, each scenario beside a floor of the same run. Without a scenario: all but the long ones.
+Measures Starling against its targets, relative to baselines from the same run. By default, runs all scenarios except the long ones.
 Scenarios: ${scenarioNames.join(', ')}
 
-  --data FOLDER   folder of follows.tsv.gz and posts.txt.gz (else STARLING_TEST_DATA, else ../shared/data, else a generated population)
-  --quick         small and short: shows that everything runs; the figures mean little
-  --out FOLDER    where JSON and SVG go (a run of everything: bench/results; else nowhere)
-  --help          this text
+  --data FOLDER   folder with follows.tsv.gz and posts.txt.gz (default STARLING_TEST_DATA, then ../shared/data, then generated data)
+  --quick         run a short smoke test, whose figures are not meaningful
+  --out FOLDER    write the results here (default bench/results for a complete run, otherwise none)
+  --help          show this help
 
 For busy-day:
-  --people NUMBER   of the generated network (137000); a twentieth as many are imported
-  --minutes NUMBER  under load (30)
-  --rate NUMBER     turns a second (half of the full load, which is measured first)
-  --keep FOLDER     keeps the generated network for later runs, and the data and records of each
+  --people NUMBER   users in the generated network (default 137000); the import adds another 5%
+  --minutes NUMBER  duration of the load (default 30)
+  --rate NUMBER     actions per second (default half of the capacity, which is measured first)
+  --keep FOLDER     keep the generated network for reuse, along with each run's data and records
 `;
 
-/** @throws with a sentence for the user when an argument is not known. */
+/** @throws with a usage message if an argument is invalid. */
 export function parseOptions(argv: readonly string[]): Options {
   const { values, positionals } = parseArgs({
     args: [...argv],
@@ -51,14 +51,14 @@ export function parseOptions(argv: readonly string[]): Options {
     },
   });
   const unknown = positionals.filter((name) => !scenarioNames.includes(name as ScenarioName));
-  if (unknown.length > 0) throw new Error(`no scenario is called ${unknown.join(', ')}; there are ${scenarioNames.join(', ')}`);
+  if (unknown.length > 0) throw new Error(`unknown scenario ${unknown.join(', ')}: choose from ${scenarioNames.join(', ')}`);
   const count = (name: 'people' | 'minutes' | 'rate') => {
     const text = values[name];
-    if (text !== undefined && !/^[1-9]\d*$/.test(text)) throw new Error(`--${name}: "${text}" is no whole number above 0`);
+    if (text !== undefined && !/^[1-9]\d*$/.test(text)) throw new Error(`--${name}: "${text}" is not a positive whole number`);
     return text === undefined ? undefined : Number(text);
   };
   return {
-    scenarios: positionals.length === 0 ? usualScenarios : scenarioNames.filter((name) => positionals.includes(name)),
+    scenarios: positionals.length === 0 ? defaultScenarios : scenarioNames.filter((name) => positionals.includes(name)),
     data: values.data,
     quick: values.quick ?? false,
     out: values.out,

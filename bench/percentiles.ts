@@ -1,6 +1,6 @@
 import type { Percentiles } from './load.ts';
 
-/** Of a list of milliseconds, at least one. */
+/** `values` must not be empty. */
 export function percentilesOf(values: readonly number[]): Percentiles {
   const sorted = values.toSorted((a, b) => a - b);
   const at = (share: number): number => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))]!;

@@ -8,8 +8,7 @@ import { seededRandom } from '../src/platform/random.ts';
 export const followsPerUser = 5;
 export const postsPerUser = 3.3;
 
-/** Of ranks weighted by a power law, the share of the first falls with the number of users as in the real data: 5 % of all follows go to
- * the most followed of 13,688, and the busiest follows 4 % of what she could at random. */
+/** Power-law exponents, chosen to resemble the real data, where the most followed of 13,688 users gets 5% of all follows. */
 export const followeeExponent = 0.7;
 const followerExponent = 0.5;
 
@@ -22,27 +21,27 @@ const words =
 export function* generateFollows(users: number, seed: number): Generator<readonly [number, number]> {
   const random = seededRandom(seed);
   const rank = (exponent: number) => Math.floor(users * random.float() ** (1 / (1 - exponent)));
-  // Whoever is much followed need not be busy: the ranks of followers run the other way round.
+  // Popular users need not follow many, so follower ranks are reversed.
   const follower = () => users - 1 - rank(followerExponent);
   const seen = new Set<number>();
   const total = Math.min(users * followsPerUser, Math.floor(users * (users - 1) * 0.6));
-  for (let made = 0; made < total;) {
-    // Everybody follows somebody, so everybody stands in the file.
-    const from = made < users ? made : follower();
+  for (let count = 0; count < total;) {
+    // Every user follows someone, so that all appear in the file.
+    const from = count < users ? count : follower();
     const to = rank(followeeExponent);
     const pair = from * users + to;
     if (from === to || seen.has(pair)) continue;
     seen.add(pair);
-    made++;
+    count++;
     yield [from, to];
   }
 }
 
 export function* generatePosts(users: number, seed: number): Generator<string> {
   const random = seededRandom(seed + 1);
-  for (let made = 0; made < Math.round(users * postsPerUser); made++) {
+  for (let count = 0; count < Math.round(users * postsPerUser); count++) {
     const length = 4 + Math.floor(random.float() * 16);
-    yield `${Array.from({ length }, () => words[Math.floor(random.float() * words.length)]).join(' ')} #${made}`;
+    yield `${Array.from({ length }, () => words[Math.floor(random.float() * words.length)]).join(' ')} #${count}`;
   }
 }
 

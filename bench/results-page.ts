@@ -2,7 +2,7 @@ import type { Run } from './harness.ts';
 import { cells, figure, headings } from './table.ts';
 
 export function allResults(run: Run): string {
-  return `# All results of the bench\n\n${markdown(run)}\n`;
+  return `# Benchmark results\n\n${markdown(run)}\n`;
 }
 
 function markdown({ machine, data, results }: Run): string {

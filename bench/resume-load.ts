@@ -1,11 +1,11 @@
 import { WebSocket } from 'ws';
 
-/** Clients that resume the home timeline over and over: each has one socket, and subscribes again as soon as it has what it missed. */
+/** Clients that repeatedly resume a home timeline subscription. Each resubscribes as soon as it has caught up. */
 export interface ResumePlan {
   readonly port: number;
-  /** One socket for each. */
+  /** Each client has one socket. */
   readonly clients: readonly { readonly token: string; readonly after: string }[];
-  /** Entries that every resume brings before it is complete. */
+  /** The number of missed entries that each resume delivers. */
   readonly entries: number;
   readonly forMs: number;
 }
@@ -59,7 +59,7 @@ async function connect(port: number, token: string): Promise<WebSocket> {
   return socket;
 }
 
-/** Subscribes, takes the entries that were missed, completes. Returns what went wrong, if anything. */
+/** Subscribes, receives the missed entries and unsubscribes. Returns an error message on failure. */
 function resumeOnce(socket: WebSocket, id: string, after: string, entries: number): Promise<string | undefined> {
   return new Promise((resolve) => {
     let received = 0;
@@ -69,7 +69,7 @@ function resumeOnce(socket: WebSocket, id: string, after: string, entries: numbe
       if (failure === undefined) socket.send(JSON.stringify({ id, type: 'complete' }));
       resolve(failure);
     };
-    const timer = setTimeout(() => end('a resume brought nothing for ten seconds'), 10_000);
+    const timer = setTimeout(() => end('a resume did not complete within ten seconds'), 10_000);
     const onMessage = (data: Buffer) => {
       const message = JSON.parse(data.toString('utf8')) as { id?: string; type: string; payload?: { errors?: unknown } };
       if (message.id !== id) return;

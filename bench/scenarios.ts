@@ -10,15 +10,15 @@ import { measureLatency } from './scenarios/latency.ts';
 import { measureMemory } from './scenarios/memory.ts';
 import { measureMillion } from './scenarios/million.ts';
 import { measurePeers } from './scenarios/peers.ts';
-import { measurePictures } from './scenarios/pictures.ts';
+import { measureImages } from './scenarios/pictures.ts';
 import { measurePosts } from './scenarios/posts.ts';
 import { measureReplay } from './scenarios/replay.ts';
 import { measureScaling } from './scenarios/scaling.ts';
 import { measureSearch } from './scenarios/search.ts';
 import { measureSocial } from './scenarios/social.ts';
-import type { Stand } from './stand.ts';
+import type { Testbed } from './testbed.ts';
 
-// In the order in which they run: whatever adds posts to the data comes after what wants the data as it is.
+// In run order: scenarios that add posts come after those that need the original data.
 const scenarios = {
   import: measureImport,
   replay: measureReplay,
@@ -26,7 +26,7 @@ const scenarios = {
   apps: measureApps,
   search: measureSearch,
   peers: measurePeers,
-  pictures: measurePictures,
+  pictures: measureImages,
   posts: measurePosts,
   latency: measureLatency,
   'fan-out': measureFanOut,
@@ -37,13 +37,13 @@ const scenarios = {
   cores: measureCores,
   cluster: measureCluster,
   'busy-day': measureBusyDay,
-} satisfies Record<string, (stand: Stand) => Promise<readonly Result[]>>;
+} satisfies Record<string, (testbed: Testbed) => Promise<readonly Result[]>>;
 
 export type ScenarioName = keyof typeof scenarios;
 export const scenarioNames = Object.keys(scenarios) as readonly ScenarioName[];
 
-/** They run only when they are named. */
+/** These run only when named explicitly. */
 const long = new Set<string>(['million', 'busy-day']);
-export const usualScenarios = scenarioNames.filter((name) => !long.has(name));
+export const defaultScenarios = scenarioNames.filter((name) => !long.has(name));
 
-export const runScenario = (name: ScenarioName, stand: Stand): Promise<readonly Result[]> => scenarios[name](stand);
+export const runScenario = (name: ScenarioName, testbed: Testbed): Promise<readonly Result[]> => scenarios[name](testbed);

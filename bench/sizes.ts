@@ -1,37 +1,37 @@
 import type { FollowsSize } from './generated-follows.ts';
 import type { SocialSizes } from './social-load.ts';
-import type { WrittenSize } from './written-network.ts';
+import type { SeedSize } from './seeded-network.ts';
 
 export interface PeerSizes {
-  /** How many others they follow whose pages are compared. */
+  /** The follow counts of the two groups of readers. */
   readonly few: number;
   readonly many: number;
-  /** Users who follow as many. */
+  /** Users in each group. */
   readonly readers: number;
-  /** CPU is counted, so it takes less time to measure than a rate. */
+  /** Measuring CPU time needs a shorter round than measuring throughput. */
   readonly cpuMs: number;
 }
 
-/** How much is measured. `quick` shows that everything runs; its figures mean little. */
+/** The workload sizes. `quickSizes` is only a smoke test. */
 export interface Sizes {
   readonly rounds: number;
   readonly importRounds: number;
   readonly roundMs: number;
-  /** A warm-up goes through all users once, but takes no longer. */
+  /** A warm-up sends one request per user, up to this time limit. */
   readonly warmUpMsMax: number;
   readonly connections: number;
   readonly commandsInFlight: number;
   readonly latencyMs: number;
-  /** Users of the population that stands in where there is no real data. */
+  /** The size of the generated population, if there is no real data. */
   readonly generatedUsers: number;
   readonly subscribers: number;
   readonly peers: PeerSizes;
   readonly photo: { readonly width: number; readonly height: number };
   readonly social: SocialSizes;
-  /** Of the generated network whose home timelines are kept in memory. */
+  /** The generated follow graph for the memory scenario. */
   readonly index: FollowsSize;
   readonly memory: { readonly posts: number; readonly passivated: number };
-  /** Posts of one round of the fan-out. */
+  /** Posts per fan-out round. */
   readonly fanOutPosts: number;
   readonly scaling: {
     readonly users: readonly number[];
@@ -40,10 +40,10 @@ export interface Sizes {
     readonly connections: number;
     readonly sessionsMax: number;
   };
-  readonly million: WrittenSize & { readonly pagesPerRound: number };
+  readonly million: SeedSize & { readonly pagesPerRound: number };
   readonly cluster: {
     readonly users: number;
-    /** Of one round. */
+    /** Per round. */
     readonly commands: number;
     readonly inFlight: number;
     readonly roundTrips: number;

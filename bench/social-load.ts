@@ -13,11 +13,11 @@ export interface SocialSizes {
   readonly replies: number;
 }
 
-const usersAtOnce = 32;
-const commandsTogether = 32;
+const concurrency = 32;
+const batchSize = 32;
 
-/** Lets random users like, repost and answer random posts; some posts get most of it. Returns the ids of posts. */
-export async function addSocialLife(node: Node, { likes, reposts, replies }: SocialSizes): Promise<readonly string[]> {
+/** Adds likes, reposts and replies by random users, skewed toward some posts. Returns the ids of the first 1,000 posts. */
+export async function addReactions(node: Node, { likes, reposts, replies }: SocialSizes): Promise<readonly string[]> {
   const { newPostId } = await built('dist/network/model/post-id.js');
   const random = seededRandom(1);
   const { database } = node.readSide!;
@@ -26,31 +26,31 @@ export async function addSocialLife(node: Node, { likes, reposts, replies }: Soc
     text: 'select id, author_id as author from network5.posts order by place',
   });
   const byUser = new Map<UserId, CommandRequest[]>();
-  const add = (count: number, commandOf: (about: { postId: PostId; authorId: UserId }) => Command) => {
-    for (let made = 0; made < count; made += 1) {
+  const add = (count: number, commandOf: (target: { postId: PostId; authorId: UserId }) => Command) => {
+    for (let index = 0; index < count; index += 1) {
       const user = users[Math.floor(random.float() * users.length)]!.id;
       const post = posts[Math.floor(random.float() ** 2 * posts.length)]!;
-      const wanted = byUser.get(user) ?? [];
-      byUser.set(user, wanted);
+      const requests = byUser.get(user) ?? [];
+      byUser.set(user, requests);
       const command = commandOf({ postId: post.id, authorId: post.author });
-      wanted.push({ commandId: `social:${command.type}:${made}` as CommandId, clientChose: false, command });
+      requests.push({ commandId: `social:${command.type}:${index}` as CommandId, clientChose: false, command });
     }
   };
-  add(likes, (about) => ({ type: 'LikePost', ...about }));
-  add(reposts, (about) => ({ type: 'Repost', ...about }));
+  add(likes, (target) => ({ type: 'LikePost', ...target }));
+  add(reposts, (target) => ({ type: 'Repost', ...target }));
   add(replies, (inReplyTo) => ({ type: 'CreatePost', postId: newPostId(node.clock, node.random), text: 'Quite so.', inReplyTo }));
 
   const waiting = [...byUser];
   const sendSome = async () => {
     for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
       const [user, all] = next;
-      for (let from = 0; from < all.length; from += commandsTogether) {
-        const answers = await node.commands.sendAll(user, all.slice(from, from + commandsTogether) as unknown as NonEmpty<CommandRequest>);
-        const failed = answers.find(({ outcome }) => outcome !== 'accepted');
+      for (let from = 0; from < all.length; from += batchSize) {
+        const results = await node.commands.sendAll(user, all.slice(from, from + batchSize) as unknown as NonEmpty<CommandRequest>);
+        const failed = results.find(({ outcome }) => outcome !== 'accepted');
         if (failed) throw new Error(`a command was not accepted: ${JSON.stringify(failed)}`);
       }
     }
   };
-  await Promise.all(Array.from({ length: usersAtOnce }, sendSome));
+  await Promise.all(Array.from({ length: concurrency }, sendSome));
   return posts.slice(0, 1_000).map(({ id }) => id);
 }

@@ -3,20 +3,20 @@ import type { Page } from '../src/projections/pages.ts';
 import type { PostRow } from '../src/network/model/post-row.ts';
 import type { UserId } from '../src/events/ids.ts';
 import { built } from './built.ts';
-import { serveCalls, tellProgress } from './calls.ts';
+import { serveCalls, reportProgress } from './calls.ts';
 import { startConstantGateway } from './constant-gateway.ts';
 import type { ConstantGateway } from './constant-gateway.ts';
-import { measureCopyFloor } from './copy-floor.ts';
-import type { CopyFloor } from './copy-floor.ts';
-import { measureLogFloor } from './log-floor.ts';
-import { addSocialLife } from './social-load.ts';
-import type { Person } from './stand.ts';
+import { measureCopyBaseline } from './copy-baseline.ts';
+import type { CopyBaseline } from './copy-baseline.ts';
+import { measureLogBaseline } from './log-baseline.ts';
+import { addReactions } from './social-load.ts';
+import type { UserSession } from './testbed.ts';
 import type { SocialSizes } from './social-load.ts';
 import { eventTypes } from '../src/network/events.ts';
 import { projections } from '../src/network/tables.ts';
 import { isRevoked } from '../src/network/identity/accounts/ended-sessions.ts';
 
-// The system under test: what `starling start` runs, in a process of its own, and beside its gateway one that returns constants.
+// The system under test: the equivalent of `starling start`, plus the baseline gateway.
 
 let own: OwnNode | undefined;
 let constant: ConstantGateway | undefined;
@@ -26,10 +26,10 @@ const running = () => {
   return own;
 };
 
-/** The embedded log numbers its commits one after another. */
+/** The embedded log numbers its commits without gaps. */
 const commitCount = async () => (await running().node.log.tail())?.position.commit ?? 0;
 
-/** How other clients reach the PostgreSQL of the system. */
+/** Connection settings for the system's PostgreSQL. */
 export interface DatabaseAddress {
   readonly host: string;
   readonly user: string;
@@ -49,21 +49,21 @@ interface StartOptions {
 }
 
 const handlers = {
-  /** `env`: settings besides those of every system, as an operator gives them. */
-  async start({ directory, env = {} }: StartOptions): Promise<{ port: number; floorPort: number }> {
+  /** `env` contains additional settings, as environment variables. */
+  async start({ directory, env = {} }: StartOptions): Promise<{ port: number; baselinePort: number }> {
     const { readConfig } = await built('dist/config/config.js');
     const { createLogger } = await built('dist/platform/logger.js');
     const { runNode } = await built('dist/operations/run-node.js');
     const config = readConfig({ data: directory, port: '0', label: 'bench' }, env);
     own = await runNode(config, ['gateway', 'actors', 'projections'], createLogger('warn'));
     constant = await startConstantGateway(own.node);
-    return { port: Number(new URL(own.node.url!).port), floorPort: constant.port };
+    return { port: Number(new URL(own.node.url!).port), baselinePort: constant.port };
   },
 
-  /** The job behind `starling import`. Counted from the first command to the last answer: checking the files before is no command. */
+  /** Runs the import job. It is timed from the first command to the last reply, which excludes file validation. */
   async importFiles(input: { follows: string; posts?: string; inFlight: number }): Promise<{ commands: number; seconds: number }> {
     let startedAt = 0;
-    let answeredAt = 0;
+    let finishedAt = 0;
     const summary = (await running().runJob(
       { job: 'import', arguments: { follows: input.follows, posts: input.posts, inFlight: input.inFlight } },
       {
@@ -71,16 +71,16 @@ const handlers = {
         report({ phase, done, total, unit }) {
           if (unit === 'commands') {
             startedAt ||= performance.now();
-            if (phase === 'posts' && done === total) answeredAt = performance.now();
+            if (phase === 'posts' && done === total) finishedAt = performance.now();
           }
-          if (done % 8_192 === 0) tellProgress(`import: ${phase} ${done.toLocaleString('en-US')} of ${total.toLocaleString('en-US')}`);
+          if (done % 8_192 === 0) reportProgress(`import: ${phase} ${done.toLocaleString('en-US')} of ${total.toLocaleString('en-US')}`);
         },
       },
     )) as { users: number; follows: number; posts: number };
-    return { commands: summary.users + summary.follows + summary.posts, seconds: (answeredAt - startedAt) / 1_000 };
+    return { commands: summary.users + summary.follows + summary.posts, seconds: (finishedAt - startedAt) / 1_000 };
   },
 
-  /** Resolves when all projections stand at the end of the log. */
+  /** Resolves when all projections have reached the head of the log. */
   async caughtUp(): Promise<void> {
     const { log, readSide } = running().node;
     const tail = await log.tail();
@@ -89,14 +89,14 @@ const handlers = {
     if (!reached) throw new Error('the projections did not catch up in ten minutes');
   },
 
-  /** What PostgreSQL would begin by itself within 15 seconds of a load: done here, or it would run beside some rounds of what is measured next and not beside others. */
+  /** Vacuums now. Otherwise autovacuum would start within 15 seconds and affect only some rounds of the next measurement. */
   async vacuumed(): Promise<void> {
     for (const table of ['network5.users', 'network5.follows', 'network5.posts', 'network5.likes', 'network5.reposts'])
       await running().node.readSide!.database.query({ text: `vacuum (analyze) ${table}` });
   },
 
-  /** Appends to bare LMDB the very bytes that the log holds. */
-  async logFloor({ folder, inFlight }: { folder: string; inFlight: number }): Promise<{ perSecond: number }> {
+  /** Appends the log's exact bytes to a plain LMDB database. */
+  async logBaseline({ folder, inFlight }: { folder: string; inFlight: number }): Promise<{ perSecond: number }> {
     const { encodeCommit } = await built('dist/events/codec.js');
     const { log } = running().node;
     const commits: Uint8Array[] = [];
@@ -105,7 +105,7 @@ const handlers = {
       for (const commit of batch) commits.push(encodeCommit(commit, eventTypes));
       if (commits.length >= (await commitCount())) reading.abort();
     }
-    return { perSecond: await measureLogFloor({ folder, commits, inFlight }) };
+    return { perSecond: await measureLogBaseline({ folder, commits, inFlight }) };
   },
 
   async eventCount(): Promise<number> {
@@ -113,10 +113,10 @@ const handlers = {
   },
 
   /** A session for each user, or for some of them, in the order in which they registered. */
-  async openSessions({ usersMax, handles }: { usersMax?: number; handles?: readonly string[] }): Promise<Person[]> {
+  async openSessions({ usersMax, handles }: { usersMax?: number; handles?: readonly string[] }): Promise<UserSession[]> {
     const { createPostgresSessions } = await built('dist/gateway/sessions/sessions-postgres.js');
     const { node } = running();
-    // Spread over all of them: those who came first are not like the others.
+    // Sample evenly, because the earliest users are not typical.
     const users = await node.readSide!.database.query<{ id: UserId; handle: string }>({
       text: `select id, handle from (select id, handle, row_number() over (order by place) as place, count(*) over () as users from network5.users
                where $2::text[] is null or handle in (select unnest($2))) as ranked
@@ -125,10 +125,10 @@ const handlers = {
     });
     const sessions = createPostgresSessions({ isRevoked, ...node, ...node.readSide! });
     try {
-      const opened: Person[] = [];
+      const opened: UserSession[] = [];
       for (let from = 0; from < users.length; from += 64) {
-        const some = users.slice(from, from + 64);
-        opened.push(...(await Promise.all(some.map(async ({ id, handle }) => ({ handle, token: (await sessions.open(id)).token })))));
+        const batch = users.slice(from, from + 64);
+        opened.push(...(await Promise.all(batch.map(async ({ id, handle }) => ({ handle, token: (await sessions.open(id)).token })))));
       }
       return opened;
     } finally {
@@ -136,7 +136,7 @@ const handlers = {
     }
   },
 
-  /** The handles of the most followed user and of all who follow this one. */
+  /** Returns the handles of the most followed user and their followers. */
   async mostFollowed(): Promise<{ author: string; followers: string[] }> {
     const rows = await running().node.readSide!.database.query<{ author: string; follower: string }>({
       text: `with author as (select id, handle from network5.users order by follower_count desc, place limit 1)
@@ -146,9 +146,9 @@ const handlers = {
     return { author: rows[0]!.author, followers: rows.map(({ follower }) => follower) };
   },
 
-  addSocialLife: (sizes: SocialSizes) => addSocialLife(running().node, sizes),
+  addReactions: (sizes: SocialSizes) => addReactions(running().node, sizes),
 
-  /** Gives the constant gateway a page as long as pages are in the mean, so that both serialise as much. Returns how many entries that is. */
+  /** Gives the constant gateway a page of average length, so that both gateways serialize the same amount. Returns that length. */
   async prepareConstantPage(): Promise<number> {
     const { database } = running().node.readSide!;
     const { createTimelineReads } = await built('dist/network/feeds/timelines/reads.js');
@@ -168,13 +168,13 @@ const handlers = {
     const startedAt = performance.now();
     const summary = await running().runJob(
       { job: 'replay', arguments: {} },
-      { signal: new AbortController().signal, report: ({ phase, done }) => (done === 0 ? tellProgress(`replay: ${phase}`) : undefined) },
+      { signal: new AbortController().signal, report: ({ phase, done }) => (done === 0 ? reportProgress(`replay: ${phase}`) : undefined) },
     );
     return { seconds: (performance.now() - startedAt) / 1_000, summary };
   },
 
-  copyFloor: async (): Promise<CopyFloor> =>
-    measureCopyFloor(
+  copyBaseline: async (): Promise<CopyBaseline> =>
+    measureCopyBaseline(
       await findDatabase(),
       projections.map(({ schema }) => schema),
     ),

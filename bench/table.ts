@@ -1,14 +1,14 @@
-import { reach } from './harness.ts';
+import { targetRatio } from './harness.ts';
 import type { Machine, Result, Spread } from './harness.ts';
 
-/** Colours for a terminal that wants them (see https://no-color.org). */
-const coloured = process.stdout.isTTY === true && (process.env['NO_COLOR'] ?? '') === '';
-const paint = (code: number, text: string) => (coloured ? `\u001b[${code}m${text}\u001b[0m` : text);
+/** See https://no-color.org. */
+const useColor = process.stdout.isTTY === true && (process.env['NO_COLOR'] ?? '') === '';
+const paint = (code: number, text: string) => (useColor ? `\u001b[${code}m${text}\u001b[0m` : text);
 const green = (text: string) => paint(32, text);
 const red = (text: string) => paint(31, text);
 const dim = (text: string) => paint(2, text);
 
-/** Three significant digits, thousands apart: 12,345 / 1.23 / 0.0123. */
+/** Formats with at least three significant digits and thousands separators: 12,345 / 1.23 / 0.0123. */
 export function figure(value: number): string {
   if (value === 0) return '0';
   if (Math.abs(value) >= 100) return Math.round(value).toLocaleString('en-US');
@@ -18,15 +18,14 @@ export function figure(value: number): string {
 const measure = (spread: Spread, unit: string) => `${figure(spread.median)}${unit === 'x' ? '' : ` ${unit}`}`;
 const rangeOf = (spread: Spread) => (spread.rounds.length < 2 ? '' : `${figure(spread.min)}–${figure(spread.max)}`);
 
-export function verdict(result: Result): 'reached' | 'short' | '' {
-  const part = reach(result);
-  if (part === undefined) return '';
-  return part >= 1 ? 'reached' : 'short';
+export function verdict(result: Result): 'reached' | 'missed' | '' {
+  const ratio = targetRatio(result);
+  if (ratio === undefined) return '';
+  return ratio >= 1 ? 'reached' : 'missed';
 }
 
-export const headings = ['scenario', 'measured', 'floor', 'ratio or size', 'min–max', 'target', ''];
+export const headings = ['scenario', 'measured', 'baseline', 'ratio or size', 'min–max', 'target', ''];
 
-/** A row of the table. */
 export function cells(result: Result): string[] {
   const { target, subject, floor } = result;
   return [
@@ -41,7 +40,7 @@ export function cells(result: Result): string[] {
 }
 
 /** The table for the terminal. */
-export function table(results: readonly Result[], facts: Machine, data: string): string {
+export function table(results: readonly Result[], machine: Machine, data: string): string {
   const rows = results.map(cells);
   const widths = headings.map((heading, column) => Math.max(heading.length, ...rows.map((row) => row[column]!.length)));
   const line = (row: readonly string[]) =>
@@ -50,7 +49,7 @@ export function table(results: readonly Result[], facts: Machine, data: string):
   results.forEach((result, index) => {
     const padded = line(rows[index]!);
     const last = padded.length - 1;
-    padded[last] = verdict(result) === 'short' ? red(padded[last]!) : green(padded[last]!);
+    padded[last] = verdict(result) === 'missed' ? red(padded[last]!) : green(padded[last]!);
     lines.push(padded.join('  '));
     if (result.latencyMs !== undefined) {
       const { p50, p90, p99, p999, max } = result.latencyMs;
@@ -60,10 +59,10 @@ export function table(results: readonly Result[], facts: Machine, data: string):
     }
     for (const note of result.notes) lines.push(dim(`    ${note}`));
   });
-  return [...lines, '', dim(`${data}; ${facts.cores} cores (${facts.cpu}), Node ${facts.node}, ${facts.date}`)].join('\n');
+  return [...lines, '', dim(`${data}; ${machine.cores} cores (${machine.cpu}), Node ${machine.node}, ${machine.date}`)].join('\n');
 }
 
-/** One line that rewrites itself on a terminal, a line for each step elsewhere. */
+/** Updates one line in place on a terminal, and otherwise prints a line per step. */
 export function createProgress(): { show(text: string): void; clear(): void } {
   const stream = process.stderr;
   let shown = '';

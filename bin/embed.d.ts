@@ -1,19 +1,19 @@
-/** Settings as in docs/reference/settings.md. The environment is not read. */
+/** See docs/reference/settings.md. Environment variables are ignored. */
 export interface StarlingSettings {
-  /** The data directory: `./data` unless it is given. */
+  /** The data directory. Defaults to `./data`. */
   readonly data?: string;
-  /** 0, the default here, takes any free port. */
+  /** Defaults to 0, which selects a free port. */
   readonly port?: number;
   readonly host?: string;
   /** `debug`, `info`, `warn` (the default here), `error` or `silent`. Logs are JSON lines on standard error. */
   readonly logLevel?: string;
   readonly label?: string;
-  /** Address of an existing PostgreSQL, instead of the embedded one. */
+  /** The URL of an existing PostgreSQL database to use instead of the embedded one. */
   readonly database?: string;
   readonly origins?: string;
-  /** An OpenID provider, as `STARLING_OIDC`. */
+  /** An OpenID Connect identity provider, in the format of `STARLING_OIDC`. */
   readonly oidc?: string;
-  /** An SMTP server, as `STARLING_MAIL`. */
+  /** An SMTP server, in the format of `STARLING_MAIL`. */
   readonly mail?: string;
   readonly operators?: string;
   readonly rates?: string;
@@ -24,9 +24,9 @@ export interface StarlingSettings {
 export interface Starling {
   /** `http://HOST:PORT`. GraphQL is at `/graphql`. */
   readonly url: string;
-  /** Finishes what runs, then stops everything and releases the data directory. */
+  /** Waits for work in flight, shuts down, and releases the data directory. */
   stop(): Promise<void>;
 }
 
-/** Starts event log, actors, read models and gateway in this process. Resolves when the gateway answers. */
+/** Starts the event log, actors, read models and gateway in this process. Resolves when the gateway is ready. */
 export function startStarling(settings?: StarlingSettings): Promise<Starling>;

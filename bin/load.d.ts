@@ -1,12 +1,12 @@
-// What a scenario of `starling load` may use. In a scenario: import type { User } from 'starling/load'.
+// The API for custom `starling load` scenarios: import type { User } from 'starling/load'.
 
-/** A scenario: what users do. Each function may be missing. */
+/** Defines the behavior of the simulated users. It needs at least one of `begin` and `act`. */
 export interface Scenario {
-  /** One line, for the list of scenarios. */
+  /** A one-line description. */
   readonly says?: string;
-  /** Once for each user, before the clock of the load runs. */
+  /** Setup. Runs once for each user, before the measured phase starts. */
   begin?(user: User): Promise<unknown>;
-  /** What one user does each time that its turn comes. */
+  /** One action. Called for a random user, `--rate` times per second on average. */
   act?(user: User): Promise<unknown>;
 }
 
@@ -17,36 +17,36 @@ export interface Post {
 }
 
 export interface Subscription {
-  /** Breaks the connection without a word, as a train in a tunnel does. */
+  /** Drops the connection without a close handshake. The subscription then reconnects and resumes. */
   cut(): void;
 }
 
-/** A user, and ten things that it can do. Each waits for the answer, and counts in the results under its name. */
+/** A simulated user. Each request method waits for the response, and its latency is reported under the method's name. */
 export interface User {
   readonly handle: string;
-  /** 0 for the first user of the run, 1 for the next. */
+  /** The user's zero-based index. */
   readonly number: number;
-  /** Handles of all users of the run, this one too. */
+  /** The handles of all users in the run, including this one. */
   readonly everybody: readonly string[];
-  /** From 0 up to 1, the same in each run with the same seed. */
+  /** Returns a number from 0 (inclusive) to 1 (exclusive). The sequence is determined by `--seed`. */
   random(): number;
-  /** One of them by chance; undefined where there is none. */
+  /** Returns a random element, or undefined if the array is empty. */
   pick<T>(from: readonly T[]): T | undefined;
 
-  /** Opens the account, or signs in where an earlier run has opened it. */
+  /** Creates the account, or logs in if an earlier run created it. */
   signUp(): Promise<void>;
   post(text: string, inReplyTo?: Post): Promise<Post | undefined>;
   like(post: Post): Promise<void>;
   repost(post: Post): Promise<void>;
   follow(handle: string): Promise<void>;
-  /** The newest posts of the home timeline. */
+  /** Returns the newest posts in the home timeline, 20 by default. */
   home(count?: number): Promise<Post[]>;
-  /** The newest posts of somebody. */
+  /** Returns a user's newest posts. */
   profile(handle: string): Promise<Post[]>;
-  /** The answers below a post. */
+  /** Returns the replies to a post. */
   thread(post: Post): Promise<Post[]>;
-  /** Is pushed the home timeline until the run ends. A connection that breaks is opened again, and resumes. To subscribe again gives the same. */
+  /** Subscribes to the home timeline until the run ends, resuming after disconnects. Further calls return the same subscription. */
   subscribe(): Promise<Subscription>;
-  /** Any other operation of the GraphQL API. `name`: under which it counts. */
+  /** Runs any GraphQL query or mutation, and reports its latency under `name`. */
   ask(name: string, document: string, variables?: object): Promise<Record<string, unknown>>;
 }

@@ -1,22 +1,22 @@
-// Runs the bundled program. To compile it is much of a start, so a command that ended well leaves its compiled code beside the bundle, as Python does.
+// Runs the bundled program. Compilation is a large part of startup, so a successful command saves V8's code cache next to the bundle.
 import { createRequire } from 'node:module';
 
 const bundle = new URL('../dist/bundle/script.js', import.meta.url);
 const require = createRequire(bundle);
-// An import would load all that these export, streams and promises too.
+// An ES import would eagerly load all exports, including streams and promises.
 const fs = require('node:fs');
 const args = process.argv.slice(2);
 
-// As from Node 21 on. Without it `pg` loads all of `fetch`, to see where it runs.
+// Node 21 and later define this. Without it, `pg` loads all of `fetch` to detect its runtime.
 globalThis.navigator ??= { userAgent: 'Node.js/20' };
 
-// Help needs few modules, and Node has source maps only for what it loads itself.
+// Use the ES modules for help, which needs few of them, and for source maps, which work only for code that Node loads itself.
 const isHelp = !/^[a-z]+$/.test(args[0] ?? '') || args.some((word) => ['help', '--help', '-h'].includes(word));
 const run = isHelp || process.sourceMapsEnabled ? undefined : compile();
 if (run) run(require, bundle.href, (url) => import(url));
 else await import('../dist/bundle/main.js');
 
-/** Undefined where no code is kept and none can be: then the modules are quicker. */
+/** Returns undefined if there is no code cache and none can be written, because the ES modules then load faster. */
 function compile() {
   const source = fs.readFileSync(bundle, 'latin1');
   const file = cacheFile(source);
@@ -24,19 +24,22 @@ function compile() {
   if (cachedData === undefined && !attempt(() => fs.accessSync(bundle, fs.constants.W_OK) ?? true)) return undefined;
   const { Script } = require('node:vm');
   const script = new Script(source, { filename: bundle.href, cachedData });
-  if (script.cachedDataRejected !== false) process.once('exit', (code) => code === 0 && attempt(() => keep(script, file)));
+  if (script.cachedDataRejected !== false) process.once('exit', (code) => code === 0 && attempt(() => saveCache(script, file)));
   return script.runInThisContext();
 }
 
-/** Code fits one bundle, which begins with its hash, and one V8 with its flags. Each command and role runs other parts. */
+/**
+ * The cache is specific to the bundle (which starts with its hash), the V8 version and flags, and the command and roles, which run
+ * different code.
+ */
 function cacheFile(source) {
   const roles = args.includes('--roles') ? args[args.indexOf('--roles') + 1] : process.env.STARLING_ROLES;
   const name = [source.slice(2, 18), process.version, require('node:v8').cachedDataVersionTag(), args[0], roles].join('-');
   return new URL(`compiled/${name.replaceAll(/\W/g, '-')}`, bundle);
 }
 
-/** Whole or not at all, also after a power cut: V8 does not look for damage. */
-function keep(script, file) {
+/** Writes atomically and durably, because V8 does not detect a corrupt cache. */
+function saveCache(script, file) {
   const unfinished = new URL(`${file.href}.${process.pid}`);
   fs.mkdirSync(new URL('.', file), { recursive: true, mode: 0o755 });
   try {
@@ -47,7 +50,7 @@ function keep(script, file) {
   }
 }
 
-/** Where the folder is another's or the disk is full, all works without. */
+/** The cache is optional, so errors such as a read-only folder or a full disk are ignored. */
 function attempt(work) {
   try {
     return work();

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// An old Node could not even read the program. This file has only what every Node with modules can run.
+// An old Node version could not even parse the program, so this check uses only syntax that every version with ES modules supports.
 const [major, minor] = process.versions.node.split('.').map(Number);
 if (major > 20 || (major === 20 && minor >= 19)) void import('./run-bundle.js');
 else {

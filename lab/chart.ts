@@ -1,4 +1,4 @@
-/** A line over the seconds of a run. `undefined`: nothing came in that second. */
+/** A time series with one value per second. `undefined` means no data for that second. */
 export interface Line {
   readonly name: string;
   readonly values: readonly (number | undefined)[];
@@ -12,21 +12,21 @@ export interface Band {
 
 const [width, height] = [860, 240];
 const [left, right, top, bottom] = [56, 12, 32, 38];
-/** Seen well in light and dark, and by people who do not tell red from green. */
-export const colours = ['#3f7fd0', '#d9822b', '#8a5cc2', '#2c9c8a'];
+/** Readable on light and dark backgrounds, and with red-green color blindness. */
+export const colors = ['#3f7fd0', '#d9822b', '#8a5cc2', '#2c9c8a'];
 
 export interface Chart {
   readonly title: string;
   readonly unit: string;
   readonly lines: readonly Line[];
-  /** Faults, which stand behind the lines. */
+  /** Fault intervals, drawn behind the lines. */
   readonly bands: readonly Band[];
 }
 
 export const chartStyle = `text { font: 11px system-ui, sans-serif; fill: #7a8496 } .title { font-size: 14px; font-weight: 600 } .grid { stroke: #8a94a6; stroke-opacity: .3; fill: none }
 .line { fill: none; stroke-width: 1.8; stroke-linejoin: round } .fault { fill: #d9822b; opacity: .18 }`;
 
-/** Charts of lines over time, one below the other, as one SVG that needs nothing else. */
+/** Draws stacked time series charts as one self-contained SVG. */
 export function drawCharts(charts: readonly Chart[]): string {
   const drawn = charts.map((chart, index) => `<g transform="translate(0 ${index * height})">${drawChart(chart)}</g>`);
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${charts.length * height}" role="img" aria-label="${escaped(charts.map(({ title }) => title).join(', '))}"><style>${chartStyle}</style>
@@ -38,25 +38,25 @@ function drawChart({ title, unit, lines, bands }: Chart): string {
   const seconds = Math.max(1, ...lines.map(({ values }) => values.length));
   const highest = Math.max(1, ...lines.flatMap(({ values }) => values.map((value) => value ?? 0)));
   const step = niceStep(highest / 4);
-  const most = Math.ceil(highest / step) * step;
+  const axisMax = Math.ceil(highest / step) * step;
   const x = (second: number) => left + ((width - left - right) * second) / seconds;
-  const y = (value: number) => height - bottom - ((height - top - bottom) * value) / most;
-  const marks = Array.from({ length: Math.round(most / step) + 1 }, (_, index) => index * step);
+  const y = (value: number) => height - bottom - ((height - top - bottom) * value) / axisMax;
+  const ticks = Array.from({ length: Math.round(axisMax / step) + 1 }, (_, index) => index * step);
   const timeStep = niceStep(seconds / 6);
   const times = Array.from({ length: Math.floor(seconds / timeStep) + 1 }, (_, index) => index * timeStep);
-  const names = lines.map(({ name }, index) => `<tspan dx="10" fill="${colours[index]}">${escaped(name)}</tspan>`);
+  const names = lines.map(({ name }, index) => `<tspan dx="10" fill="${colors[index]}">${escaped(name)}</tspan>`);
   return [
     `<text x="${left}" y="18" class="title">${escaped(title)}<tspan dx="8" font-weight="400">${escaped(unit)}</tspan>${names.join('')}</text>`,
     ...bands.map(({ name, from, to }) => {
-      const wide = Math.max(2, x(Math.min(to, seconds)) - x(from));
-      return `<rect class="fault" x="${round(x(from))}" y="${top}" width="${round(wide)}" height="${height - top - bottom}"><title>${escaped(name)}</title></rect>`;
+      const bandWidth = Math.max(2, x(Math.min(to, seconds)) - x(from));
+      return `<rect class="fault" x="${round(x(from))}" y="${top}" width="${round(bandWidth)}" height="${height - top - bottom}"><title>${escaped(name)}</title></rect>`;
     }),
-    ...marks.map(
+    ...ticks.map(
       (value) =>
-        `<path class="grid" d="M${left} ${round(y(value))}H${width - right}"/><text x="${left - 6}" y="${round(y(value) + 4)}" text-anchor="end">${shown(value)}</text>`,
+        `<path class="grid" d="M${left} ${round(y(value))}H${width - right}"/><text x="${left - 6}" y="${round(y(value) + 4)}" text-anchor="end">${formatTick(value)}</text>`,
     ),
     ...times.map((second) => `<text x="${round(x(second))}" y="${height - 20}" text-anchor="middle">${second} s</text>`),
-    ...lines.map(({ values }, index) => `<path class="line" stroke="${colours[index]}" d="${pathOf(values, x, y)}"/>`),
+    ...lines.map(({ values }, index) => `<path class="line" stroke="${colors[index]}" d="${pathOf(values, x, y)}"/>`),
   ].join('');
 }
 
@@ -72,13 +72,13 @@ function pathOf(values: Line['values'], x: (second: number) => number, y: (value
     .join('');
 }
 
-/** 1, 2 or 5 with zeros. */
+/** Rounds up to 1, 2 or 5 times a power of ten. */
 function niceStep(least: number): number {
   const power = 10 ** Math.floor(Math.log10(least));
   return [1, 2, 5, 10].map((each) => each * power).find((each) => each >= least)!;
 }
 
-function shown(value: number): string {
+function formatTick(value: number): string {
   return Number(value.toPrecision(6)).toLocaleString('en-US');
 }
 

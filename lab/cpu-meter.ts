@@ -2,7 +2,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import type { Clock } from '../src/platform/clock.ts';
 import type { HostRole, LabNetwork } from './network.ts';
 
-/** Of a tick, in which Linux counts. */
+/** The unit of CPU times in /proc. */
 const tickSeconds = 0.01;
 
 const parts: Readonly<Record<HostRole, string>> = {
@@ -13,27 +13,27 @@ const parts: Readonly<Record<HostRole, string>> = {
   nats: 'NATS',
   db: 'PostgreSQL',
 };
-/** This program, and the links that it emulates. */
+/** The lab process itself, including link emulation. */
 const ownPart = 'network';
-/** Programs that have nothing to do with the run. */
+/** Processes unrelated to the run. */
 export const otherPrograms = 'other programs';
 
-/** Long enough to see who works all the time. */
-const lookSeconds = 4;
+/** Long enough to detect sustained load. */
+const sampleSeconds = 4;
 
-/** How many cores each part kept busy in a second. */
+/** The cores used by each component during one second. */
 export type CpuSecond = Readonly<Record<string, number>>;
 
-/** Measures each second until the signal comes. */
+/** Samples CPU use every second until the signal aborts. */
 export async function measureCpu(
   { processes }: Pick<LabNetwork, 'processes'>,
   { clock, signal }: { clock: Clock; signal: AbortSignal },
 ): Promise<CpuSecond[]> {
   const seconds: CpuSecond[] = [];
-  const begun = clock.monotonicMs();
-  let [before, busyBefore, at] = [ticksOfProcesses(), busyTicks(), begun];
+  const startMs = clock.monotonicMs();
+  let [before, busyBefore, at] = [ticksOfProcesses(), busyTicks(), startMs];
   for (;;) {
-    await clock.sleep(begun + (seconds.length + 1) * 1_000 - clock.monotonicMs(), signal);
+    await clock.sleep(startMs + (seconds.length + 1) * 1_000 - clock.monotonicMs(), signal);
     if (signal.aborted) return seconds;
     const roles = new Map(processes.map(({ pid, host }) => [pid, host.role]));
     const [now, busy, time] = [ticksOfProcesses(), busyTicks(), clock.monotonicMs()];
@@ -46,23 +46,22 @@ export async function measureCpu(
     const ours = [...used.values()].reduce((sum, ticks) => sum + ticks, 0);
     used.set(otherPrograms, Math.max(0, busy - busyBefore - ours));
     const second = Object.fromEntries([...used].map(([part, ticks]) => [part, cores(ticks)]));
-    // More than one, where this program came late.
-    while (seconds.length < Math.round((time - begun) / 1_000)) seconds.push(second);
+    // Repeat the sample if this process woke up late.
+    while (seconds.length < Math.round((time - startMs) / 1_000)) seconds.push(second);
     [before, busyBefore, at] = [now, busy, time];
   }
 }
 
-/** Cores that programs other than this one take now. */
+/** Returns the number of cores that other programs are currently using. */
 export async function measureOthers(clock: Clock): Promise<number> {
-  const over = new AbortController();
-  const measuring = measureCpu({ processes: [] }, { clock, signal: over.signal });
-  // A little later than the last second that counts.
-  await clock.sleep(lookSeconds * 1_000 + 500);
-  over.abort();
+  const finished = new AbortController();
+  const measuring = measureCpu({ processes: [] }, { clock, signal: finished.signal });
+  // Wait slightly longer, so that the last sample is included.
+  await clock.sleep(sampleSeconds * 1_000 + 500);
+  finished.abort();
   return meanCpu(await measuring)[otherPrograms] ?? 0;
 }
 
-/** Means of some seconds. */
 export function meanCpu(seconds: readonly CpuSecond[]): Readonly<Record<string, number>> {
   const names = [...new Set(seconds.flatMap((second) => Object.keys(second)))];
   const mean = (name: string) => seconds.reduce((sum, second) => sum + (second[name] ?? 0), 0) / seconds.length;
@@ -77,11 +76,11 @@ function ticksOfProcesses(): Processes {
     if (!/^\d+$/.test(name)) continue;
     try {
       const text = readFileSync(`/proc/${name}/stat`, 'utf8');
-      // The name of the program stands in brackets and may have spaces. After it come the state, the parent, and so on.
+      // The program name is in parentheses and may contain spaces. It is followed by the state, the parent pid, and so on.
       const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
       found.set(Number(name), { parent: Number(fields[1]), ticks: Number(fields[11]) + Number(fields[12]) });
     } catch {
-      // It has just ended.
+      // The process has just exited.
     }
   }
   return found;
@@ -96,7 +95,7 @@ function partOf(pid: number, all: Processes, roles: ReadonlyMap<number | undefin
   return undefined;
 }
 
-/** Of the whole machine: all but idle, waiting for disks, and stolen by other machines. */
+/** The machine's total CPU time, excluding idle, iowait and steal. */
 function busyTicks(): number {
   const [user, nice, system, , , interrupts, softInterrupts] = /^cpu +(.*)/
     .exec(readFileSync('/proc/stat', 'utf8'))![1]!

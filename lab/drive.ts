@@ -9,7 +9,7 @@ import { limitCpu } from './cpu-limit.ts';
 import { measureCpu } from './cpu-meter.ts';
 import type { CpuSecond } from './cpu-meter.ts';
 import { injectFault, placeFaults } from './faults.ts';
-import type { HappenedFault } from './faults.ts';
+import type { InjectedFault } from './faults.ts';
 import type { LabProcess } from './lab-process.ts';
 import { delaysToLastSubscriber } from './last-subscribers.ts';
 import { mergeFigures, mergeResults } from './merge-results.ts';
@@ -21,31 +21,31 @@ import type { LabServers } from './servers.ts';
 import { meanOfStages, readStages } from './stages.ts';
 import type { Stage } from './stages.ts';
 
-/** Programs of clients that start at the same time: more would only wait for each other. */
-const startTogether = 12;
-/** Everybody signs up within it: a password takes a server a twentieth of a second. */
+/** Starting more client processes at once would only make them compete for the CPU. */
+const concurrentStarts = 12;
+/** The timeout for all sign-ups. Hashing one password takes a server about 50 ms. */
 const signUpMs = 600_000;
 const drainMs = 120_000;
 const progressEveryMs = 5_000;
 
-/** What the clients saw who have the same kind of line. */
-export interface LineResult {
-  /** Undefined without a network of its own. */
+/** The results of all clients with the same link settings. */
+export interface LinkResult {
+  /** Undefined with `--network none`. */
   readonly shape: Shape | undefined;
   readonly hosts: number;
   readonly whole: Figures;
-  /** From a post until the last subscriber behind such a line had it. */
+  /** Latency from a post to its last subscriber on such a link. */
   readonly toLast: Latency;
 }
 
-/** How a run went. */
-export interface Driven {
+/** The measurements of a run. */
+export interface RunMeasurements {
   readonly load: LoadResult;
-  readonly faults: readonly HappenedFault[];
+  readonly faults: readonly InjectedFault[];
   /** Mean milliseconds. */
   readonly stages: Partial<Record<Stage, number>>;
-  readonly lines: readonly LineResult[];
-  /** From a post until the last of all subscribers had it. */
+  readonly lines: readonly LinkResult[];
+  /** Latency from a post to its last subscriber. */
   readonly toLast: Latency;
   readonly cpu: readonly CpuSecond[];
   readonly stoppedEarly: boolean;
@@ -54,71 +54,71 @@ export interface Driven {
 export interface DrivePorts {
   readonly network: LabNetwork;
   readonly servers: LabServers;
-  /** Hosts of nodes that are still to join. */
+  /** Hosts for nodes that join during the run. */
   readonly spare: readonly LabHost[];
   readonly folder: string;
   readonly signal: AbortSignal;
-  say(line: string): void;
+  log(line: string): void;
 }
 
-/** Starts the clients, lets them act while the faults come, and gathers what they saw. */
-export async function drive(options: LabOptions, scenario: LabScenario, ports: DrivePorts): Promise<Driven> {
-  const { network, servers, folder, signal, say } = ports;
+/** Starts the clients, runs the load while injecting faults, and collects the results. */
+export async function drive(options: LabOptions, scenario: LabScenario, ports: DrivePorts): Promise<RunMeasurements> {
+  const { network, servers, folder, signal, log } = ports;
   const hosts = network.hosts.filter(({ role }) => role === 'client');
-  say(`${options.clients} users sign up`);
+  log(`signing up ${options.clients} users`);
   const clients = await unlessStopped(signal, startClients(hosts, { options, scenario, ports }));
   const before = await readStages(network, servers);
   if (options.cpu !== undefined) limitServers(options.cpu, ports);
 
-  say(`the turns begin, for ${options.seconds} s`);
-  const [begun, from, over] = [performance.now(), new Date(), new AbortController()];
-  const measuring = measureCpu(network, { clock, signal: over.signal });
-  for (const client of clients) client.tell('begin');
-  const faults = await letFaultsHappen(options, scenario, { ...ports, begun });
+  log(`running the load for ${options.seconds} s`);
+  const [begun, from, finished] = [performance.now(), new Date(), new AbortController()];
+  const measuring = measureCpu(network, { clock, signal: finished.signal });
+  for (const client of clients) client.writeLine('begin');
+  const faults = await injectFaults(options, scenario, { ...ports, begun });
   await Promise.race([allEnded(clients, (options.seconds + 60) * 1_000 + drainMs), aborted(signal)]);
-  over.abort();
+  finished.abort();
   if (signal.aborted) await Promise.all(clients.map((client) => client.stop()));
   const stages = meanOfStages(before, await readStages(network, servers));
   const parts = await Promise.all(
     hosts.map((host) => readFile(resultOf(host, folder), 'utf8').then(JSON.parse as (text: string) => LoadResult, () => undefined)),
   );
-  const silent = clients.find((_, index) => parts[index] === undefined);
-  if (silent !== undefined && !signal.aborted) throw new Error(`${silent.name} gave no results:\n${silent.output.slice(-2_000)}`);
-  const told = hosts.flatMap((host, index) => (parts[index] === undefined ? [] : [{ host, part: parts[index] }]));
-  if (told.length === 0) throw new Error('stopped before there were results');
-  const acted = { from, to: new Date(from.getTime() + options.seconds * 1_000) };
-  const toLastOf = (some: typeof told) =>
+  const failed = clients.find((_, index) => parts[index] === undefined);
+  if (failed !== undefined && !signal.aborted) throw new Error(`${failed.name} produced no results:\n${failed.output.slice(-2_000)}`);
+  const results = hosts.flatMap((host, index) => (parts[index] === undefined ? [] : [{ host, part: parts[index] }]));
+  if (results.length === 0) throw new Error('stopped before there were results');
+  const interval = { from, to: new Date(from.getTime() + options.seconds * 1_000) };
+  const toLastOf = (group: typeof results) =>
     delaysToLastSubscriber(
-      some.map(({ host }) => join(recordsOf(host, folder), 'pushes.ndjson')),
-      acted,
+      group.map(({ host }) => join(recordsOf(host, folder), 'pushes.ndjson')),
+      interval,
     );
   const lines = await Promise.all(
-    groupByLine(told, network).map(async ([shape, some]) => ({
+    groupByLink(results, network).map(async ([shape, group]) => ({
       shape,
-      hosts: some.length,
-      whole: mergeFigures(some.map(({ part }) => part.whole)),
-      toLast: await toLastOf(some),
+      hosts: group.length,
+      whole: mergeFigures(group.map(({ part }) => part.whole)),
+      toLast: await toLastOf(group),
     })),
   );
-  const load = mergeResults(told.map(({ part }) => part));
-  return { load, faults, stages, lines, toLast: await toLastOf(told), cpu: await measuring, stoppedEarly: signal.aborted };
+  const load = mergeResults(results.map(({ part }) => part));
+  return { load, faults, stages, lines, toLast: await toLastOf(results), cpu: await measuring, stoppedEarly: signal.aborted };
 }
 
 export const recordsOf = (host: LabHost, folder: string): string => join(folder, 'records', host.name);
 const resultOf = (host: LabHost, folder: string) => join(folder, `${host.name}.json`);
 
-interface ClientsAbout {
+interface ClientOptions {
   readonly options: LabOptions;
   readonly scenario: LabScenario;
   readonly ports: DrivePorts;
 }
 
-/** Resolves when all users have done what comes once. */
-async function startClients(hosts: readonly LabHost[], { options, scenario, ports }: ClientsAbout): Promise<LabProcess[]> {
+/** Resolves when every user has finished the scenario's setup phase. */
+async function startClients(hosts: readonly LabHost[], { options, scenario, ports }: ClientOptions): Promise<LabProcess[]> {
   const { network, servers, folder } = ports;
-  const starting = new Semaphore(startTogether);
-  const allAreThere = new AbortController();
-  const progress = reportSignUps(options.clients, ports, allAreThere.signal);
+  const starting = new Semaphore(concurrentStarts);
+  const allSignedUp = new AbortController();
+  const progress = reportSignUps(options.clients, ports, allSignedUp.signal);
   const clients = await Promise.all(
     hosts.map((host, index) =>
       starting.run(async () => {
@@ -135,47 +135,51 @@ async function startClients(hosts: readonly LabHost[], { options, scenario, port
           records: recordsOf(host, folder),
         };
         const flags = Object.entries(given).flatMap(([name, value]) => [`--${name}`, String(value)]);
-        // Servers go first, as if clients had machines of their own: a hundred programs would leave a gateway a hundredth of the machine.
+        // Clients run at a lower priority, to approximate separate machines. Otherwise 100 client processes would leave a gateway 1% of the
+        // CPU.
         const client = network.start(host, host.name, ['nice', '-n', '10', process.execPath, starling, 'load', ...flags]);
-        await client.says(/Everybody has signed up/, signUpMs);
+        await client.waitForOutput(/Everybody has signed up/, signUpMs);
         return client;
       }),
     ),
   );
-  allAreThere.abort();
+  allSignedUp.abort();
   await progress;
-  // Now those are there whom others want to follow.
-  for (const client of clients) client.tell('go on');
-  await Promise.all(clients.map((client) => client.says(/Everybody is there/, signUpMs)));
+  // All accounts exist now, so users can follow each other.
+  for (const client of clients) client.writeLine('go on');
+  await Promise.all(clients.map((client) => client.waitForOutput(/Everybody is there/, signUpMs)));
   return clients;
 }
 
-/** A password takes a server its time, so a thousand users take minutes. */
-async function reportSignUps(users: number, { network, say }: DrivePorts, over: AbortSignal): Promise<void> {
+/** Prints progress, because signing up a thousand users takes minutes. */
+async function reportSignUps(users: number, { network, log }: DrivePorts, finished: AbortSignal): Promise<void> {
   for (;;) {
-    await clock.sleep(progressEveryMs, over);
-    if (over.aborted) return;
-    say(
+    await clock.sleep(progressEveryMs, finished);
+    if (finished.aborted) return;
+    log(
       `${signedUp(network.processes.map(({ output }) => output)).toLocaleString('en-US')} of ${users.toLocaleString('en-US')} have signed up`,
     );
   }
 }
 
-/** By what the programs of clients have said last. */
+/** Sums the latest progress line of each client process. */
 export function signedUp(outputs: readonly string[]): number {
   const last = outputs.map((output) => [...output.matchAll(/signing up: ([\d,]+) of/g)].at(-1)?.[1] ?? '0');
   return last.reduce((sum, count) => sum + Number(count.replaceAll(',', '')), 0);
 }
 
-function limitServers(percent: number, { network, folder, say }: DrivePorts): void {
+function limitServers(percent: number, { network, folder, log }: DrivePorts): void {
   const servers = network.processes.filter(({ host, outcome }) => ['gateway', 'actors'].includes(host.role) && outcome === undefined);
   for (const { pid, host } of servers) limitCpu(pid!, { name: `${folder.split('-').at(-1)}-${host.name}`, percent });
-  say(`each gateway and actor node has ${percent} % of a core`);
+  log(`limiting each gateway and actor node to ${percent}% of a core`);
 }
 
-function groupByLine<Told extends { readonly host: LabHost }>(told: readonly Told[], { links }: LabNetwork): [Shape | undefined, Told[]][] {
-  const groups = new Map<string, [Shape | undefined, Told[]]>();
-  for (const one of told) {
+function groupByLink<HostResult extends { readonly host: LabHost }>(
+  results: readonly HostResult[],
+  { links }: LabNetwork,
+): [Shape | undefined, HostResult[]][] {
+  const groups = new Map<string, [Shape | undefined, HostResult[]]>();
+  for (const one of results) {
     const shape = links.find(({ from, to }) => [from, to].includes(one.host.name))?.shape;
     const key = JSON.stringify(shape);
     const group = groups.get(key);
@@ -185,11 +189,11 @@ function groupByLine<Told extends { readonly host: LabHost }>(told: readonly Tol
   return [...groups.values()];
 }
 
-async function letFaultsHappen(
+async function injectFaults(
   options: LabOptions,
   scenario: LabScenario,
-  { network, servers, spare, signal, say, begun }: DrivePorts & { begun: number },
-): Promise<HappenedFault[]> {
+  { network, servers, spare, signal, log, begun }: DrivePorts & { begun: number },
+): Promise<InjectedFault[]> {
   const seconds = () => Math.round((performance.now() - begun) / 100) / 10;
   const wait = (ms: number) => clock.sleep(Math.max(0, ms), signal);
   const placed = placeFaults(scenario.faults, { hosts: network.hosts, spare, seconds: options.seconds, seed: options.seed });
@@ -199,14 +203,14 @@ async function letFaultsHappen(
       const at = fault.role === 'cluster' ? `the cluster of ${host.name}` : host.name;
       await wait(from * 1_000 - (performance.now() - begun));
       const began = seconds();
-      say(`${fault.kind}: ${at}`);
+      log(`${fault.kind}: ${at}`);
       await injectFault(placedFault, {
         network,
         sleep: wait,
         kill: (on) => servers.killAll(on),
         restart: (on) => servers.startAll(on),
       });
-      say(`healed: ${at}`);
+      log(`restored: ${at}`);
       return { kind: fault.kind, at, from: began, to: seconds() };
     }),
   );
@@ -214,10 +218,10 @@ async function letFaultsHappen(
 
 async function allEnded(clients: readonly LabProcess[], withinMs: number): Promise<void> {
   if (await settlesWithin(withinMs, Promise.all(clients.map(({ ended }) => ended)), clock)) return;
-  throw new Error(`${clients.find(({ outcome }) => outcome === undefined)?.name} did not come to an end`);
+  throw new Error(`${clients.find(({ outcome }) => outcome === undefined)?.name} did not finish in time`);
 }
 
-/** Stops waiting when the run is stopped: until the turns begin there is nothing to keep. */
+/** Rejects as soon as the run is interrupted. Before the load starts, there are no results to save. */
 export function unlessStopped<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
   const stopped = aborted(signal).then(() => {
     throw new Error('stopped before there were results');

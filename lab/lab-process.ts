@@ -6,14 +6,14 @@ import type { LabHost } from './network.ts';
 const outputCharsMax = 20_000;
 const stopMs = 15_000;
 
-/** A program on a host. */
+/** A process on a lab host. */
 export class LabProcess {
   readonly name: string;
   readonly host: LabHost;
   readonly ended: Promise<number | NodeJS.Signals>;
   outcome: number | NodeJS.Signals | undefined;
   private readonly child: ChildProcessWithoutNullStreams;
-  private said = '';
+  private tail = '';
   private readonly listeners = new Set<() => void>();
 
   constructor(name: string, host: LabHost, [command = '', ...args]: readonly string[], env: NodeJS.ProcessEnv = {}) {
@@ -23,13 +23,13 @@ export class LabProcess {
     endWithRunner(this.child);
     for (const stream of [this.child.stdout, this.child.stderr])
       stream.setEncoding('utf8').on('data', (text: string) => {
-        this.said = (this.said + text).slice(-outputCharsMax);
+        this.tail = (this.tail + text).slice(-outputCharsMax);
         for (const listener of this.listeners) listener();
       });
     this.child.stdin.on('error', () => undefined);
     this.ended = new Promise((resolve) => {
       this.child.once('error', (cause) => {
-        this.said += String(cause);
+        this.tail += String(cause);
         resolve(127);
       });
       this.child.once('close', (code, signal) => resolve(code ?? signal!));
@@ -44,34 +44,34 @@ export class LabProcess {
     return this.child.pid;
   }
 
-  /** The end of what it wrote. */
+  /** The tail of stdout and stderr. */
   get output(): string {
-    return this.said;
+    return this.tail;
   }
 
-  /** Resolves when its output matches. @throws with the end of its output, when it ends before. */
-  says(pattern: RegExp, withinMs: number): Promise<RegExpExecArray> {
+  /** Resolves when the output matches. @throws if the process exits or the timeout expires first. */
+  waitForOutput(pattern: RegExp, withinMs: number): Promise<RegExpExecArray> {
     return new Promise((resolve, reject) => {
       const end = (settle: () => void) => {
         clearTimeout(timer);
-        this.listeners.delete(look);
+        this.listeners.delete(check);
         settle();
       };
-      const look = () => {
-        const found = pattern.exec(this.said);
+      const check = () => {
+        const found = pattern.exec(this.tail);
         if (found) end(() => resolve(found));
         else if (this.outcome !== undefined)
-          end(() => reject(new Error(`${this.name} ended with ${this.outcome}:\n${this.said.slice(-2_000)}`)));
+          end(() => reject(new Error(`${this.name} exited with ${this.outcome}:\n${this.tail.slice(-2_000)}`)));
       };
       const timer = setTimeout(() => {
-        end(() => reject(new Error(`${this.name} did not say ${pattern} within ${withinMs / 1_000} s:\n${this.said.slice(-2_000)}`)));
+        end(() => reject(new Error(`${this.name} did not print ${pattern} within ${withinMs / 1_000} s:\n${this.tail.slice(-2_000)}`)));
       }, withinMs);
-      this.listeners.add(look);
-      look();
+      this.listeners.add(check);
+      check();
     });
   }
 
-  tell(line: string): void {
+  writeLine(line: string): void {
     this.child.stdin.write(`${line}\n`);
   }
 

@@ -4,7 +4,9 @@ import { Distribution } from '../src/operations/load/distribution.ts';
 import type { Latency } from '../src/operations/load/distribution.ts';
 import type { PushRecord } from '../src/operations/verify/records.ts';
 
-/** How long posts took until the last of their subscribers had them, by the records of clients. Only posts between the two times count. */
+/**
+ * Computes the latency from each post to its last subscriber from the clients' records. Only posts created between `from` and `to` count.
+ */
 export async function delaysToLastSubscriber(files: readonly string[], { from, to }: { from: Date; to: Date }): Promise<Latency> {
   const longest = new Map<string, number>();
   for (const file of files)

@@ -11,14 +11,16 @@ import { measureOthers } from './cpu-meter.ts';
 import { canLimitCpu } from './cpu-limit.ts';
 import { LabUsageError, readOptions, usage } from './options.ts';
 import type { LabOptions } from './options.ts';
-import { folderOfRun, inOwnProcess, stoppedFromOutside } from './own-process.ts';
+import { folderOfRun, inOwnProcess, listenForStop } from './own-process.ts';
 import { makePages } from './pages/make-pages.ts';
 import { markdownOf, pageOf } from './report.ts';
 import { runLab } from './run.ts';
 import { runSweep, variantsOf } from './sweep.ts';
 import { exitCodes, judge, verdictOf } from './verdict.ts';
 
-/** For a host with a program of clients, and for the servers together: twice what a run of the exercise was measured to take, since load makes them grow. */
+/**
+ * Estimated memory per client host and for all servers. It is twice the use measured in the manual's exercise, because it grows with load.
+ */
 const [hostBytes, serverBytes] = [40 * 2 ** 20, 2 ** 30];
 
 async function main(argv: readonly string[]): Promise<number> {
@@ -39,9 +41,9 @@ async function main(argv: readonly string[]): Promise<number> {
   }
   if (folderOfRun !== undefined) return run(options, folderOfRun);
   if (options.cpu !== undefined && !canLimitCpu())
-    throw new LabUsageError('--cpu needs root and control groups for the CPU, which this machine does not offer: run it without');
+    throw new LabUsageError('--cpu requires root and the cgroup CPU controller, and one of them is missing here: run without --cpu');
   if (options.network === 'mininet') checkMachine(options);
-  // A mistake shall not show when everything is set up, or in the last of ten runs.
+  // Validate everything now, so that an error does not surface after setup or in the last of ten runs.
   if (/[./]/.test(options.scenario)) await loadScenario(options.scenario, {}, options.clients);
   const variants = variantsOf(argv);
   for (const variant of variants) readOptions(variant.argv);
@@ -49,37 +51,37 @@ async function main(argv: readonly string[]): Promise<number> {
   return variants.length === 1 ? start(argv) : runSweep(variants, { ...options, run: start });
 }
 
-/** Says what is missing before anything is set up. */
+/** Checks the prerequisites before anything is set up. */
 function checkMachine({ hosts }: LabOptions): void {
-  const otherwise = 'or run it without a network of its own: --network none';
-  if (process.getuid?.() !== 0) throw new LabUsageError(`Mininet needs root: sudo npm run lab, ${otherwise}`);
+  const alternative = 'or run without an emulated network: --network none';
+  if (process.getuid?.() !== 0) throw new LabUsageError(`Mininet needs root: sudo npm run lab, ${alternative}`);
   const hasMininet = ['/usr/bin/mnexec', '/usr/bin/python3'].every(existsSync);
   if (!hasMininet)
     throw new LabUsageError(
-      `Mininet is missing: apt-get install --no-install-recommends mininet iptables bridge-utils ethtool iputils-ping gcc libc6-dev curl, ${otherwise}`,
+      `Mininet is missing: apt-get install --no-install-recommends mininet iptables bridge-utils ethtool iputils-ping gcc libc6-dev curl, ${alternative}`,
     );
   const needed = serverBytes + hosts * hostBytes;
   if (needed > freemem())
     throw new LabUsageError(
-      `${hosts} hosts and the servers need some ${gigabytes(needed)} GB of memory, and ${gigabytes(freemem())} GB are free: take fewer with --hosts`,
+      `${hosts} hosts and the servers need about ${gigabytes(needed)} GB of memory, but only ${gigabytes(freemem())} GB are free: lower --hosts`,
     );
 }
 
 async function run(options: LabOptions, files: string): Promise<number> {
-  const signal = stoppedFromOutside();
+  const signal = listenForStop();
   if (options.network === 'mininet') execFileSync('ip', ['link', 'set', 'lo', 'up']);
-  const begun = performance.now();
-  const say = (line: string) => console.error(`[${String(Math.round((performance.now() - begun) / 1_000)).padStart(4)} s] ${line}`);
-  const result = await runLab(options, files, { signal, say });
+  const startMs = performance.now();
+  const log = (line: string) => console.error(`[${String(Math.round((performance.now() - startMs) / 1_000)).padStart(4)} s] ${line}`);
+  const result = await runLab(options, files, { signal, log });
   const name = `${result.about.at.slice(0, 19).replaceAll(/[:T]/g, '-')}-${options.scenario.replaceAll(/[^\w-]+/g, '')}`;
   const folder = join(options.out, name);
   await mkdir(folder, { recursive: true });
   await writeFile(join(folder, 'result.json'), JSON.stringify(result));
   await writeFile(join(folder, 'report.md'), markdownOf(result));
   await writeFile(join(folder, 'index.html'), pageOf(result));
-  // What the clients were told, to find out why.
+  // Save the clients' records for debugging.
   if (result.verified?.sound === false) await cp(join(files, 'records'), join(folder, 'records'), { recursive: true });
-  console.log(`${verdictOf(result)}\nThe report is ${join(folder, 'index.html')}`);
+  console.log(`${verdictOf(result)}\nReport: ${join(folder, 'index.html')}`);
   return exitCodes[judge(result)];
 }
 

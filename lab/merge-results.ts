@@ -3,7 +3,7 @@ import type { Latency } from '../src/operations/load/distribution.ts';
 import type { Figures } from '../src/operations/load/measurements.ts';
 import type { LoadResult } from '../src/operations/load/run-load.ts';
 
-/** What all programs of clients saw together. */
+/** Merges the results of all client processes. */
 export function mergeResults(parts: readonly LoadResult[]): LoadResult {
   const seconds = Math.max(...parts.map((part) => part.perSecond.length));
   const sum = (of: (part: LoadResult) => number) => parts.reduce((total, part) => total + of(part), 0);

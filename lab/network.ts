@@ -7,7 +7,7 @@ import { LabProcess } from './lab-process.ts';
 
 export type HostRole = 'gateway' | 'actors' | 'projector' | 'nats' | 'db' | 'client';
 
-/** What a link does to frames, in each direction. `loss`: percent. */
+/** The traffic shaping of a link, in each direction. `loss` is a percentage. */
 export interface Shape {
   readonly mbit: number;
   readonly delay_ms: number;
@@ -19,16 +19,16 @@ export interface LabHost {
   readonly name: string;
   readonly role: HostRole;
   readonly ip: string;
-  /** Of its namespaces; absent without Mininet. */
+  /** The process that owns the host's namespaces. Undefined without Mininet. */
   readonly pid?: number;
 }
 
 export interface NetworkPlan {
   readonly topology: string;
-  /** As `lab/mininet/topologies.py` takes them. */
+  /** Passed to `lab/mininet/topologies.py`. */
   readonly parameters: {
     readonly servers: Readonly<Partial<Record<HostRole, number>>>;
-    /** Of clients. */
+    /** The number of client hosts. */
     readonly hosts: number;
     readonly client_mbit?: number;
     readonly server_mbit?: number;
@@ -39,7 +39,7 @@ export interface NetworkPlan {
   };
 }
 
-/** `at`: a host, or two switches as "s1-s2". */
+/** `at` names a host, or the link between two switches, such as "s1-s2". */
 export type LinkChange =
   | { readonly do: 'cut'; readonly at: string; readonly from: boolean; readonly to: boolean }
   | { readonly do: 'shape'; readonly at: string; readonly shape: Partial<Shape> }
@@ -49,24 +49,24 @@ export type LinkChange =
 export interface LabNetwork {
   readonly hosts: readonly LabHost[];
   readonly links: readonly { readonly from: string; readonly to: string; readonly shape: Shape }[];
-  /** Who shapes the links. `none`: all hosts are this machine's loopback. */
+  /** How links are shaped. With `none`, all hosts share the loopback interface. */
   readonly emulation: 'netem' | 'relay' | 'none';
-  /** All that were started, also those that ended. */
+  /** Every process that was started, including those that have exited. */
   readonly processes: readonly LabProcess[];
   start(host: LabHost, name: string, command: readonly string[], env?: NodeJS.ProcessEnv): LabProcess;
-  /** A port for a server on that host: the usual one, where each host has its own. */
-  port(usual: number): Promise<number>;
+  /** Returns a port for a server: its default if hosts are isolated, and otherwise a free one. */
+  port(defaultPort: number): Promise<number>;
   change(change: LinkChange): Promise<void>;
   close(): Promise<void>;
 }
 
 const program = fileURLToPath(new URL('./mininet/network.py', import.meta.url));
 
-/** A network of Mininet. This process must have namespaces of its own: see `main.ts`. */
+/** Starts a Mininet network. This process must run in its own namespaces: see `own-process.ts`. */
 export async function startMininet(plan: NetworkPlan): Promise<LabNetwork> {
   const python = spawn('/usr/bin/python3', [program, JSON.stringify(plan)]);
-  const ask = askLines(python);
-  const built = (await ask()) as Pick<LabNetwork, 'hosts' | 'links' | 'emulation'>;
+  const request = createRequester(python);
+  const built = (await request()) as Pick<LabNetwork, 'hosts' | 'links' | 'emulation'>;
   const processes: LabProcess[] = [];
   return {
     ...built,
@@ -76,9 +76,9 @@ export async function startMininet(plan: NetworkPlan): Promise<LabNetwork> {
       processes.push(started);
       return started;
     },
-    port: async (usual) => usual,
+    port: async (defaultPort) => defaultPort,
     async change(change) {
-      const { error } = (await ask(change)) as { error?: string };
+      const { error } = (await request(change)) as { error?: string };
       if (error !== undefined) throw new Error(error);
     },
     async close() {
@@ -88,20 +88,20 @@ export async function startMininet(plan: NetworkPlan): Promise<LabNetwork> {
   };
 }
 
-/** Sends a line and resolves with the next line that comes. */
-function askLines(python: ChildProcessWithoutNullStreams): (question?: object) => Promise<unknown> {
+/** Returns a function that sends one line of JSON and resolves with the next line of output. */
+function createRequester(python: ChildProcessWithoutNullStreams): (command?: object) => Promise<unknown> {
   const lines = createInterface({ input: python.stdout })[Symbol.asyncIterator]();
-  let said = '';
-  python.stderr.setEncoding('utf8').on('data', (text: string) => (said = (said + text).slice(-4_000)));
-  return async (question) => {
-    if (question !== undefined) python.stdin.write(`${JSON.stringify(question)}\n`);
+  let stderr = '';
+  python.stderr.setEncoding('utf8').on('data', (text: string) => (stderr = (stderr + text).slice(-4_000)));
+  return async (command) => {
+    if (command !== undefined) python.stdin.write(`${JSON.stringify(command)}\n`);
     const { value, done } = await lines.next();
-    if (done) throw new Error(`Mininet ended: ${said.trim() || 'it said nothing'}`);
+    if (done) throw new Error(`Mininet exited: ${stderr.trim() || 'no output'}`);
     return JSON.parse(value) as unknown;
   };
 }
 
-/** No network: every host is the loopback. It runs anywhere, also without root. */
+/** Runs every host on loopback, without emulation or root. */
 export function startLoopback({ parameters: { servers, hosts } }: NetworkPlan): LabNetwork {
   const named = (role: HostRole, count: number): LabHost[] =>
     Array.from({ length: count }, (_, index) => ({ name: `${role}${index + 1}`, role, ip: '127.0.0.1' }));

@@ -5,12 +5,12 @@ export interface LabOptions {
   readonly scenario: string;
   readonly network: 'mininet' | 'none';
   readonly topology: string;
-  /** Users, spread over the hosts of clients. */
+  /** The number of users, spread over the client hosts. */
   readonly clients: number;
   readonly hosts: number;
   readonly rate: number;
   readonly seconds: number;
-  /** Until the rate is reached. */
+  /** The ramp-up time, in seconds. */
   readonly ramp: number | undefined;
   readonly seed: number;
   readonly gateways: number;
@@ -51,58 +51,57 @@ const options = {
   help: { type: 'boolean' },
 } as const;
 
-/** Without `--delay`, as `lab/mininet/topologies.py` says. */
+/** The defaults in `lab/mininet/topologies.py`. */
 const delays = { tree: 0, 'two-sites': 20 };
 
-export const usage = `npm run lab -- SCENARIO [OPTIONS]       a run; its report is a page in lab-results/
-npm run lab -- compare RUN RUN          two runs side by side
-npm run lab -- pages [PAGE...]          makes the pages in docs/lab again, or those that are named; --old-runs: from their last runs;
-                                        options change the runs, such as --clients 50 on a small machine
+export const usage = `npm run lab -- SCENARIO [OPTIONS]       run an experiment and write its report to lab-results/
+npm run lab -- compare RUN RUN          compare two runs
+npm run lab -- pages [PAGE...]          regenerate the pages in docs/lab; --old-runs reuses their last results;
+                                        other options apply to the runs, such as --clients 50 on a small machine
 
 ${Object.entries(labScenarios)
   .map(([name, { says }]) => `  ${name.padEnd(20)} ${says}`)
   .join('\n')}
-  ./FILE.ts            a scenario of your own, as docs/lab/load-testing.md shows
+  ./FILE.ts            a custom scenario (see docs/lab/load-testing.md)
 
   --topology NAME      tree (default) or two-sites
-  --clients NUMBER     users (default 100), on --hosts hosts (default 100, or as many as users)
-  --rate NUMBER        turns per second of all users (default as many as users)
+  --clients NUMBER     users (default 100), spread over --hosts hosts (default one per user, up to 100)
+  --rate NUMBER        total actions per second (default one per user)
   --duration SECONDS   default 40
-  --ramp SECONDS       until the rate is reached (default a fifth of the duration)
-  --seed NUMBER        the same seed gives the same people, turns and faults (default 1)
-  --nodes NUMBER       gateways, and as many actor nodes (default 2); or --gateways and --actors
+  --ramp SECONDS       time to reach the full rate (default a fifth of the duration)
+  --seed NUMBER        the same seed gives the same users, actions and faults (default 1)
+  --nodes NUMBER       number of gateways and of actor nodes (default 2); or set --gateways and --actors
   --nats NUMBER        NATS servers (default 1)
-  --cpu PERCENT        of a core for each gateway and actor node, from when the turns begin
-  --delay, --jitter MS, --loss PERCENT, --client-mbit NUMBER   of the links of clients; with two sites of the line between them
-  --network none       without Mininet: anywhere, also without root, and without faults of links
+  --cpu PERCENT        limit each gateway and actor node to this share of a core during the load
+  --delay, --jitter MS, --loss PERCENT, --client-mbit NUMBER   shape the client links; with two-sites, the first three shape the link between the sites
+  --network none       run on loopback, without Mininet, root or link faults
   --out FOLDER         default lab-results
 
-Numbers may be lists, such as --loss 0,1,5: then there is a run for each, and a table of them all.`;
+Pass a list, such as --loss 0,1,5, to run once for each value and get a table of the results.`;
 
 /** @throws {LabUsageError} */
 export function readOptions(argv: readonly string[]): LabOptions | undefined {
   const { values, positionals } = parse(argv);
   const [scenario, unexpected] = positionals;
-  if (unexpected !== undefined) throw new LabUsageError(`"${unexpected}" is too much: only the scenario has no -- before it`);
+  if (unexpected !== undefined) throw new LabUsageError(`unexpected argument "${unexpected}": only the scenario is given without --`);
   if (values.help || scenario === undefined) return undefined;
   if (!/[./]/.test(scenario) && !Object.hasOwn(labScenarios, scenario))
-    throw new LabUsageError(`there is no scenario "${scenario}": it is one of ${Object.keys(labScenarios).join(', ')}`);
+    throw new LabUsageError(`there is no scenario "${scenario}": choose one of ${Object.keys(labScenarios).join(', ')}`);
   const { network, topology } = values;
-  if (network !== 'mininet' && network !== 'none') throw new LabUsageError('--network is mininet or none');
-  if (topology !== 'tree' && topology !== 'two-sites') throw new LabUsageError('--topology is tree or two-sites');
+  if (network !== 'mininet' && network !== 'none') throw new LabUsageError('--network must be mininet or none');
+  if (topology !== 'tree' && topology !== 'two-sites') throw new LabUsageError('--topology must be tree or two-sites');
   const number = (name: keyof typeof values, min: number, max: number): number => {
     const value = Number(values[name]);
-    if (!(value >= min && value <= max)) throw new LabUsageError(`--${name}: "${String(values[name])}" is no number from ${min} to ${max}`);
+    if (!(value >= min && value <= max))
+      throw new LabUsageError(`--${name}: "${String(values[name])}" is not a number from ${min} to ${max}`);
     return value;
   };
-  const perhaps = (name: keyof typeof values, max: number) => (values[name] === undefined ? undefined : number(name, 0, max));
-  const [delay, jitter] = [perhaps('delay', 10_000), perhaps('jitter', 10_000)];
+  const optionalNumber = (name: keyof typeof values, max: number) => (values[name] === undefined ? undefined : number(name, 0, max));
+  const [delay, jitter] = [optionalNumber('delay', 10_000), optionalNumber('jitter', 10_000)];
   const meanDelay = delay ?? delays[topology];
-  // The scenario may give each line a delay of its own.
+  // A scenario may set its own delay for each link.
   if (jitter !== undefined && jitter > meanDelay && labScenarios[scenario]?.lines === undefined)
-    throw new LabUsageError(
-      `--jitter ${jitter} needs a --delay of at least ${jitter}, which is the mean: nothing arrives before it was sent`,
-    );
+    throw new LabUsageError(`--jitter ${jitter} needs a --delay of at least ${jitter}, because the delay cannot become negative`);
   const clients = number('clients', 1, 100_000);
   const seconds = number('duration', 5, 3_600);
   return {
@@ -113,14 +112,14 @@ export function readOptions(argv: readonly string[]): LabOptions | undefined {
     hosts: values.hosts === undefined ? Math.min(clients, 100) : number('hosts', 1, Math.min(clients, 400)),
     rate: values.rate === undefined ? clients : number('rate', 1, 100_000),
     seconds,
-    ramp: perhaps('ramp', seconds),
+    ramp: optionalNumber('ramp', seconds),
     seed: number('seed', 0, 1_000_000),
     gateways: number(values.gateways === undefined ? 'nodes' : 'gateways', 1, 16),
     actors: number(values.actors === undefined ? 'nodes' : 'actors', 1, 16),
     nats: number('nats', 1, 5),
     delay,
     jitter,
-    loss: perhaps('loss', 100),
+    loss: optionalNumber('loss', 100),
     clientMbit: values['client-mbit'] === undefined ? undefined : number('client-mbit', 0.01, 10_000),
     cpu: values.cpu === undefined ? undefined : number('cpu', 5, 100),
     out: values.out,

@@ -8,25 +8,26 @@ import { removeCpuLimits } from './cpu-limit.ts';
 import type { LabOptions } from './options.ts';
 import { exitCodes } from './verdict.ts';
 
-/** Names the folder for the files of a run, to the process that makes it. */
+/** Passes the working folder to the child process. */
 const folderVariable = 'STARLING_LAB_FOLDER';
 const prefix = 'starling-lab-';
 const signals = ['SIGINT', 'SIGTERM'] as const;
 
-/** In the process that makes a run: the folder for its files. */
+/** The run's working folder. Set only in the child process. */
 export const folderOfRun = process.env[folderVariable];
 
 /**
- * Makes a run in a process of its own, and resolves with its exit code. With Mininet it has namespaces of its own: everything ends with it, also after
- * kill -9, and nothing of the machine changes. A signal stops it, and it keeps what it has.
+ * Runs an experiment in a child process, and resolves with its exit code. With Mininet, the child gets its own namespaces, so the host's
+ * network is unchanged and everything exits with it, even after SIGKILL. On SIGINT or SIGTERM, the child stops and saves its partial
+ * results.
  */
 export async function inOwnProcess(argv: readonly string[], network: LabOptions['network']): Promise<number> {
   await removeLeftOvers();
   const program = [process.execPath, ...process.execArgv, process.argv[1]!, ...argv];
-  const own = ['setpriv', '--pdeathsig', 'KILL', 'unshare', '--net', '--pid', '--fork', '--mount-proc', '--kill-child', '--'];
-  const [command, ...rest] = network === 'none' ? program : [...own, ...program];
+  const unshare = ['setpriv', '--pdeathsig', 'KILL', 'unshare', '--net', '--pid', '--fork', '--mount-proc', '--kill-child', '--'];
+  const [command, ...rest] = network === 'none' ? program : [...unshare, ...program];
   const folder = await mkdtemp(join(tmpdir(), `${prefix}${await ownerName(process.pid)}-`));
-  // In a session of its own: Ctrl-C in a terminal would end the servers before the clients have told what they saw.
+  // Use a separate session, or Ctrl-C would stop the servers before the clients have written their results.
   const child = spawn(command!, rest, {
     stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
     detached: true,
@@ -48,25 +49,25 @@ export async function inOwnProcess(argv: readonly string[], network: LabOptions[
   }
 }
 
-/** In the process that makes a run: somebody stops it. It ends at once when the one that started it is gone. */
-export function stoppedFromOutside(): AbortSignal {
+/** In the child, returns a signal that aborts when the parent requests a stop. The child exits immediately if the parent dies. */
+export function listenForStop(): AbortSignal {
   const stopping = new AbortController();
   process.once('message', () => stopping.abort());
   process.once('disconnect', () => process.exit(1));
   return stopping.signal;
 }
 
-/** Folders of runs that were killed. Their names tell whose they were. */
+/** Removes the folders of killed runs. Each folder's name identifies its process. */
 export async function removeLeftOvers(parent = tmpdir()): Promise<void> {
   for (const name of await readdir(parent)) {
     const [, owner, pid] = /^starling-lab-((\d+)-\d*)-\w+$/.exec(name) ?? [];
     if (owner === undefined || owner === (await ownerName(Number(pid)))) continue;
-    // One of another user stays.
+    // Another user's folder cannot be removed.
     await rm(join(parent, name), { recursive: true, force: true }).catch(() => undefined);
   }
 }
 
-/** Tells a process from a later one with the same pid. Undefined when it has ended. */
+/** Identifies a process even if its pid is reused. Returns undefined if it has exited. */
 export async function ownerName(pid: number): Promise<string | undefined> {
   const found = await identityOf(pid);
   return found && `${pid}-${found.start}`;

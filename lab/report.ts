@@ -2,27 +2,27 @@ import { drawCharts, escaped } from './chart.ts';
 import { meanCpu } from './cpu-meter.ts';
 import { chartsOfRun } from './run-charts.ts';
 import type { LabResult } from './run.ts';
-import { stagePicture } from './stage-picture.ts';
-import { stageTimes } from './stages.ts';
+import { drawStages } from './stage-chart.ts';
+import { stageDescriptions } from './stages.ts';
 import type { Stage } from './stages.ts';
-import { topologyPicture } from './topology-picture.ts';
+import { drawTopology } from './topology-chart.ts';
 import { takenByOthers, verdictOf } from './verdict.ts';
 
 type Row = readonly (string | number)[];
 
-/** The tables of a report, for Markdown and for the page. */
+/** The tables of a report, shared by the Markdown and HTML versions. */
 export function tablesOf(result: LabResult): { readonly title: string; readonly head: Row; readonly rows: readonly Row[] }[] {
   const { load, stages, faults, verified, unverified, about, toLast, cpu } = result;
   const latencies = {
     ...load.whole.operations,
-    ...(load.whole.pushes.count > 0 && { 'pushes (from the post to the subscriber)': load.whole.pushes }),
-    ...(toLast.count > 0 && { 'posts (until the last subscriber had them)': toLast }),
+    ...(load.whole.pushes.count > 0 && { 'subscription events (from post to subscriber)': load.whole.pushes }),
+    ...(toLast.count > 0 && { 'posts (to their last subscriber)': toLast }),
   };
   const others = takenByOthers(result);
   return [
     {
-      title: `What clients saw, in milliseconds${others === undefined ? '' : ` (USELESS: other programs took ${others})`}`,
-      head: ['', 'count', 'a second', 'p50', 'p90', 'p99', 'longest'],
+      title: `Client latency, in milliseconds${others === undefined ? '' : ` (UNRELIABLE: other programs used ${others})`}`,
+      head: ['', 'count', 'per second', 'p50', 'p90', 'p99', 'max'],
       rows: Object.entries(latencies).map(([name, { count, p50, p90, p99, max }]) => [
         name,
         count,
@@ -35,14 +35,14 @@ export function tablesOf(result: LabResult): { readonly title: string; readonly 
     },
     {
       title: 'Mean time in each stage, in milliseconds',
-      head: ['stage', 'mean', 'time'],
-      rows: (Object.keys(stages) as Stage[]).map((stage) => [stage, stages[stage]!, stageTimes[stage]]),
+      head: ['stage', 'mean', 'measures'],
+      rows: (Object.keys(stages) as Stage[]).map((stage) => [stage, stages[stage]!, stageDescriptions[stage]]),
     },
-    { title: 'Cores that were busy, by part', head: Object.keys(meanCpu(cpu)), rows: [Object.values(meanCpu(cpu))] },
-    { title: 'Errors that clients met', head: ['code', 'count'], rows: Object.entries(load.whole.errors) },
+    { title: 'CPU use by component, in cores', head: Object.keys(meanCpu(cpu)), rows: [Object.values(meanCpu(cpu))] },
+    { title: 'Errors seen by clients', head: ['code', 'count'], rows: Object.entries(load.whole.errors) },
     {
       title: 'Faults',
-      head: ['what', 'where', 'from second', 'to second'],
+      head: ['fault', 'target', 'from second', 'to second'],
       rows: faults.map(({ kind, at, from, to }) => [kind, at, from, to]),
     },
     {
@@ -50,16 +50,16 @@ export function tablesOf(result: LabResult): { readonly title: string; readonly 
       head: ['', 'found'],
       rows: [
         [
-          'log, read models, timelines, acknowledged commands and pushes, by starling verify',
+          'log, read models, timelines, acknowledged commands and subscription events (starling verify)',
           verified === undefined ? (unverified ?? 'not checked') : verified.sound ? 'sound' : 'BROKEN',
         ],
         ...(verified?.faults ?? []).filter(({ count }) => count > 0).map(({ section, says, count }) => [`${section}: ${says}`, count]),
         ['subscribers who did not get their last post in time', load.pushesMissing],
-        ['turns left out, since too many waited', load.leftOut],
+        ['actions skipped because too many were in flight', load.leftOut],
       ],
     },
     {
-      title: 'The run',
+      title: 'Settings',
       head: ['', ''],
       rows: Object.entries(about)
         .filter(([name, value]) => value !== undefined && !['says', 'out'].includes(name))
@@ -87,7 +87,7 @@ svg { width: 100%; height: auto } svg text { font-size: 11px; fill: var(--soft) 
 .host { fill: none; stroke: #3f7fd0; stroke-width: 1.4 } .switch { fill: var(--soft) } .client { fill: #3f7fd0 }
 table { border-collapse: collapse; width: 100% } th, td { text-align: left; padding: .3rem .8rem .3rem 0; border-bottom: 1px solid var(--line); font-variant-numeric: tabular-nums; vertical-align: top } th { color: var(--soft); font-weight: 500 }`;
 
-/** One file that needs nothing else. */
+/** Renders the report as a self-contained HTML page. */
 export function pageOf(result: LabResult): string {
   const { about } = result;
   const cells = (row: Row, tag: 'td' | 'th') => `<tr>${row.map((value) => `<${tag}>${escaped(String(value))}</${tag}>`).join('')}</tr>`;
@@ -100,8 +100,8 @@ export function pageOf(result: LabResult): string {
 <h1>${escaped(about.scenario)}: ${escaped(about.says)}</h1>
 <p class="verdict">${escaped(verdictOf(result))}</p>
 <figure>${drawCharts(chartsOfRun(result))}</figure>
-${stagePicture(result)}
-${topologyPicture(result)}
+${drawStages(result)}
+${drawTopology(result)}
 ${tables.join('\n')}
 </html>
 `;

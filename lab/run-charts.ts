@@ -6,50 +6,48 @@ import { meanCpu } from './cpu-meter.ts';
 import { mergeLatencies } from './merge-results.ts';
 import type { LabResult } from './run.ts';
 
-// How a run went, second by second.
-
-/** Parts beyond these take little, and would make the chart hard to read. */
+/** Further components use little CPU and would clutter the chart. */
 const partsMax = 4;
 
 export function chartsOfRun(result: LabResult): Chart[] {
   const hasPushes = result.load.whole.pushes.count > 0;
-  return [answersChart(result), ...latencyCharts(result), ...(hasPushes ? [pushChart(result)] : []), cpuChart(result)];
+  return [throughputChart(result), ...latencyCharts(result), ...(hasPushes ? [deliveryChart(result)] : []), cpuChart(result)];
 }
 
-export function answersChart(result: LabResult): Chart {
-  const answers = operationsOf(result).map(({ count }) => count);
-  const errors = each(result, (figures) => Object.values(figures.errors).reduce((sum, count) => sum + count, 0));
+export function throughputChart(result: LabResult): Chart {
+  const responses = operationsOf(result).map(({ count }) => count);
+  const errors = mapSeconds(result, (figures) => Object.values(figures.errors).reduce((sum, count) => sum + count, 0));
   const lines = [
-    { name: 'answers', values: answers },
+    { name: 'responses', values: responses },
     { name: 'errors', values: errors },
   ];
-  return { title: 'Answers', unit: 'a second', lines, bands: bandsOf(result) };
+  return { title: 'Responses', unit: 'per second', lines, bands: bandsOf(result) };
 }
 
-/** Who reads and who writes need other servers, and so wait at other times. */
+/** Reads and writes are charted separately, because they depend on different servers. */
 export function latencyCharts(result: LabResult): Chart[] {
-  const seconds = each(result, (figures) => readingAndWriting(result.load, figures));
+  const seconds = mapSeconds(result, (figures) => splitReadsAndWrites(result.load, figures));
   return (
     [
-      ['Latency, half within', 'p50'],
-      ['Latency, 99 % within', 'p99'],
+      ['Latency, p50', 'p50'],
+      ['Latency, p99', 'p99'],
     ] as const
-  ).map(([title, share]) => ({
+  ).map(([title, percentile]) => ({
     title,
-    unit: 'ms, from when a turn was due',
+    unit: 'ms, from the scheduled start',
     lines: (['reading', 'writing'] as const).map((name) => ({
       name,
-      values: seconds.map(({ [name]: latency }) => (latency.count === 0 ? undefined : latency[share])),
+      values: seconds.map(({ [name]: latency }) => (latency.count === 0 ? undefined : latency[percentile])),
     })),
     bands: bandsOf(result),
   }));
 }
 
-/** Results of older versions do not name them. */
+/** The default write operations, for results of older versions that do not list them. */
 const commands = ['signUp', 'post', 'like', 'repost', 'follow'];
 
-/** All answers to questions, and all to commands. */
-export function readingAndWriting(
+/** Merges the latencies of all queries and of all mutations. */
+export function splitReadsAndWrites(
   { writing = commands }: Partial<Pick<LoadResult, 'writing'>>,
   { operations }: Figures,
 ): Record<'reading' | 'writing', Latency> {
@@ -58,9 +56,9 @@ export function readingAndWriting(
   return { reading: of(false), writing: of(true) };
 }
 
-export function pushChart(result: LabResult): Chart {
-  const lines = linesOf(each(result, ({ pushes }) => pushes));
-  return { title: 'Push delay', unit: 'ms, from the post to the subscriber', lines, bands: bandsOf(result) };
+export function deliveryChart(result: LabResult): Chart {
+  const lines = linesOf(mapSeconds(result, ({ pushes }) => pushes));
+  return { title: 'Delivery latency', unit: 'ms, from the post to the subscriber', lines, bands: bandsOf(result) };
 }
 
 export function cpuChart(result: LabResult): Chart {
@@ -71,12 +69,12 @@ export function cpuChart(result: LabResult): Chart {
   return { title: 'CPU', unit: 'cores', lines, bands: bandsOf(result) };
 }
 
-/** All answers of each second. */
+/** The merged latency of all operations, for each second. */
 export function operationsOf(result: LabResult): Latency[] {
-  return each(result, ({ operations }) => mergeLatencies(Object.values(operations)));
+  return mapSeconds(result, ({ operations }) => mergeLatencies(Object.values(operations)));
 }
 
-function each<T>({ load: { perSecond } }: LabResult, of: (figures: Figures) => T): T[] {
+function mapSeconds<T>({ load: { perSecond } }: LabResult, of: (figures: Figures) => T): T[] {
   return perSecond.map(({ figures }) => of(figures));
 }
 

@@ -3,7 +3,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { cpus, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { drive, recordsOf, unlessStopped } from './drive.ts';
-import type { Driven } from './drive.ts';
+import type { RunMeasurements } from './drive.ts';
 import { measureNetwork } from './measure-network.ts';
 import type { MeasuredPath } from './measure-network.ts';
 import { startLoopback, startMininet } from './network.ts';
@@ -21,39 +21,39 @@ export interface Verified {
   readonly faults: readonly { readonly section: string; readonly says: string; readonly count: number }[];
 }
 
-export interface LabResult extends Driven {
+export interface LabResult extends RunMeasurements {
   readonly about: LabOptions & { readonly says: string; readonly commit: string; readonly machine: string; readonly at: string };
   readonly network: Pick<LabNetwork, 'hosts' | 'links' | 'emulation'> & { readonly measured: readonly MeasuredPath[] };
-  /** What `starling verify` found; undefined when the run was stopped before, or when it came to no result. */
+  /** The result of `starling verify`. Undefined if the run was interrupted or verify failed to run. */
   readonly verified: Verified | undefined;
-  /** Why it came to none. */
+  /** The reason why verify produced no result. */
   readonly unverified?: string;
 }
 
-/** `folder`: for the files of the servers and clients. */
+/** `folder` is the working directory of the servers and clients. */
 export async function runLab(
   options: LabOptions,
   folder: string,
-  ports: { signal: AbortSignal; say(line: string): void },
+  ports: { signal: AbortSignal; log(line: string): void },
 ): Promise<LabResult> {
-  const { say, signal } = ports;
-  const scenario: LabScenario = labScenarios[options.scenario] ?? { says: 'a scenario of one’s own', load: options.scenario, faults: [] };
+  const { log, signal } = ports;
+  const scenario: LabScenario = labScenarios[options.scenario] ?? { says: 'a custom scenario', load: options.scenario, faults: [] };
   const plan = planOf(options, scenario);
-  say(`${plan.topology}: ${options.hosts} hosts of clients, ${JSON.stringify(plan.parameters.servers)}`);
+  log(`${plan.topology}: ${options.hosts} client hosts, ${JSON.stringify(plan.parameters.servers)}`);
   const network = options.network === 'none' ? startLoopback(plan) : await unlessStopped(signal, startMininet(plan));
   try {
     const measured = await unlessStopped(signal, measureNetwork(network));
-    for (const { from, to, rttMs, loss } of measured) say(`${from} to ${to}: ${rttMs} ms, ${loss} % lost (${network.emulation})`);
+    for (const { from, to, rttMs, loss } of measured) log(`${from} to ${to}: ${rttMs} ms, ${loss}% loss (${network.emulation})`);
     const spare = network.hosts.filter(({ role }) => role === 'actors').slice(options.actors);
     const running: LabNetwork = { ...network, hosts: network.hosts.filter((host) => !spare.includes(host)) };
-    const servers = await unlessStopped(signal, startServers(running, { folder, label: `lab: ${options.scenario}`, onProgress: say }));
-    const driven = await drive(options, scenario, { ...ports, network, servers, spare, folder });
-    const { stoppedEarly, load } = driven;
-    if (!stoppedEarly) say('the log and the read models are checked');
+    const servers = await unlessStopped(signal, startServers(running, { folder, label: `lab: ${options.scenario}`, onProgress: log }));
+    const measurements = await drive(options, scenario, { ...ports, network, servers, spare, folder });
+    const { stoppedEarly, load } = measurements;
+    if (!stoppedEarly) log('verifying the log and the read models');
     const checked = stoppedEarly ? { verified: undefined } : await verify(network, servers, folder);
     const about = { ...options, says: scenario.says, commit: commitOfSource(), machine: machine(), at: load.startedAt };
     const { hosts, links, emulation } = network;
-    return { about, network: { hosts, links, emulation, measured }, ...driven, ...checked };
+    return { about, network: { hosts, links, emulation, measured }, ...measurements, ...checked };
   } finally {
     await network.close();
   }
@@ -61,7 +61,7 @@ export async function runLab(
 
 function planOf(options: LabOptions, { faults, lines }: LabScenario): NetworkPlan {
   const joining = faults.filter(({ kind }) => kind === 'node joins').length;
-  // A machine that vanishes must be one of several.
+  // The log needs three servers to survive the loss of one.
   const nats = faults.some(({ role }) => role === 'nats') ? Math.max(3, options.nats) : options.nats;
   const { delay, jitter, loss, clientMbit } = options;
   return {
@@ -78,7 +78,7 @@ function planOf(options: LabOptions, { faults, lines }: LabScenario): NetworkPla
   };
 }
 
-/** Holds the log, the read models and what the clients were told against each other. */
+/** Runs `starling verify` on the log, the read models and the clients' records. */
 async function verify(network: LabNetwork, { env }: LabServers, folder: string): Promise<Pick<LabResult, 'verified' | 'unverified'>> {
   const host = network.hosts.find(({ role }) => role === 'db')!;
   const gather = async (name: string) => {
@@ -96,7 +96,7 @@ async function verify(network: LabNetwork, { env }: LabServers, folder: string):
   try {
     return { verified: JSON.parse(await readFile(out, 'utf8')) as Verified };
   } catch {
-    return { verified: undefined, unverified: checking.output.trim().slice(-2_000) || `it ended with ${checking.outcome}` };
+    return { verified: undefined, unverified: checking.output.trim().slice(-2_000) || `it exited with ${checking.outcome}` };
   }
 }
 

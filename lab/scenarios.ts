@@ -4,19 +4,19 @@ export type FaultKind = 'silent cut' | 'one-way cut' | 'link down' | 'loss of 20
 
 export interface PlannedFault {
   readonly kind: FaultKind;
-  /** Some host of that role, by the seed. `cluster`: all clients behind one switch. */
+  /** The seed selects a host with this role. `cluster` means all clients behind one switch. */
   readonly role: HostRole | 'cluster';
-  /** How long it lasts. Then the link heals, and a program that was killed is started again. */
+  /** After this time, the link is restored or the killed process is restarted. */
   readonly seconds: number;
 }
 
 export interface LabScenario {
   readonly says: string;
-  /** A scenario of `starling load`, or a file with one. */
+  /** The name or file of a `starling load` scenario. */
   readonly load: string;
-  /** They come one after the other. */
+  /** Injected in sequence. */
   readonly faults: readonly PlannedFault[];
-  /** The clusters of clients take them in turns. */
+  /** Link settings, assigned round-robin to the groups of clients. */
   readonly lines?: readonly Partial<Shape>[];
 }
 
@@ -25,30 +25,34 @@ const vanishedNats: PlannedFault = { kind: 'machine vanishes', role: 'nats', sec
 const mixWith = (says: string, ...faults: PlannedFault[]): LabScenario => ({ says, load: 'mix', faults });
 
 export const labScenarios: Readonly<Record<string, LabScenario>> = {
-  'signup-follow-feed': { says: 'everybody signs up, posts, follows its group, reads its feed', load: 'signup-follow-feed', faults: [] },
-  mix: mixWith('what people of such a site do'),
-  celebrity: { says: 'one is followed by all, and all are subscribed', load: 'celebrity', faults: [] },
-  reconnect: { says: 'subscribers whose connections break all the time', load: 'reconnect', faults: [] },
+  'signup-follow-feed': {
+    says: 'users sign up, post, follow their group and read their timelines',
+    load: 'signup-follow-feed',
+    faults: [],
+  },
+  mix: mixWith('a typical mix of reads and writes'),
+  celebrity: { says: 'all users follow one user and receive new posts by subscription', load: 'celebrity', faults: [] },
+  reconnect: { says: 'subscribers repeatedly lose their connections and resume', load: 'reconnect', faults: [] },
   lines: {
-    says: 'celebrity over nine kinds of lines at once: 0, 10 and 100 ms, 0, 1 and 5 % lost',
+    says: 'celebrity over nine kinds of links: 0, 10 or 100 ms delay with 0, 1 or 5% loss',
     load: 'celebrity',
     faults: [],
     lines: [0, 10, 100].flatMap((delay) => [0, 1, 5].map((loss) => ({ delay_ms: delay, loss }))),
   },
-  'cut-actors': mixWith('an actor node is cut off for 10 s, and nobody is told', cut('actors')),
+  'cut-actors': mixWith('all packets to and from an actor node are dropped for 10 s', cut('actors')),
   'cut-gateway': mixWith('a gateway is cut off for 10 s', cut('gateway')),
-  'cut-clients': mixWith('a cluster of clients is cut off for 10 s', cut('cluster')),
+  'cut-clients': mixWith('a group of clients is cut off for 10 s', cut('cluster')),
   partitions: mixWith(
-    'an actor node, a gateway and a cluster of clients are cut off, then a NATS machine vanishes',
+    'an actor node, a gateway and a group of clients are cut off, then a NATS host fails',
     cut('actors'),
     cut('gateway'),
     cut('cluster'),
     vanishedNats,
   ),
-  'one-way': mixWith('an actor node hears the others, and is not heard', { kind: 'one-way cut', role: 'actors', seconds: 10 }),
+  'one-way': mixWith('an actor node can receive but not send for 10 s', { kind: 'one-way cut', role: 'actors', seconds: 10 }),
   'link-down': mixWith('the link of an actor node is down for 10 s', { kind: 'link down', role: 'actors', seconds: 10 }),
-  lossy: mixWith('the database loses every fifth packet for 10 s', { kind: 'loss of 20 %', role: 'db', seconds: 10 }),
-  'kill-actors': mixWith('an actor node is killed, and started again after 10 s', { kind: 'kill -9', role: 'actors', seconds: 10 }),
-  'nats-vanishes': mixWith('the machine of a NATS server vanishes for 10 s', vanishedNats),
-  'node-joins': mixWith('one more actor node joins', { kind: 'node joins', role: 'actors', seconds: 0 }),
+  lossy: mixWith('the database link loses 20% of its packets for 10 s', { kind: 'loss of 20 %', role: 'db', seconds: 10 }),
+  'kill-actors': mixWith('an actor node is killed, and restarted after 10 s', { kind: 'kill -9', role: 'actors', seconds: 10 }),
+  'nats-vanishes': mixWith('a NATS server is killed and its host is unreachable for 10 s', vanishedNats),
+  'node-joins': mixWith('another actor node joins the cluster', { kind: 'node joins', role: 'actors', seconds: 0 }),
 };

@@ -13,14 +13,14 @@ const startMs = 90_000;
 
 /** All servers of a system, each on its host. */
 export interface LabServers {
-  /** Of the gateways. */
+  /** The gateway URLs. */
   readonly urls: readonly string[];
-  /** What a node needs to join. */
+  /** The environment variables that connect a node to the cluster. */
   readonly env: NodeJS.ProcessEnv;
   readonly nodes: readonly { readonly process: LabProcess; readonly metricsUrl: string }[];
-  /** Ends all programs of a host, as a power cut does. */
+  /** Kills all processes on a host with SIGKILL. */
   killAll(host: LabHost): void;
-  /** Starts them again, or the first one on a host that had none. */
+  /** Restarts the host's processes, or starts a node on a spare host. */
   startAll(host: LabHost): Promise<void>;
 }
 
@@ -29,7 +29,7 @@ export async function startServers(
   { folder, label, onProgress }: { folder: string; label: string; onProgress: (what: string) => void },
 ): Promise<LabServers> {
   const hostsOf = (...roles: HostRole[]) => network.hosts.filter(({ role }) => roles.includes(role));
-  onProgress('PostgreSQL and NATS start');
+  onProgress('starting PostgreSQL and NATS');
   const [databaseUrl, nats] = await Promise.all([
     startPostgres(network, hostsOf('db')[0]!, join(folder, 'postgres')),
     startNats(network, hostsOf('nats'), folder),
@@ -55,11 +55,11 @@ export async function startServers(
     const node = network.start(host, host.name, command, env);
     nodes.push({ process: node, metricsUrl: `http://${host.ip}:${metricsPort}/metrics` });
     if (role === 'gateway') urls.push(`http://${host.ip}:${port}`);
-    await node.says(/is ready/, startMs);
+    await node.waitForOutput(/is ready/, startMs);
   }
 
-  onProgress('nodes start');
-  // Gateways are ready when the others are.
+  onProgress('starting the nodes');
+  // Gateways become ready only after the other nodes.
   await Promise.all(hostsOf('actors', 'projector').map(startNode));
   await Promise.all(hostsOf('gateway').map(startNode));
   return {
@@ -93,7 +93,7 @@ async function startPostgres(network: LabNetwork, host: LabHost, folder: string)
   // PostgreSQL refuses to run as root.
   const asUser = process.getuid?.() === 0 ? ['unshare', '--user', '--map-user=1000', '--map-group=1000', '--'] : [];
   const server = network.start(host, 'postgresql', [...asUser, binaries.postgres, '-D', cluster, ...options], { LC_ALL: 'C', TZ: 'UTC' });
-  await server.says(/ready to accept connections/, startMs);
+  await server.waitForOutput(/ready to accept connections/, startMs);
   return `postgresql://starling@${host.ip}:${port}/postgres`;
 }
 
@@ -105,12 +105,14 @@ interface NatsServers {
 
 async function startNats(network: LabNetwork, hosts: readonly LabHost[], folder: string): Promise<NatsServers> {
   const found = findNatsServer(process.env);
-  if ('problem' in found) throw new Error(`${found.problem}: "npx tsx scripts/nats-server.ts" fetches one`);
-  const places = await Promise.all(hosts.map(async ({ ip }) => ({ ip, port: await network.port(4222), route: await network.port(6222) })));
-  const routes = places.map(({ ip, route }) => `"nats://${ip}:${route}"`).join(', ');
+  if ('problem' in found) throw new Error(`${found.problem}: run "npx tsx scripts/nats-server.ts" to download one`);
+  const addresses = await Promise.all(
+    hosts.map(async ({ ip }) => ({ ip, port: await network.port(4222), route: await network.port(6222) })),
+  );
+  const routes = addresses.map(({ ip, route }) => `"nats://${ip}:${route}"`).join(', ');
   const servers = new Map<string, LabProcess>();
   const start = async (host: LabHost): Promise<LabProcess> => {
-    const { ip, port, route } = places[hosts.indexOf(host)]!;
+    const { ip, port, route } = addresses[hosts.indexOf(host)]!;
     const store = join(folder, host.name);
     await mkdir(store, { recursive: true });
     const cluster = hosts.length === 1 ? '' : `cluster { name: lab, listen: "${ip}:${route}", routes: [${routes}] }\n`;
@@ -121,9 +123,9 @@ async function startNats(network: LabNetwork, hosts: readonly LabHost[], folder:
     );
     const server = network.start(host, host.name, [found.path, '-c', `${store}.conf`]);
     servers.set(host.name, server);
-    await server.says(/Server is ready/, startMs);
+    await server.waitForOutput(/Server is ready/, startMs);
     return server;
   };
   await Promise.all(hosts.map(start));
-  return { urls: places.map(({ ip, port }) => `nats://${ip}:${port}`), servers, start };
+  return { urls: addresses.map(({ ip, port }) => `nats://${ip}:${port}`), servers, start };
 }

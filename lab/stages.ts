@@ -1,7 +1,7 @@
 import type { LabNetwork } from './network.ts';
 import type { LabServers } from './servers.ts';
 
-/** Where the time goes, from a request to a push: the histograms of docs/running/monitoring.md. */
+/** The latency histogram of each stage, from a request to a subscription event. See docs/reference/metrics.md. */
 const stages = {
   gateway: 'starling_http_request_seconds',
   transport: 'starling_transport_request_seconds',
@@ -12,14 +12,13 @@ const stages = {
 } as const;
 export type Stage = keyof typeof stages;
 
-/** What each is a part of. */
-export const stageTimes: Readonly<Record<Stage, string>> = {
-  gateway: 'of all requests to gateways, reading ones too',
-  transport: 'of a write, on the way to the actor node and back',
-  actor: 'inside transport',
-  log: 'inside actor',
-  projection: 'from the event until it can be read',
-  push: 'from the event until subscribers are told',
+export const stageDescriptions: Readonly<Record<Stage, string>> = {
+  gateway: 'all gateway requests, including reads',
+  transport: 'the round trip of a write to the actor node',
+  actor: 'part of transport',
+  log: 'part of actor',
+  projection: 'from the event until it is in the read model',
+  push: 'from the event until it is sent to subscribers',
 };
 
 export interface StageTimes {
@@ -27,13 +26,13 @@ export interface StageTimes {
   readonly seconds: number;
 }
 
-/** Sums over all nodes that answer. */
+/** Sums the metrics of all nodes that respond. */
 export async function readStages(network: LabNetwork, { nodes }: LabServers): Promise<Record<Stage, StageTimes>> {
   const pages = await Promise.all(
     nodes.map(async ({ process: { host, outcome }, metricsUrl }) => {
       if (outcome !== undefined) return '';
-      const wanted = Object.values(stages).join('|');
-      const command = `curl -s -m 5 ${metricsUrl} | grep -E '^(${wanted})_(sum|count)'`;
+      const metricNames = Object.values(stages).join('|');
+      const command = `curl -s -m 5 ${metricsUrl} | grep -E '^(${metricNames})_(sum|count)'`;
       const scrape = network.start(host, 'metrics', ['sh', '-c', command]);
       await scrape.ended;
       return scrape.output;
@@ -47,7 +46,7 @@ export async function readStages(network: LabNetwork, { nodes }: LabServers): Pr
   ) as Record<Stage, StageTimes>;
 }
 
-/** Mean milliseconds of what came between two readings. */
+/** The mean latency of each stage between two scrapes, in milliseconds. */
 export function meanOfStages(before: Record<Stage, StageTimes>, after: Record<Stage, StageTimes>): Partial<Record<Stage, number>> {
   return Object.fromEntries(
     (Object.keys(stages) as Stage[]).flatMap((stage) => {

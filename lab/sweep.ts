@@ -6,11 +6,11 @@ import { exitCodes, judge, takenByOthers, worseExitCode } from './verdict.ts';
 
 interface Variant {
   readonly argv: readonly string[];
-  /** What this run has of its own: `loss 5, delay 100`. */
+  /** The values that distinguish this run, such as `loss 5, delay 100`. */
   readonly name: string;
 }
 
-/** One run for each combination of the values that are lists, also of scenarios. */
+/** Expands comma-separated values, including scenarios, into one run per combination. */
 export function variantsOf(argv: readonly string[]): readonly Variant[] {
   const at = argv.findIndex((word, index) => (index === 0 ? /^[\w-]+(?:,[\w-]+)+$/ : /^[\d.]+(?:,[\d.]+)+$/).test(word));
   if (at === -1) return [{ argv, name: '' }];
@@ -28,12 +28,12 @@ export interface VariantResult {
   readonly result: LabResult;
 }
 
-/** Makes a run with these arguments, and resolves with its exit code. */
+/** Runs the lab with these arguments, and resolves with its exit code. */
 export type RunLab = (argv: readonly string[]) => Promise<number>;
 
 /**
- * Makes a run for each variant, one after the other. Without `run` it takes those that are in the folder.
- * `onResult` gets all that there are after each. Resolves with the worst exit code. A run that is stopped ends the list.
+ * Runs the variants in sequence or, without `run`, loads their saved results. After each one, `onResult` receives all results so far. An
+ * interrupted run ends the sweep. Resolves with the worst exit code.
  */
 export async function runVariants(
   variants: readonly Variant[],
@@ -43,14 +43,14 @@ export async function runVariants(
   let worst = 0;
   for (const [index, { argv, name }] of variants.entries()) {
     if (variants.length > 1) console.error(`\n${index + 1} of ${variants.length}: ${name}`);
-    const own = join(folder, String(index + 1));
+    const runFolder = join(folder, String(index + 1));
     if (run !== undefined) {
-      await rm(own, { recursive: true, force: true });
-      worst = worseExitCode(worst, await run([...argv, '--out', own]));
+      await rm(runFolder, { recursive: true, force: true });
+      worst = worseExitCode(worst, await run([...argv, '--out', runFolder]));
     }
-    const made = (await readdir(own).catch(() => [])).toSorted().at(-1);
-    if (made !== undefined) {
-      results.push({ name, result: JSON.parse(await readFile(join(own, made, 'result.json'), 'utf8')) as LabResult });
+    const latest = (await readdir(runFolder).catch(() => [])).toSorted().at(-1);
+    if (latest !== undefined) {
+      results.push({ name, result: JSON.parse(await readFile(join(runFolder, latest, 'result.json'), 'utf8')) as LabResult });
       await onResult(results);
     }
     if (worst === exitCodes['stopped early']) break;
@@ -58,7 +58,7 @@ export async function runVariants(
   return worst;
 }
 
-/** A run for each variant, and a table of them all. */
+/** Runs every variant and writes a summary table. */
 export async function runSweep(variants: readonly Variant[], { out, run }: { out: string; run: RunLab }): Promise<number> {
   const folder = join(out, `sweep-${new Date().toISOString().slice(0, 19).replaceAll(/[:T]/g, '-')}`);
   const table = join(folder, 'README.md');
@@ -71,21 +71,31 @@ export async function runSweep(variants: readonly Variant[], { out, run }: { out
       count = all.length;
     },
   });
-  if (count > 0) console.log(`The table of ${count} of ${variants.length} runs is ${table}`);
+  if (count > 0) console.log(`Results of ${count} of ${variants.length} runs: ${table}`);
   return code;
 }
 
-const head = ['', 'answers a second', 'p50, ms', 'p99, ms', 'push p50, ms', 'push p99, ms', 'errors', 'clients late, p99 ms', 'invariants'];
+const head = [
+  '',
+  'responses per second',
+  'p50, ms',
+  'p99, ms',
+  'delivery p50, ms',
+  'delivery p99, ms',
+  'errors',
+  'client lag p99, ms',
+  'invariants',
+];
 
-const useless = 'useless';
+const unreliable = 'unreliable';
 
 function rowOf({ name, result }: VariantResult): string[] {
   const { whole, seconds, clientLateP99 } = result.load;
   const all = mergeLatencies(Object.values(whole.operations));
   const errors = Object.values(whole.errors).reduce((sum, count) => sum + count, 0);
   const verdict = judge(result);
-  const isUseless = takenByOthers(result) !== undefined;
-  const latency = (ms: number) => (isUseless ? `${ms} (${useless})` : ms);
+  const isUnreliable = takenByOthers(result) !== undefined;
+  const latency = (ms: number) => (isUnreliable ? `${ms} (${unreliable})` : ms);
   const pushes = whole.pushes.count === 0 ? ['', ''] : [whole.pushes.p50, whole.pushes.p99].map(latency);
   return [
     name,
@@ -105,14 +115,14 @@ function tableOf(all: readonly VariantResult[]): string {
   const line = (row: readonly string[]) => `| ${row.join(' | ')} |`;
   const numbers = {
     clients: `${about.clients} users`,
-    hosts: `${about.hosts} hosts of clients`,
-    rate: `${about.rate} turns a second offered`,
+    hosts: `${about.hosts} client hosts`,
+    rate: `${about.rate} actions per second offered`,
     duration: `${about.seconds} s`,
     seed: `seed ${about.seed}`,
   };
   const isSame = (option: string) => !rows.some(([name = '']) => name.includes(`${option} `));
   const run = Object.entries(numbers)
-    .flatMap(([option, says]) => (isSame(option) ? [says] : []))
+    .flatMap(([option, text]) => (isSame(option) ? [text] : []))
     .join(', ');
   return [
     `# ${new Set(rows.map(([name]) => name!.split(',')[0])).has(about.scenario) ? 'Runs side by side' : `${about.scenario}: ${about.says}`}`,
@@ -123,6 +133,8 @@ function tableOf(all: readonly VariantResult[]): string {
     line(head.map(() => '---')),
     ...rows.map(line),
     '',
-    ...(rows.flat().some((cell) => cell.includes(useless)) ? [`"${useless}": other programs kept the machine busy meanwhile.`, ''] : []),
+    ...(rows.flat().some((cell) => cell.includes(unreliable))
+      ? [`"${unreliable}": other programs kept the machine busy during the run.`, '']
+      : []),
   ].join('\n');
 }

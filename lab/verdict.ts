@@ -2,15 +2,15 @@ import { meanCpu, otherPrograms } from './cpu-meter.ts';
 import type { CpuSecond } from './cpu-meter.ts';
 import type { LabResult } from './run.ts';
 
-// What a run shows, and what it cannot show: a starved machine is late with everything, and then says little about Starling.
+// Decides what a run proves. On a CPU-starved machine everything is late, which says little about Starling.
 
-/** Which share of the cores others may take. With two fifths of them, half of the answers took sixty times as long as on a quiet machine. */
+/** The share of the CPU that other programs may use. At 40%, median latency was 60 times that of an idle machine. */
 const othersShareMax = 0.25;
-/** From this share on everybody waits for a processor. */
-const fullShare = 0.95;
-/** Above it, the latencies say as much about the clients as about the servers. */
+/** Above this utilization, the CPU counts as saturated. */
+const saturatedShare = 0.95;
+/** Above this lag, latencies reflect the load generators as much as the servers. */
 const clientLateMsMax = 20;
-/** Who misses a push waits longer. In a shorter time the programs that end count most. */
+/** A subscriber that is missing an event waits longer than this after the load. In a shorter period, exiting processes dominate CPU use. */
 const waitSecondsMin = 10;
 
 export type Verdict = 'held' | 'broken' | 'not proven' | 'stopped early';
@@ -22,42 +22,41 @@ export function judge(result: Judged): Verdict {
   if (verified === undefined) return 'not proven';
   if (!verified.sound) return 'broken';
   if (load.pushesMissing === 0) return 'held';
-  // What is still on its way may yet come, where nobody had the time to bring it.
+  // On a starved machine, missing events may only be late.
   return starvedBy(result) === undefined ? 'broken' : 'not proven';
 }
 
-/** For the shell. */
 export const exitCodes: Readonly<Record<Verdict, number>> = { held: 0, broken: 1, 'not proven': 3, 'stopped early': 130 };
 
-/** Of several runs: that they were stopped counts most, then a broken invariant, then one that is not proven. */
+/** In order of precedence: interrupted, broken, not proven. */
 export function worseExitCode(one: number, other: number): number {
   const order = [exitCodes['stopped early'], exitCodes.broken];
   return order.find((code) => code === one || code === other) ?? Math.max(one, other);
 }
 
-/** What other programs took, where it was so much that the latencies say nothing about Starling: `1.5 of 2 cores`. */
+/** Returns the CPU use of other programs, such as `1.5 of 2 cores`, if it was high enough to invalidate the latencies. */
 export function takenByOthers(result: Pick<LabResult, 'cpu' | 'about'>): string | undefined {
-  return tooMuch(result, duringTurns(result));
+  return excessiveOtherLoad(result, duringLoad(result));
 }
 
-function tooMuch(result: Pick<LabResult, 'about'>, seconds: readonly CpuSecond[]): string | undefined {
+function excessiveOtherLoad(result: Pick<LabResult, 'about'>, seconds: readonly CpuSecond[]): string | undefined {
   const [taken, cores] = [meanCpu(seconds)[otherPrograms] ?? 0, coresOf(result)];
   return taken > othersShareMax * cores ? `${taken.toFixed(1)} of ${cores} cores` : undefined;
 }
 
-/** Why what was on its way could not come, during the turns or afterwards. */
+/** Returns the cause if the machine was CPU-starved during or after the load. */
 function starvedBy(result: Pick<LabResult, 'cpu' | 'about'>): string | undefined {
   const after = result.cpu.slice(result.about.seconds);
-  const times = [duringTurns(result), ...(after.length >= waitSecondsMin ? [after] : [])];
-  const others = times.map((seconds) => tooMuch(result, seconds)).find((taken) => taken !== undefined);
-  if (others !== undefined) return `other programs took ${others}`;
+  const times = [duringLoad(result), ...(after.length >= waitSecondsMin ? [after] : [])];
+  const others = times.map((seconds) => excessiveOtherLoad(result, seconds)).find((taken) => taken !== undefined);
+  if (others !== undefined) return `other programs used ${others}`;
   const busy = times.map((seconds) => Object.values(meanCpu(seconds)).reduce((sum, cores) => sum + cores, 0));
-  return Math.max(...busy) > fullShare * coresOf(result) ? 'the run needed more than all cores' : undefined;
+  return Math.max(...busy) > saturatedShare * coresOf(result) ? 'the run saturated all cores' : undefined;
 }
 
-const duringTurns = ({ cpu, about }: Pick<LabResult, 'cpu' | 'about'>) => cpu.slice(0, about.seconds);
+const duringLoad = ({ cpu, about }: Pick<LabResult, 'cpu' | 'about'>) => cpu.slice(0, about.seconds);
 
-/** The description of the machine begins with their number. */
+/** The machine description starts with the number of cores. */
 function coresOf({ about }: Pick<LabResult, 'about'>): number {
   return Number.parseInt(about.machine, 10);
 }
@@ -65,36 +64,36 @@ function coresOf({ about }: Pick<LabResult, 'about'>): number {
 export function verdictOf(result: LabResult): string {
   const { load } = result;
   const verdict = judge(result);
-  if (verdict === 'stopped early') return 'Stopped early: the figures are those until then, and nothing was verified.';
+  if (verdict === 'stopped early') return 'Stopped early: the results are partial, and nothing was verified.';
   const errors = Object.values(load.whole.errors).reduce((sum, count) => sum + count, 0);
-  const answers = Object.values(load.whole.operations).reduce((sum, { count }) => sum + count, 0);
+  const responses = Object.values(load.whole.operations).reduce((sum, { count }) => sum + count, 0);
   const invariants = {
     held: 'Every invariant held.',
     broken: 'AN INVARIANT IS BROKEN.',
     'not proven': `NOT PROVEN that every invariant held: ${whyNotProven(result)}.`,
   }[verdict];
   return [
-    `${answers.toLocaleString('en-US')} answers in ${load.seconds} s, ${errors} errors on the way.`,
+    `${responses.toLocaleString('en-US')} responses in ${load.seconds} s, ${errors} errors.`,
     invariants,
-    ...aboutLatencies(result),
+    ...latencyWarnings(result),
   ].join(' ');
 }
 
-/** Whether its figures can be taken as they are. */
+/** Returns whether the results need no warning. */
 export function isClean(result: LabResult): boolean {
-  return judge(result) === 'held' && aboutLatencies(result).length === 0;
+  return judge(result) === 'held' && latencyWarnings(result).length === 0;
 }
 
 function whyNotProven(result: LabResult): string {
   const { verified, unverified, load } = result;
-  if (verified === undefined) return `starling verify came to no result (${unverified})`;
-  const waiting = `${load.pushesMissing.toLocaleString('en-US')} subscribers still waited for their last post`;
-  return `all that arrived is right, but ${waiting}, since ${starvedBy(result)}`;
+  if (verified === undefined) return `starling verify produced no result (${unverified})`;
+  const waiting = `${load.pushesMissing.toLocaleString('en-US')} subscribers were still waiting for their last post`;
+  return `everything that arrived is correct, but ${waiting}, because ${starvedBy(result)}`;
 }
 
-function aboutLatencies(result: LabResult): string[] {
+function latencyWarnings(result: LabResult): string[] {
   const others = takenByOthers(result);
-  if (others !== undefined) return [`THE LATENCIES ARE USELESS: other programs took ${others}. End them, and run this again.`];
+  if (others !== undefined) return [`THE LATENCIES ARE UNRELIABLE: other programs used ${others}. Stop them and run the experiment again.`];
   const late = result.load.clientLateP99;
-  return late > clientLateMsMax ? [`The machine was too busy: its clients were late by up to ${late} ms (p99). Lower --rate.`] : [];
+  return late > clientLateMsMax ? [`The machine was too busy: the load generators lagged by up to ${late} ms (p99). Lower --rate.`] : [];
 }

@@ -1,7 +1,7 @@
-// Builds as `build.mjs` does, unless what was built last came out of the same files.
+// Runs `build.mjs` unless the last build is up to date.
 import { isBuilt } from './built-from.mjs';
 
 if (!isBuilt()) {
-  console.error('Starling is built, since its source has changed.');
+  console.error('Building Starling, because its source has changed.');
   await import('./build.mjs');
 }

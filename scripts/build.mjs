@@ -1,12 +1,12 @@
-// Compiles src/ to dist/, copies what the compiler leaves behind (SQL, the GraphQL contract, pages), and bundles that for `bin/starling.js`.
-// Beside it, web/ becomes dist/web/: the pages that the gateway serves.
+// Compiles src/ to dist/, copies the SQL, GraphQL and HTML files, and bundles the result for `bin/starling.js`. Also builds the web client
+// from web/ into dist/web/.
 import { execFileSync } from 'node:child_process';
 import { cpSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, extname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build as buildPages } from 'vite';
-import { commitOfSource, hashOfSource, noteBuilt } from './built-from.mjs';
+import { commitOfSource, hashOfSource, recordBuild } from './built-from.mjs';
 import { bundleModules, bundleScript } from './bundle.mjs';
 import { compressPages } from './compress-pages.mjs';
 import { copyGraphiql, licensesOf, packagesOf } from './third-party.mjs';
@@ -38,7 +38,7 @@ const programs = {
   decoder: join(dist, 'media', 'decoder-process.js'),
 };
 const [inputs] = await Promise.all([bundleModules(programs, bundle), bundleScript(main, bundle), pages]);
-const ofGraphiql = copyGraphiql(join(root, 'node_modules'), join(dist, 'graphiql'));
+const graphiqlPackages = copyGraphiql(join(root, 'node_modules'), join(dist, 'graphiql'));
 const bundled = packagesOf(inputs.map((path) => resolve(path)).filter((path) => !path.startsWith(dist)));
-writeFileSync(join(dist, 'licenses.md'), licensesOf([...bundled, ...ofGraphiql]));
-noteBuilt(source);
+writeFileSync(join(dist, 'licenses.md'), licensesOf([...bundled, ...graphiqlPackages]));
+recordBuild(source);

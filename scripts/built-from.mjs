@@ -1,4 +1,4 @@
-// Tells whether dist/ was built from the source as it is now.
+// Checks whether dist/ was built from the current source.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
@@ -7,11 +7,11 @@ import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const sources = ['src', 'web', 'scripts', 'package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'];
-/** Each build begins with an empty folder, so it goes with what it tells about. */
+/** The stamp is inside dist/, so it is deleted with the build that it describes. */
 const builtFrom = join(root, 'dist', 'built-from');
 
 export const isBuilt = () => existsSync(builtFrom) && readFileSync(builtFrom, 'utf8') === hashOfSource();
-export const noteBuilt = (hash) => writeFileSync(builtFrom, hash);
+export const recordBuild = (hash) => writeFileSync(builtFrom, hash);
 
 export function hashOfSource() {
   const hash = createHash('sha256').update(commitOfSource());
@@ -24,7 +24,7 @@ export function hashOfSource() {
   return hash.digest('hex');
 }
 
-/** Empty where the source is no checkout of git. */
+/** Returns an empty string outside a git checkout. */
 export function commitOfSource() {
   if (process.env.COMMIT) return process.env.COMMIT;
   try {

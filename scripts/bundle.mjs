@@ -1,4 +1,4 @@
-// To find, read and link a thousand small modules takes longer than all else that a start does: so programs load large ones.
+// The programs are bundled, because resolving and linking a thousand small modules takes longer than the rest of startup.
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -9,11 +9,11 @@ const common = {
   platform: 'node',
   target: 'node20.19',
   logLevel: 'warning',
-  // Native code, a large client that few need, and what is there in development alone.
+  // Native modules, a large and rarely used client, and a development dependency.
   external: ['@eventstore/db-client', '@node-rs/argon2', 'esbuild', 'lmdb', 'sharp'],
 };
 
-/** Returns the paths of all that went into them. */
+/** Returns the paths of all bundled inputs. */
 export async function bundleModules(entryPoints, outdir) {
   const { metafile } = await build({
     ...common,
@@ -23,27 +23,30 @@ export async function bundleModules(entryPoints, outdir) {
     sourcemap: true,
     splitting: true,
     format: 'esm',
-    // Packages written for `require`.
+    // CommonJS packages need `require`.
     banner: {
       js: "import { createRequire as createRequireOfBundle } from 'node:module'; const require = createRequireOfBundle(import.meta.url);",
     },
-    plugins: [ourModules(outdir, 'import.meta.url')],
+    plugins: [preserveModuleUrls(outdir, 'import.meta.url')],
   });
   return Object.keys(metafile.inputs);
 }
 
-/** A program as one script for `bin/run-bundle.js`, since Node 20 keeps no compiled code of modules. Each part still runs only when it is imported. */
+/**
+ * Bundles a program as a single script for `bin/run-bundle.js`, because Node 20 has no compile cache for ES modules. Modules are still
+ * evaluated lazily.
+ */
 export async function bundleScript(entryPoint, outdir) {
   const { outputFiles } = await build({
     ...common,
     entryPoints: [entryPoint],
     write: false,
     format: 'cjs',
-    // Code out of V8's cache cannot import. It requires packages, and is given a function for the files of users.
+    // Code from V8's cache cannot use `import()`. It loads packages with `require`, and users' files through an injected function.
     supported: { 'dynamic-import': false },
     banner: { js: "'use strict'; (function (require, urlOfBundle, importBesideBundle) {" },
     footer: { js: '});' },
-    plugins: [ourModules(outdir, 'urlOfBundle', (code) => code.replaceAll(/\bimport\((?!['"])/g, 'importBesideBundle('))],
+    plugins: [preserveModuleUrls(outdir, 'urlOfBundle', (code) => code.replaceAll(/\bimport\((?!['"])/g, 'importBesideBundle('))],
   });
   mkdirSync(outdir, { recursive: true });
   const [{ text }] = outputFiles;
@@ -52,16 +55,19 @@ export async function bundleScript(entryPoint, outdir) {
 
 const hashOf = (text) => createHash('sha256').update(text).digest('hex').slice(0, 16);
 
-/** One other character would double the script in memory. esbuild leaves them in comments, regular expressions and tagged templates. */
+/**
+ * One non-ASCII character would double the script's size in memory. esbuild leaves them in comments, regular expressions and tagged
+ * templates.
+ */
 const asAscii = (code) => code.replaceAll(/[\u0080-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
-/** In a bundle, the address of our modules stays what it was: they read files beside them. */
-function ourModules(outdir, urlOfBundle, alter = (code) => code) {
+/** Preserves each module's original `import.meta.url`, because modules read files relative to it. */
+function preserveModuleUrls(outdir, urlOfBundle, alter = (code) => code) {
   const load = ({ path }) => {
     const module = relative(outdir, path);
     if (module.includes('node_modules')) return undefined;
     const address = `new URL(${JSON.stringify(module.replaceAll('\\', '/'))}, ${urlOfBundle}).href`;
     return { contents: alter(readFileSync(path, 'utf8').replaceAll('import.meta.url', address)) };
   };
-  return { name: 'our modules', setup: ({ onLoad }) => onLoad({ filter: /\.js$/ }, load) };
+  return { name: 'preserve module URLs', setup: ({ onLoad }) => onLoad({ filter: /\.js$/ }, load) };
 }

@@ -1,4 +1,4 @@
-// Compresses what browsers load, once and as small as it gets: the gateway sends these files as they are.
+// Precompresses the web assets at the highest level. The gateway serves these files unchanged.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';

@@ -1,13 +1,13 @@
-// Makes sure that there is a nats-server for the tests. If none is new enough, it fetches the newest package that Debian has from this machine's own mirror,
-// and unpacks it into node_modules/.cache. Nothing is installed, and no source of the machine changes. Another version, such as the oldest that is supported,
-// is chosen with STARLING_NATS_SERVER=/path/to/nats-server.
+// Ensures that the tests have a nats-server. If none is recent enough, this downloads Debian's newest package from the machine's configured
+// mirror and unpacks it into node_modules/.cache. It installs nothing and does not change apt's sources. To test another version, set
+// STARLING_NATS_SERVER=/path/to/nats-server.
 import { execFileSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findNatsServer, natsServerCache } from '../src/operations/cluster/nats-server-binary.ts';
 import { versionMin, versionMinReplicated } from '../src/events/jetstream/server-version.ts';
 
-/** Debian's next release: those that are out keep the version that they came with. */
+/** Stable Debian releases do not get newer versions. */
 const suite = 'testing';
 
 const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg';
@@ -28,17 +28,17 @@ function main(): void {
   console.log(`nats-server: ready in ${fetched.path}`);
 }
 
-/** The address from which this machine gets Debian itself: `--print-uris` names it even where no list was ever fetched. */
+/** Returns the machine's Debian mirror. `--print-uris` works even if no package list was ever downloaded. */
 function mirror(): string {
   const release = existsSync('/etc/os-release') ? readFileSync('/etc/os-release', 'utf8') : '';
   const own = /^VERSION_CODENAME="?(\w+)/m.exec(release)?.[1];
-  if (!/^ID="?debian/m.test(release) || own === undefined) throw new Error('this machine is not a Debian');
+  if (!/^ID="?debian/m.test(release) || own === undefined) throw new Error('this machine does not run Debian');
   const uri = new RegExp(`^'([^']+)/dists/${own}/InRelease'`, 'm').exec(run('apt-get', ['--print-uris', 'update']))?.[1];
-  if (uri === undefined) throw new Error(`apt knows no mirror of Debian ${own}`);
+  if (uri === undefined) throw new Error(`apt has no mirror for Debian ${own}`);
   return uri;
 }
 
-/** Works with directories of its own for lists and cache, so it needs no rights; apt checks the signature of the archive. */
+/** Uses private directories for apt's lists and cache, so it does not need root. apt verifies the archive's signature. */
 function fetchPackage(uri: string): void {
   mkdirSync(natsServerCache, { recursive: true });
   const work = mkdtempSync(join(natsServerCache, 'fetching-'));
@@ -62,7 +62,7 @@ function fetchPackage(uri: string): void {
     run('apt-get', [...options, 'update'], work);
     run('apt-get', [...options, 'download', 'nats-server'], work);
     const file = readdirSync(work).find((name) => name.endsWith('.deb'));
-    if (file === undefined) throw new Error('apt-get download left no package');
+    if (file === undefined) throw new Error('apt-get download produced no package');
     run('dpkg-deb', ['-x', join(work, file), join(work, 'package')]);
     chmodSync(join(work, 'package/usr/sbin/nats-server'), 0o755);
     renameSync(join(work, 'package/usr/sbin/nats-server'), join(natsServerCache, 'nats-server'));
@@ -75,16 +75,16 @@ function run(command: string, args: string[], cwd?: string): string {
   try {
     return execFileSync(command, args, { cwd, encoding: 'utf8', timeout: 180_000, stdio: ['ignore', 'pipe', 'pipe'] });
   } catch (cause) {
-    const said = cause instanceof Error && 'stderr' in cause ? ((cause.stderr as string | null) ?? '').trim() : '';
-    throw new Error(`${command} failed: ${said || String(cause)}`, { cause });
+    const stderr = cause instanceof Error && 'stderr' in cause ? ((cause.stderr as string | null) ?? '').trim() : '';
+    throw new Error(`${command} failed: ${stderr || String(cause)}`, { cause });
   }
 }
 
 function fail(problem: string): void {
   console.error(`
-Tests of a cluster need nats-server ${versionMinReplicated} or later, and those of a single server ${versionMin}: ${problem}.
+Cluster tests need nats-server ${versionMinReplicated} or later, and single-server tests need ${versionMin}: ${problem}.
 Ways to get it:
-  - a package of your system, if it is new enough
+  - your system's package, if it is new enough
   - a release from the NATS project, unpacked to a folder on PATH
   - a binary anywhere else, named by STARLING_NATS_SERVER=/path/to/nats-server
 `);

@@ -1,4 +1,4 @@
-// What a build takes out of other people's packages: the files of GraphiQL, and the licences of all whose code comes along.
+// Copies GraphiQL's files into the build, and collects the licenses of all bundled packages.
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
@@ -10,11 +10,11 @@ const graphiql = {
   'graphiql.css': 'graphiql/graphiql.min.css',
 };
 
-/** Copies what the page for queries loads. Returns the folders of the packages that are in it. */
+/** Copies GraphiQL's assets. Returns the folders of the packages that they contain. */
 export function copyGraphiql(packages, folder) {
   mkdirSync(folder, { recursive: true });
   for (const [name, path] of Object.entries(graphiql)) copyFileSync(join(packages, path), join(folder, name));
-  // GraphiQL's file holds all that it depends on.
+  // GraphiQL's bundle includes all its dependencies.
   const found = new Set();
   for (const path of Object.values(graphiql)) addWithDependencies(join(packages, path.split('/')[0]), found);
   return found;
@@ -26,7 +26,7 @@ function addWithDependencies(folder, found) {
   for (const name of Object.keys(readPackage(folder).dependencies ?? {})) addWithDependencies(findPackage(name, folder), found);
 }
 
-/** As Node looks for it: in the folder's own packages first. */
+/** Resolves a package as Node does, starting with the nearest node_modules. */
 function findPackage(name, from) {
   const folder = join(from, 'node_modules', name);
   if (existsSync(join(folder, 'package.json'))) return folder;
@@ -40,19 +40,19 @@ export function packagesOf(files) {
   return folders.filter((folder) => folder !== undefined);
 }
 
-/** Their licences, one after the other. @throws where a package has none to show, so that none is left out unseen. */
+/** Concatenates the packages' licenses. @throws if a package has none, so that it cannot be omitted silently. */
 export function licensesOf(folders) {
   const parts = [...new Set(folders)].toSorted().map((folder) => {
     const { name, version, license, author } = readPackage(folder);
     const files = readdirSync(folder).filter((file) => /^(licen[cs]e|copying|notice)/i.test(file));
-    if (files.length === 0 && license === undefined) throw new Error(`${name} has no licence`);
+    if (files.length === 0 && license === undefined) throw new Error(`${name} has no license`);
     const texts = files.map((file) => readFileSync(join(folder, file), 'utf8').trim());
     const by = typeof author === 'object' ? author.name : author;
     return [`## ${name} ${version} (${license})`, ...(texts.length > 0 ? texts : [`Copyright ${by ?? `the authors of ${name}`}`])].join(
       '\n\n',
     );
   });
-  return `# Other people's code in this build\n\n${[...new Set(parts)].join('\n\n')}\n`;
+  return `# Third-party code in this build\n\n${[...new Set(parts)].join('\n\n')}\n`;
 }
 
 function readPackage(folder) {

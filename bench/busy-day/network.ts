@@ -17,7 +17,7 @@ import type { Program } from './program.ts';
 
 const prepareMs = 6 * 3_600_000;
 
-/** Makes a generated network with its read models in the folder, unless it is there. Returns its data directory. */
+/** Generates a network and its read models, unless the folder already has them. Returns the data directory. */
 export async function prepareNetwork(folder: string, people: number): Promise<string> {
   const prepared = join(folder, `network-${people}`);
   if (existsSync(prepared)) return prepared;
@@ -35,7 +35,7 @@ export async function prepareNetwork(folder: string, people: number): Promise<st
   return prepared;
 }
 
-/** The disk has nothing left to write when it resolves. */
+/** Also flushes the copy to disk, so that writeback does not affect the measurement. */
 export async function copyNetwork(prepared: string, data: string): Promise<void> {
   await promisify(execFile)('cp', ['-Rp', prepared, data]);
   await promisify(execFile)('sync', ['-f', data]);
@@ -51,7 +51,7 @@ export async function startNode(data: string, file: string, more: readonly strin
   throw new Error(`Starling did not start: ${node.output()}`);
 }
 
-/** A node is ready long before its timelines are in memory. Waits a minute at most. */
+/** Waits up to a minute for the node to go idle. A node reports ready long before it has loaded its timelines. */
 export async function untilIdle({ pid }: Program): Promise<void> {
   for (let seconds = 0; seconds < 60; seconds++) {
     const before = await cpuSecondsOf(pid);
@@ -60,7 +60,7 @@ export async function untilIdle({ pid }: Program): Promise<void> {
   }
 }
 
-/** Until the rows of deleted accounts are gone. @throws after `ms`. */
+/** Waits until the rows of deleted accounts have been removed. @throws after `ms`. */
 export function untilCleanedUp(data: string, ms: number): Promise<void> {
   const signal = AbortSignal.timeout(Math.round(ms));
   return withDatabase(data, async (database) => {

@@ -11,15 +11,16 @@ const stopMs = 20_000;
 
 export type Program = ReturnType<typeof startProgram>;
 
-/** A command of `starling`, with the options of `npm start`. All that it says goes into the file. */
+/** Runs a `starling` command with the Node options of `npm start`, and writes its output to `file`. */
 export function startProgram(args: readonly string[], file: string, env: Readonly<Record<string, string>> = {}) {
   const out = openSync(file, 'w');
   const isLoad = args[0] === 'load';
-  // With that young generation a small heap is collected whole each second, and the pause would count as the node's.
+  // With these options, the load generator's small heap would get a full collection every second, which would be measured as server
+  // latency.
   const child = spawn(process.execPath, [...(isLoad ? [] : nodeOptions), starling, ...args], {
     env: { ...neutralEnvironment(), ...env },
     stdio: ['ignore', out, out],
-    // Linux shares the cores among sessions first. The load stands for other machines, and must not take of the node's share.
+    // Linux divides CPU time between sessions first. The load generator represents other machines, so it must not use the node's share.
     detached: isLoad,
   });
   closeSync(out);
@@ -45,18 +46,18 @@ export function startProgram(args: readonly string[], file: string, env: Readonl
     stop,
     peakMb: () => peakMb,
     isRunning: () => child.exitCode === null && child.signalCode === null,
-    /** @throws unless it ends well within that time. */
+    /** @throws unless the process exits with code 0 within `ms`. */
     async succeeds(ms: number): Promise<void> {
       if (!(await settlesWithin(ms, ended, systemClock))) {
         await stop();
         throw new Error(`stopped after ${Math.round(ms / 1_000)} s: see ${file}`);
       }
-      if (child.exitCode !== 0) throw new Error(`ended with ${child.exitCode ?? child.signalCode}: ${output().slice(-300).trim()}`);
+      if (child.exitCode !== 0) throw new Error(`exited with ${child.exitCode ?? child.signalCode}: ${output().slice(-300).trim()}`);
     },
   };
 }
 
-/** Of a process and those that it has started, without PostgreSQL. */
+/** The peak memory of a process and its descendants, excluding PostgreSQL. */
 function peakMbOf(pid: string): number {
   const status = read(`/proc/${pid}/status`);
   if (/^Name:\s+postgres/.test(status)) return 0;

@@ -2,17 +2,17 @@ import type { Latency } from '../../src/operations/load/distribution.ts';
 import { spreadOf } from '../harness.ts';
 import type { Result } from '../harness.ts';
 import { figure } from '../table.ts';
-import type { sumOf } from './crowd.ts';
+import type { sumOf } from './load-generator.ts';
 
-/** What people saw during a part of the day. */
+/** The client measurements during one phase of the run. */
 export interface Phase extends ReturnType<typeof sumOf> {
   readonly name: string;
-  /** The second of the load in which it began. */
+  /** The start time, in seconds since the load started. */
   readonly from: number;
   readonly seconds: number;
-  /** Fewer, where the load ended first. */
+  /** Less than `seconds` if the load ended first. */
   readonly secondsUnderLoad: number;
-  /** The most until its end. */
+  /** The node's peak memory up to the end of this phase. */
   readonly nodeMb: number;
   readonly remark?: string | undefined;
   readonly failure?: string;
@@ -36,29 +36,29 @@ export function lineOf(phase: Phase, quiet: Phase): string {
 }
 
 export function resultsOf(whole: Phase, quiet: Phase, jobs: readonly Phase[]): Result[] {
-  const moreMs = ({ pages, writes }: Phase) => Math.max(0, pages.p99 - quiet.pages.p99, writes.p99 - quiet.writes.p99);
+  const increaseMs = ({ pages, writes }: Phase) => Math.max(0, pages.p99 - quiet.pages.p99, writes.p99 - quiet.writes.p99);
   const done = jobs.filter(({ failure, seconds, secondsUnderLoad }) => failure === undefined && secondsUnderLoad > seconds / 2);
   return [
     result('p99 of pages', whole.pages.p99, 'ms', 100, [lineOf(whole, quiet), lineOf(quiet, quiet)]),
     result('errors', whole.errors + Number(whole.failure !== undefined), 'errors', 0, []),
     result(
-      'jobs that failed, or missed the load',
+      'jobs that failed or outlasted the load',
       jobs.length - done.length,
       'jobs',
       0,
       jobs.filter((job) => !done.includes(job)).map((job) => lineOf(job, quiet)),
     ),
-    ...done.map((job) => result(`more at p99 during ${job.name}`, moreMs(job), 'ms', 50, [lineOf(job, quiet)])),
+    ...done.map((job) => result(`p99 increase during ${job.name}`, increaseMs(job), 'ms', 50, [lineOf(job, quiet)])),
   ];
 }
 
-function result(title: string, value: number, unit: string, most: number, notes: readonly string[]): Result {
+function result(title: string, value: number, unit: string, max: number, notes: readonly string[]): Result {
   return {
     scenario: 'busy-day',
     title: `busy day: ${title}`,
     measured: spreadOf([value]),
     unit,
-    target: { kind: 'at most', value: most },
+    target: { kind: 'at most', value: max },
     notes,
   };
 }

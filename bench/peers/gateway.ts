@@ -21,9 +21,9 @@ interface Viewer {
   readonly viewer: string;
 }
 
-/** The same documents and the same libraries as Starling's gateway: Fastify with its settings, and Mercurius with compiled documents. */
+/** Serves the benchmark's GraphQL operations with Fastify, using Starling's settings, and Mercurius with JIT-compiled documents. */
 export async function servePeer(peer: Peer): Promise<{ readonly port: number; close(): Promise<void> }> {
-  // As Starling does, it remembers good sessions.
+  // Caches valid sessions, as Starling does.
   const sessions = new Map<string, string>();
   const viewerOf = async ({ headers }: FastifyRequest): Promise<Viewer> => {
     const token = headers.authorization?.slice('Bearer '.length) ?? '';
@@ -61,7 +61,7 @@ export async function servePeer(peer: Peer): Promise<{ readonly port: number; cl
   return { port: Number(url.port), close: () => app.close() };
 }
 
-/** `posts`: one more than the page shows, if there is one. */
+/** `posts` has one extra element if there is a next page. */
 function connectionOf(posts: readonly Post[], first: number) {
   const shown = posts.slice(0, first);
   return {

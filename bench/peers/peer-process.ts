@@ -1,5 +1,5 @@
 import { serveCalls } from '../calls.ts';
-import type { Person } from '../stand.ts';
+import type { UserSession } from '../testbed.ts';
 import type { DatabaseAddress } from '../system-process.ts';
 import { servePeer } from './gateway.ts';
 import { readNetwork } from './peer.ts';
@@ -7,7 +7,7 @@ import type { Peer } from './peer.ts';
 import { startPlainSql } from './plain-sql.ts';
 import { startRedisFanOut } from './redis-fan-out.ts';
 
-// One peer with its gateway and its database, in a process of its own like the system that it is compared with.
+// Runs one peer with its gateway and database in a separate process, like the system under test.
 
 const peers = { 'plain-sql': startPlainSql, redis: startRedisFanOut };
 export type PeerName = keyof typeof peers;
@@ -15,9 +15,9 @@ export type PeerName = keyof typeof peers;
 interface StartOptions {
   readonly name: PeerName;
   readonly directory: string;
-  /** The database of the system whose data it takes over. */
+  /** The Starling database to copy the data from. */
   readonly database: DatabaseAddress;
-  readonly people: readonly Person[];
+  readonly people: readonly UserSession[];
 }
 
 let peer: Peer | undefined;

@@ -1,14 +1,14 @@
 import { Client } from 'pg';
 import type { ClientConfig } from 'pg';
-import type { Person } from '../stand.ts';
+import type { UserSession } from '../testbed.ts';
 
-/** Another way to build the same home timelines: what a team would write first. Each stands behind the gateway of gateway.ts. */
+/** A conventional implementation of home timelines, for comparison. Each peer is served by `gateway.ts`. */
 export interface Peer {
-  /** Fills it; it is empty before. */
+  /** Loads the data into the empty store. */
   load(network: Network): Promise<void>;
-  /** The user's id. */
+  /** Returns the user id. */
   findSession(token: string): Promise<string | undefined>;
-  /** The newest posts of the viewer and of all whom the viewer follows, newest first. */
+  /** Returns the posts of the viewer and their followees, newest first. */
   homeTimeline(viewer: string, count: number): Promise<readonly Post[]>;
   /** Resolves with the id when the post is on disk. */
   createPost(author: string, text: string): Promise<string>;
@@ -38,8 +38,8 @@ export interface Network {
   readonly sessions: readonly { readonly token: string; readonly user: string }[];
 }
 
-/** What Starling's own tables hold, so that all have the same to show. */
-export async function readNetwork(connection: ClientConfig, people: readonly Person[]): Promise<Network> {
+/** Reads Starling's tables, so that all systems serve the same data. */
+export async function readNetwork(connection: ClientConfig, people: readonly UserSession[]): Promise<Network> {
   const client = new Client(connection);
   await client.connect();
   try {

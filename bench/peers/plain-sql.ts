@@ -29,7 +29,7 @@ interface Row {
   readonly name: string;
 }
 
-/** Four tables, and the home timeline as a join. The server has the binaries and the settings of Starling's own. */
+/** Uses four tables and builds the home timeline with a join. PostgreSQL has the same binaries and settings as Starling's. */
 export async function startPlainSql(directory: string): Promise<Peer> {
   const server = await startEmbeddedPostgres({
     directory,
@@ -38,7 +38,7 @@ export async function startPlainSql(directory: string): Promise<Peer> {
     environment: readProgramSearch(),
   });
   const pool = new Pool({ ...server.connection, max: 10 });
-  // At the end the server is stopped before the last idle connections have gone.
+  // At shutdown, the server stops before the last idle connections close.
   pool.on('error', () => {});
   await pool.query(tables);
 
@@ -56,7 +56,7 @@ export async function startPlainSql(directory: string): Promise<Peer> {
         users.map(({ handle }) => handle),
         users.map(({ name }) => name),
       );
-      // Everybody follows themselves as well: so one join finds all that a home timeline shows.
+      // Users also follow themselves, so that one join yields the whole home timeline.
       const all = [...follows, ...users.map(({ id }) => ({ follower: id, followee: id }))];
       await insert(
         'follows',

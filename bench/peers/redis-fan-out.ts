@@ -3,10 +3,9 @@ import { v7 as newId } from 'uuid';
 import type { Network, Peer, Post } from './peer.ts';
 import { startRedisServer } from './redis-server.ts';
 
-/** Entries of a home timeline that are kept. */
+/** The maximum length of a home timeline. */
 const homeMax = 800;
-/** Users whose keys are written together when it is filled. */
-const filledTogether = 500;
+const loadBatchSize = 500;
 
 const keys = {
   user: (id: string) => `user:${id}`,
@@ -16,7 +15,7 @@ const keys = {
   session: (token: string) => `session:${token}`,
 };
 
-/** Users and posts as hashes, and a list of post ids for each home timeline, into which each post is pushed when it is written. */
+/** Fan-out on write: users and posts are hashes, and each home timeline is a list of post ids. */
 export async function startRedisFanOut(directory: string): Promise<Peer> {
   const server = await startRedisServer(directory);
   const redis = createClient({ socket: { path: server.socket, tls: false } });
@@ -24,7 +23,7 @@ export async function startRedisFanOut(directory: string): Promise<Peer> {
 
   return {
     async load({ users, follows, posts, sessions }: Network) {
-      // Everybody is told of their own posts as well.
+      // A home timeline includes the user's own posts.
       const followers = new Map(users.map(({ id }) => [id, [id]]));
       for (const { follower, followee } of follows) followers.get(followee)!.push(follower);
       const homes = new Map<string, string[]>(users.map(({ id }) => [id, []]));
@@ -33,15 +32,15 @@ export async function startRedisFanOut(directory: string): Promise<Peer> {
           const home = homes.get(follower)!;
           if (home.length < homeMax) home.push(id);
         }
-      // One sync of the disk for each key would take minutes.
+      // An fsync for each key would make loading take minutes.
       await redis.configSet('appendfsync', 'everysec');
-      await inGroups(users, ({ id, handle, name }) => [
+      await inBatches(users, ({ id, handle, name }) => [
         redis.hSet(keys.user(id), { handle, name }),
         redis.sAdd(keys.followers(id), followers.get(id)!),
         ...(homes.get(id)!.length > 0 ? [redis.rPush(keys.home(id), homes.get(id)!)] : []),
       ]);
-      await inGroups(posts, ({ id, ...post }) => [redis.hSet(keys.post(id), post)]);
-      await inGroups(sessions, ({ token, user }) => [redis.set(keys.session(token), user)]);
+      await inBatches(posts, ({ id, ...post }) => [redis.hSet(keys.post(id), post)]);
+      await inBatches(sessions, ({ token, user }) => [redis.set(keys.session(token), user)]);
       await redis.configSet('appendfsync', 'always');
     },
 
@@ -50,7 +49,7 @@ export async function startRedisFanOut(directory: string): Promise<Peer> {
     },
 
     async homeTimeline(viewer, count): Promise<readonly Post[]> {
-      // What is asked for in one turn of the event loop goes to Redis together.
+      // The client pipelines commands issued in the same tick.
       const ids = await redis.lRange(keys.home(viewer), 0, count - 1);
       const posts = await Promise.all(ids.map((id) => redis.hmGet(keys.post(id), ['author', 'text', 'createdAt'])));
       const authorIds = [...new Set(posts.map(([author]) => author!))];
@@ -80,7 +79,7 @@ export async function startRedisFanOut(directory: string): Promise<Peer> {
   };
 }
 
-async function inGroups<Item>(items: readonly Item[], write: (item: Item) => readonly Promise<unknown>[]): Promise<void> {
-  for (let from = 0; from < items.length; from += filledTogether)
-    await Promise.all(items.slice(from, from + filledTogether).flatMap((item) => write(item)));
+async function inBatches<Item>(items: readonly Item[], write: (item: Item) => readonly Promise<unknown>[]): Promise<void> {
+  for (let from = 0; from < items.length; from += loadBatchSize)
+    await Promise.all(items.slice(from, from + loadBatchSize).flatMap((item) => write(item)));
 }

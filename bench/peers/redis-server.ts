@@ -11,7 +11,7 @@ export interface RedisServer {
   stop(): Promise<void>;
 }
 
-/** The `redis-server` on PATH, which answers a write when it is on disk. @throws with the cure where there is none. */
+/** Starts the `redis-server` on PATH, configured to sync every write. @throws if it is not installed. */
 export async function startRedisServer(directory: string): Promise<RedisServer> {
   await mkdir(directory, { recursive: true });
   const socket = join(directory, 'redis.sock');
@@ -22,7 +22,7 @@ export async function startRedisServer(directory: string): Promise<RedisServer> 
     save: '',
     appendonly: 'yes',
     appendfsync: 'always',
-    // It would come in the middle of some rounds, and of others not.
+    // An AOF rewrite would affect some rounds and not others.
     'auto-aof-rewrite-percentage': '0',
   };
   const child = spawn(
@@ -36,8 +36,8 @@ export async function startRedisServer(directory: string): Promise<RedisServer> 
     throw new Error('redis-server is not on PATH: install it with "apt-get install redis-server" or "brew install redis"', { cause });
   });
   const ended = once(child, 'exit');
-  await eventually(() => existsSync(socket) || hasEnded(child), 'Redis takes connections');
-  if (hasEnded(child)) throw new Error(`redis-server ended at once, with code ${child.exitCode}`);
+  await eventually(() => existsSync(socket) || hasEnded(child), 'Redis accepts connections');
+  if (hasEnded(child)) throw new Error(`redis-server exited immediately with code ${child.exitCode}`);
   return {
     socket,
     async stop() {

@@ -5,7 +5,7 @@ import type { Child } from '../calls.ts';
 import type { ClusterClientCalls } from '../cluster-client.ts';
 import { interleave, ratioResult } from '../harness.ts';
 import type { Result } from '../harness.ts';
-import type { Stand } from '../stand.ts';
+import type { Testbed } from '../testbed.ts';
 import { eventually } from '../../test/support/wait-for.ts';
 
 interface System {
@@ -14,11 +14,15 @@ interface System {
 }
 
 /**
- * What a command costs the actor nodes, all of them together, where there are two instead of one. Two systems stand side by side on the same servers, and
- * take turns: the machine is not the same from one minute to the next.
+ * Compares the total actor CPU per command with two nodes and with one. Both systems share the NATS servers and are measured alternately,
+ * because the machine's speed drifts.
  */
-export async function measureClusterCpu(stand: Stand, servers: readonly string[], env: Readonly<Record<string, string>>): Promise<Result> {
-  const { users, commands, inFlight, rounds } = stand.sizes.cluster;
+export async function measureClusterCpu(
+  testbed: Testbed,
+  servers: readonly string[],
+  env: Readonly<Record<string, string>>,
+): Promise<Result> {
+  const { users, commands, inFlight, rounds } = testbed.sizes.cluster;
   const systems: System[] = [];
   const start = async (count: number): Promise<System> => {
     const space = `cpu-${count}`;
@@ -27,9 +31,9 @@ export async function measureClusterCpu(stand: Stand, servers: readonly string[]
     const starting = Array.from({ length: count }, async () => system.nodes.push(await startActorNode({ ...env, STARLING_SPACE: space })));
     await Promise.all(starting);
     await system.client.call('connect', { servers, space, replicas: Number(env['STARLING_LOG_REPLICAS']) });
-    await nodesSeen(system.client, count);
+    await waitForNodes(system.client, count);
     await system.client.call('register', { count: users });
-    // As many for each node, until their code is equally warm.
+    // Give each node the same amount of JIT warm-up.
     for (let round = 0; round < 3 * count; round++) await send(system);
     return system;
   };
@@ -42,15 +46,15 @@ export async function measureClusterCpu(stand: Stand, servers: readonly string[]
     return (after.reduce((sum, seconds, index) => sum + seconds - before[index]!, 0) * 1e6) / commands;
   };
   try {
-    stand.progress('cluster: CPU of one and of two actor nodes');
+    testbed.progress('cluster: CPU of one and of two actor nodes');
     const [one, two] = await Promise.all([start(1), start(2)]);
     return ratioResult(
       {
         scenario: 'cluster',
-        title: 'CPU of a command with 2 actor nodes over 1',
+        title: 'CPU per command with 2 actor nodes vs. 1',
         target: { kind: 'at most', value: 1.15 },
         unit: 'µs',
-        floorIs: 'the same with 1 actor node',
+        baselineDescription: 'the same with 1 actor node',
       },
       await interleave(
         2 * rounds,
@@ -66,7 +70,7 @@ export async function measureClusterCpu(stand: Stand, servers: readonly string[]
   }
 }
 
-/** Resolves when the client knows of as many. */
-export async function nodesSeen(client: Child<ClusterClientCalls>, nodes: number): Promise<void> {
+/** Waits until the client sees this many actor nodes. */
+export async function waitForNodes(client: Child<ClusterClientCalls>, nodes: number): Promise<void> {
   await eventually(async () => (await client.call('actorNodes', undefined)) === nodes, `${nodes} actor nodes serve`);
 }

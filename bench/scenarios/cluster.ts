@@ -6,34 +6,34 @@ import type { ClusterClientCalls } from '../cluster-client.ts';
 import type { EchoCalls } from '../echo-process.ts';
 import { interleave, ratioResult, spreadOf } from '../harness.ts';
 import type { Result } from '../harness.ts';
-import type { Stand } from '../stand.ts';
+import type { Testbed } from '../testbed.ts';
 import { startNatsCluster } from '../../test/support/nats-cluster.ts';
 import type { NatsCluster } from '../../test/support/nats-cluster.ts';
-import { measureClusterCpu, nodesSeen } from './cluster-cpu.ts';
+import { measureClusterCpu, waitForNodes } from './cluster-cpu.ts';
 import { measureClusterReplay } from './cluster-replay.ts';
 
 const space = 'bench';
 const replicas = 3;
-/** Of whoever has to be brought up again when a node joins: as many as in the real data, in the mean. */
+/** The mean stream length in the real data. Actors have to reload their streams when a node joins. */
 const commitsPerUser = 9;
 
 /** Three NATS servers on this machine, and a log of three replicas. */
-export async function measureCluster(stand: Stand): Promise<readonly Result[]> {
-  stand.progress('cluster: three NATS servers');
+export async function measureCluster(testbed: Testbed): Promise<readonly Result[]> {
+  testbed.progress('cluster: three NATS servers');
   const servers = await startNatsCluster();
   const settings = { NATS_URL: servers.urls.join(','), STARLING_LOG: 'jetstream', STARLING_LOG_REPLICAS: String(replicas) };
   try {
-    const commands = await measureCommands(stand, servers, { ...settings, STARLING_SPACE: space });
-    const cpu = await measureClusterCpu(stand, servers.urls, settings);
-    return [...commands, cpu, await measureClusterReplay(stand, { ...settings, STARLING_SPACE: 'replay' })];
+    const commands = await measureCommands(testbed, servers, { ...settings, STARLING_SPACE: space });
+    const cpu = await measureClusterCpu(testbed, servers.urls, settings);
+    return [...commands, cpu, await measureClusterReplay(testbed, { ...settings, STARLING_SPACE: 'replay' })];
   } finally {
     await servers.remove();
   }
 }
 
-/** Commands over NATS to actor nodes, against the bare operations of NATS on the same servers, by the same library from the same process. */
-async function measureCommands(stand: Stand, servers: NatsCluster, env: Readonly<Record<string, string>>): Promise<readonly Result[]> {
-  const { users, commands, inFlight, roundTrips, rounds, steadyPerSecond, steadyMs } = stand.sizes.cluster;
+/** Compares commands to actor nodes with raw NATS operations, using the same servers, library and client process. */
+async function measureCommands(testbed: Testbed, servers: NatsCluster, env: Readonly<Record<string, string>>): Promise<readonly Result[]> {
+  const { users, commands, inFlight, roundTrips, rounds, steadyPerSecond, steadyMs } = testbed.sizes.cluster;
   const nodes: ActorNode[] = [];
   const client: Child<ClusterClientCalls> = startChild(new URL('../cluster-client.ts', import.meta.url));
   const echo: Child<EchoCalls> = startChild(new URL('../echo-process.ts', import.meta.url));
@@ -44,37 +44,37 @@ async function measureCommands(stand: Stand, servers: NatsCluster, env: Readonly
   };
   const send = () => client.call('commands', { count: commands, limit: inFlight });
   try {
-    stand.progress('cluster: one actor node');
+    testbed.progress('cluster: one actor node');
     await join();
     await client.call('connect', { servers: servers.urls, space, replicas });
     await echo.call('serve', { servers: servers.urls, subject: 'bench.echo' });
     await client.call('register', { count: users });
     await client.call('commands', { count: users * (commitsPerUser - 1), limit: inFlight });
 
-    stand.progress('cluster: a node joins under load');
+    testbed.progress('cluster: a node joins under load');
     const underLoad = client.call('steady', { perSecond: steadyPerSecond, forMs: steadyMs });
-    const passing = await join();
+    const temporaryNode = await join();
     const steady = await underLoad;
     const failed = Object.entries(steady.outcomes).filter(([outcome]) => outcome !== 'accepted');
-    await nodesSeen(client, 2);
-    await passing.stop();
-    await nodesSeen(client, 1);
+    await waitForNodes(client, 2);
+    await temporaryNode.stop();
+    await waitForNodes(client, 1);
     await client.call('commands', { count: users * 2, limit: inFlight });
     await client.call('publishes', { count: users * 2, limit: inFlight, subjects: users });
 
-    stand.progress('cluster: commands and publishes in turn');
+    testbed.progress('cluster: commands and publishes in turn');
     const throughput = await interleave(
       rounds,
       () => client.call('publishes', { count: commands, limit: inFlight, subjects: users }),
       send,
     );
-    stand.progress('cluster: round trips in turn');
+    testbed.progress('cluster: round trips in turn');
     const trips = await interleave(
       rounds,
       () => client.call('bareRoundTrip', { count: roundTrips, subject: 'bench.echo' }),
       () => client.call('roundTrip', { count: roundTrips }),
     );
-    stand.progress('cluster: reading the log');
+    testbed.progress('cluster: reading the log');
     const reads = await interleave(
       rounds,
       () => client.call('bareRead', { stream: `STARLING_${space}` }),
@@ -89,7 +89,7 @@ async function measureCommands(stand: Stand, servers: NatsCluster, env: Readonly
           title: `commands over NATS, JetStream log, ${inFlight} in flight, 1 actor node`,
           target: { kind: 'at least', value: 0.4 },
           unit: 'commands/s',
-          floorIs: 'asynchronous JetStream publishes with expected sequence from one bare client, as many in flight',
+          baselineDescription: 'asynchronous JetStream publishes with expected sequence from one bare client, at the same concurrency',
         },
         throughput,
       ),
@@ -99,7 +99,7 @@ async function measureCommands(stand: Stand, servers: NatsCluster, env: Readonly
           title: 'reading the log from JetStream, decoded and checked',
           target: { kind: 'at least', value: 0.4 },
           unit: 'commits/s',
-          floorIs: 'a bare consumer that reads the same stream',
+          baselineDescription: 'a bare consumer that reads the same stream',
         },
         reads,
       ),
@@ -109,7 +109,7 @@ async function measureCommands(stand: Stand, servers: NatsCluster, env: Readonly
           title: 'round trip of one command at low load',
           target: { kind: 'at most', value: 1.5 },
           unit: 'ms',
-          floorIs: 'a bare NATS request and a bare synchronous publish, one after the other',
+          baselineDescription: 'a bare NATS request and a bare synchronous publish, one after the other',
         },
         trips,
       ),

@@ -10,50 +10,55 @@ import { interleave, ratioResult } from '../harness.ts';
 import type { Result, Target } from '../harness.ts';
 import type { PeerCalls } from '../peers/peer-process.ts';
 import type { Server } from '../peers/start.ts';
-import type { Stand } from '../stand.ts';
+import type { Testbed } from '../testbed.ts';
 
-/** Operations for each second of CPU: of the main thread, of the busiest thread of JavaScript, and of all processes with PostgreSQL. */
-type Yield = Readonly<Record<'main' | 'busiest' | 'all', number>>;
+/** Operations per CPU second of the main thread, of the busiest JavaScript thread, and of all processes including PostgreSQL. */
+type Efficiency = Readonly<Record<'main' | 'busiest' | 'all', number>>;
 
-/** Posts with `--cores 4` beside plain SQL in one process. Counted in CPU, so that a machine with two cores can tell. */
-export async function measureCores(stand: Stand): Promise<readonly Result[]> {
-  const { rounds, roundMs, warmUpMsMax, connections, commandsInFlight } = stand.sizes;
-  stand.progress('cores: importing the data');
-  const system = await stand.startSystem('cores', { STARLING_CORES: '4' });
+/** Compares posts with `--cores 4` to single-process plain SQL. It measures CPU time, so it also works on a two-core machine. */
+export async function measureCores(testbed: Testbed): Promise<readonly Result[]> {
+  const { rounds, roundMs, warmUpMsMax, connections, commandsInFlight } = testbed.sizes;
+  testbed.progress('cores: importing the data');
+  const system = await testbed.startSystem('cores', { STARLING_CORES: '4' });
   const peer: Child<PeerCalls> = startChild(new URL('../peers/peer-process.ts', import.meta.url), { nodeOptions });
   try {
-    await system.call('importFiles', { ...stand.input, inFlight: commandsInFlight });
+    await system.call('importFiles', { ...testbed.input, inFlight: commandsInFlight });
     await system.call('vacuumed', undefined);
     const [people, database] = [await system.call('openSessions', {}), await system.call('findDatabase', undefined)];
-    const directory = join(stand.folder, 'cores-sql');
+    const directory = join(testbed.folder, 'cores-sql');
     await mkdir(directory);
     const sql = { pid: peer.pid, ...(await peer.call('start', { name: 'plain-sql', directory, database, people })) };
 
-    const plan = { connections, tokens: people.map(({ token }) => token), bodies: stand.texts.map(createPost), expect: expected.mutation };
+    const plan = {
+      connections,
+      tokens: people.map(({ token }) => token),
+      bodies: testbed.texts.map(createPost),
+      expect: expected.mutation,
+    };
     let from = 0;
-    const posts = (server: Server, yields: Yield[]) => async () =>
-      yields.push(
-        await yieldOf(server.pid, async () => {
-          const { answered } = await stand.load({ ...plan, port: server.port, forMs: roundMs, from });
-          from += answered;
+    const posts = (server: Server, samples: Efficiency[]) => async () =>
+      samples.push(
+        await measureEfficiency(server.pid, async () => {
+          const { succeeded } = await testbed.load({ ...plan, port: server.port, forMs: roundMs, from });
+          from += succeeded;
           await system.call('caughtUp', undefined);
-          return answered;
+          return succeeded;
         }),
       );
-    stand.progress(`cores: ${rounds} rounds`);
-    for (const { port } of [system, sql]) await stand.load({ ...plan, port, forMs: warmUpMsMax, requestsMax: 3 * people.length });
-    const [floors, subjects]: [Yield[], Yield[]] = [[], []];
-    await interleave(rounds, posts(sql, floors), posts(system, subjects));
+    testbed.progress(`cores: ${rounds} rounds`);
+    for (const { port } of [system, sql]) await testbed.load({ ...plan, port, forMs: warmUpMsMax, requestsMax: 3 * people.length });
+    const [baselines, subjects]: [Efficiency[], Efficiency[]] = [[], []];
+    await interleave(rounds, posts(sql, baselines), posts(system, subjects));
 
-    const row = (of: keyof Yield, title: string, target?: Target) =>
+    const row = (of: keyof Efficiency, title: string, target?: Target) =>
       ratioResult(
-        { scenario: 'cores', title, unit: 'posts/CPU s', floorIs: 'an INSERT, from one process', ...(target && { target }) },
-        floors.map((floor, round) => ({ floor: floor[of], subject: subjects[round]![of] })),
+        { scenario: 'cores', title, unit: 'posts/CPU s', baselineDescription: 'an INSERT, from one process', ...(target && { target }) },
+        baselines.map((floor, round) => ({ floor: floor[of], subject: subjects[round]![of] })),
       );
     return [
-      row('main', 'posts, durable, with --cores 4 over plain SQL, by CPU of the main thread', { kind: 'at least', value: 1.5 }),
-      row('busiest', 'the same by CPU of the busiest thread'),
-      row('all', 'the same by all CPU'),
+      row('main', 'durable posts with --cores 4 vs. plain SQL, main thread', { kind: 'at least', value: 1.5 }),
+      row('busiest', 'the same, busiest thread'),
+      row('all', 'the same, total CPU'),
     ];
   } finally {
     await Promise.all([peer.stop(), system.stop()]);
@@ -61,7 +66,7 @@ export async function measureCores(stand: Stand): Promise<readonly Result[]> {
 }
 
 /** `work` returns how many operations it did. */
-async function yieldOf(pid: number, work: () => Promise<number>): Promise<Yield> {
+async function measureEfficiency(pid: number, work: () => Promise<number>): Promise<Efficiency> {
   const processes = [pid, ...(await workersOf(pid))];
   const read = () => Promise.all([cpuSecondsOf(pid), ...processes.map(secondsOfMainThread)]);
   const [before, done, after] = [await read(), await work(), await read()];

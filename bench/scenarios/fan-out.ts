@@ -3,15 +3,19 @@ import type { Child } from '../calls.ts';
 import type { FanOutCalls } from '../fan-out-process.ts';
 import { ratioResult } from '../harness.ts';
 import type { Result } from '../harness.ts';
-import type { Stand } from '../stand.ts';
+import type { Testbed } from '../testbed.ts';
 
-/** A post of the most followed user to all followers, each subscribed over a socket of their own, against a bare broadcast to as many. */
-export async function measureFanOut(stand: Stand): Promise<readonly Result[]> {
-  const { subscribers, rounds, fanOutPosts } = stand.sizes;
-  const child: Child<FanOutCalls> = startChild(new URL('../fan-out-process.ts', import.meta.url), { onProgress: stand.progress });
+/** Compares delivering a post to all followers of the most followed user with a plain WebSocket broadcast. */
+export async function measureFanOut(testbed: Testbed): Promise<readonly Result[]> {
+  const { subscribers, rounds, fanOutPosts } = testbed.sizes;
+  const child: Child<FanOutCalls> = startChild(new URL('../fan-out-process.ts', import.meta.url), { onProgress: testbed.progress });
   try {
     const measured = await child.call('measure', { subscribers, rounds, posts: fanOutPosts });
-    const about = { scenario: 'fan-out', unit: 'deliveries/s', floorIs: 'bare ws broadcast of as many bytes to as many sockets' };
+    const about = {
+      scenario: 'fan-out',
+      unit: 'deliveries/s',
+      baselineDescription: 'bare ws broadcast with the same message size and socket count',
+    };
     const count = subscribers.toLocaleString('en-US');
     return [
       ratioResult(

@@ -3,29 +3,30 @@ import { expected, homeTimeline, publicTimeline, siteHome, userTimeline } from '
 import { interleave, median, ratioResult, spreadOf } from '../harness.ts';
 import type { Result } from '../harness.ts';
 import type { LoadPlan } from '../load.ts';
-import type { Stand } from '../stand.ts';
+import type { Testbed } from '../testbed.ts';
 
-/** Pages of 20 of the home timelines of all users in turn, against the same gateway that has such a page in a constant. Then other timelines against these. */
-export async function measureHome(stand: Stand): Promise<readonly Result[]> {
-  const system = await stand.loaded();
-  const { rounds, roundMs, warmUpMsMax, connections } = stand.sizes;
-  const tokens = await stand.tokens();
+/** Compares home timeline pages for all users with a constant page, and then other timelines with the home timeline. */
+export async function measureHome(testbed: Testbed): Promise<readonly Result[]> {
+  const system = await testbed.loaded();
+  const { rounds, roundMs, warmUpMsMax, connections } = testbed.sizes;
+  const tokens = await testbed.tokens();
   const entries = await system.call('prepareConstantPage', undefined);
   let from = 0;
   const plan = { connections, tokens, bodies: [homeTimeline], expect: expected.homeTimeline };
-  const profiles = { bodies: (await stand.people()).map(({ handle }) => userTimeline(handle)), expect: expected.userTimeline };
+  const profiles = { bodies: (await testbed.sessions()).map(({ handle }) => userTimeline(handle)), expect: expected.userTimeline };
   const pages =
-    (port: number, others: Partial<LoadPlan> = {}) =>
+    (port: number, overrides: Partial<LoadPlan> = {}) =>
     async () => {
-      const result = await stand.load({ ...plan, ...others, port, forMs: roundMs, from });
-      from += result.answered;
+      const result = await testbed.load({ ...plan, ...overrides, port, forMs: roundMs, from });
+      from += result.succeeded;
       return result.perSecond;
     };
-  stand.progress('home timelines: warm-up');
-  // Everybody once, so that both gateways know all sessions.
-  for (const port of [system.floorPort, system.port]) await stand.load({ ...plan, port, forMs: warmUpMsMax, requestsMax: tokens.length });
-  stand.progress(`home timelines: ${rounds} rounds`);
-  const overHome = { scenario: 'home', unit: 'pages/s', floorIs: 'home timeline pages of 20' };
+  testbed.progress('home timelines: warm-up');
+  // Warm up both gateways' session caches.
+  for (const port of [system.baselinePort, system.port])
+    await testbed.load({ ...plan, port, forMs: warmUpMsMax, requestsMax: tokens.length });
+  testbed.progress(`home timelines: ${rounds} rounds`);
+  const versusHome = { scenario: 'home', unit: 'pages/s', baselineDescription: 'home timeline pages of 20' };
   return [
     ratioResult(
       {
@@ -33,45 +34,45 @@ export async function measureHome(stand: Stand): Promise<readonly Result[]> {
         title: 'home timeline pages of 20',
         target: { kind: 'at least', value: 0.9 },
         unit: 'pages/s',
-        floorIs: 'the same gateway returning such a page from a constant',
-        notes: [`${tokens.length.toLocaleString('en-US')} users in turn, ${entries} entries a page in the mean and in the constant`],
+        baselineDescription: 'the same gateway returning such a page from a constant',
+        notes: [`${tokens.length.toLocaleString('en-US')} users in turn, ${entries} entries per page on average and in the baseline`],
       },
-      await interleave(rounds, pages(system.floorPort), pages(system.port)),
+      await interleave(rounds, pages(system.baselinePort), pages(system.port)),
     ),
     ratioResult(
-      { ...overHome, title: 'public timeline pages of 20, over home timelines' },
+      { ...versusHome, title: 'public timeline pages of 20 vs. home timelines' },
       await interleave(rounds, pages(system.port), pages(system.port, { bodies: [publicTimeline], expect: expected.publicTimeline })),
     ),
     ratioResult(
-      { ...overHome, title: 'profiles with 20 posts, over home timelines' },
+      { ...versusHome, title: 'profiles with 20 posts vs. home timelines' },
       await interleave(rounds, pages(system.port), pages(system.port, profiles)),
     ),
-    await measureSiteHome(stand, { scenario: 'home', title: "CPU of the site's home page, with counts and marks" }),
+    await measureSiteHome(testbed, { scenario: 'home', title: 'CPU per website home page, with counts and viewer state' }),
   ];
 }
 
 const writesPerSecond = 50;
 
-/** The site's own document, for all users in turn: CPU of the node and PostgreSQL. `writes` go on meanwhile, and their CPU counts too. */
+/** Measures the node and PostgreSQL CPU for the web client's home query. `writes` run concurrently, and their CPU is included. */
 export async function measureSiteHome(
-  stand: Stand,
+  testbed: Testbed,
   about: Pick<Result, 'scenario' | 'title'>,
   writes?: readonly string[],
 ): Promise<Result> {
-  const { pid, port } = await stand.loaded();
-  const { rounds, roundMs, warmUpMsMax, connections } = stand.sizes;
-  const tokens = await stand.tokens();
+  const { pid, port } = await testbed.loaded();
+  const { rounds, roundMs, warmUpMsMax, connections } = testbed.sizes;
+  const tokens = await testbed.tokens();
   const plan = { port, connections, tokens, bodies: [siteHome], expect: expected.siteHome, forMs: roundMs };
-  stand.progress(about.title);
+  testbed.progress(about.title);
   let from = 0;
-  const round = async (others: Partial<LoadPlan> = {}) => {
+  const round = async (overrides: Partial<LoadPlan> = {}) => {
     const before = await cpuSecondsOf(pid);
-    const [{ answered, perSecond }] = await Promise.all([
-      stand.load({ ...plan, from, ...others }),
-      writes && stand.load({ ...plan, from, connections: 8, bodies: writes, expect: expected.mutation, ratePerSecond: writesPerSecond }),
+    const [{ succeeded, perSecond }] = await Promise.all([
+      testbed.load({ ...plan, from, ...overrides }),
+      writes && testbed.load({ ...plan, from, connections: 8, bodies: writes, expect: expected.mutation, ratePerSecond: writesPerSecond }),
     ]);
-    from += answered;
-    return { perSecond, micros: ((await cpuSecondsOf(pid)) - before) * (1e6 / answered) };
+    from += succeeded;
+    return { perSecond, micros: ((await cpuSecondsOf(pid)) - before) * (1e6 / succeeded) };
   };
   const first = await round({ forMs: warmUpMsMax, requestsMax: tokens.length });
   const measured = [];
@@ -84,7 +85,7 @@ export async function measureSiteHome(
     subject: { median: median(measured.map(({ perSecond }) => perSecond)), unit: 'pages/s' },
     notes: [
       `node and PostgreSQL; ${Math.round(first.micros)} µs while warming up`,
-      ...(writes ? [`with the CPU of ${writesPerSecond} likes and posts a second`] : []),
+      ...(writes ? [`includes the CPU of ${writesPerSecond} likes and posts per second`] : []),
     ],
   };
 }

@@ -1,22 +1,22 @@
 import { ratioResult } from '../harness.ts';
 import type { Result, Round } from '../harness.ts';
-import type { Stand } from '../stand.ts';
+import type { Testbed } from '../testbed.ts';
 
 /**
- * The real import into an empty system whose projections run, against LMDB appends of the same bytes. Every round starts a system
- * of its own; the last one stays for the scenarios that need the data.
+ * Compares an import into an empty system, with projections running, to LMDB appends of the same bytes. Each round starts a new system. The
+ * last one is reused by later scenarios.
  */
-export async function measureImport(stand: Stand): Promise<readonly Result[]> {
-  const { importRounds, commandsInFlight } = stand.sizes;
+export async function measureImport(testbed: Testbed): Promise<readonly Result[]> {
+  const { importRounds, commandsInFlight } = testbed.sizes;
   const rounds: Round[] = [];
   for (let round = 1; round <= importRounds; round++) {
-    stand.progress(`import: round ${round} of ${importRounds}`);
-    const system = await stand.startSystem(`import-${round}`);
-    const { commands, seconds } = await system.call('importFiles', { ...stand.input, inFlight: commandsInFlight });
+    testbed.progress(`import: round ${round} of ${importRounds}`);
+    const system = await testbed.startSystem(`import-${round}`);
+    const { commands, seconds } = await system.call('importFiles', { ...testbed.input, inFlight: commandsInFlight });
     await system.call('caughtUp', undefined);
-    const { perSecond } = await system.call('logFloor', { folder: stand.folder, inFlight: commandsInFlight });
+    const { perSecond } = await system.call('logBaseline', { folder: testbed.folder, inFlight: commandsInFlight });
     rounds.push({ subject: commands / seconds, floor: perSecond });
-    if (round === importRounds) await stand.keep(system);
+    if (round === importRounds) await testbed.setLoaded(system);
     else await system.stop();
   }
   return [
@@ -26,7 +26,7 @@ export async function measureImport(stand: Stand): Promise<readonly Result[]> {
         title: `import, ${commandsInFlight} in flight`,
         target: { kind: 'at least', value: 0.2 },
         unit: 'commands/s',
-        floorIs: `LMDB appends of the same events, ${commandsInFlight} in flight, synced`,
+        baselineDescription: `LMDB appends of the same events, ${commandsInFlight} in flight, synced`,
       },
       rounds,
     ),

@@ -5,24 +5,23 @@ import type { FollowsSize } from '../generated-follows.ts';
 import type { Result } from '../harness.ts';
 import type { IndexMemory, IndexMemoryCalls } from '../index-memory-process.ts';
 import type { MemoryCalls } from '../memory-process.ts';
-import type { Stand } from '../stand.ts';
+import type { Testbed } from '../testbed.ts';
 
 const idleActorBytes = 2_048;
 const rememberedCommandBytes = 32;
 const manyPostsBytes = 250 * 1_024;
 
-/** Heap of actors, and the memory of the index for home timelines. */
-export async function measureMemory(stand: Stand): Promise<readonly Result[]> {
-  return [...(await measureActors(stand)), ...(await measureIndex(stand))];
+export async function measureMemory(testbed: Testbed): Promise<readonly Result[]> {
+  return [...(await measureActors(testbed)), ...(await measureIndex(testbed))];
 }
 
-/** Heap of actors, counted after a full collection: all that a passivation gives back. */
-async function measureActors(stand: Stand): Promise<readonly Result[]> {
-  stand.progress('memory of actors');
+/** Measures the heap that passivation frees, after a full collection. */
+async function measureActors(testbed: Testbed): Promise<readonly Result[]> {
+  testbed.progress('memory of actors');
   const child: Child<MemoryCalls> = startChild(new URL('../memory-process.ts', import.meta.url), { nodeOptions: ['--expose-gc'] });
-  const { posts, passivated } = stand.sizes.memory;
+  const { posts, passivated } = testbed.sizes.memory;
   try {
-    const found = await child.call('measure', { input: stand.input, sizes: stand.sizes.memory });
+    const found = await child.call('measure', { input: testbed.input, sizes: testbed.sizes.memory });
     const size = (title: string, bytes: number, value: number, notes: readonly string[]): Result => ({
       scenario: 'memory',
       title,
@@ -37,11 +36,11 @@ async function measureActors(stand: Stand): Promise<readonly Result[]> {
         `mean of ${found.actors.toLocaleString('en-US')} actors that remember ${remembered} commands each`,
       ]),
       size(`actor with ${posts.toLocaleString('en-US')} posts`, found.bytesOf10kPosts, manyPostsBytes, [
-        `made in the course of a year; ${Math.round(found.bytesOf10kPostsToday / 1_024)} KB when all were made today, so that all their commands are remembered`,
+        `posted over a year; ${Math.round(found.bytesOf10kPostsToday / 1_024)} KB if posted in one day, when all command ids are retained`,
       ]),
       {
         scenario: 'memory',
-        title: `left after ${passivated.toLocaleString('en-US')} actors were put away`,
+        title: `retained after passivating ${passivated.toLocaleString('en-US')} actors`,
         measured: spreadOf([found.leftAfterPassivation * 100]),
         unit: '% of the heap',
         target: { kind: 'at most', value: 1 },
@@ -53,11 +52,11 @@ async function measureActors(stand: Stand): Promise<readonly Result[]> {
   }
 }
 
-/** What a gateway needs to know who follows whom. Measured twice, since it grows with users and with follows. */
-async function measureIndex(stand: Stand): Promise<readonly Result[]> {
-  const { users, followsPerUser } = stand.sizes.index;
+/** Measures a gateway's follow graph at two sizes, to separate the cost per user from the cost per follow. */
+async function measureIndex(testbed: Testbed): Promise<readonly Result[]> {
+  const { users, followsPerUser } = testbed.sizes.index;
   const measure = async (size: FollowsSize): Promise<IndexMemory> => {
-    stand.progress(`memory of the index: ${size.followsPerUser} follows a user`);
+    testbed.progress(`index memory: ${size.followsPerUser} follows per user`);
     const child: Child<IndexMemoryCalls> = startChild(new URL('../index-memory-process.ts', import.meta.url), {
       nodeOptions: ['--expose-gc'],
     });
@@ -71,7 +70,7 @@ async function measureIndex(stand: Stand): Promise<readonly Result[]> {
   const all = await measure({ users, followsPerUser });
   const perFollow = (all.bytes - few.bytes) / (all.follows - few.follows);
   const perUser = (all.bytes - perFollow * all.follows) / users;
-  const title = 'index of home timelines';
+  const title = 'home timeline index';
   const size = (what: string, value: number, unit: string) => ({
     scenario: 'memory',
     title: `${title}, ${what}`,
@@ -80,11 +79,11 @@ async function measureIndex(stand: Stand): Promise<readonly Result[]> {
   });
   return [
     {
-      ...size(`${users.toLocaleString('en-US')} users who follow ${followsPerUser} others in the mean`, all.bytes / 1e9, 'GB'),
+      ...size(`${users.toLocaleString('en-US')} users, ${followsPerUser} follows on average`, all.bytes / 1e9, 'GB'),
       target: { kind: 'at most', value: 2 },
-      notes: [`loaded in ${all.seconds.toFixed(0)} s; posts come on top`],
+      notes: [`loaded in ${all.seconds.toFixed(0)} s; excluding posts`],
     },
-    { ...size('for each user', perUser, 'B'), notes: [] },
-    { ...size('for each follow', perFollow, 'B'), notes: [] },
+    { ...size('per user', perUser, 'B'), notes: [] },
+    { ...size('per follow', perFollow, 'B'), notes: [] },
   ];
 }

@@ -7,26 +7,26 @@ import { interleave, ratioResult } from '../harness.ts';
 import type { Result, Target } from '../harness.ts';
 import { startPeers } from '../peers/start.ts';
 import type { Server } from '../peers/start.ts';
-import type { Person, Stand } from '../stand.ts';
+import type { UserSession, Testbed } from '../testbed.ts';
 
 const scenario = 'peers';
 const atLeast = (value: number): Target => ({ kind: 'at least', value });
 const atMost = (value: number): Target => ({ kind: 'at most', value });
 
-/** Starling beside what a team would write first, on the same data: home timelines as a join in PostgreSQL, and as lists in Redis. */
-export async function measurePeers(stand: Stand): Promise<readonly Result[]> {
-  const people = await stand.people();
-  const readers = await addReaders(stand, people);
-  const starling = await stand.loaded();
-  const { sql, redis, stop } = await startPeers(stand, [...people, ...readers.few, ...readers.many]);
+/** Compares Starling with two conventional designs on the same data: a PostgreSQL join and Redis lists. */
+export async function measurePeers(testbed: Testbed): Promise<readonly Result[]> {
+  const people = await testbed.sessions();
+  const readers = await addReaders(testbed, people);
+  const starling = await testbed.loaded();
+  const { sql, redis, stop } = await startPeers(testbed, [...people, ...readers.few, ...readers.many]);
   try {
     return [
-      ...(await comparePages(stand, starling, sql, redis)),
-      await compareReaders(stand, 'CPU of a page', starling, readers, atMost(1.5)),
-      await compareReaders(stand, 'the same in a Redis fan-out', redis, readers),
-      await compareReaders(stand, 'the same in plain SQL', sql, readers),
-      await compareArrival(stand, starling, sql),
-      ...(await comparePosts(stand, starling, sql, redis)),
+      ...(await comparePages(testbed, starling, sql, redis)),
+      await compareReaders(testbed, 'CPU per page', starling, readers, atMost(1.5)),
+      await compareReaders(testbed, 'Redis fan-out: CPU per page', redis, readers),
+      await compareReaders(testbed, 'plain SQL: CPU per page', sql, readers),
+      await compareArrival(testbed, starling, sql),
+      ...(await comparePosts(testbed, starling, sql, redis)),
     ];
   } finally {
     await stop();
@@ -34,27 +34,27 @@ export async function measurePeers(stand: Stand): Promise<readonly Result[]> {
 }
 
 interface Readers {
-  readonly few: readonly Person[];
-  readonly many: readonly Person[];
+  readonly few: readonly UserSession[];
+  readonly many: readonly UserSession[];
 }
 
-/** People who follow few and many of the others, evenly spread. They do not follow the most followed one, whose followers are counted. */
-async function addReaders(stand: Stand, people: readonly Person[]): Promise<Readers> {
-  stand.progress('peers: people who follow few and many');
-  const { peers, commandsInFlight } = stand.sizes;
-  const system = await stand.loaded();
+/** Adds users with few and with many follows, spread evenly. They skip the most followed user, whose followers are measured separately. */
+async function addReaders(testbed: Testbed, people: readonly UserSession[]): Promise<Readers> {
+  testbed.progress('peers: adding users with few and many follows');
+  const { peers, commandsInFlight } = testbed.sizes;
+  const system = await testbed.loaded();
   const { author } = await system.call('mostFollowed', undefined);
   const others = people.filter(({ handle }) => handle !== author);
   const lines = ['follower,followee'];
   const named = (follows: number) =>
     Array.from({ length: peers.readers }, (_, reader) => {
       const follower = `follows_${follows}_${reader}`;
-      for (let made = 0; made < follows; made += 1)
-        lines.push(`${follower},${others[(reader + Math.floor((made * others.length) / follows)) % others.length]!.handle}`);
+      for (let index = 0; index < follows; index += 1)
+        lines.push(`${follower},${others[(reader + Math.floor((index * others.length) / follows)) % others.length]!.handle}`);
       return follower;
     });
   const handles = { few: named(peers.few), many: named(peers.many) };
-  const follows = join(stand.folder, 'readers.csv');
+  const follows = join(testbed.folder, 'readers.csv');
   await writeFile(follows, lines.join('\n'));
   await system.call('importFiles', { follows, inFlight: commandsInFlight });
   await system.call('caughtUp', undefined);
@@ -65,94 +65,94 @@ async function addReaders(stand: Stand, people: readonly Person[]): Promise<Read
   };
 }
 
-async function comparePages(stand: Stand, starling: Server, sql: Server, redis: Server): Promise<readonly Result[]> {
-  const { rounds, roundMs, warmUpMsMax, connections } = stand.sizes;
-  const plan = { connections, tokens: await stand.tokens(), bodies: [homeTimeline], expect: expected.homeTimeline };
+async function comparePages(testbed: Testbed, starling: Server, sql: Server, redis: Server): Promise<readonly Result[]> {
+  const { rounds, roundMs, warmUpMsMax, connections } = testbed.sizes;
+  const plan = { connections, tokens: await testbed.tokens(), bodies: [homeTimeline], expect: expected.homeTimeline };
   let from = 0;
   const pages =
     ({ port }: Server) =>
     async () => {
-      const { answered, perSecond } = await stand.load({ ...plan, port, forMs: roundMs, from });
-      from += answered;
+      const { succeeded, perSecond } = await testbed.load({ ...plan, port, forMs: roundMs, from });
+      from += succeeded;
       return perSecond;
     };
-  stand.progress('peers: warm-up');
-  for (const { port } of [starling, sql, redis]) await stand.load({ ...plan, port, forMs: warmUpMsMax, requestsMax: plan.tokens.length });
-  stand.progress('peers: home timelines');
+  testbed.progress('peers: warm-up');
+  for (const { port } of [starling, sql, redis]) await testbed.load({ ...plan, port, forMs: warmUpMsMax, requestsMax: plan.tokens.length });
+  testbed.progress('peers: home timelines');
   const about = { scenario, unit: 'pages/s' };
   return [
     ratioResult(
-      { ...about, title: 'home timeline pages over a Redis fan-out', target: atLeast(1.6), floorIs: 'lists of post ids in Redis' },
+      { ...about, title: 'home timeline pages vs. Redis fan-out', target: atLeast(1.6), baselineDescription: 'lists of post ids in Redis' },
       await interleave(rounds, pages(redis), pages(starling)),
     ),
     ratioResult(
-      { ...about, title: 'home timeline pages over plain SQL', floorIs: 'a join in PostgreSQL' },
+      { ...about, title: 'home timeline pages vs. plain SQL', baselineDescription: 'a join in PostgreSQL' },
       await interleave(rounds, pages(sql), pages(starling)),
     ),
   ];
 }
 
-/** CPU of all processes of one system: gateway, database and what else it started. */
-async function compareReaders(stand: Stand, what: string, { pid, port }: Server, readers: Readers, target?: Target): Promise<Result> {
-  const { rounds, connections, peers } = stand.sizes;
-  const cpuOf = (people: readonly Person[]) => async () => {
+/** Measures the CPU of all processes of a system, including its database. */
+async function compareReaders(testbed: Testbed, what: string, { pid, port }: Server, readers: Readers, target?: Target): Promise<Result> {
+  const { rounds, connections, peers } = testbed.sizes;
+  const cpuOf = (people: readonly UserSession[]) => async () => {
     const before = await cpuSecondsOf(pid);
     const tokens = people.map(({ token }) => token);
     const plan = { port, connections, tokens, bodies: [homeTimeline], expect: expected.homeTimeline, forMs: peers.cpuMs };
-    const { answered } = await stand.load(plan);
-    return ((await cpuSecondsOf(pid)) - before) * (1e6 / answered);
+    const { succeeded } = await testbed.load(plan);
+    return ((await cpuSecondsOf(pid)) - before) * (1e6 / succeeded);
   };
-  stand.progress(`peers: ${what} for people who follow few and many`);
+  testbed.progress(`peers: ${what} with few and many follows`);
   await cpuOf(readers.many)();
   const [few, many] = [peers.few, peers.many].map((count) => count.toLocaleString('en-US'));
   return ratioResult(
     {
       scenario,
-      title: `${what}, who follows ${many} over who follows ${few}`,
+      title: `${what}, following ${many} vs. ${few}`,
       ...(target && { target }),
       unit: 'µs',
-      floorIs: `who follows ${few}`,
+      baselineDescription: `a user who follows ${few}`,
     },
     await interleave(rounds, cpuOf(readers.few), cpuOf(readers.many)),
   );
 }
 
-async function compareArrival(stand: Stand, starling: Server, sql: Server): Promise<Result> {
-  const { rounds, connections } = stand.sizes;
-  const { author, followers } = await (await stand.loaded()).call('mostFollowed', undefined);
-  const tokens = new Map((await stand.people()).map(({ handle, token }) => [handle, token]));
+async function compareArrival(testbed: Testbed, starling: Server, sql: Server): Promise<Result> {
+  const { rounds, connections } = testbed.sizes;
+  const { author, followers } = await (await testbed.loaded()).call('mostFollowed', undefined);
+  const tokens = new Map((await testbed.sessions()).map(({ handle, token }) => [handle, token]));
   const arrival =
     ({ port }: Server) =>
     () =>
-      stand.arrival({
+      testbed.arrival({
         port,
         connections,
         author: tokens.get(author)!,
         followers: followers.map((handle) => tokens.get(handle)!),
         text: `News for everybody: ${randomUUID()}`,
       });
-  stand.progress('peers: a post to all followers');
+  testbed.progress('peers: a post to all followers');
   return ratioResult(
     {
       scenario,
-      title: `a post until the last of ${followers.length.toLocaleString('en-US')} followers has read it, over plain SQL`,
+      title: `time until all ${followers.length.toLocaleString('en-US')} followers have read a post vs. plain SQL`,
       target: atMost(1),
       unit: 'ms',
-      floorIs: 'a join in PostgreSQL',
+      baselineDescription: 'a join in PostgreSQL',
     },
     await interleave(rounds, arrival(sql), arrival(starling)),
   );
 }
 
-async function comparePosts(stand: Stand, starling: Server, sql: Server, redis: Server): Promise<readonly Result[]> {
-  const { rounds, roundMs, connections } = stand.sizes;
-  const tokens = await stand.tokens();
-  const bodies = stand.texts.map(createPost);
+async function comparePosts(testbed: Testbed, starling: Server, sql: Server, redis: Server): Promise<readonly Result[]> {
+  const { rounds, roundMs, connections } = testbed.sizes;
+  const tokens = await testbed.tokens();
+  const bodies = testbed.texts.map(createPost);
   let from = 0;
   const posts =
     ({ port }: Server) =>
     async () => {
-      const { answered, perSecond } = await stand.load({
+      const { succeeded, perSecond } = await testbed.load({
         port,
         connections,
         tokens,
@@ -161,19 +161,19 @@ async function comparePosts(stand: Stand, starling: Server, sql: Server, redis: 
         forMs: roundMs,
         from,
       });
-      from += answered;
+      from += succeeded;
       return perSecond;
     };
-  stand.progress('peers: posts');
+  testbed.progress('peers: posts');
   for (const server of [starling, sql, redis]) await posts(server)();
   const about = { scenario, unit: 'posts/s' };
   return [
     ratioResult(
-      { ...about, title: 'posts, durable, over plain SQL', target: atLeast(1), floorIs: 'an INSERT' },
+      { ...about, title: 'durable posts vs. plain SQL', target: atLeast(1), baselineDescription: 'an INSERT' },
       await interleave(rounds, posts(sql), posts(starling)),
     ),
     ratioResult(
-      { ...about, title: 'posts, durable, over a Redis fan-out', floorIs: 'pushes to the lists of all followers, synced' },
+      { ...about, title: 'durable posts vs. Redis fan-out', baselineDescription: 'pushes to the lists of all followers, synced' },
       await interleave(rounds, posts(redis), posts(starling)),
     ),
   ];

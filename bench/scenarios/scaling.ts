@@ -3,47 +3,46 @@ import { median, spreadOf } from '../harness.ts';
 import type { Result } from '../harness.ts';
 import { figure } from '../table.ts';
 import { writePopulation } from '../population.ts';
-import type { Stand, System } from '../stand.ts';
+import type { Testbed, System } from '../testbed.ts';
 
-interface Sized {
+interface SizedSystem {
   readonly users: number;
   readonly system: System;
   readonly people: readonly { readonly handle: string; readonly token: string }[];
-  /** Who resumes, and from where. */
+  /** The clients that resume subscriptions, with their cursors. */
   readonly resuming: readonly { readonly token: string; readonly after: string }[];
 }
 
-/** One operation: returns how many a second a system carries out. */
-type Operation = (sized: Sized, round: number) => Promise<number>;
+/** Returns operations per second. */
+type Operation = (sized: SizedSystem, round: number) => Promise<number>;
 
 const resumedEntries = 4;
-/** Users who are asked for their home timeline in search of those who resume. */
-const lookedAtMax = 200;
+/** The number of users sampled when choosing clients for the resume test. */
+const candidatesMax = 200;
 const seed = 3;
 
 /**
- * What an operation costs in a small network and in a large one with the same mean degree. The systems run side by side and are
- * measured in turn, so that each round compares them under the same conditions. Reads come first: posts would lengthen the pages
- * of a small network more than those of a large one.
+ * Compares the cost of operations in small and large networks with the same mean degree. The systems run concurrently and are measured
+ * alternately, so that conditions are equal. Reads come first, because new posts would lengthen pages more in a small network.
  */
-export async function measureScaling(stand: Stand): Promise<readonly Result[]> {
-  const { users, rounds, roundMs, connections } = stand.sizes.scaling;
-  const { warmUpMsMax } = stand.sizes;
-  const systems: Sized[] = [];
+export async function measureScaling(testbed: Testbed): Promise<readonly Result[]> {
+  const { users, rounds, roundMs, connections } = testbed.sizes.scaling;
+  const { warmUpMsMax } = testbed.sizes;
+  const systems: SizedSystem[] = [];
   try {
-    for (const count of users) systems.push(await populate(stand, count));
+    for (const count of users) systems.push(await populate(testbed, count));
     const homePage = { bodies: [homeTimeline], expect: expected.homeTimeline };
-    // Everybody once, so that all sessions are known: in a large network most would be looked up in PostgreSQL while they are measured, in a small one none.
+    // Warm up the session cache. Otherwise only the large network would look up sessions in PostgreSQL during the measurement.
     for (const { system, people } of systems) {
-      stand.progress(`warm-up at ${people.length} users`);
+      testbed.progress(`warm-up at ${people.length} users`);
       const warmUp = { tokens: people.map(({ token }) => token), forMs: warmUpMsMax, requestsMax: people.length };
-      await stand.load({ port: system.port, connections, ...homePage, ...warmUp });
+      await testbed.load({ port: system.port, connections, ...homePage, ...warmUp });
     }
-    const load = (of: (sized: Sized) => { bodies: readonly string[]; expect: string }): Operation => {
+    const load = (of: (sized: SizedSystem) => { bodies: readonly string[]; expect: string }): Operation => {
       return async (sized, round) => {
         const tokens = sized.people.map((person) => person.token);
         const from = Math.floor((round * tokens.length) / (rounds + 1));
-        const result = await stand.load({ port: sized.system.port, connections, tokens, ...of(sized), forMs: roundMs, from });
+        const result = await testbed.load({ port: sized.system.port, connections, tokens, ...of(sized), forMs: roundMs, from });
         return result.perSecond;
       };
     };
@@ -54,16 +53,16 @@ export async function measureScaling(stand: Stand): Promise<readonly Result[]> {
         load(({ people }) => ({ bodies: people.map(({ handle }) => userTimeline(handle)), expect: expected.userTimeline })),
       ],
       [
-        'resume of a subscription',
+        'subscription resume',
         async (sized) =>
-          (await stand.resumes({ port: sized.system.port, clients: sized.resuming, entries: resumedEntries, forMs: roundMs })).perSecond,
+          (await testbed.resumes({ port: sized.system.port, clients: sized.resuming, entries: resumedEntries, forMs: roundMs })).perSecond,
       ],
-      ['follow', load(({ people }) => ({ bodies: followsAndBack(people.map(({ handle }) => handle)), expect: expected.mutation }))],
-      ['post', load(() => ({ bodies: stand.texts.map(createPost), expect: expected.mutation }))],
+      ['follow', load(({ people }) => ({ bodies: followThenUnfollow(people.map(({ handle }) => handle)), expect: expected.mutation }))],
+      ['post', load(() => ({ bodies: testbed.texts.map(createPost), expect: expected.mutation }))],
     ];
     const results: Result[] = [];
     for (const [name, operation] of operations) {
-      stand.progress(`cost at ${users.join(', ')} users: ${name}`);
+      testbed.progress(`cost at ${users.join(', ')} users: ${name}`);
       results.push(await growth(name, operation, systems, rounds));
     }
     return results;
@@ -72,7 +71,7 @@ export async function measureScaling(stand: Stand): Promise<readonly Result[]> {
   }
 }
 
-async function growth(name: string, operation: Operation, systems: readonly Sized[], rounds: number): Promise<Result> {
+async function growth(name: string, operation: Operation, systems: readonly SizedSystem[], rounds: number): Promise<Result> {
   for (const sized of systems) await operation(sized, 0);
   const costs: number[][] = systems.map(() => []);
   for (let round = 1; round <= rounds; round++) {
@@ -84,7 +83,7 @@ async function growth(name: string, operation: Operation, systems: readonly Size
   const perSize = systems.map(({ users }, index) => `${figure(median(costs[index]!))} µs at ${users.toLocaleString('en-US')}`);
   return {
     scenario: 'scaling',
-    title: `growth of the cost: ${name}`,
+    title: `cost in a large vs. small network: ${name}`,
     measured: spreadOf(ratios),
     unit: 'x',
     target: { kind: 'at most', value: 1.5 },
@@ -94,14 +93,14 @@ async function growth(name: string, operation: Operation, systems: readonly Size
   };
 }
 
-async function populate(stand: Stand, users: number): Promise<Sized> {
+async function populate(testbed: Testbed, users: number): Promise<SizedSystem> {
   const count = users.toLocaleString('en-US');
-  stand.progress(`importing ${count} users`);
-  const { scaling, commandsInFlight } = stand.sizes;
-  const files = await writePopulation(stand.folder, users, seed);
-  const system = await stand.startSystem(`users-${users}`);
+  testbed.progress(`importing ${count} users`);
+  const { scaling, commandsInFlight } = testbed.sizes;
+  const files = await writePopulation(testbed.folder, users, seed);
+  const system = await testbed.startSystem(`users-${users}`);
   await system.call('importFiles', { ...files, inFlight: commandsInFlight });
-  stand.progress(`projecting ${count} users`);
+  testbed.progress(`projecting ${count} users`);
   await system.call('caughtUp', undefined);
   await system.call('vacuumed', undefined);
   const people = await system.call('openSessions', { usersMax: scaling.sessionsMax });
@@ -114,12 +113,12 @@ async function populate(stand: Stand, users: number): Promise<Sized> {
 }
 
 /**
- * Clients whose home timeline is long enough, each with a cursor that leaves exactly the entries to resume. Taken evenly from all who registered: those
- * who came first follow many times more than the mean in a large network, which would compare degrees instead of sizes.
+ * Finds clients with a long enough home timeline, and a cursor that is `resumedEntries` behind. It samples all users evenly, because the
+ * earliest users of a large network follow far more than the mean.
  */
 async function findResuming(port: number, tokens: readonly string[], count: number): Promise<{ token: string; after: string }[]> {
   const found: { token: string; after: string }[] = [];
-  for (const token of evenly(tokens, lookedAtMax)) {
+  for (const token of sampleEvenly(tokens, candidatesMax)) {
     const response = await fetch(`http://127.0.0.1:${port}/graphql`, {
       method: 'POST',
       headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
@@ -129,18 +128,18 @@ async function findResuming(port: number, tokens: readonly string[], count: numb
     const after = data.homeTimeline.edges[resumedEntries]?.cursor;
     if (after !== undefined) found.push({ token, after });
   }
-  if (found.length === 0) throw new Error('nobody has a home timeline long enough to resume');
-  return evenly(found, count);
+  if (found.length === 0) throw new Error('no user has a home timeline long enough to resume');
+  return sampleEvenly(found, count);
 }
 
-/** At most `count` of them, from the middles of as many parts of equal length. */
-function evenly<T>(items: readonly T[], count: number): T[] {
+/** Samples up to `count` evenly spaced items. */
+function sampleEvenly<T>(items: readonly T[], count: number): T[] {
   if (items.length <= count) return [...items];
   return Array.from({ length: count }, (_, part) => items[Math.floor(((part + 0.5) * items.length) / count)]!);
 }
 
-/** Everybody follows the next one, and in the next turn takes it back: the network stays as it was. */
-function followsAndBack(handles: readonly string[]): readonly string[] {
+/** Each user follows the next one and later unfollows, which leaves the network unchanged. */
+function followThenUnfollow(handles: readonly string[]): readonly string[] {
   const next = handles.map((_, index) => handles[(index + 1) % handles.length]!);
   return [...next.map(follow), ...next.map(unfollow)];
 }

@@ -1,6 +1,6 @@
-"""Links with bandwidth, delay, jitter and loss: by netem where the kernel has it and there is no jitter, else by a small program of our own.
+"""Links with bandwidth, delay, jitter and loss. Uses netem if it is available and there is no jitter, and otherwise relay.c.
 
-Mininet's own TCLink goes on without a word where the kernel has no netem, and then there is no delay and no loss.
+Mininet's TCLink is not used, because it silently applies no delay or loss if the kernel lacks netem.
 """
 
 import os
@@ -15,14 +15,14 @@ SOURCE = Path(__file__).with_name("relay.c")
 
 
 def has_netem() -> bool:
-    """In this network namespace, which is private."""
+    """Probes the loopback interface of the lab's private network namespace."""
     tried = subprocess.run(["tc", "qdisc", "add", "dev", "lo", "root", "netem", "delay", "1ms"], capture_output=True, check=False)
     quietRun("tc qdisc del dev lo root")
     return tried.returncode == 0
 
 
 class Relay:  # pylint: disable=too-few-public-methods
-    """The program that carries the frames of all links."""
+    """The process that forwards the frames of all links."""
 
     def __init__(self) -> None:
         with tempfile.TemporaryDirectory() as folder:
@@ -30,61 +30,61 @@ class Relay:  # pylint: disable=too-few-public-methods
             subprocess.run(["cc", "-O2", "-o", program, str(SOURCE)], check=True)
             # pylint: disable=consider-using-with
             self._process = subprocess.Popen([program], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
-            self.tell("cut none 0", may_fail=True)
-        # Wires do not wait for a processor, however busy the servers and clients are.
+            self.send("cut none 0", may_fail=True)
+        # Use real-time priority, so that busy servers and clients do not delay the links.
         try:
             os.sched_setscheduler(self._process.pid, os.SCHED_RR, os.sched_param(1))
         except OSError:
             os.setpriority(os.PRIO_PROCESS, self._process.pid, -20)
 
-    def tell(self, command: str, may_fail: bool = False) -> None:
+    def send(self, command: str, may_fail: bool = False) -> None:
         assert self._process.stdin and self._process.stdout
         self._process.stdin.write(command + "\n")
         self._process.stdin.flush()
-        answer = self._process.stdout.readline().strip()
-        if answer != "ok" and not may_fail:
-            raise RuntimeError(f"the relay of links refused '{command}': {answer or 'it ended'}")
+        reply = self._process.stdout.readline().strip()
+        if reply != "ok" and not may_fail:
+            raise RuntimeError(f"the link relay rejected '{command}': {reply or 'it exited'}")
 
 
 class LabLink(Link):
-    """A link that is shaped after it was made, and again at any time."""
+    """A link whose traffic shaping can be changed at any time."""
 
     relay: Relay | None = None
 
     def __init__(self, node1, node2, shape=None, **params) -> None:
-        # Devices of the relay are made in the root namespace and moved.
+        # The relay's devices are created in the root namespace and then moved.
         super().__init__(node1, node2, fast=self.relay is None, **params)
         self.cuts = {self.intf1: False, self.intf2: False}
-        self.wanted = shape
+        self.config = shape
         self.shape(shape)
 
     @classmethod
     def makeIntfPair(cls, intfname1, intfname2, *args, **kwargs):  # pylint: disable=arguments-differ,invalid-name,signature-differs
         if cls.relay is None:
             return super().makeIntfPair(intfname1, intfname2, *args, **kwargs)
-        return cls.relay.tell(f"link {intfname1} {intfname2}")
+        return cls.relay.send(f"link {intfname1} {intfname2}")
 
-    def shape(self, wanted: dict) -> None:
-        self.wanted = wanted
+    def shape(self, config: dict) -> None:
+        self.config = config
         for intf in (self.intf1, self.intf2):
             self._apply(intf)
 
     def cut(self, intf: Intf, is_cut: bool) -> None:
-        """Frames that leave the interface vanish, and nobody is told."""
+        """Silently drops the frames that leave the interface."""
         self.cuts[intf] = is_cut
         self._apply(intf)
 
     def _apply(self, intf: Intf) -> None:
-        wanted = self.wanted
+        config = self.config
         if self.relay is not None:
-            numbers = [wanted["delay_ms"] * 1e3, wanted["jitter_ms"] * 1e3, wanted["loss"] * 1e4, wanted["mbit"] * 1e6]
-            self.relay.tell(f"shape {intf.name} {' '.join(str(int(number)) for number in numbers)}")
-            self.relay.tell(f"cut {intf.name} {int(self.cuts[intf])}")
+            numbers = [config["delay_ms"] * 1e3, config["jitter_ms"] * 1e3, config["loss"] * 1e4, config["mbit"] * 1e6]
+            self.relay.send(f"shape {intf.name} {' '.join(str(int(number)) for number in numbers)}")
+            self.relay.send(f"cut {intf.name} {int(self.cuts[intf])}")
             return
-        loss = 100 if self.cuts[intf] else wanted["loss"]
+        loss = 100 if self.cuts[intf] else config["loss"]
         done = intf.node.cmd(
-            f"tc qdisc replace dev {intf.name} root netem delay {wanted['delay_ms']}ms"
-            f" loss {loss}% rate {wanted['mbit']}mbit limit 1000"
+            f"tc qdisc replace dev {intf.name} root netem delay {config['delay_ms']}ms"
+            f" loss {loss}% rate {config['mbit']}mbit limit 1000"
         )
         if done.strip():
             raise RuntimeError(f"{intf.name} cannot be shaped: {done.strip()}")

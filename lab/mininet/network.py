@@ -1,7 +1,7 @@
-"""Runs a network of the lab, and changes it while it runs.
+"""Runs a lab network and applies changes to it.
 
-It is told what to build as JSON in its argument. Then each line of standard input is a command, and each line of standard output an answer.
-It ends with its standard input. It must run in namespaces of its own: see lab/network.ts.
+The argument is the network plan as JSON. Each line of standard input is a command, and each line of standard output is a reply.
+The program exits when standard input closes. It must run in its own namespaces: see lab/own-process.ts.
 """
 
 import json
@@ -17,18 +17,18 @@ from links import LabLink, Relay, has_netem
 from topologies import topos
 
 
-def answer(message: dict) -> None:
+def reply(message: dict) -> None:
     print(json.dumps(message), flush=True)
 
 
 def describe(network: Mininet, topo) -> dict:
     hosts = [{"name": host.name, "role": topo.nodeInfo(host.name)["role"], "ip": host.IP(), "pid": host.pid} for host in network.hosts]
-    links = [{"from": link.intf1.node.name, "to": link.intf2.node.name, "shape": link.wanted} for link in network.links]
+    links = [{"from": link.intf1.node.name, "to": link.intf2.node.name, "shape": link.config} for link in network.links]
     return {"hosts": hosts, "links": links, "emulation": "netem" if LabLink.relay is None else "relay"}
 
 
-def introduce(network: Mininet) -> None:
-    """Tells each host the addresses of all, so that none has to ask on a bad line. Mininet's own way takes a command for each pair."""
+def fill_arp_tables(network: Mininet) -> None:
+    """Adds static ARP entries, so that no lookup crosses a lossy link. Mininet's own method runs one command per pair."""
     with tempfile.NamedTemporaryFile("w") as file:
         file.writelines(f"neigh replace {host.IP()} lladdr {host.MAC()} dev DEVICE nud permanent\n" for host in network.hosts)
         file.flush()
@@ -37,7 +37,7 @@ def introduce(network: Mininet) -> None:
 
 
 def links_of(network: Mininet, name: str) -> list:
-    """All links of a host; or, named "s1-s2", the one between two switches."""
+    """Returns all links of a host or, for a name such as "s1-s2", the link between two switches."""
     first, _, second = name.partition("-")
     found = [link for link in network.links if {first, second or first} <= {link.intf1.node.name, link.intf2.node.name}]
     if not found:
@@ -45,16 +45,16 @@ def links_of(network: Mininet, name: str) -> list:
     return found
 
 
-def carry_out(network: Mininet, command: dict) -> None:
+def execute(network: Mininet, command: dict) -> None:
     for link in links_of(network, command["at"]):
         inner, outer = (link.intf1, link.intf2) if link.intf1.node.name == command["at"].partition("-")[0] else (link.intf2, link.intf1)
         match command["do"]:
             case "cut":
-                # From the host: what it sends vanishes. To it: what others send to it.
+                # "from" drops the host's outgoing frames, and "to" drops its incoming frames.
                 link.cut(inner, command["from"])
                 link.cut(outer, command["to"])
             case "shape":
-                link.shape({**link.wanted, **command["shape"]})
+                link.shape({**link.config, **command["shape"]})
             case "down":
                 outer.ifconfig("down")
             case "up":
@@ -64,28 +64,28 @@ def carry_out(network: Mininet, command: dict) -> None:
 
 
 def main() -> None:
-    wanted = json.loads(sys.argv[1])
+    config = json.loads(sys.argv[1])
     setLogLevel("error")
-    # Mininet would change limits of the whole machine.
+    # Mininet would otherwise change system-wide limits.
     mininet.net.fixLimits = lambda: None
-    topo = topos[wanted["topology"]](**wanted["parameters"])
-    # With netem, frames of a link with a rate wait for earlier ones: jitter would make the mean delay longer than what was asked for.
+    topo = topos[config["topology"]](**config["parameters"])
+    # On a rate-limited link, netem keeps frames in order, so jitter would raise the mean delay above the configured value.
     has_jitter = any(info["shape"]["jitter_ms"] > 0 for _, _, info in topo.links(withInfo=True))
     if has_jitter or not has_netem():
         LabLink.relay = Relay()
     network = Mininet(topo=topo, controller=None, switch=LinuxBridge, link=LabLink, autoSetMacs=True)
     network.start()
-    introduce(network)
+    fill_arp_tables(network)
     for host in network.hosts:
         # BBR, where it is the default, hides loss.
         host.cmd("sysctl -qw net.ipv4.tcp_congestion_control=reno; ip link set lo up")
-    answer(describe(network, topo))
+    reply(describe(network, topo))
     for line in sys.stdin:
         try:
-            carry_out(network, json.loads(line))
-            answer({"ok": True})
+            execute(network, json.loads(line))
+            reply({"ok": True})
         except (KeyError, ValueError, RuntimeError) as error:
-            answer({"error": str(error)})
+            reply({"error": str(error)})
 
 
 if __name__ == "__main__":

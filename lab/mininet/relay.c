@@ -1,12 +1,12 @@
 /*
- * Links with delay, jitter, loss and a rate, for kernels without netem.
+ * Emulates links with delay, jitter, loss and a rate limit. Used for jitter, and on kernels without netem.
  *
- * A link is a pair of TAP devices. What enters one leaves the other, later or never. One process serves all links, and they end with it.
+ * A link is a pair of TAP devices. Frames are delayed or dropped between them. One process serves all links, which disappear when it exits.
  *
- * Commands come on standard input, one a line. Each is answered with "ok" or "error REASON".
- *   link A B                                  makes both devices in this network namespace
- *   shape A DELAY_US JITTER_US LOSS_PPM BPS   what happens to frames that enter A; the delay is a mean; 0 BPS: no limit
- *   cut A 0|1                                 1: frames that enter A vanish, and nobody is told
+ * Commands are read from standard input, one per line. The reply is "ok" or "error REASON".
+ *   link A B                                  creates both devices in this network namespace
+ *   shape A DELAY_US JITTER_US LOSS_PPM BPS   shapes frames that enter A; the delay is a mean; 0 BPS means no limit
+ *   cut A 0|1                                 1 silently drops frames that enter A
  */
 #define _GNU_SOURCE
 #include <errno.h>
@@ -35,7 +35,7 @@ struct frame {
     unsigned char bytes[];
 };
 
-/* One end of a link. The queue is in the order of the due times: frames never overtake each other. */
+/* One end of a link. The queue is sorted by due time, so frames are never reordered. */
 struct port {
     char name[IFNAMSIZ];
     int device;
@@ -44,8 +44,8 @@ struct port {
     uint32_t loss_ppm;
     bool is_cut;
     uint64_t sent_until, last_due;
-    /* The way of the jitter to its next turning point. */
-    uint64_t turned_at, way_ns;
+    /* The start, duration and direction of the current jitter ramp. */
+    uint64_t turned_at, ramp_ns;
     bool is_rising;
     struct frame *first, *last;
     int queued;
@@ -97,29 +97,29 @@ static void forward(struct port *port, const unsigned char *bytes, size_t length
 }
 
 /*
- * How much the delay differs now from its mean. It goes up and down as a queue on the way does, and falls no faster than time goes by. So no frame has to
- * wait for an earlier one: where frames keep their order, delays by pure chance would all become as long as the longest.
+ * Returns the current offset from the mean delay. It ramps up and down like a router's queue, and falls no faster than time passes, so no frame
+ * waits for an earlier one. With in-order delivery, independent random delays would all tend toward the maximum.
  */
 static int64_t jitter_now(struct port *port, uint64_t time) {
-    int64_t most = (int64_t)(port->jitter_ns < port->delay_ns ? port->jitter_ns : port->delay_ns);
-    if (most == 0) return 0;
-    uint64_t shortest = 2 * (uint64_t)most;
-    if (port->way_ns == 0 || time - port->turned_at > 8 * shortest) {
-        /* For long there was no frame: it can be anywhere. */
-        port->way_ns = shortest;
+    int64_t amplitude = (int64_t)(port->jitter_ns < port->delay_ns ? port->jitter_ns : port->delay_ns);
+    if (amplitude == 0) return 0;
+    uint64_t shortest = 2 * (uint64_t)amplitude;
+    if (port->ramp_ns == 0 || time - port->turned_at > 8 * shortest) {
+        /* After a long idle period, restart at a random phase. */
+        port->ramp_ns = shortest;
         port->turned_at = time - (uint64_t)random() % shortest;
         port->is_rising = random() % 2 == 0;
     }
-    while (time - port->turned_at >= port->way_ns) {
-        port->turned_at += port->way_ns;
-        port->way_ns = shortest + (uint64_t)random() % shortest;
+    while (time - port->turned_at >= port->ramp_ns) {
+        port->turned_at += port->ramp_ns;
+        port->ramp_ns = shortest + (uint64_t)random() % shortest;
         port->is_rising = !port->is_rising;
     }
-    int64_t gone = (int64_t)((double)shortest * (double)(time - port->turned_at) / (double)port->way_ns) - most;
-    return port->is_rising ? gone : -gone;
+    int64_t offset = (int64_t)((double)shortest * (double)(time - port->turned_at) / (double)port->ramp_ns) - amplitude;
+    return port->is_rising ? offset : -offset;
 }
 
-/* When the last bit of the frame has arrived at the other end. */
+/* Returns the time at which the frame's last bit arrives at the other end. */
 static uint64_t due_time(struct port *port, size_t length) {
     uint64_t due = now();
     if (port->bits_per_second != 0) {
@@ -154,7 +154,7 @@ static void take_frames(struct port *port) {
     }
 }
 
-/* Hands on all frames whose time has come, and sets the alarm for the next one. */
+/* Forwards all frames that are due, and sets the timer for the next one. */
 static void deliver_due(void) {
     static uint64_t alarm_at;
     uint64_t time = now(), next = 0;
@@ -175,7 +175,7 @@ static void deliver_due(void) {
     timerfd_settime(alarm_clock, TFD_TIMER_ABSTIME, &when, NULL);
 }
 
-static const char *carry_out(const char *line) {
+static const char *execute(const char *line) {
     char one[64], other[64];
     unsigned long long delay, jitter, loss, rate;
     int is_cut;
@@ -216,7 +216,7 @@ static bool read_commands(void) {
     char *line = text;
     for (char *end; (end = strchr(line, '\n')) != NULL; line = end + 1) {
         *end = '\0';
-        const char *reason = carry_out(line);
+        const char *reason = execute(line);
         if (reason == NULL) puts("ok");
         else printf("error %s\n", reason);
     }

@@ -1,21 +1,21 @@
 """The networks of the lab, as Mininet topologies.
 
-They also work alone:  mn --custom lab/mininet/topologies.py --topo tree,hosts=10
+They also work standalone:  mn --custom lab/mininet/topologies.py --topo tree,hosts=10
 """
 
 from mininet.topo import Topo
 
 
 def shape(mbit: float, delay_ms: float = 0, jitter_ms: float = 0, loss: float = 0) -> dict:
-    """What a link does to frames, in each direction. `loss`: percent."""
+    """The traffic shaping of a link, in each direction. `loss` is a percentage."""
     return {"mbit": mbit, "delay_ms": delay_ms, "jitter_ms": jitter_ms, "loss": loss}
 
 
 class LabTopo(Topo):
-    """Servers of Starling and hosts of clients. Each host has a role."""
+    """A topology of Starling servers and client hosts. Each host has a role."""
 
     def add_servers(self, switch: str, roles: dict, mbit: float) -> None:
-        """`roles`: how many hosts of each role, such as {"gateway": 4}."""
+        """`roles` gives the number of hosts per role, such as {"gateway": 4}."""
         for role, count in roles.items():
             for number in range(1, count + 1):
                 name = self.addHost(f"{role}{number}", role=role)
@@ -28,9 +28,9 @@ class LabTopo(Topo):
 
 
 class Tree(LabTopo):
-    """Servers behind a gateway switch, and clusters of clients that hang from it.
+    """Servers on a core switch, and groups of clients on edge switches.
 
-    `lines`: what the links of clients are like, such as [{"delay_ms": 10, "loss": 1}, {}]; the clusters take them in turns.
+    `lines` lists client link settings, such as [{"delay_ms": 10, "loss": 1}, {}], assigned round-robin to the groups.
     """
 
     def build(  # pylint: disable=arguments-differ,too-many-arguments
@@ -56,7 +56,7 @@ class Tree(LabTopo):
 
 
 class TwoSites(LabTopo):
-    """Two sites with a line between them. All servers are at the first one, but for the second half of the gateways."""
+    """Two sites joined by one link. All servers are at the first site, except for half of the gateways."""
 
     def build(  # pylint: disable=arguments-differ,too-many-arguments
         self,

@@ -1,7 +1,5 @@
 import type { Figures } from '../../src/operations/load/measurements.ts';
 
-// Figures as people read them.
-
 export function thousands(value: number): string {
   return Math.round(value).toLocaleString('en-US');
 }
@@ -18,10 +16,10 @@ export function countErrors({ errors }: Figures): number {
   return Object.values(errors).reduce((sum, count) => sum + count, 0);
 }
 
-/** `no error`, or how many of which kind. */
+/** Returns `no errors`, or the counts by error code. */
 export function errorsOf(figures: Figures): string {
   const count = countErrors(figures);
-  if (count === 0) return 'no error';
+  if (count === 0) return 'no errors';
   const kinds = Object.entries(figures.errors).map(([code, times]) => `${thousands(times)} ${code}`);
-  return `${thousands(count)} ${count === 1 ? 'error' : 'errors'} on the way (${kinds.join(', ')})`;
+  return `${thousands(count)} ${count === 1 ? 'error' : 'errors'} (${kinds.join(', ')})`;
 }

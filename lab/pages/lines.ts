@@ -1,43 +1,43 @@
 import { drawBars } from '../bars.ts';
-import type { LineResult } from '../drive.ts';
+import type { LinkResult } from '../drive.ts';
 import type { LabResult } from '../run.ts';
 import { ms } from './figures.ts';
 import type { LabPage } from './page.ts';
 
 export const lines: LabPage = {
-  title: 'Good and bad lines',
+  title: 'Network delay and packet loss',
   command: 'lines --clients 90 --rate 360 --duration 30',
   setting:
-    'Ninety people follow one who posts four times a second. Their lines have 0, 10 or 100 ms each way, and lose 0, 1 or 5 % of the packets.',
-  found([{ result }]) {
-    const all = linesOf(result);
+    'One of 90 users posts four times per second, and the others follow that user. Their links have a one-way delay of 0, 10 or 100 ms, and lose 0, 1 or 5% of packets.',
+  summary([{ result }]) {
+    const all = linksOf(result);
     const [best, worst] = [all[0]!, all.at(-1)!];
-    return `On the best lines a timeline takes ${ms(homeOf(best).p50)}, and the last subscriber has a post after ${ms(best.toLast.p50)}. On the worst it takes ${ms(homeOf(worst).p50)} and ${ms(worst.toLast.p50)} (medians).`;
+    return `On the best links, reading a timeline takes ${ms(homeOf(best).p50)}, and a post reaches the last subscriber in ${ms(best.toLast.p50)}. On the worst, they take ${ms(homeOf(worst).p50)} and ${ms(worst.toLast.p50)} (medians).`;
   },
-  shown: 'What people wait for, by the kind of their line',
-  picture: ([{ result }]) =>
+  altText: 'Median latency by link delay and packet loss',
+  chart: ([{ result }]) =>
     drawBars({
-      title: 'Half of them within',
+      title: 'Median latency',
       unit: 'ms',
-      names: ['reading a timeline', 'a post until the last subscriber has it'],
-      groups: linesOf(result).map((line) => ({ name: nameOf(line), values: [homeOf(line).p50, line.toLast.p50] })),
+      names: ['reading a timeline', 'post to the last subscriber'],
+      groups: linksOf(result).map((link) => ({ name: nameOf(link), values: [homeOf(link).p50, link.toLast.p50] })),
     }),
   table: ([{ result }]) => ({
-    head: ['line', 'timeline: half within', '99 % within', 'post to the last subscriber: half within', '99 % within'],
-    rows: linesOf(result).map((line) => [nameOf(line), ...[homeOf(line).p50, homeOf(line).p99, line.toLast.p50, line.toLast.p99].map(ms)]),
+    head: ['link', 'timeline: p50', 'p99', 'post to the last subscriber: p50', 'p99'],
+    rows: linksOf(result).map((link) => [nameOf(link), ...[homeOf(link).p50, homeOf(link).p99, link.toLast.p50, link.toLast.p99].map(ms)]),
   }),
   lessons: [
-    'A delay counts twice for who reads, and once for a push.',
-    'The median hides loss. A lost packet holds up all behind it until TCP sends it again, often for 200 ms.',
+    'A query makes a round trip, so the delay counts twice. A subscription event travels only one way.',
+    'The median hides packet loss. A lost packet blocks everything behind it until TCP retransmits it, which often takes 200 ms.',
   ],
 };
 
-const homeOf = ({ whole }: LineResult) => whole.operations['home']!;
+const homeOf = ({ whole }: LinkResult) => whole.operations['home']!;
 
-function linesOf({ lines: all }: LabResult): LineResult[] {
+function linksOf({ lines: all }: LabResult): LinkResult[] {
   return all.toSorted((one, other) => one.shape!.delay_ms - other.shape!.delay_ms || one.shape!.loss - other.shape!.loss);
 }
 
-function nameOf({ shape }: LineResult): string {
-  return `${shape!.delay_ms} ms, ${shape!.loss} % lost`;
+function nameOf({ shape }: LinkResult): string {
+  return `${shape!.delay_ms} ms, ${shape!.loss}% loss`;
 }

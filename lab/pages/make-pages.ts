@@ -16,39 +16,42 @@ import { thousand } from './thousand.ts';
 
 export const labPages: Readonly<Record<string, LabPage>> = { original, thousand, 'scale-out': scaleOut, lines, partitions, celebrity };
 
-/** Writes pages again from the runs that were made for them before. */
+/** Regenerates pages from saved results without running the experiments. */
 const oldRuns = '--old-runs';
 
-/** Cores that other programs may take while a page is made: readers take its figures for those of a quiet machine. */
+/** The CPU limit for other programs, in cores. Readers expect published figures to come from an idle machine. */
 const othersMax = 0.2;
 
 export interface PagePorts {
   readonly out: string;
   readonly docs: string;
   readonly run: RunLab;
-  /** Cores that other programs take now. */
+  /** Measures the cores that other programs are using. */
   takenByOthers(): Promise<number>;
 }
 
-/** Makes the runs of some pages, or of all, and writes the pages. Resolves with the worst exit code. @throws while others use the machine. */
+/**
+ * Runs the experiments for the named pages, or for all, and writes the pages. Resolves with the worst exit code. @throws if the machine is
+ * busy.
+ */
 export async function makePages(argv: readonly string[], { out, docs, run, takenByOthers }: PagePorts): Promise<number> {
   const given = argv.filter((word) => word !== oldRuns);
   const end = given.findIndex((word) => word.startsWith('-'));
   const [names, changes] = end === -1 ? [given, []] : [given.slice(0, end), given.slice(end)];
   const unknown = names.find((name) => !Object.hasOwn(labPages, name));
-  if (unknown !== undefined) throw new LabUsageError(`there is no page "${unknown}": it is one of ${Object.keys(labPages).join(', ')}`);
+  if (unknown !== undefined) throw new LabUsageError(`there is no page "${unknown}": choose one of ${Object.keys(labPages).join(', ')}`);
   await mkdir(docs, { recursive: true });
   let worst = 0;
   for (const [name, page] of Object.entries(labPages)) {
     if (names.length > 0 && !names.includes(name)) continue;
-    const refuseIfBusy = (taken: number) => {
+    const assertIdle = (taken: number) => {
       if (taken <= othersMax) return;
       const again = ['npm run lab -- pages', name, ...changes].join(' ');
       throw new Error(
-        `${join(docs, `${name}.md`)} was not written: other programs took ${taken.toFixed(1)} cores, and ${othersMax} are the most for a page. End them, then run "${again}".`,
+        `${join(docs, `${name}.md`)} was not written: other programs used ${taken.toFixed(1)} cores, and the limit is ${othersMax}. Stop them, then run "${again}".`,
       );
     };
-    if (!argv.includes(oldRuns)) refuseIfBusy(await takenByOthers());
+    if (!argv.includes(oldRuns)) assertIdle(await takenByOthers());
     const command = [page.command, ...changes].join(' ');
     console.error(`\n${page.title}: npm run lab -- ${command}`);
     const variants = variantsOf(command.split(' '));
@@ -56,14 +59,14 @@ export async function makePages(argv: readonly string[], { out, docs, run, taken
       folder: join(out, 'pages', name),
       run: argv.includes(oldRuns) ? undefined : run,
       async onResult(results) {
-        refuseIfBusy(Math.max(...results.map(({ result: { cpu, about } }) => meanCpu(cpu.slice(0, about.seconds))[otherPrograms] ?? 0)));
-        // A page with half of its runs would mislead.
+        assertIdle(Math.max(...results.map(({ result: { cpu, about } }) => meanCpu(cpu.slice(0, about.seconds))[otherPrograms] ?? 0)));
+        // A page based on incomplete runs would be misleading.
         if (results.length < variants.length || results.some(({ result }) => result.stoppedEarly)) return;
-        const { text, picture, table } = writeLabPage(name, { page, changes: changes.join(' '), results: results as PageResults });
+        const { text, chart, table } = writeLabPage(name, { page, changes: changes.join(' '), results: results as PageResults });
         await writeFile(join(docs, `${name}.md`), text);
-        await writeFile(join(docs, `${name}.svg`), `${picture}\n`);
+        await writeFile(join(docs, `${name}.svg`), `${chart}\n`);
         await writeFile(join(docs, `${name}.csv`), `${table}\n`);
-        console.error(`The page is ${join(docs, `${name}.md`)}`);
+        console.error(`Wrote ${join(docs, `${name}.md`)}`);
       },
     });
     worst = worseExitCode(worst, code);

@@ -1,24 +1,25 @@
 import { drawCharts } from '../chart.ts';
 import { mergeLatencies } from '../merge-results.ts';
-import { answersChart, latencyCharts } from '../run-charts.ts';
+import { throughputChart, latencyCharts } from '../run-charts.ts';
 import { errorsOf, ms, thousands } from './figures.ts';
 import type { LabPage } from './page.ts';
 
-const names: Readonly<Record<string, string>> = { home: 'read one’s feed', post: 'write a post', follow: 'follow somebody' };
+const names: Readonly<Record<string, string>> = { home: 'read the home timeline', post: 'write a post', follow: 'follow a user' };
 
 export const original: LabPage = {
-  title: 'A hundred people at 7 Mbit/s',
+  title: '100 users on 7 Mbit/s links',
   command: 'signup-follow-feed --gateways 4 --clients 100 --client-mbit 7 --duration 25',
-  setting: 'Twenty clusters of five clients share four gateways. Everybody signs up, posts, follows its cluster, and reads its feed.',
-  found([{ result }]) {
+  setting:
+    'Twenty groups of five clients share four gateways. Each user signs up, posts, follows the others in their group, and reads their timeline.',
+  summary([{ result }]) {
     const { whole, seconds } = result.load;
     const all = mergeLatencies(Object.values(whole.operations));
-    return `${thousands(all.count)} answers in ${Math.round(seconds)} seconds, half of them within ${ms(all.p50)} and 99 % within ${ms(all.p99)}, with ${errorsOf(whole)}.`;
+    return `Starling served ${thousands(all.count)} responses in ${Math.round(seconds)} seconds, with a median latency of ${ms(all.p50)}, a p99 of ${ms(all.p99)}, and ${errorsOf(whole)}.`;
   },
-  shown: 'Answers and latency, second by second',
-  picture: ([{ result }]) => drawCharts([answersChart(result), ...latencyCharts(result)]),
+  altText: 'Throughput and latency over time',
+  chart: ([{ result }]) => drawCharts([throughputChart(result), ...latencyCharts(result)]),
   table: ([{ result }]) => ({
-    head: ['What people do', 'answers', 'half within', '99 % within', 'longest'],
+    head: ['operation', 'responses', 'p50', 'p99', 'max'],
     rows: Object.entries(result.load.whole.operations).map(([name, { count, p50, p99, max }]) => [
       names[name] ?? name,
       thousands(count),
@@ -26,7 +27,7 @@ export const original: LabPage = {
     ]),
   }),
   lessons: [
-    'A post takes longer than a feed: it also needs an actor, and the log must have it on disk.',
-    'Try `--client-mbit 0.2`: now people wait for the line, and no server can help.',
+    'Posting takes longer than reading a timeline, because a post goes through an actor and must be synced to the event log.',
+    'Try `--client-mbit 0.2`. The client links then become the bottleneck, and more servers do not help.',
   ],
 };

@@ -1,66 +1,61 @@
 import { drawCharts } from '../chart.ts';
 import { mergeFigures, mergeLatencies } from '../merge-results.ts';
-import { answersChart, latencyCharts, pushChart } from '../run-charts.ts';
+import { throughputChart, latencyCharts, deliveryChart } from '../run-charts.ts';
 import type { LabResult } from '../run.ts';
 import { judge } from '../verdict.ts';
 import type { Verdict } from '../verdict.ts';
 import { errorsOf, ms } from './figures.ts';
 import type { LabPage } from './page.ts';
 
-/** Seconds before a fault, to compare with. */
-const before = 5;
+/** The seconds before a fault serve as its baseline. */
+const baselineSeconds = 5;
 
 const names: Readonly<Record<string, string>> = {
   actors: 'an actor node',
   gateway: 'a gateway',
   'the cluster of client': 'five clients',
-  nats: 'a NATS machine, which also loses its programs',
+  nats: 'a NATS server, which is also killed',
 };
 
 const outcomes: Readonly<Record<Verdict, string>> = {
-  held: 'nothing that was acknowledged is lost or doubled',
-  broken: 'SOMETHING WAS LOST OR DOUBLED',
+  held: 'no acknowledged write was lost or duplicated',
+  broken: 'DATA WAS LOST OR DUPLICATED',
   'not proven': 'it is NOT PROVEN that nothing was lost',
   'stopped early': 'the run was stopped',
 };
 
 export const partitions: LabPage = {
-  title: 'Cut off',
+  title: 'Network partitions',
   command: 'partitions --clients 60 --rate 40 --ramp 0 --duration 100',
-  setting: 'While sixty people use the network, four parts are cut off for ten seconds each.',
-  found([{ result }]) {
-    const longest = Math.max(...awayOf(result).map(({ answer }) => answer));
-    return `Somebody waited ${ms(longest)} at most, and ${outcomes[judge(result)]}.`;
+  setting:
+    'While 60 users are active, an actor node, a gateway, a group of clients and a NATS server are disconnected in turn, for ten seconds each.',
+  summary([{ result }]) {
+    const longest = Math.max(...impactOf(result).map(({ response }) => response));
+    return `The slowest request took ${ms(longest)}, and ${outcomes[judge(result)]}.`;
   },
-  shown: 'Answers, latency and push delay, with the four cuts marked',
-  picture: ([{ result }]) => drawCharts([answersChart(result), ...latencyCharts(result), pushChart(result)]),
+  altText: 'Throughput, latency and delivery latency, with the four partitions marked',
+  chart: ([{ result }]) => drawCharts([throughputChart(result), ...latencyCharts(result), deliveryChart(result)]),
   table: ([{ result }]) => ({
-    head: [
-      'cut off for 10 s',
-      'answers meanwhile, of those before',
-      'longest wait for an answer',
-      'longest wait for a push',
-      'errors that clients met',
-    ],
-    rows: awayOf(result).map(({ what, share, answer, push, errors }) => [
+    head: ['cut off for 10 s', 'throughput, relative to before', 'max response time', 'max delivery latency', 'errors seen by clients'],
+    rows: impactOf(result).map(({ what, share, response, push, errors }) => [
       what,
       `${Math.round(100 * share)} %`,
-      ms(answer),
+      ms(response),
       ms(push),
       errors,
     ]),
   }),
   lessons: [
-    '**Actor node**: writers wait until others take its users. Readers notice nothing.',
-    '**Gateway**: its clients wait. A proxy would send them to another.',
-    '**Clients** repeat commands under the same id, and resume subscriptions.',
-    '**NATS machine**: writes wait until the other two have a leader.',
-    'Ten seconds can become more: TCP doubles its pause before each attempt.',
+    '**Actor node**: writes by its users wait until its shards fail over to another node. Reads are unaffected.',
+    '**Gateway**: its clients wait. A load balancer would send them to another gateway.',
+    '**Clients**: they retry mutations with the same `commandId` and resume their subscriptions.',
+    '**NATS server**: writes wait until the other two servers have a leader.',
+    'A ten-second partition can cause a longer wait, because TCP doubles its timeout after each retransmission.',
   ],
 };
 
-/** What people noticed of each fault, until the next one came. */
-function awayOf({ faults, load: { perSecond } }: LabResult) {
+/** Measures the impact of each fault, up to the start of the next. */
+function impactOf({ faults, load: { perSecond } }: LabResult) {
   const figures = (from: number, to?: number) =>
     mergeFigures(perSecond.slice(Math.max(0, Math.floor(from)), to && Math.ceil(to)).map((each) => each.figures));
   const rate = (from: number, to: number) => mergeLatencies(Object.values(figures(from, to).operations)).count / (to - from);
@@ -69,8 +64,8 @@ function awayOf({ faults, load: { perSecond } }: LabResult) {
     const [, role = ''] = /^(.*?)\d+$/.exec(at) ?? [];
     return {
       what: names[role] ?? at,
-      share: rate(from, to) / rate(from - before, from),
-      answer: mergeLatencies(Object.values(until.operations)).max,
+      share: rate(from, to) / rate(from - baselineSeconds, from),
+      response: mergeLatencies(Object.values(until.operations)).max,
       push: until.pushes.max,
       errors: errorsOf(until),
     };

@@ -5,24 +5,25 @@ import { countErrors, ms, thousands } from './figures.ts';
 import type { LabPage, PageResults } from './page.ts';
 
 export const scaleOut: LabPage = {
-  title: 'More servers',
+  title: 'Scaling out',
   command: 'mix --nodes 1,2,4 --cpu 10 --clients 40 --hosts 8 --rate 80 --duration 12',
-  setting: 'Forty people use one, two, then four gateways and actor nodes, with a tenth of a core each.',
-  found(results) {
+  setting:
+    'Forty users are served by one, two and then four pairs of a gateway and an actor node. Each server is limited to a tenth of a core.',
+  summary(results) {
     const all = figuresOf(results);
-    const each = (of: (one: (typeof all)[number]) => string) => all.map(of).join(', ');
-    return `With ${each(({ nodes }) => String(nodes))} of each, ${each(({ rate }) => thousands(rate))} answers came a second, half of them within ${each(({ latency }) => ms(latency.p50))}.`;
+    const each = (of: (one: (typeof all)[number]) => string) => new Intl.ListFormat('en-GB').format(all.map(of));
+    return `With ${each(({ nodes }) => String(nodes))} servers of each role, throughput was ${each(({ rate }) => thousands(rate))} responses per second, and median latency was ${each(({ latency }) => ms(latency.p50))}.`;
   },
-  shown: 'Answers a second with one, two and four servers of each kind',
-  picture: (results) =>
+  altText: 'Throughput with one, two and four servers of each role',
+  chart: (results) =>
     drawBars({
-      title: 'Answers',
-      unit: 'a second',
-      names: ['answers'],
+      title: 'Responses',
+      unit: 'per second',
+      names: ['responses'],
       groups: figuresOf(results).map(({ nodes, rate }) => ({ name: `${nodes} of each`, values: [rate] })),
     }),
   table: (results) => ({
-    head: ['gateways and actor nodes', 'answers a second', 'half within', '99 % within', 'errors', 'cores: gateways', 'cores: actor nodes'],
+    head: ['gateways and actor nodes', 'responses per second', 'p50', 'p99', 'errors', 'cores: gateways', 'cores: actor nodes'],
     rows: figuresOf(results).map(({ nodes, rate, latency, errors, cpu }) => [
       `${nodes} and ${nodes}`,
       thousands(rate),
@@ -33,8 +34,8 @@ export const scaleOut: LabPage = {
     ]),
   }),
   lessons: [
-    'Gateways share nothing, and each user belongs to one actor node. So more servers carry more, while database, log and cores keep up.',
-    'Where servers are too slow, a queue grows: compare answers a second before latencies.',
+    'Gateways share no state, and each user belongs to one actor node. More servers therefore add throughput until the database, the log or the machine is saturated.',
+    'On overloaded servers, latency mostly measures the growing queue, so compare throughput first.',
   ],
 };
 

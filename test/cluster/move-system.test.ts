@@ -46,11 +46,11 @@ test('the commands in the manual move a whole system into a cluster and back', {
     exitCode: 0,
     output: expect.stringMatching(/NOT COPIED: the tables.*DATABASE_URL.*\nNOT COPIED: 5 pictures.*\nNOT COPIED: the site key/),
   });
-  expect(await succeed(copy)).toContain('Copied 5 pictures');
+  expect(await succeed(copy)).toContain('Copied 5 images');
   await succeed(['invitation', 'end', site.invitation, '--data', data]);
   const expected = { ...wholeSmallSite, invitationValid: false };
   await source.stop();
-  expect(await succeed(copy)).toContain('Copied 0 pictures');
+  expect(await succeed(copy)).toContain('Copied 0 images');
 
   const node = await start({ dataDirectory: join(folder, 'node'), args: startNode.slice(1), env });
   expect(await site.look(node.url)).toEqual(expected);

@@ -78,14 +78,14 @@ test.skipIf(!hasMininet)('cuts an actor node off in silence, on links as they we
 
 describe('says what is wrong before it sets anything up', () => {
   test.each([
-    [['calm'], /there is no scenario "calm": it is one of signup-follow-feed/],
-    [['mix', '--topology', 'ring'], /--topology is tree or two-sites/],
-    [['mix', '--clients', 'many'], /--clients: "many" is no number/],
+    [['calm'], /there is no scenario "calm": choose one of signup-follow-feed/],
+    [['mix', '--topology', 'ring'], /--topology must be tree or two-sites/],
+    [['mix', '--clients', 'many'], /--clients: "many" is not a number/],
     [['mix', '--speed', '3'], /Unknown option '--speed'/],
     [['mix', '--jitter', '50'], /--jitter 50 needs a --delay of at least 50/],
-    [['mix', '--loss', '0,200'], /--loss: "200" is no number from 0 to 100/],
+    [['mix', '--loss', '0,200'], /--loss: "200" is not a number from 0 to 100/],
     [['./nobody-wrote-it.ts'], /the scenario cannot be read/],
-    [['pages', 'tides'], /there is no page "tides": it is one of original/],
+    [['pages', 'tides'], /there is no page "tides": choose one of original/],
   ])('%s', async (given, said) => {
     const { exitCode, output } = await lab(...given, '--network', 'none');
     expect([exitCode, output]).toEqual([2, expect.stringMatching(said)]);

@@ -26,7 +26,7 @@ export async function expectFigures(...scenarios: readonly string[]): Promise<vo
   expect([...new Set(results.map((result) => result.scenario))]).toEqual(scenarios);
   for (const { title, measured } of results) {
     // Nothing may be left of actors that were put away, and no command may fail; all else takes time or room.
-    const mayBeNothing = title.startsWith('left after') || title.startsWith('commands that failed');
+    const mayBeNothing = title.startsWith('retained after') || title.startsWith('commands that failed');
     expect(measured.median, title).toBeGreaterThanOrEqual(mayBeNothing ? 0 : Number.MIN_VALUE);
     expect(Number.isFinite(measured.median), title).toBe(true);
     expect(stdout).toContain(title);

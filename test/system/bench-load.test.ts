@@ -31,7 +31,7 @@ test('every request gets its token in turn, and is counted once', async () => {
     response.end(answer);
   });
   const result = await runLoad({ ...plan, port, requestsMax: 30 });
-  expect(result).toMatchObject({ answered: 30, failed: 0 });
+  expect(result).toMatchObject({ succeeded: 30, failed: 0 });
   expect(seen.filter((value) => value === 'Bearer b')).toHaveLength(10);
 });
 
@@ -41,7 +41,7 @@ test('an answer that is not the expected one is a failure, and is shown', async 
     response.end(requests++ === 0 ? '{"errors":[{"message":"no"}]}' : answer);
   });
   const result = await runLoad({ ...plan, port, requestsMax: 10 });
-  expect(result).toMatchObject({ answered: 9, failed: 1, firstFailure: 'HTTP 200: {"errors":[{"message":"no"}]}' });
+  expect(result).toMatchObject({ succeeded: 9, failed: 1, firstFailure: 'HTTP 200: {"errors":[{"message":"no"}]}' });
 });
 
 test('what has not come yet is asked for again, as the same user, until it is there', async () => {
@@ -50,7 +50,10 @@ test('what has not come yet is asked for again, as the same user, until it is th
     seen.push(request.headers.authorization ?? '');
     response.end(seen.length <= 6 ? '{"data":{"ok":false}}' : answer);
   });
-  expect(await runLoad({ ...plan, port, connections: 3, again: true, requestsMax: 3 })).toMatchObject({ answered: 3, failed: 0 });
+  expect(await runLoad({ ...plan, port, connections: 3, pollUntilExpected: true, requestsMax: 3 })).toMatchObject({
+    succeeded: 3,
+    failed: 0,
+  });
   for (const token of plan.tokens) expect(seen).toContain(`Bearer ${token}`);
   expect(seen).toHaveLength(9);
 });
@@ -61,7 +64,7 @@ test('an answer that comes in pieces is put together', async () => {
     response.write(answer.slice(0, 7));
     setImmediate(() => response.end(answer.slice(7)));
   });
-  expect(await runLoad({ ...plan, port, requestsMax: 8 })).toMatchObject({ answered: 8, failed: 0 });
+  expect(await runLoad({ ...plan, port, requestsMax: 8 })).toMatchObject({ succeeded: 8, failed: 0 });
 });
 
 test('in the open loop a server that stands still is charged for every request that it held up', async () => {
@@ -73,8 +76,8 @@ test('in the open loop a server that stands still is charged for every request t
     if (wait > 0) setTimeout(() => response.end(answer), wait);
     else response.end(answer);
   });
-  const { answered, latencyMs } = await runLoad({ ...plan, port, connections: 1, forMs: 1_000, ratePerSecond: 200 });
-  expect(answered).toBe(200);
+  const { succeeded, latencyMs } = await runLoad({ ...plan, port, connections: 1, forMs: 1_000, ratePerSecond: 200 });
+  expect(succeeded).toBe(200);
   // A closed loop would have seen one slow request of 200; but 60 were due while it lasted.
   expect(latencyMs!.max).toBeGreaterThan(stallMs * 0.9);
   expect(latencyMs!.p90).toBeGreaterThan(stallMs * 0.3);

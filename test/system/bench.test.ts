@@ -28,5 +28,5 @@ test.runIf(soakMinutes > 0)('every scenario of one machine runs, small, and give
 
 test('an unknown scenario is refused with the names there are', async () => {
   const failed = await bench('hoem').catch((cause: unknown) => cause as { code: number; stderr: string });
-  expect(failed).toMatchObject({ code: 2, stderr: expect.stringContaining('there are import, replay, home') });
+  expect(failed).toMatchObject({ code: 2, stderr: expect.stringContaining('choose from import, replay, home') });
 });

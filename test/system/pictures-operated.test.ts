@@ -78,7 +78,7 @@ test.for(['files', 'S3'])('backup, restore, verify and status know pictures in %
       ...['original', 'small'].map((variant) => expect.stringContaining(`${face.id}.${variant} of the avatar`)),
       `${posted.id}.small of post ${post.id}`,
     ],
-    mediaDamaged: [`${posted.id}.original of post ${post.id}: another SHA-256`],
+    mediaDamaged: [`${posted.id}.original of post ${post.id}: SHA-256 mismatch`],
     mediaUnknown: ['stray.small'],
   });
   expect(await second.run(0, 'backup', file, '--force')).toContain('The media store is missing 1 image');

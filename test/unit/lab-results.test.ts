@@ -9,7 +9,7 @@ import { makePages } from '../../lab/pages/make-pages.ts';
 import type { LabResult } from '../../lab/run.ts';
 import { pageOf } from '../../lab/report.ts';
 import { chartsOfRun } from '../../lab/run-charts.ts';
-import { stageBars } from '../../lab/stage-picture.ts';
+import { stageBars } from '../../lab/stage-chart.ts';
 import { runSweep, variantsOf } from '../../lab/sweep.ts';
 import type { RunLab } from '../../lab/sweep.ts';
 import { judge, verdictOf } from '../../lab/verdict.ts';
@@ -28,9 +28,9 @@ test.each([
 test('says why something is not proven, and that the latencies of a starved machine are useless', () => {
   const said = verdictOf(labResult({ pushesMissing: 342, others: 1.5 }));
   expect(said).toContain('NOT PROVEN that every invariant held');
-  expect(said).toContain('342 subscribers still waited for their last post, since other programs took 1.5 of 2 cores');
-  expect(said).toContain('THE LATENCIES ARE USELESS');
-  expect(verdictOf(labResult())).not.toMatch(/USELESS|busy/);
+  expect(said).toContain('342 subscribers were still waiting for their last post, because other programs used 1.5 of 2 cores');
+  expect(said).toContain('THE LATENCIES ARE UNRELIABLE');
+  expect(verdictOf(labResult())).not.toMatch(/UNRELIABLE|busy/);
 });
 
 /** Writes what a run would have written, and ends as it would. */
@@ -81,7 +81,7 @@ test('the report shows who waits, readers or writers, and which stages contain e
     const outer = [write!, ...inside][index]!;
     expect([bar.from >= outer.from, bar.from + bar.ms <= outer.from + outer.ms]).toEqual([true, true]);
   }
-  expect(pageOf(result)).toContain('until the log has it');
+  expect(pageOf(result)).toContain('appending to the log');
 });
 
 describe('compare', () => {
@@ -105,16 +105,16 @@ describe('compare', () => {
 
   test('tells a real difference from noise, for each operation, although some seconds stood still', async () => {
     const said = await compared(labResult({ latencies: secondsWith(20) }), labResult({ latencies: secondsWith(30), about: { delay: 5 } }));
-    expect(said).toMatch(/^differs in: delay \(default, 5\)\n/);
+    expect(said).toMatch(/^options that differ: delay \(default, 5\)\n/);
     expect(said).toMatch(/home p50, ms .* larger than the noise\n/);
     expect(said).toMatch(/post p50, ms .* within the noise\n/);
-    expect(said).toMatch(/answers a second +10\.0 +10\.0 +1\.00 +within the noise\n/);
+    expect(said).toMatch(/responses per second +10\.0 +10\.0 +1\.00 +within the noise\n/);
     expect(said).not.toContain('WARNING');
   });
 
   test('warns of a run whose machine was too busy, and of too few seconds', async () => {
     const said = await compared(labResult(), labResult({ others: 1.5 }));
-    expect(said).toMatch(/WARNING, .*list.1: .*THE LATENCIES ARE USELESS/);
+    expect(said).toMatch(/WARNING, .*list.1: .*THE LATENCIES ARE UNRELIABLE/);
     expect(said).toContain('too few seconds to tell');
   });
 });
@@ -141,7 +141,7 @@ describe('a page of the lab', () => {
     ['during its run', { now: 0, meanwhile: 0.8 }],
   ])('is not written while others use the machine: %s', async (_, others) =>
     expect(await make(others)).toEqual({
-      code: expect.stringMatching(/took 0\.8 cores.* End them, then run "npm run lab -- pages original"/),
+      code: expect.stringMatching(/used 0\.8 cores.* Stop them, then run "npm run lab -- pages original"/),
       written: [],
     }),
   );

@@ -3,11 +3,10 @@ import { join } from 'node:path';
 import { open } from 'lmdb';
 
 /**
- * The floor of the import: bare LMDB, one entry for each commit, so many appends on their way at once, each awaited until it is
- * synced to disk. No stream, no version, no reader: what any log on this engine has to pay.
- * Returns appends per second.
+ * The baseline for the import: plain LMDB with one entry per commit and `inFlight` concurrent writes, each awaited until it is synced. It
+ * has no streams, versions or readers. Returns appends per second.
  */
-export async function measureLogFloor(options: { folder: string; commits: readonly Uint8Array[]; inFlight: number }): Promise<number> {
+export async function measureLogBaseline(options: { folder: string; commits: readonly Uint8Array[]; inFlight: number }): Promise<number> {
   const { folder, commits, inFlight } = options;
   const directory = await mkdtemp(join(folder, 'log-floor-'));
   // With overlapping sync a write would count as done before it is on disk.

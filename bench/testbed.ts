@@ -12,38 +12,38 @@ import type { ResumePlan, ResumeResult } from './resume-load.ts';
 import type { Sizes } from './sizes.ts';
 import type { SystemCalls } from './system-process.ts';
 
-/** A running system under test: a whole node in a process of its own, and beside its gateway one whose resolvers return constants. */
+/** The system under test: a complete node in a separate process, plus the baseline gateway. */
 export interface System extends Child<SystemCalls> {
   readonly port: number;
-  readonly floorPort: number;
+  readonly baselinePort: number;
 }
 
-export interface Person {
+export interface UserSession {
   readonly handle: string;
   readonly token: string;
 }
 
-/** What all scenarios share: the sizes, the data, the load process, and the system that holds the data. */
-export interface Stand {
+/** The state that all scenarios share: sizes, data, the load generator and the loaded system. */
+export interface Testbed {
   readonly sizes: Sizes;
   readonly busyDay: Options['busyDay'];
   readonly input: Input;
-  /** Where systems and floors keep their files. */
+  /** The working directory. */
   readonly folder: string;
   /** Texts to post. */
   readonly texts: readonly string[];
   progress(text: string): void;
-  /** `env`: settings besides those of every system. */
+  /** `env` contains additional settings. */
   startSystem(name: string, env?: Readonly<Record<string, string>>): Promise<System>;
-  /** Makes a system that holds the data the one that `loaded` returns. */
-  keep(system: System): Promise<void>;
-  /** The system that holds the data, imported when first asked for. */
+  /** Sets the system that `loaded` returns. */
+  setLoaded(system: System): Promise<void>;
+  /** Returns the system with the data set, importing it on first use. */
   loaded(): Promise<System>;
   /** A session for each user of the loaded system, in the order in which they registered. */
-  people(): Promise<readonly Person[]>;
-  /** Those of `people`. */
+  sessions(): Promise<readonly UserSession[]>;
+  /** The session tokens of those users. */
   tokens(): Promise<readonly string[]>;
-  /** @throws when a request fails: a rate of errors is no result. */
+  /** @throws if any request fails, which invalidates the measurement. */
   load(plan: LoadPlan): Promise<LoadResult>;
   resumes(plan: ResumePlan): Promise<ResumeResult>;
   /** Milliseconds. */
@@ -51,21 +51,21 @@ export interface Stand {
   close(): Promise<void>;
 }
 
-export function createStand(options: {
+export function createTestbed(options: {
   sizes: Sizes;
   busyDay: Options['busyDay'];
   input: Input;
   folder: string;
   texts: readonly string[];
   progress: (text: string) => void;
-}): Stand {
+}): Testbed {
   const { sizes, input, folder, texts, progress } = options;
   const load: Child<LoadCalls> = startChild(new URL('load-process.ts', import.meta.url));
   const systems = new Set<System>();
-  let kept: System | undefined;
-  let people: readonly Person[] | undefined;
+  let current: System | undefined;
+  let people: readonly UserSession[] | undefined;
 
-  const stand: Stand = {
+  const testbed: Testbed = {
     sizes,
     busyDay: options.busyDay,
     input,
@@ -91,27 +91,27 @@ export function createStand(options: {
       systems.add(system);
       return system;
     },
-    async keep(system) {
-      const before = kept;
-      kept = system;
+    async setLoaded(system) {
+      const before = current;
+      current = system;
       people = undefined;
       await before?.stop();
     },
     async loaded() {
-      if (kept !== undefined) return kept;
+      if (current !== undefined) return current;
       progress('importing the data');
-      const system = await stand.startSystem('loaded');
+      const system = await testbed.startSystem('loaded');
       await system.call('importFiles', { ...input, inFlight: sizes.commandsInFlight });
       await system.call('caughtUp', undefined);
-      await stand.keep(system);
+      await testbed.setLoaded(system);
       return system;
     },
-    async people() {
-      const system = await stand.loaded();
+    async sessions() {
+      const system = await testbed.loaded();
       return (people ??= await system.call('openSessions', {}));
     },
     async tokens() {
-      return (await stand.people()).map(({ token }) => token);
+      return (await testbed.sessions()).map(({ token }) => token);
     },
     async load(plan) {
       const result = await load.call('run', plan);
@@ -128,5 +128,5 @@ export function createStand(options: {
       await Promise.all([load.stop(), ...[...systems].map((system) => system.stop())]);
     },
   };
-  return stand;
+  return testbed;
 }

@@ -8,34 +8,39 @@ import { nodeOptions } from '../src/operations/cluster/node-options.ts';
 import { eventually } from '../test/support/wait-for.ts';
 import { startChild } from './calls.ts';
 import { cpuSecondsOf } from './cpu.ts';
-import type { Stand } from './stand.ts';
+import type { Testbed } from './testbed.ts';
 import type { SystemCalls } from './system-process.ts';
-import { writeNetwork } from './written-network.ts';
-import type { WrittenSize } from './written-network.ts';
+import { seedStatements } from './seeded-network.ts';
+import type { SeedSize } from './seeded-network.ts';
 
 const program = fileURLToPath(new URL('../bin/starling.js', import.meta.url));
 const loadedWithinMs = 15 * 60_000;
 
-/** What the gateway logs of its memory. */
-type Kept = Readonly<Record<'follows' | 'entries' | 'usedMb' | 'givenMb', number>>;
+/** The memory statistics that the gateway logs. */
+type MemoryStats = Readonly<Record<'follows' | 'entries' | 'usedMb' | 'givenMb', number>>;
 
-export type WrittenSystem = Awaited<ReturnType<typeof startWritten>>;
+export type SeededSystem = Awaited<ReturnType<typeof startSeeded>>;
 
-/** `starling start` in one process, on a network that SQL has written. Resolves when its timelines come from memory. */
-export async function startWritten(stand: Stand, size: WrittenSize) {
-  const directory = join(stand.folder, `written-${size.people}`);
-  const written = await write(stand, directory, size);
-  stand.progress('loading timelines');
-  const began = performance.now();
+/** Runs `starling start` as one process on a network seeded by SQL. Resolves when the timelines are loaded into memory. */
+export async function startSeeded(testbed: Testbed, size: SeedSize) {
+  const directory = join(testbed.folder, `written-${size.people}`);
+  const seeded = await seed(testbed, directory, size);
+  testbed.progress('loading timelines');
+  const startedAt = performance.now();
   const env = { ...process.env, STARLING_CORES: '1', STARLING_LOG_LEVEL: 'info', DATABASE_URL: undefined, NATS_URL: undefined };
   const child = spawn(process.execPath, [...nodeOptions, program, 'start', '--data', directory, '--port', '0'], { env });
   const ended = once(child, 'close');
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (text: string) => (output += text));
-  const told = async (what: RegExp) => {
-    await eventually(() => what.test(output) || child.exitCode !== null || child.signalCode !== null, what.source, loadedWithinMs, 50);
-    const found = what.exec(output);
-    if (found === null) throw new Error(`Starling has ended:\n${output}`);
+  const waitForOutput = async (pattern: RegExp) => {
+    await eventually(
+      () => pattern.test(output) || child.exitCode !== null || child.signalCode !== null,
+      pattern.source,
+      loadedWithinMs,
+      50,
+    );
+    const found = pattern.exec(output);
+    if (found === null) throw new Error(`Starling exited:\n${output}`);
     return found[1]!;
   };
   const stop = async () => {
@@ -44,27 +49,27 @@ export async function startWritten(stand: Stand, size: WrittenSize) {
     await rm(directory, { recursive: true });
   };
   try {
-    const port = Number(await told(/:(\d+)\/graphql/));
-    const kept = JSON.parse(await told(/^(\{.*"givenMb".*\})$/m)) as Kept;
-    const loaded = { seconds: (performance.now() - began) / 1_000, cpuSeconds: await cpuSecondsOf(child.pid!) };
-    const postgresPid = Number.parseInt(await readFile(join(written.files, 'postmaster.pid'), 'utf8'), 10);
-    return { ...written, port, kept, loaded, pid: child.pid!, postgresPid, stop };
+    const port = Number(await waitForOutput(/:(\d+)\/graphql/));
+    const kept = JSON.parse(await waitForOutput(/^(\{.*"givenMb".*\})$/m)) as MemoryStats;
+    const loaded = { seconds: (performance.now() - startedAt) / 1_000, cpuSeconds: await cpuSecondsOf(child.pid!) };
+    const postgresPid = Number.parseInt(await readFile(join(seeded.files, 'postmaster.pid'), 'utf8'), 10);
+    return { ...seeded, port, kept, loaded, pid: child.pid!, postgresPid, stop };
   } catch (cause) {
     await stop();
     throw cause;
   }
 }
 
-async function write(stand: Stand, directory: string, size: WrittenSize) {
+async function seed(testbed: Testbed, directory: string, size: SeedSize) {
   const system = startChild<SystemCalls>(new URL('system-process.ts', import.meta.url));
   let client: Client | undefined;
   try {
     await system.call('start', { directory });
     client = new Client({ ...(await system.call('findDatabase', undefined)), port: 5432 });
     await client.connect();
-    const statements = writeNetwork(size);
+    const statements = seedStatements(size);
     for (const [at, sql] of statements.entries()) {
-      stand.progress(`writing ${size.people.toLocaleString('en-US')} people: step ${at + 1} of ${statements.length}`);
+      testbed.progress(`seeding ${size.people.toLocaleString('en-US')} users: step ${at + 1} of ${statements.length}`);
       await client.query(sql);
     }
     const { rows } = await client.query<{ files: string; tablesMb: number }>(

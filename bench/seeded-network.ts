@@ -7,25 +7,26 @@ import { inSchema } from '../src/projections/tables/table-sql.ts';
 import { sqlOf } from '../src/projections/tables/table.ts';
 import type { Table } from '../src/projections/tables/table.ts';
 
-// A network that SQL writes into the tables which pages and searches read. No log has it, so it shows no command, import or replay.
+// Seeds the tables for timelines and search directly with SQL. There is no event log, so commands, imports and replays cannot be measured
+// on this data.
 
-export interface WrittenSize {
+export interface SeedSize {
   readonly people: number;
   readonly posts: number;
-  /** So many people, `reader1` and so on, follow `followed` others. The rest follow 7 in the mean. */
+  /** This many users (`reader1` and so on) each follow `followed` others. The rest follow 7 on average. */
   readonly readers: number;
   readonly followed: number;
 }
 
-/** Follows and the like lie between the posts of a log. */
+/** In a real log, follows and other events occur between posts. */
 const commitsPerPost = 9;
 
 /** Statements for one connection. Names, words, followers and authors follow power laws. */
-export function writeNetwork(size: WrittenSize): string[] {
+export function seedStatements(size: SeedSize): string[] {
   return [
     `set work_mem = '256MB'; set maintenance_work_mem = '512MB'; set temp_buffers = '512MB'; select setseed(0.5)`,
-    makePeople(size),
-    makePosts(size),
+    createUsersSql(size),
+    createPostsSql(size),
     fill(follows, followRows(size)),
     fill(users, userRows),
     fill(userWords, `select id, n, array[handle], array[given, family] from people`),
@@ -50,24 +51,24 @@ function fill(table: Table, rows: string): string {
   ].join('; ');
 }
 
-/** As `dateTerms` of the search makes them. */
+/** Matches `dateTerms` in the search feature. */
 const dateTerms = `string_to_array(to_char(to_timestamp(at / 1000) at time zone 'UTC', ':YYYY :YYYY-FMMM :YYYY-FMMM-FMDD'), ' ')`;
 
 const idOf = (number: string) => `(select array_agg(id order by n) from people)[${number}]`;
 
 /** A quarter begin with m, and a tenth with a. */
-const someName = `substr('masjlkdrtcbnehpg', 1 + floor(16 * random() ^ 2)::int, 1)
+const randomName = `substr('masjlkdrtcbnehpg', 1 + floor(16 * random() ^ 2)::int, 1)
   || translate(exp(random() * 9)::int::text, '1234567890', 'aeiolnrstu') || 'n'`;
 
-const makePeople = ({ people, readers, followed }: WrittenSize) => `
+const createUsersSql = ({ people, readers, followed }: SeedSize) => `
   create temp table people as
   select n, md5(n::text)::uuid as id, given, family,
     case when n > ${people - readers} then 'reader' || ${people + 1} - n else given || n end as handle,
     least(${people - 1}, case when n > ${people - readers} then ${followed} else least(5000, 3.5 / sqrt(1 - random())) end)::int as degree
-  from (select n, ${someName} as given, ${someName} as family from generate_series(1, ${people}) n) named`;
+  from (select n, ${randomName} as given, ${randomName} as family from generate_series(1, ${people}) n) named`;
 
-/** `w1` to `w29732`, ever rarer. `often` is in half of all posts. So is `formerly`, but in none of the newest quarter. */
-const makePosts = ({ people, posts: count }: WrittenSize) => `
+/** The words `w1` to `w29732` are increasingly rare. `often` is in half of all posts. So is `formerly`, but not in the newest quarter. */
+const createPostsSql = ({ people, posts: count }: SeedSize) => `
   create temp table written as
   select (lpad(to_hex(at), 12, '0') || '70008' || left(md5(n::text), 15))::uuid as id, at, n % 5 = 0 as tagged,
     ${idOf(`1 + floor(${people} * random() ^ 2.5)::int`)} as author, n::bigint * ${commitsPerPost} * 1024 as place,
@@ -76,8 +77,8 @@ const makePosts = ({ people, posts: count }: WrittenSize) => `
       || case when n <= ${count} * 0.75 and n % 3 > 0 then array['formerly'] end as words
   from generate_series(1, ${count}) n, lateral (select 1795000000000 + n * 2000::bigint as at) time`;
 
-/** Each of somebody's follows is drawn from a stratum of its own, so that they all differ. */
-const followRows = ({ people }: WrittenSize) => `
+/** Stratified sampling makes each user's followees distinct. */
+const followRows = ({ people }: SeedSize) => `
   select id, ${idOf('other + (other >= n)::int')}, n::bigint * 8192 + stratum, 1795000000000 from (
     select id, n, stratum, 1 + stratum + floor((${people - 1} - degree) * ((stratum + random()) / degree) ^ 3)::int as other
     from (select id, n, degree, generate_series(0, degree - 1) as stratum from people order by id) strata) drawn`;

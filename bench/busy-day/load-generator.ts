@@ -9,18 +9,21 @@ import { startProgram } from './program.ts';
 
 const scenario = fileURLToPath(new URL('people.ts', import.meta.url));
 
-export interface CrowdOptions {
+export interface LoadGeneratorOptions {
   readonly url: string;
-  /** Of the generated network. */
+  /** The number of users in the generated network. */
   readonly people: number;
-  /** For its records. */
+  /** The folder for the load generator's records. */
   readonly folder: string;
 }
 
-export type Crowd = Awaited<ReturnType<typeof startCrowd>>;
+export type LoadGenerator = Awaited<ReturnType<typeof startLoadGenerator>>;
 
-/** `starling load`. Resolves when its turns have begun. */
-export async function startCrowd({ url, people, folder }: CrowdOptions, plan: Record<'rate' | 'duration' | 'ramp' | 'seed', number>) {
+/** Runs `starling load`, and resolves when the measured phase has started. */
+export async function startLoadGenerator(
+  { url, people, folder }: LoadGeneratorOptions,
+  plan: Record<'rate' | 'duration' | 'ramp' | 'seed', number>,
+) {
   const users = 2 * Math.min(150, Math.max(10, Math.round(people / 400)));
   const options = { url, scenario, users, records: folder, out: join(folder, 'load.json'), ...plan };
   const args = Object.entries(options).flatMap(([name, value]) => [`--${name}`, String(value)]);
@@ -29,7 +32,7 @@ export async function startCrowd({ url, people, folder }: CrowdOptions, plan: Re
   const all: Second[] = [];
   let start = 0;
 
-  /** Those that have ended. */
+  /** Returns the measurements of all completed seconds. */
   async function seconds(): Promise<readonly Second[]> {
     const written = existsSync(file) ? await text(createReadStream(file, { start })) : '';
     for (const line of written.split('\n').slice(0, -1)) {
@@ -40,34 +43,34 @@ export async function startCrowd({ url, people, folder }: CrowdOptions, plan: Re
   }
 
   while ((await seconds()).length === 0) {
-    if (!program.isRunning()) throw new Error(`the load did not begin: ${program.output()}`);
+    if (!program.isRunning()) throw new Error(`the load did not start: ${program.output()}`);
     await sleep(250);
   }
   return { ...program, folder, seconds };
 }
 
-/** A system whose median page takes longer does not keep up. */
+/** The system counts as saturated above this median read latency. */
 const keepsUpMs = 100;
 const windowSeconds = 3;
 
-/** Raises the rate until the system does not keep up any more. Returns the most turns a second with which it did. */
-export async function findFullLoad(options: CrowdOptions): Promise<number> {
-  const crowd = await startCrowd(options, { rate: 20_000, duration: 400, ramp: 400, seed: 1 });
+/** Ramps up the rate until the system is saturated. Returns the highest sustained rate, in actions per second. */
+export async function findCapacity(options: LoadGeneratorOptions): Promise<number> {
+  const generator = await startLoadGenerator(options, { rate: 20_000, duration: 400, ramp: 400, seed: 1 });
   const keepsUp = (second: Second) => {
     const { pages, errors } = sumOf([second]);
     return pages.count > 0 && pages.p50 < keepsUpMs && errors === 0;
   };
-  let full = 0;
-  while (crowd.isRunning()) {
+  let capacity = 0;
+  while (generator.isRunning()) {
     await sleep(500);
-    const last = (await crowd.seconds()).slice(-windowSeconds);
+    const last = (await generator.seconds()).slice(-windowSeconds);
     if (last.length < windowSeconds) continue;
     if (!last.some(keepsUp)) break;
-    if (last.every(keepsUp)) full = Math.max(full, sumOf(last).turns / windowSeconds);
+    if (last.every(keepsUp)) capacity = Math.max(capacity, sumOf(last).actions / windowSeconds);
   }
-  await crowd.stop();
-  if (full === 0) throw new Error('the system keeps up with no load at all: is the machine busy? --rate sets one');
-  return full;
+  await generator.stop();
+  if (capacity === 0) throw new Error('the system cannot sustain any load: check whether the machine is busy, or set --rate');
+  return capacity;
 }
 
 export function sumOf(seconds: readonly Second[]) {
@@ -79,8 +82,8 @@ export function sumOf(seconds: readonly Second[]) {
   return {
     pages: latencyOf('home', 'profile', 'thread'),
     writes: latencyOf('post', 'like', 'repost'),
-    // Each turn has exactly one of these.
-    turns: latencyOf('home', 'profile', 'post').count,
+    // Each action performs exactly one of these operations.
+    actions: latencyOf('home', 'profile', 'post').count,
     errors: seconds.flatMap(({ figures }) => Object.values(figures.errors)).reduce((sum, count) => sum + count, 0),
   };
 }

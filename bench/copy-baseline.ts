@@ -6,17 +6,17 @@ import { from as copyFrom, to as copyTo } from 'pg-copy-streams';
 
 const schema = 'bench_copy';
 
-export interface CopyFloor {
+export interface CopyBaseline {
   /** Seconds from the first COPY to the end of the commit. */
   readonly seconds: number;
   readonly rows: number;
 }
 
 /**
- * The floor of a replay: `COPY` of the rows of these schemas into empty tables with the same columns, keys and indexes, in one
- * transaction. The tables are committed before, as they would be in any system that runs.
+ * The baseline for a replay: a `COPY` of all rows into empty tables with the same columns, keys and indexes, in one transaction. The tables
+ * are committed beforehand, as they would be in a running system.
  */
-export async function measureCopyFloor(connection: ClientConfig, schemas: readonly string[]): Promise<CopyFloor> {
+export async function measureCopyBaseline(connection: ClientConfig, schemas: readonly string[]): Promise<CopyBaseline> {
   const client = new Client(connection);
   await client.connect();
   try {
@@ -56,7 +56,7 @@ async function tablesOf(client: Client, schemas: readonly string[]): Promise<{ n
   }));
 }
 
-/** The rows in memory, so that reading them is no part of the floor. */
+/** Buffers the rows, so that reading them is not measured. */
 async function copyOut(client: Client, table: string): Promise<Buffer[]> {
   const chunks: Buffer[] = [];
   for await (const chunk of client.query(copyTo(`copy ${table} to stdout`))) chunks.push(chunk as Buffer);
