@@ -6,7 +6,7 @@ import { ExportData } from '../reporting/export/export.tsx';
 import { SignInSettings } from '../identity/accounts/sign-in-settings.tsx';
 import { viewer } from '../model/viewer.ts';
 import { Head } from '../components/head.tsx';
-import { LockSettings } from '../graph/follow-requests/settings.tsx';
+import { PrivateAccountSettings } from '../graph/follow-requests/settings.tsx';
 import { ModerationLinks } from '../moderation/account-status/settings.tsx';
 import { EmailSettings } from '../identity/email/settings.tsx';
 import { PushSettings } from '../feeds/web-push/settings.tsx';
@@ -37,7 +37,7 @@ export function Settings() {
         <SignInSettings onChanged={() => setChanges(changes + 1)} />
         <EmailSettings />
         <Sessions key={changes} />
-        <LockSettings />
+        <PrivateAccountSettings />
         <FilterSettingsSection />
         <MutedAndBlocked />
         <ModerationLinks />

@@ -14,7 +14,7 @@ import type { Attachment } from '../../model/drafts.ts';
 import { postOf } from '../../model/posts.ts';
 import { upload, uploadOf } from '../../instance/media/uploads.ts';
 import { Attachments } from '../../instance/media/attachments.tsx';
-import { FilePicker, takePasted } from '../../instance/media/file-picker.tsx';
+import { FilePicker, handlePastedFiles } from '../../instance/media/file-picker.tsx';
 import { knownLanguages } from '../posts/composer/language.ts';
 import type { PostDialogProps } from '../posts/open-dialog.ts';
 import { Quoted } from '../quotes/quote.tsx';
@@ -81,7 +81,7 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
   const languages = [...new Set([post.language ?? [], navigator.language.split('-')[0]!, knownLanguages].flat())];
   return (
     <Form submit={t('common.save')} onSubmit={save}>
-      <div class="composer editor" onKeyDown={onKeyDown} onPaste={(event) => takePasted(event, onFiles)}>
+      <div class="composer editor" onKeyDown={onKeyDown} onPaste={(event) => handlePastedFiles(event, onFiles)}>
         <TextField label={t('edits.text')} describedBy={counter} text={text} onText={(typed) => change({ text: typed })} />
         {media.length > 0 && <ExistingImages media={media} onChange={(remaining) => change({ media: remaining })} />}
         <Attachments pictures={pictures} onChange={(changed) => saveDraft(draftKey, { pictures: changed })} />

@@ -6,7 +6,7 @@ import { Icon } from '../../../ui/icon.tsx';
 import type { MenuItem } from '../../../ui/menu.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { send } from '../../model/mutate.ts';
-import { relate } from '../../graph/relationships/relate.ts';
+import { toggleRelationship } from '../../graph/relationships/relate.ts';
 import { postOf } from '../../model/posts.ts';
 import type { Line } from './thread.ts';
 import { PostRow } from '../posts/post.tsx';
@@ -74,7 +74,7 @@ export function menuOfLine({ id, hidden, viewerMayHide }: Line): MenuItem[] {
 }
 
 async function blockAndHideReplies(handle: string): Promise<void> {
-  if (!(await relate('block', handle))) return;
+  if (!(await toggleRelationship('block', handle))) return;
   try {
     while ((await send(hideRepliesOfMutation, { handle })).count > 0);
     showToast(t('blocks.done', { handle }));

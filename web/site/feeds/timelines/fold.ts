@@ -1,31 +1,30 @@
 import type { UserName } from '../../model/types.ts';
 
-/** An entry of a timeline whose post is kept elsewhere. */
+/** A timeline entry. The post itself is in the post cache. */
 export interface Entry {
   readonly cursor: string;
   readonly postId: string;
   readonly repostedBy: UserName | null;
-  /** The posts that it hangs together with, in the order of their talk. */
+  /** The posts of the same thread that are shown together with this one, in thread order. */
   readonly group?: readonly Member[] | undefined;
 }
 
 export interface Member {
   readonly id: string;
   readonly parentId: string | undefined;
-  /** Posts right above it that are left out. */
+  /** The collapsed posts directly above this one. */
   readonly foldedIds: readonly string[];
 }
 
-/** What a timeline shows: each post once, at its newest place, with all who reposted it. */
+/** A displayed post. Each post appears once, at its newest position, with everyone who reposted it. */
 export interface Row {
   readonly key: string;
   readonly postId: string;
   readonly reposters: readonly UserName[];
-  /** It answers the row above. */
+  /** Whether this post replies to the row above. */
   readonly isInThread?: boolean;
-  /** By the row below. */
   readonly hasReplyBelow?: boolean;
-  /** What it answers stands further up. */
+  /** Whether the parent appears further up the timeline. */
   readonly showsParentExcerpt?: boolean;
   readonly folded?: number;
 }
@@ -37,7 +36,7 @@ export function foldReposts(pages: readonly (readonly Entry[])[]): Row[][] {
     const names = reposters.get(postId) ?? [];
     if (repostedBy && !names.some(({ handle }) => handle === repostedBy.handle)) reposters.set(postId, [...names, repostedBy]);
   }
-  // What a group has shown or left out does not come again, so older pages move nothing.
+  // Skip posts that an earlier group showed or collapsed, so that loading older pages does not shift existing rows.
   const seen = new Set<string | undefined>();
   const rowsOf = ({ cursor, postId, group }: Entry): Row[] => {
     if (seen.has(postId)) return [];

@@ -32,21 +32,21 @@ export function Home() {
       </div>
       <AddressPrompt />
       <Outbox />
-      <NobodyYet timeline={timeline} />
+      <EmptyHome timeline={timeline} />
       <TimelineView label={t('timelines.home')} timeline={timeline} empty={null} />
     </>
   );
 }
 
-/** Stays while one follows several: where the next button was, there would else be a post. */
-function NobodyYet({ timeline }: { readonly timeline: Timeline }) {
+/** Stays visible after the first follow, so that posts do not replace the suggestions while the user is still clicking them. */
+function EmptyHome({ timeline }: { readonly timeline: Timeline }) {
   const isEmpty = timeline.state.value === 'end' && timeline.pages.value.flat().length === 0;
-  const isWriting = outbox.value.length > 0;
+  const hasPendingPosts = outbox.value.length > 0;
   const [isOpen, setOpen] = useState(false);
   useEffect(() => {
     if (isEmpty) setOpen(true);
-    else if (isWriting) setOpen(false);
-  }, [isEmpty, isWriting]);
+    else if (hasPendingPosts) setOpen(false);
+  }, [isEmpty, hasPendingPosts]);
   if (!isEmpty && !(isOpen && hasFollowedSuggestion.value)) return null;
   return (
     <Empty title={t('timelines.homeEmpty')} text={t('timelines.homeEmptyHint')}>

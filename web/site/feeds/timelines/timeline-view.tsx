@@ -3,14 +3,14 @@ import { useEffect } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { postOf } from '../../model/posts.ts';
-import { readingFrom } from './timeline.ts';
+import { readingOffset } from './timeline.ts';
 import type { Timeline } from './timeline.ts';
 import { viewer } from '../../model/viewer.ts';
 import { UserAvatar } from '../../components/user-avatar.tsx';
 import { PostRow } from '../../content/posts/post.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
 
-/** Pixels that stay free above the newest post. */
+/** The margin above the newest post after scrolling, in pixels. */
 const spaceAbove = 120;
 
 interface TimelineViewProps {
@@ -21,7 +21,7 @@ interface TimelineViewProps {
 }
 
 export function TimelineView({ label, timeline, empty, showsMuted = false }: TimelineViewProps) {
-  useFollowed(timeline);
+  useSubscription(timeline);
   return (
     <>
       <NewPosts timeline={timeline} />
@@ -38,17 +38,17 @@ export function TimelineView({ label, timeline, empty, showsMuted = false }: Tim
   );
 }
 
-/** Pushes begin when the first page is there. */
-function useFollowed(timeline: Timeline): void {
+/** Subscribes once the first page has loaded. */
+function useSubscription(timeline: Timeline): void {
   const isLoaded = timeline.pages.value.length > 0;
-  useEffect(() => (isLoaded ? timeline.follow() : undefined), [timeline, isLoaded]);
+  useEffect(() => (isLoaded ? timeline.subscribe() : undefined), [timeline, isLoaded]);
 }
 
-/** Nothing moves while somebody reads: new posts wait behind this button. One's own are shown at once. */
+/** Holds new posts behind a button, so that the page does not shift. The viewer's own posts appear immediately. */
 function NewPosts({ timeline }: { readonly timeline: Timeline }) {
   const waiting = timeline.waiting.value;
   const authors = [...new Set(waiting.map(({ postId, repostedBy }) => (repostedBy ?? postOf(postId).value?.author)?.handle ?? ''))];
-  const isOwn = waiting.length > 0 && authors[0] === viewer.value?.handle && scrollY < readingFrom;
+  const isOwn = waiting.length > 0 && authors[0] === viewer.value?.handle && scrollY < readingOffset;
   useEffect(() => {
     if (isOwn) timeline.show();
   }, [isOwn]);
@@ -56,8 +56,8 @@ function NewPosts({ timeline }: { readonly timeline: Timeline }) {
     const list = (event.currentTarget as Element).parentElement!.nextElementSibling!;
     const top = scrollY + list.getBoundingClientRect().top - spaceAbove;
     timeline.show();
-    // A list that begins further down, as under the sky, is not left for the top of the page.
-    scrollTo({ top: top < readingFrom ? 0 : Math.min(top, scrollY), behavior: 'smooth' });
+    // If the list starts far down the page, as on the welcome page, scroll to the list instead of the top.
+    scrollTo({ top: top < readingOffset ? 0 : Math.min(top, scrollY), behavior: 'smooth' });
   };
   return (
     <div class="new-posts" role="status">

@@ -14,29 +14,29 @@ import { publicTimelineQuery, publicPostsSubscription } from './operations.gener
 type GroupedPage = HomeQuery['page'];
 
 /** A new entry, or a change to the home timeline. */
-type Pushed = PublicPostsSubscription | HomeChangesSubscription;
+type TimelineEvent = PublicPostsSubscription | HomeChangesSubscription;
 
 export type TimelineSource<Variables> = WithVariables<NoInfer<Variables>> & {
   readonly query: PageQuery<PostPage | GroupedPage, Variables>;
   /** The subscription for new entries. It receives the same variables, and the point at which to resume. */
-  readonly live?: Operation<Pushed, NoInfer<Variables> & { readonly since?: string }>;
+  readonly live?: Operation<TimelineEvent, NoInfer<Variables> & { readonly since?: string }>;
 };
 
 export interface Timeline {
-  /** Newest first, in the pages in which they came. */
+  /** The rows of each loaded page, newest first. */
   readonly pages: ReadonlySignal<readonly (readonly Row[])[]>;
-  /** New posts that wait to be shown, newest first: nothing moves while somebody reads. */
+  /** New posts that are held back so that the page does not shift, newest first. */
   readonly waiting: ReadonlySignal<readonly Entry[]>;
   readonly state: ReadonlySignal<PagedState>;
   more(): Promise<void>;
-  /** Puts on top what waits. */
+  /** Moves the waiting posts to the top of the timeline. */
   show(): void;
-  /** Is pushed new posts until the function that it returns is called. */
-  follow(): () => void;
+  /** Subscribes to new posts, and returns a function that unsubscribes. */
+  subscribe(): () => void;
 }
 
-/** Pixels from the top: whoever is further down reads, and nothing may move. */
-export const readingFrom = 200;
+/** Beyond this scroll offset in pixels, the user is assumed to be reading, so the content must not shift. */
+export const readingOffset = 200;
 
 export function timelineOf<Variables extends PageVariables>(name: string, source: TimelineSource<Variables>): Timeline {
   return cachedView(`timeline ${name}`, () => createTimeline(source));
@@ -53,15 +53,15 @@ function createTimeline<Variables extends PageVariables>({ query, live, variable
     return 'grouped' in page ? page.edges.map((edge) => groupedEntryOf(edge, page)) : page.edges.map(entryOf);
   });
   const arrived = signal<readonly Entry[]>([]);
-  /** After the last push; before any, the state of the first page. */
-  let place: { readonly after: string } | { readonly since: string } | undefined;
-  /** Has to be read again from this position on, once nobody is in the middle of it. */
+  /** Where the subscription resumes. Until the first event, it starts from the position of the first page. */
+  let resumeFrom: { readonly after: string } | { readonly since: string } | undefined;
+  /** The log position that made the timeline stale. The reload waits until it will not disturb the reader. */
   let staleSince: string | undefined;
   let refreshes = 0;
 
   function show(): void {
     if (arrived.peek().length === 0) return;
-    // The server knows what an answer belongs to. A reading that is under way may lack what is shown now.
+    // Reload, because only the server can group a reply, and a reload already in flight may lack these posts.
     if (isGrouped && (refreshes > 0 || arrived.peek().some(({ postId }) => postOf(postId).peek()?.isReply))) void refresh();
     batch(() => {
       pages.value = [arrived.peek(), ...pages.peek()];
@@ -78,8 +78,8 @@ function createTimeline<Variables extends PageVariables>({ query, live, variable
     arrived.value = arrived.peek().filter(({ cursor }) => !pages.peek().some((page) => page.some((entry) => entry.cursor === cursor)));
   }
 
-  function take(event: Pushed): void {
-    place = 'edge' in event ? { after: event.edge.cursor } : { since: event.change.position };
+  function onEvent(event: TimelineEvent): void {
+    resumeFrom = 'edge' in event ? { after: event.edge.cursor } : { since: event.change.position };
     if ('edge' in event) add(event.edge);
     else apply(event.change);
   }
@@ -94,29 +94,29 @@ function createTimeline<Variables extends PageVariables>({ query, live, variable
       const stays = ({ cursor }: Entry) => cursor !== change.cursor;
       arrived.value = arrived.peek().filter(stays);
       pages.value = pages.peek().map((page) => (page.every(stays) ? page : page.filter(stays)));
-      // It may still stand in the group of another entry.
+      // The post may still appear in another entry's group.
       const { id } = change;
       if (shown.peek().has(id)) void refreshPost(id).then((isFound) => isFound || (postOf(id).value = null));
     } else {
       staleSince = change.position;
-      if (scrollY < readingFrom) void refresh();
+      if (scrollY < readingOffset) void refresh();
     }
   }
 
-  function follow(): () => void {
+  function subscribeToChanges(): () => void {
     if (live === undefined) return () => {};
-    let isOver = false;
+    let isStopped = false;
     let stop = () => {};
     const run = () => {
-      if (isOver) return;
+      if (isStopped) return;
       stop = subscribe({
         query: live,
-        variables: () => ({ ...variables!, ...(place ?? { since: begin() }) }),
-        onNext: take,
+        variables: () => ({ ...variables!, ...(resumeFrom ?? { since: begin() }) }),
+        onNext: onEvent,
         onError: ({ code }) => {
           if (!code.startsWith('CURSOR')) return;
-          // More was missed than the server pushes again.
-          place = undefined;
+          // Too many events were missed to resume.
+          resumeFrom = undefined;
           void refresh().then(run);
         },
       });
@@ -124,7 +124,7 @@ function createTimeline<Variables extends PageVariables>({ query, live, variable
     if (staleSince !== undefined) void refresh();
     run();
     return () => {
-      isOver = true;
+      isStopped = true;
       stop();
     };
   }
@@ -135,7 +135,7 @@ function createTimeline<Variables extends PageVariables>({ query, live, variable
     const seen = new Set(shown.value);
     return arrived.value.filter(({ postId }) => !seen.has(postId) && seen.add(postId) && postOf(postId).value !== null);
   });
-  return { pages: rows, waiting, state, more, show, follow };
+  return { pages: rows, waiting, state, more, show, subscribe: subscribeToChanges };
 }
 
 function groupedEntryOf({ cursor, repostedBy, node: { id } }: GroupedPage['edges'][number], { grouped }: GroupedPage): Entry {

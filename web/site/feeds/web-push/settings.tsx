@@ -14,26 +14,26 @@ const labels = [
 ] as const;
 
 export function PushSettings() {
-  const whyNot = isSecureContext ? t('push.unsupported') : t('push.needsHttps');
+  const unsupportedText = isSecureContext ? t('push.unsupported') : t('push.needsHttps');
   return (
     <section class="push-settings">
       <h2>{t('push.title')}</h2>
-      {'serviceWorker' in navigator && 'PushManager' in window ? <Choices /> : <p>{whyNot}</p>}
+      {'serviceWorker' in navigator && 'PushManager' in window ? <Choices /> : <p>{unsupportedText}</p>}
     </section>
   );
 }
 
 function Choices() {
-  /** Shown while it is on its way. Null is off. */
-  const [wished, setWished] = useState<PushKinds | null>();
+  /** The optimistic value while a change is in flight. Null means off. */
+  const [pending, setPending] = useState<PushKinds | null>();
   const [problem, setProblem] = useState('');
   const last = useRef(Promise.resolve());
-  const kinds = wished === undefined ? pushChoice.value?.kinds : wished;
+  const kinds = pending === undefined ? pushChoice.value?.kinds : pending;
   const change = async (next: PushKinds | null) => {
     setProblem('');
-    setWished(next);
+    setPending(next);
     try {
-      // At once: Safari asks only while the click is fresh.
+      // Request permission first, because Safari allows it only directly after a click.
       if (next && Notification.permission !== 'granted' && (await Notification.requestPermission()) !== 'granted') {
         throw new ApiError(t('push.denied'), 'FORBIDDEN');
       }
@@ -42,10 +42,10 @@ function Choices() {
     } catch (error) {
       setProblem(error instanceof ApiError ? error.message : t('push.unreachable'));
     }
-    setWished((latest) => (latest === next ? undefined : latest));
+    setPending((latest) => (latest === next ? undefined : latest));
   };
   return (
-    <div aria-busy={wished !== undefined}>
+    <div aria-busy={pending !== undefined}>
       <p>{t('push.intro')}</p>
       <button class="button" type="button" onClick={() => void change(kinds ? null : { mentions: true, answers: true, messages: true })}>
         <Icon name="bell" /> {kinds ? t('push.disable') : t('push.enable')}

@@ -6,17 +6,17 @@ import { pushChoice } from './preference.ts';
 import type { PushKinds } from './preference.ts';
 import { webPushKeyQuery, unsubscribeWebPushMutation, subscribeWebPushMutation } from './operations.generated.ts';
 
-/** Needs the permission to notify. */
+/** Requires notification permission. */
 export async function turnPushOn(kinds: PushKinds): Promise<void> {
   const requestToken = token.peek();
   const { webPushKey } = await execute(webPushKeyQuery);
   await navigator.serviceWorker.register(to('/service-worker.js'));
   const { pushManager } = await navigator.serviceWorker.ready;
-  // With the same key, this gives the subscription that there is.
+  // Returns the existing subscription if the key is unchanged.
   const subscribe = () => pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: webPushKey });
   const subscription = await subscribe().catch(async (error: unknown) => {
     if ((error as Error).name !== 'InvalidStateError') throw error;
-    // The server has another key by now.
+    // The server's key has changed.
     await (await pushManager.getSubscription())?.unsubscribe();
     return subscribe();
   });
@@ -26,18 +26,18 @@ export async function turnPushOn(kinds: PushKinds): Promise<void> {
   pushChoice.value = { token: requestToken, kinds };
 }
 
-/** Also takes away what is shown: the next person at this device is not to read it. */
+/** Also closes visible notifications, so that the device's next user cannot read them. */
 export async function turnPushOff(): Promise<void> {
-  const isOurs = pushChoice.peek()?.token === token.peek();
+  const isCurrentSession = pushChoice.peek()?.token === token.peek();
   const worker = await navigator.serviceWorker.getRegistration(to('/'));
   for (const shown of (await worker?.getNotifications()) ?? []) shown.close();
   await (await worker?.pushManager.getSubscription())?.unsubscribe();
-  // If the server cannot be told, it learns it from the push service.
-  if (isOurs) await send(unsubscribeWebPushMutation).catch(() => undefined);
+  // If this request fails, the push service later tells the server that the subscription has ended.
+  if (isCurrentSession) await send(unsubscribeWebPushMutation).catch(() => undefined);
   pushChoice.value = null;
 }
 
-/** Since the last start the browser may have changed its subscription, the person the language, or the session may have ended. */
+/** Resubscribes on page load, because the browser's subscription, the language or the session may have changed. */
 export function renewPush(): Promise<void> {
   const choice = pushChoice.peek();
   return choice?.token === token.peek() && Notification.permission === 'granted' ? turnPushOn(choice.kinds) : turnPushOff();

@@ -4,7 +4,13 @@ import type { FormValues } from '../../../ui/form.tsx';
 const seconds = { hour: 3_600, day: 86_400, week: 7 * 86_400, month: 30 * 86_400 };
 
 /** A field of a form, read by `secondsOf`. `current` describes an existing expiry, which is then offered as the value `keep`. */
-export function DurationField({ atFirst, current }: { readonly atFirst?: keyof typeof seconds; readonly current?: string | undefined }) {
+export function DurationField({
+  defaultUnit,
+  current,
+}: {
+  readonly defaultUnit?: keyof typeof seconds;
+  readonly current?: string | undefined;
+}) {
   return (
     <label class="field">
       <span>{t('common.duration')}</span>
@@ -12,7 +18,7 @@ export function DurationField({ atFirst, current }: { readonly atFirst?: keyof t
         {current && <option value="keep">{current}</option>}
         <option value="">{t('mutes.forever')}</option>
         {Object.entries(seconds).map(([unit, value]) => (
-          <option key={unit} value={value} {...(unit === atFirst && { selected: true })}>
+          <option key={unit} value={value} {...(unit === defaultUnit && { selected: true })}>
             {(1).toLocaleString(locale, { style: 'unit', unit, unitDisplay: 'long' })}
           </option>
         ))}

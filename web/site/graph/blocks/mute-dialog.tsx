@@ -19,7 +19,7 @@ export function MuteDialog({ handle, onClose }: { readonly handle: string; reado
   return (
     <Dialog title={t('mutes.muteUser', { handle })} onClose={onClose}>
       <Form submit={t('mutes.mute')} onSubmit={mute}>
-        <DurationField atFirst="day" />
+        <DurationField defaultUnit="day" />
       </Form>
     </Dialog>
   );

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { lazy } from '../../../ui/lazy.tsx';
 
-/** Whom the viewer is about to mute for a time. */
+/** The handle that the temporary mute dialog is open for. */
 export const muting = signal<string | null>(null);
 
 const MuteDialog = lazy(async () => (await import('./mute-dialog.tsx')).MuteDialog, { isQuiet: true });

@@ -6,7 +6,7 @@ import { createPaged } from '../../model/pagination.ts';
 import { storeUser } from '../../model/users.ts';
 
 /** The muted or blocked users. The list loads when it is expanded. */
-function Hidden({ title, relation }: { readonly title: string; readonly relation: 'block' | 'mute' }) {
+function HiddenUsers({ title, relation }: { readonly title: string; readonly relation: 'block' | 'mute' }) {
   const [isOpen, setOpen] = useState(false);
   const create = () => createPaged(relation === 'block' ? blockedUsersQuery : mutedUsersQuery, {}, ({ node }) => storeUser(node));
   return (
@@ -21,8 +21,8 @@ export function MutedAndBlocked() {
   return (
     <section>
       <h2>{t('blocks.title')}</h2>
-      <Hidden title={t('mutes.muted')} relation="mute" />
-      <Hidden title={t('blocks.blocked')} relation="block" />
+      <HiddenUsers title={t('mutes.muted')} relation="mute" />
+      <HiddenUsers title={t('blocks.blocked')} relation="block" />
     </section>
   );
 }

@@ -3,7 +3,7 @@ import { t } from '../../../base/texts.ts';
 /** Replaces a filtered post until the reader asks to see it. */
 export function FilteredPost({ warning, onShow }: { readonly warning: string; readonly onShow: () => void }) {
   const show = (event: Event) => {
-    // The button goes.
+    // Move focus, because the button is about to disappear.
     (event.currentTarget as Element).closest('article')?.focus({ preventScroll: true });
     onShow();
   };

@@ -10,9 +10,9 @@ import { preferencesQuery } from './operations.generated.ts';
 export type Preferences = PreferencesQuery;
 export type Filter = Preferences['filters'][number];
 
-/** Of the viewer; undefined until they are loaded. */
+/** The viewer's filters and privacy settings, or undefined until they load. */
 export const preferences = signal<Preferences | undefined>(undefined);
-/** The position of the last change here: lists from before it show too much or too little. */
+/** The log position of the last change made on this page. Lists loaded before it are stale. */
 export const changedAt = signal<string | null>(null);
 
 token.subscribe(() => (preferences.value = undefined));

@@ -23,7 +23,7 @@ export function FilterSettingsSection() {
   );
 }
 
-/** What one can do to be left in peace: in the settings, and right above the notifications. */
+/** Shown both in Settings and in a dialog on the notifications page. */
 export function FilterSettings() {
   const [problem, setProblem] = useState('');
   useEffect(() => void loadPreferences().catch(({ message }: ApiError) => setProblem(message)), []);
@@ -42,17 +42,17 @@ export function FilterSettings() {
 const showError = ({ message }: ApiError) => showToast(message);
 
 function Choice({ name, label, hint }: { readonly name: keyof Preferences['privacy']; readonly label: string; readonly hint?: string }) {
-  const [wished, setWished] = useState<boolean>();
+  const [pending, setPending] = useState<boolean>();
   const choose = async (isOn: boolean) => {
-    setWished(isOn);
+    setPending(isOn);
     await changePreferences(changePrivacyMutation, { [name]: isOn }).catch(showError);
-    setWished(undefined);
+    setPending(undefined);
   };
   return (
     <label class="check">
       <input
         type="checkbox"
-        checked={wished ?? preferences.value?.privacy[name]}
+        checked={pending ?? preferences.value?.privacy[name]}
         onChange={(event) => void choose(event.currentTarget.checked)}
       />
       <span>

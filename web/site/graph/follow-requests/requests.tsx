@@ -33,13 +33,13 @@ export function Requests() {
   );
 }
 
-/** The row stays, so that a second click does not decide about the next person. */
+/** The row stays after a decision, so that a double click cannot accept or decline the next request. */
 function Decision({ person: { handle, name } }: { readonly person: User }) {
   const [isDecided, setDecided] = useState(false);
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const decide = async (document: FollowerMutation) => {
     if (!(await changeFollower(document, handle))) return;
-    place.current?.focus();
+    container.current?.focus();
     setDecided(true);
   };
   const button = (action: string, document: FollowerMutation, kind = '') => (
@@ -54,7 +54,7 @@ function Decision({ person: { handle, name } }: { readonly person: User }) {
   );
   const outcome = userOf(handle).value?.followsViewer ? t('profile.followsYou') : t('follows.notFollower');
   return (
-    <div class="request-decision" ref={place} tabIndex={-1} aria-live="polite">
+    <div class="request-decision" ref={container} tabIndex={-1} aria-live="polite">
       {isDecided ? (
         outcome
       ) : (
@@ -67,7 +67,7 @@ function Decision({ person: { handle, name } }: { readonly person: User }) {
   );
 }
 
-/** Requests wait also where their notification is old, or was held back. */
+/** Links to pending requests, whose notifications may be old or filtered. */
 export function RequestsLink() {
   const [isWaiting, setWaiting] = useState(false);
   useEffect(() => {

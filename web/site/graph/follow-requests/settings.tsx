@@ -10,33 +10,33 @@ import { unlockAccountMutation, lockAccountMutation } from './operations.generat
 import './requests.css';
 
 const locking = {
-  now: t('privateAccount.off'),
+  status: t('privateAccount.off'),
   action: t('privateAccount.enable'),
-  means: t('privateAccount.enableHint'),
+  explanation: t('privateAccount.enableHint'),
   document: lockAccountMutation,
 };
 const unlocking = {
-  now: t('privateAccount.on'),
+  status: t('privateAccount.on'),
   action: t('privateAccount.disable'),
-  means: t('privateAccount.disableHint'),
+  explanation: t('privateAccount.disableHint'),
   document: unlockAccountMutation,
 };
 
-export function LockSettings() {
-  const [isAsking, setAsking] = useState(false);
+export function PrivateAccountSettings() {
+  const [isConfirming, setConfirming] = useState(false);
   if (!viewer.value) return null;
   const { locked, handle } = viewer.value;
-  const { now, action, means, document } = locked ? unlocking : locking;
+  const { status, action, explanation, document } = locked ? unlocking : locking;
   const change = async () => {
-    setAsking(false);
+    setConfirming(false);
     changeViewer((await mutate(document, {})).viewer);
   };
   return (
     <section>
       <h2>{t('privateAccount.title')}</h2>
-      <p aria-live="polite">{now}</p>
+      <p aria-live="polite">{status}</p>
       <div class="lock-buttons">
-        <button class="button" type="button" onClick={() => setAsking(true)}>
+        <button class="button" type="button" onClick={() => setConfirming(true)}>
           {action}
         </button>
         {locked && (
@@ -50,9 +50,9 @@ export function LockSettings() {
           </a>
         )}
       </div>
-      {isAsking && (
-        <Dialog title={action} onClose={() => setAsking(false)}>
-          <p>{means}</p>
+      {isConfirming && (
+        <Dialog title={action} onClose={() => setConfirming(false)}>
+          <p>{explanation}</p>
           <div class="lock-buttons">
             <button class="button main" type="button" onClick={() => void change().catch(({ message }: ApiError) => showToast(message))}>
               {action}

@@ -7,13 +7,13 @@ import type { FollowsTagQuery } from './operations.generated.ts';
 import { unfollowTagMutation, followsTagQuery, followTagMutation } from './operations.generated.ts';
 
 export function TagButton({ tag, isOn }: { readonly tag: string; readonly isOn: boolean }) {
-  const change = (wanted: boolean) => mutate(wanted ? followTagMutation : unfollowTagMutation, { tag });
+  const change = (shouldFollow: boolean) => mutate(shouldFollow ? followTagMutation : unfollowTagMutation, { tag });
   return <ToggleButton name={`#${tag}`} isOn={isOn} on={t('follows.following')} off={t('follows.follow')} change={change} />;
 }
 
 /** The button in the header of a hashtag's page. */
 export function FollowTag({ tag }: { readonly tag: string }) {
-  const [answer, setResult] = useState<FollowsTagQuery>();
+  const [result, setResult] = useState<FollowsTagQuery>();
   useEffect(() => void execute(followsTagQuery, { tag }).then(setResult, () => setResult({ followsTag: false })), [tag]);
-  return <div class="head-end">{answer && <TagButton tag={tag} isOn={answer.followsTag} />}</div>;
+  return <div class="head-end">{result && <TagButton tag={tag} isOn={result.followsTag} />}</div>;
 }

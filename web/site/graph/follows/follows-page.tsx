@@ -14,7 +14,7 @@ export function FollowsPage({ handle, list }: { readonly handle: string; readonl
     <>
       <Head title={title} hasBack />
       {isViewer(handle) && <SuspendedAccounts key={list} among={list === 'followers' ? 'FOLLOWERS' : 'FOLLOWING'} />}
-      <UserList name={list} create={create} label={title} mayRemove={list === 'followers' && isViewer(handle)} />
+      <UserList name={list} create={create} label={title} canRemove={list === 'followers' && isViewer(handle)} />
     </>
   );
 }

@@ -12,12 +12,12 @@ interface UserListProps {
   readonly name: string;
   readonly create: () => Paged<ListedUser>;
   readonly label: string;
-  readonly mayRemove?: boolean;
+  readonly canRemove?: boolean;
   readonly empty?: string;
   readonly relation?: 'block' | 'mute';
 }
 
-export function UserList({ name, create, label, empty = t('common.noUsers'), relation, mayRemove }: UserListProps) {
+export function UserList({ name, create, label, empty = t('common.noUsers'), relation, canRemove }: UserListProps) {
   const list = useViewCache(name, create);
   return (
     <PagedList
@@ -31,7 +31,7 @@ export function UserList({ name, create, label, empty = t('common.noUsers'), rel
           bio={bio}
           relation={relation}
           actions={
-            mayRemove ? (
+            canRemove ? (
               <>
                 <FollowerMenu handle={handle} />
                 <FollowButton handle={handle} />

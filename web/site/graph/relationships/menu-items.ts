@@ -2,14 +2,14 @@ import { t } from '../../../base/texts.ts';
 import type { MenuItem } from '../../../ui/menu.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { userOf } from '../../model/users.ts';
-import { relate } from './relate.ts';
+import { toggleRelationship } from './relate.ts';
 import { muting } from '../blocks/muting.tsx';
 
 /** The menu items for muting, blocking and removing a follower. */
 export function relationshipMenuItems(handle: string): readonly MenuItem[] {
   const person = userOf(handle).peek();
   const change = (relation: 'mute' | 'block', done: string) => () =>
-    void relate(relation, handle).then((isDone) => isDone && showToast(done));
+    void toggleRelationship(relation, handle).then((isDone) => isDone && showToast(done));
   return [
     person?.viewerMutes
       ? { icon: 'mute', text: t('mutes.unmuteUser', { handle }), run: change('mute', t('mutes.undone', { handle })) }

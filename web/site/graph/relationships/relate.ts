@@ -11,20 +11,20 @@ const relations = {
 } as const;
 
 /** Toggles a relationship optimistically, and rolls it back if the request fails. */
-export async function relate(relation: keyof typeof relations, handle: string): Promise<boolean> {
+export async function toggleRelationship(relation: keyof typeof relations, handle: string): Promise<boolean> {
   const { on, off } = relations[relation];
-  const known = userOf(handle);
-  const before = known.peek();
+  const cached = userOf(handle);
+  const before = cached.peek();
   if (!before) return false;
   const flag = relation === 'follow' && needsRequest(before) ? 'viewerRequested' : relations[relation].flag;
   const isOn = !before[flag];
-  known.value = { ...before, [flag]: isOn, ...(relation === 'block' && isOn && { viewerFollows: false }) };
+  cached.value = { ...before, [flag]: isOn, ...(relation === 'block' && isOn && { viewerFollows: false }) };
   try {
     const { user } = await mutate(isOn ? on : off, { handle });
-    if (user) known.value = { ...before, ...known.peek(), ...user };
+    if (user) cached.value = { ...before, ...cached.peek(), ...user };
     return true;
   } catch (error) {
-    known.value = before;
+    cached.value = before;
     showToast((error as ApiError).message);
     return false;
   }

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { to } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { needsRequest, userOf } from '../../model/users.ts';
-import { relate } from './relate.ts';
+import { toggleRelationship } from './relate.ts';
 import { viewer } from '../../model/viewer.ts';
 import { mutedUntil } from '../blocks/expiry.ts';
 import { UserAvatar } from '../../components/user-avatar.tsx';
@@ -13,11 +13,11 @@ import './user-row.css';
 interface UserRowProps {
   readonly handle: string;
   readonly bio?: string;
-  /** Why they stand here. */
+  /** Explains why the user is listed. */
   readonly note?: ComponentChildren;
-  /** In the place of its button. */
+  /** Replaces the default button. */
   readonly actions?: ComponentChildren;
-  /** What the list is about, if not whom to follow. */
+  /** The relationship that the button toggles. The default is following. */
   readonly relation?: 'block' | 'mute' | undefined;
 }
 
@@ -45,7 +45,7 @@ export function UserRow({ handle, bio = '', note, actions, relation }: UserRowPr
   );
 }
 
-/** Ends a block where there is one: nobody follows whom they block. */
+/** Shows Unblock instead if the viewer has blocked the user. */
 export function FollowButton({ handle }: { readonly handle: string }) {
   return <RelationButton relation={userOf(handle).value?.viewerBlocks ? 'block' : 'follow'} handle={handle} />;
 }
@@ -63,7 +63,7 @@ interface RelationButtonProps {
   readonly relation: keyof typeof relations;
 }
 
-/** Begins or ends a relation. A second click takes back the first. */
+/** Toggles a follow, block or mute. */
 export function RelationButton({ handle, relation }: RelationButtonProps) {
   const person = userOf(handle).value;
   if (!person || viewer.value?.handle === handle) return null;
@@ -74,7 +74,7 @@ export function RelationButton({ handle, relation }: RelationButtonProps) {
       type="button"
       class={`button small follow${relation === 'follow' && !person[flag] ? ' main' : ''}`}
       aria-label={t('common.actionOn', { action: text, name: person.name })}
-      onClick={() => (viewer.peek() ? void relate(relation, handle) : go('/join'))}
+      onClick={() => (viewer.peek() ? void toggleRelationship(relation, handle) : go('/join'))}
     >
       {text}
     </button>

@@ -13,7 +13,7 @@ import { go } from '../../navigation/router.ts';
 import type { FormValues } from '../../../ui/form.tsx';
 
 export function DeleteAccount() {
-  const [isAsking, setAsking] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   const leave = async ({ password }: FormValues) => {
     const { handle } = viewer.peek()!;
     if (!(await withReauthentication(() => deleteAccount(password).then(() => true)))) return;
@@ -25,11 +25,11 @@ export function DeleteAccount() {
     <section>
       <h2>{t('deleteAccount.title')}</h2>
       <p>{t('deleteAccount.intro')}</p>
-      <button class="button danger" type="button" onClick={() => setAsking(true)}>
+      <button class="button danger" type="button" onClick={() => setConfirming(true)}>
         {t('deleteAccount.start')}
       </button>
-      {isAsking && (
-        <Dialog title={t('deleteAccount.confirm', { handle: viewer.peek()?.handle ?? '' })} onClose={() => setAsking(false)}>
+      {isConfirming && (
+        <Dialog title={t('deleteAccount.confirm', { handle: viewer.peek()?.handle ?? '' })} onClose={() => setConfirming(false)}>
           <Form submit={t('deleteAccount.submit')} kind="danger" onSubmit={leave}>
             <p>{t('deleteAccount.warning')}</p>
             {signInMethods.value?.password !== false && <PasswordField />}

@@ -12,26 +12,26 @@ import type { User } from '../../model/fragments.generated.ts';
 import { demoUsersQuery } from './demo-users.generated.ts';
 import './login.css';
 
-/** Some of those who live in a system that was started with `--demo`, and the password that they all have. */
+/** Some of the users that `--demo` creates, and their shared password. */
 const names = ['June Okafor', 'ゆき', 'Raúl Costa', 'نور حداد', 'Amélie Dubois', 'Oskar Brandt'];
 const password = 'murmuration';
 
-const people = signal<readonly User[] | null>(null);
+const demoUsers = signal<readonly User[] | null>(null);
 
-/** Lends somebody to whoever wants to look around. Only where all of them live, as in a demo. */
+/** One-click logins for visitors. They appear only if all of the demo users exist. */
 export function DemoUsers() {
   useEffect(() => {
-    if (people.peek()) return;
+    if (demoUsers.peek()) return;
     void execute(demoUsersQuery)
       .then(({ june, yuki, raul, noor, amelie, oskar }) => {
-        const living = [june, yuki, raul, noor, amelie, oskar].filter((user) => user !== null);
-        living.forEach(storeUser);
-        people.value = living.every(({ name }, index) => name === names[index]) && living.length === names.length ? living : [];
+        const existing = [june, yuki, raul, noor, amelie, oskar].filter((user) => user !== null);
+        existing.forEach(storeUser);
+        demoUsers.value = existing.every(({ name }, index) => name === names[index]) && existing.length === names.length ? existing : [];
       })
       .catch(() => undefined);
   }, []);
-  if (!people.value?.length) return null;
-  const borrow = (handle: string) => () =>
+  if (!demoUsers.value?.length) return null;
+  const logInAs = (handle: string) => () =>
     void logIn(handle, password)
       .then(returnAfterSignIn)
       .catch((error: unknown) => showToast((error as ApiError).message));
@@ -39,8 +39,8 @@ export function DemoUsers() {
     <section class="demo-people" aria-label={t('welcome.demoLabel')}>
       <h2>{t('welcome.demoTitle')}</h2>
       <div>
-        {people.value.map(({ handle, name }) => (
-          <button key={handle} type="button" onClick={borrow(handle)}>
+        {demoUsers.value.map(({ handle, name }) => (
+          <button key={handle} type="button" onClick={logInAs(handle)}>
             <UserAvatar handle={handle} />
             <bdi>{name.split(' ')[0]}</bdi>
           </button>

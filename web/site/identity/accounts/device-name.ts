@@ -1,6 +1,6 @@
 import { t } from '../../../base/texts.ts';
 
-/** The server keeps it in English: "Firefox on Windows". */
+/** Translates a device name that the server stores in English, such as "Firefox on Windows". */
 export function deviceName(device: string | null): string {
   if (device === null) return t('sessions.unknownDevice');
   const [, name = device, system] = /^(.+) on (\w+)$/.exec(device) ?? [];

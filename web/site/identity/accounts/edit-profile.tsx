@@ -14,58 +14,58 @@ import type { Profile } from '../../model/fragments.generated.ts';
 import { updateProfileMutation } from './operations.generated.ts';
 import './edit-profile.css';
 
-/** In pixels, as the server keeps them. */
+/** The sizes that the server stores, in pixels. */
 const sizes = { header: { width: 1500, height: 500 }, avatar: { width: 400, height: 400 } } as const;
-const words = {
+const labels = {
   header: {
     chosen: t('profile.newHeader'),
     choose: t('profile.chooseHeader'),
     remove: t('profile.removeHeader'),
     move: t('profile.moveHeader'),
-    refused: t('profile.headerFailed'),
+    failed: t('profile.headerFailed'),
   },
   avatar: {
     chosen: t('profile.newAvatar'),
     choose: t('profile.chooseAvatar'),
     remove: t('profile.removeAvatar'),
     move: t('profile.moveAvatar'),
-    refused: t('profile.avatarFailed'),
+    failed: t('profile.avatarFailed'),
   },
 };
-const middle = 0.5;
+const center = 0.5;
 const purposes = ['header', 'avatar'] as const;
 type Purpose = (typeof purposes)[number];
 
-interface Chosen {
+interface ChosenImage {
   readonly file: File;
-  /** Which part is kept: 0 is the top or the left, 1 the other end. */
+  /** The crop position, from 0 (top or left) to 1 (bottom or right). */
   readonly position: number;
-  /** Once the browser has shown it. */
+  /** Set once the preview has loaded. */
   readonly image?: HTMLImageElement;
 }
 
 export function EditProfile({ profile, onClose }: { readonly profile: Profile; readonly onClose: () => void }) {
-  /** Absent stays, null is removed. */
-  const [changes, setChanges] = useState<Partial<Record<Purpose, Chosen | null>>>({});
-  const [sent, setSent] = useState<number>();
+  /** Undefined keeps the current image, and null removes it. */
+  const [changes, setChanges] = useState<Partial<Record<Purpose, ChosenImage | null>>>({});
+  const [progress, setProgress] = useState<number>();
   const closing = useMemo(() => new AbortController(), []);
   useEffect(() => () => closing.abort(), []);
-  const change = (purpose: Purpose) => (to: Chosen | null) => setChanges((all) => ({ ...all, [purpose]: to }));
+  const change = (purpose: Purpose) => (to: ChosenImage | null) => setChanges((all) => ({ ...all, [purpose]: to }));
 
-  const idOf = async (purpose: Purpose) => {
+  const uploadImage = async (purpose: Purpose) => {
     const chosen = changes[purpose];
     if (!chosen) return chosen;
     try {
-      const part = await partOf(chosen, purpose);
-      return await sendPicture(part, { purpose, onProgress: setSent, signal: closing.signal });
+      const cropped = await crop(chosen, purpose);
+      return await sendPicture(cropped, { purpose, onProgress: setProgress, signal: closing.signal });
     } catch (cause) {
-      throw new Error(`${words[purpose].refused} ${(cause as Error).message}`, { cause });
+      throw new Error(`${labels[purpose].failed} ${(cause as Error).message}`, { cause });
     } finally {
-      setSent(undefined);
+      setProgress(undefined);
     }
   };
   const save = async ({ name, bio }: FormValues) => {
-    const input = { name, bio, avatar: await idOf('avatar'), header: await idOf('header') };
+    const input = { name, bio, avatar: await uploadImage('avatar'), header: await uploadImage('header') };
     const { user } = await mutate(updateProfileMutation, input);
     changeViewer(user);
     onClose();
@@ -89,7 +89,7 @@ export function EditProfile({ profile, onClose }: { readonly profile: Profile; r
           <span>{t('profile.bio')}</span>
           <textarea class="input" name="bio" dir="auto" rows={3} defaultValue={profile.bio} />
         </label>
-        {sent !== undefined && <progress class="progress" aria-label={t('profile.uploading')} value={sent} />}
+        {progress !== undefined && <progress class="progress" aria-label={t('profile.uploading')} value={progress} />}
       </Form>
     </Dialog>
   );
@@ -97,38 +97,38 @@ export function EditProfile({ profile, onClose }: { readonly profile: Profile; r
 
 interface FieldProps {
   readonly purpose: Purpose;
-  readonly chosen: Chosen | null | undefined;
-  readonly onChange: (chosen: Chosen | null) => void;
+  readonly chosen: ChosenImage | null | undefined;
+  readonly onChange: (chosen: ChosenImage | null) => void;
 }
 
-/** Shows the picture as it will be cut. */
+/** Previews the image as it will be cropped. */
 function PictureField({ purpose, profile, chosen, onChange }: FieldProps & { readonly profile: Profile }) {
   const { handle, header } = profile;
-  const address = useObjectUrl(chosen?.file);
-  const stays = chosen === undefined;
-  const Shown = stays ? UserAvatar : Avatar;
+  const url = useObjectUrl(chosen?.file);
+  const isUnchanged = chosen === undefined;
+  const Shown = isUnchanged ? UserAvatar : Avatar;
   return (
     <div class={`picture-field for-${purpose}`}>
-      {purpose === 'header' ? <ProfileHeader handle={handle} header={stays ? header : null} /> : <Shown handle={handle} size="l" />}
-      {chosen && address && (
+      {purpose === 'header' ? <ProfileHeader handle={handle} header={isUnchanged ? header : null} /> : <Shown handle={handle} size="l" />}
+      {chosen && url && (
         <img
           class="chosen-picture"
-          src={address}
-          alt={words[purpose].chosen}
+          src={url}
+          alt={labels[purpose].chosen}
           style={{ objectPosition: `${chosen.position * 100}% ${chosen.position * 100}%` }}
           onLoad={(event) => onChange({ ...chosen, image: event.currentTarget })}
         />
       )}
       <span>
-        <FilePicker class="on-picture" label={words[purpose].choose} onFiles={([file]) => onChange({ file: file!, position: middle })}>
+        <FilePicker class="on-picture" label={labels[purpose].choose} onFiles={([file]) => onChange({ file: file!, position: center })}>
           <Icon name="camera" />
         </FilePicker>
-        {(stays ? profile[purpose] : chosen) && (
+        {(isUnchanged ? profile[purpose] : chosen) && (
           <button
             class="on-picture"
             type="button"
-            aria-label={words[purpose].remove}
-            title={words[purpose].remove}
+            aria-label={labels[purpose].remove}
+            title={labels[purpose].remove}
             onClick={() => onChange(null)}
           >
             <Icon name="trash" />
@@ -144,7 +144,7 @@ function Position({ purpose, chosen, onChange }: FieldProps) {
   if (!chosen?.image || chosen.image.naturalWidth * height === chosen.image.naturalHeight * width) return null;
   return (
     <label class="picture-position">
-      {words[purpose].move}
+      {labels[purpose].move}
       <input
         type="range"
         min={0}
@@ -157,14 +157,14 @@ function Position({ purpose, chosen, onChange }: FieldProps) {
   );
 }
 
-/** The server keeps the middle of a picture. Any other part is cut out here. */
-async function partOf({ file, position, image }: Chosen, purpose: Purpose): Promise<Blob> {
-  if (!image || position === middle) return file;
+/** The server crops to the center, so any other position is cropped in the browser. */
+async function crop({ file, position, image }: ChosenImage, purpose: Purpose): Promise<Blob> {
+  if (!image || position === center) return file;
   const canvas = Object.assign(document.createElement('canvas'), sizes[purpose]);
   const scale = Math.max(canvas.width / image.naturalWidth, canvas.height / image.naturalHeight);
   const [width, height] = [image.naturalWidth * scale, image.naturalHeight * scale];
   const context = canvas.getContext('2d')!;
   context.imageSmoothingQuality = 'high';
   context.drawImage(image, (canvas.width - width) * position, (canvas.height - height) * position, width, height);
-  return new Promise((resolve) => canvas.toBlob((part) => resolve(part ?? file), file.type, 0.95));
+  return new Promise((resolve) => canvas.toBlob((cropped) => resolve(cropped ?? file), file.type, 0.95));
 }

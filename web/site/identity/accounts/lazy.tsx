@@ -1,7 +1,7 @@
 import { lazy } from '../../../ui/lazy.tsx';
 import { newCode } from './new-recovery-code.ts';
 
-// All that the first load has of this folder.
+// Lazy wrappers that keep these components out of the first load.
 
 export const PasswordlessLogin = lazy(async () => (await import('./passwordless-login.tsx')).PasswordlessLogin, { isQuiet: true });
 

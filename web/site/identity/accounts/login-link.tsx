@@ -6,7 +6,7 @@ import { SignInPage } from './sign-in-controls.tsx';
 import { loginByLinkMutation } from './operations.generated.ts';
 import { send } from '../../model/mutate.ts';
 
-/** Only its button uses the link up: messengers open links by themselves. */
+/** The link is redeemed only by the button, because messaging apps open links to generate previews. */
 export function LoginLink() {
   const [, handle = '', secret = ''] = /^#(\w{1,30})\.([\w-]+)$/.exec(location.hash) ?? [];
   const logIn = async () => {

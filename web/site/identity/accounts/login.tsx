@@ -14,7 +14,6 @@ import { DemoUsers } from './demo-users.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
 import './login.css';
 
-/** Logging in. */
 export function Login() {
   const [handle, setHandle] = useState('');
   useTitle(t('login.logIn'));

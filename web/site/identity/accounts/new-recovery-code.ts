@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { token } from '../../../base/api.ts';
 
-/** A recovery code that was made without being asked for. It stands above each page until it is saved. */
+/** An automatically created recovery code. It appears above every page until the user confirms saving it. */
 export const newCode = signal<string | null>(null);
 token.subscribe(() => (newCode.value = null));

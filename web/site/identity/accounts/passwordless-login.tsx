@@ -9,15 +9,15 @@ import { ProviderButton } from '../oidc/provider-button.tsx';
 import { loginByPasskeyMutation, beginPasskeyLoginMutation } from '../passkeys/operations.generated.ts';
 import { send } from '../../model/mutate.ts';
 
-/** Well before the server forgets the challenge. */
-const offerAgainMs = 10 * 60_000;
+/** Renews the autofill request well before its challenge expires. */
+const autofillRenewalMs = 10 * 60_000;
 
-/** Logging in without a password. `hasNameField`: one that offers passkeys stands beside it. */
+/** Buttons for logging in with a passkey or an identity provider. `hasNameField` also enables passkey autofill in the username field. */
 export function PasswordlessLogin({ hasNameField = false }: { readonly hasNameField?: boolean }) {
   useEffect(() => {
     if (!canUsePasskeys || !hasNameField) return undefined;
-    void offerInNameField();
-    const timer = setInterval(() => void offerInNameField(), offerAgainMs);
+    void startAutofill();
+    const timer = setInterval(() => void startAutofill(), autofillRenewalMs);
     return () => {
       clearInterval(timer);
       request?.abort();
@@ -34,16 +34,16 @@ export function PasswordlessLogin({ hasNameField = false }: { readonly hasNameFi
 
 let request: AbortController | undefined;
 
-/** A browser takes one at a time. */
+/** Aborts the previous WebAuthn request, because browsers allow only one at a time. */
 function nextRequest(): AbortSignal {
   request?.abort();
   return (request = new AbortController()).signal;
 }
 
-async function offerInNameField(): Promise<void> {
+async function startAutofill(): Promise<void> {
   const signal = nextRequest();
   if (!(await PublicKeyCredential.isConditionalMediationAvailable?.())) return;
-  // Nobody has asked for it, so it fails in silence until a passkey is chosen.
+  // The user did not start this request, so ignore errors until a passkey is chosen.
   const credential = await sign(beginPasskeyLoginMutation, { mediation: 'conditional', signal }).catch(() => undefined);
   if (credential) await logIn(credential).catch((error: Error) => showToast(error.message));
 }

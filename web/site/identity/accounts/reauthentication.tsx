@@ -10,7 +10,7 @@ import { proveByPasskeyMutation, beginPasskeyProofMutation } from '../passkeys/o
 import { proveByPasswordMutation } from './operations.generated.ts';
 import { send } from '../../model/mutate.ts';
 
-/** Where the server wants a fresh proof, asks for one and tries again. Undefined if the person gives up. */
+/** Runs `change`. If the server requires reauthentication, prompts for it and retries. Returns undefined if the user cancels. */
 export async function withReauthentication<T>(change: () => Promise<T>): Promise<T | undefined> {
   try {
     return await change();

@@ -5,12 +5,12 @@ import { Secret } from './sign-in-controls.tsx';
 import { needsRecoveryCodeQuery, makeRecoveryCodeMutation } from './operations.generated.ts';
 import { send } from '../../model/mutate.ts';
 
-/** After signing up, or in place of one that is used up. */
+/** Creates and shows a recovery code after sign-up, or after the previous code was used. */
 export async function offerRecoveryCode(): Promise<void> {
   try {
     newCode.value = (await send(makeRecoveryCodeMutation)).code;
   } catch {
-    // The account is there all the same, and the settings can make a code.
+    // The user can still create a code in Settings.
   }
 }
 

@@ -11,7 +11,7 @@ import { UserAvatar } from '../../components/user-avatar.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
 import './session-ended.css';
 
-/** Whoever was signed in may be in the middle of something: they come back to the same place, with all that they wrote. */
+/** Lets the user log in again without leaving the page or losing drafts. */
 export function SessionEnded() {
   const former = formerViewer.value;
   if (!former) return null;
@@ -19,10 +19,10 @@ export function SessionEnded() {
     discardAllDrafts(former.handle);
     forgetViewer();
   };
-  const comeBack = ({ password = '' }: FormValues) => logIn(former.handle, password);
+  const logInAgain = ({ password = '' }: FormValues) => logIn(former.handle, password);
   return (
     <Dialog title={t('sessions.ended')} onClose={forgetViewer}>
-      <Form submit={t('login.logIn')} onSubmit={comeBack}>
+      <Form submit={t('login.logIn')} onSubmit={logInAgain}>
         <p>{t('sessions.endedHint')}</p>
         <label class="field">
           <span>{t('login.username')}</span>

@@ -19,7 +19,6 @@ import { sessionsQuery, endSessionMutation } from './operations.generated.ts';
 
 type Session = SessionsQuery['sessions'][number];
 
-/** Where the viewer is logged in. */
 export function Sessions() {
   const [sessions, setSessions] = useState<readonly Session[]>([]);
   useEffect(() => {
@@ -56,14 +55,13 @@ export function Sessions() {
           </li>
         ))}
       </ul>
-      <LogOut isElsewhere={sessions.length > 1} />
+      <LogOut hasOtherSessions={sessions.length > 1} />
     </section>
   );
 }
 
-/** `isElsewhere`: there are other sessions to end. */
-function LogOut({ isElsewhere }: { readonly isElsewhere: boolean }) {
-  const [asked, setAsked] = useState<{ readonly everywhere: boolean } | null>(null);
+function LogOut({ hasOtherSessions }: { readonly hasOtherSessions: boolean }) {
+  const [confirming, setConfirming] = useState<{ readonly everywhere: boolean } | null>(null);
   const { handle } = viewer.peek()!;
   const leave = async (everywhere: boolean) => {
     try {
@@ -77,22 +75,22 @@ function LogOut({ isElsewhere }: { readonly isElsewhere: boolean }) {
       showToast((error as ApiError).message);
     }
   };
-  const begin = (everywhere: boolean) => () => (hasUnsentDrafts(handle) ? setAsked({ everywhere }) : void leave(everywhere));
+  const begin = (everywhere: boolean) => () => (hasUnsentDrafts(handle) ? setConfirming({ everywhere }) : void leave(everywhere));
   return (
     <div class="row">
       <button class="button" type="button" onClick={begin(false)}>
         <Icon name="leave" /> {t('sessions.logOut')}
       </button>
-      {isElsewhere && (
+      {hasOtherSessions && (
         <button class="button" type="button" onClick={begin(true)}>
           {t('sessions.logOutEverywhere')}
         </button>
       )}
-      {asked && (
-        <Dialog title={t('sessions.confirmLogOut')} onClose={() => setAsked(null)}>
+      {confirming && (
+        <Dialog title={t('sessions.confirmLogOut')} onClose={() => setConfirming(null)}>
           <div class="form">
             <p>{t('sessions.draftsWarning')}</p>
-            <button class="button danger" type="button" onClick={() => void leave(asked.everywhere)}>
+            <button class="button danger" type="button" onClick={() => void leave(confirming.everywhere)}>
               {t('sessions.discardAndLogOut')}
             </button>
           </div>

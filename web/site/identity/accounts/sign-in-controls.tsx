@@ -8,7 +8,7 @@ import { copy } from '../../components/clipboard.ts';
 import './login.css';
 import './sign-in.css';
 
-/** A button that says why it has failed. */
+/** A button that displays the error if its action fails. */
 export function Action({ text, run }: { readonly text: string; readonly run: () => Promise<unknown> }) {
   return (
     <Form submit={text} kind="" onSubmit={async () => void (await run())}>
@@ -17,7 +17,7 @@ export function Action({ text, run }: { readonly text: string; readonly run: () 
   );
 }
 
-/** A page that looks like that of the log-in. */
+/** A page with the layout of the login page. */
 export function SignInPage({ title, children }: { readonly title: string; readonly children: ComponentChildren }) {
   useTitle(title);
   return (
@@ -43,7 +43,7 @@ export function Secret({ text }: { readonly text: string }) {
   );
 }
 
-/** For code that waits for an answer. True once the content says that it is done, false when it is closed. */
+/** Opens a dialog imperatively. Resolves to true when the content calls `done`, or false if the user closes it. */
 export function showDialog(title: string, contentOf: (done: () => void) => ComponentChildren): Promise<boolean> {
   const holder = document.body.appendChild(document.createElement('div'));
   return new Promise((resolve) => {

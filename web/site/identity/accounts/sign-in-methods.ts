@@ -5,7 +5,7 @@ import { signInMethodsQuery, identityProviderQuery } from './operations.generate
 
 export type SignInMethods = SignInMethodsQuery['waysIn'];
 
-/** Of the viewer; undefined until they are loaded. */
+/** The viewer's login methods, or undefined until they load. */
 export const signInMethods = signal<SignInMethods | undefined>(undefined);
 token.subscribe(() => (signInMethods.value = undefined));
 

@@ -17,22 +17,22 @@ import type { FormValues } from '../../../ui/form.tsx';
 import { removePasswordMutation, makeRecoveryCodeMutation, makeLoginLinkMutation, changePasswordMutation } from './operations.generated.ts';
 
 interface Props {
-  /** Other sessions have ended. */
+  /** Called after a change that ends the other sessions. */
   readonly onChanged: () => void;
 }
 
-/** The sections of the settings about logging in. */
+/** The settings for login methods. */
 export function SignInSettings({ onChanged }: Props) {
   useEffect(() => void refreshSignInMethods(), []);
-  const known = signInMethods.value;
+  const methods = signInMethods.value;
   return (
     <>
       <Password onChanged={onChanged} />
-      {known && (
+      {methods && (
         <>
-          <PasskeySettings {...known} />
-          {provider.value !== null && <ProviderSettings name={provider.value} isLinked={known.provider} />}
-          <RecoveryCode {...known} />
+          <PasskeySettings {...methods} />
+          {provider.value !== null && <ProviderSettings name={provider.value} isLinked={methods.provider} />}
+          <RecoveryCode {...methods} />
           <section>
             <h2>{t('login.otherDevice')}</h2>
             <Action text={t('login.createLink')} run={showLoginLink} />
@@ -61,9 +61,9 @@ function Password({ onChanged }: Props) {
   );
 }
 
-function RecoveryCode({ recoveryCodeMadeAt: madeAt }: SignInMethods) {
+function RecoveryCode({ recoveryCodeMadeAt: createdAt }: SignInMethods) {
   const [code, setCode] = useState<string | null>(null);
-  const make = async () => {
+  const create = async () => {
     setCode((await send(makeRecoveryCodeMutation)).code);
     newCode.value = null;
     await refreshSignInMethods();
@@ -71,8 +71,8 @@ function RecoveryCode({ recoveryCodeMadeAt: madeAt }: SignInMethods) {
   return (
     <section class="way">
       <h2>{t('recoveryCode.title')}</h2>
-      <p>{madeAt === null ? t('recoveryCode.none') : t('recoveryCode.created', { date: fullTime(madeAt) })}</p>
-      <Action text={t('recoveryCode.create')} run={() => withReauthentication(make)} />
+      <p>{createdAt === null ? t('recoveryCode.none') : t('recoveryCode.created', { date: fullTime(createdAt) })}</p>
+      <Action text={t('recoveryCode.create')} run={() => withReauthentication(create)} />
       <div aria-live="polite">{code && <CodeCard code={code} onSaved={() => setCode(null)} />}</div>
     </section>
   );

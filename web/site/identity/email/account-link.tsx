@@ -25,13 +25,13 @@ interface StepProps extends Omit<Link, 'purpose'> {
   readonly redeem: <Result>(use: (token: string) => Promise<Result>) => Promise<Result>;
 }
 
-/** Where the links of mails lead. Opening one changes nothing, since scanners do that too: only its button does. */
+/** The page for links sent by email. Only its button changes anything, because email scanners open links too. */
 export function AccountLink() {
   useForgetEndedSession();
-  return <Opened key={route.value.key} token={location.hash.slice(1)} />;
+  return <LinkPage key={route.value.key} token={location.hash.slice(1)} />;
 }
 
-function Opened({ token }: { readonly token: string }) {
+function LinkPage({ token }: { readonly token: string }) {
   const [link, setLink] = useState<Link | Error | null>();
   const load = () => execute(accountLinkQuery, { token }).then(({ accountLink }) => setLink(accountLink), setLink);
   useEffect(() => void load(), []);
@@ -42,7 +42,7 @@ function Opened({ token }: { readonly token: string }) {
     });
 
   if (link === undefined) return <Spinner />;
-  if (link === null) return <Dead />;
+  if (link === null) return <InvalidLink />;
   if (link instanceof Error)
     return (
       <StepPage title={link.message}>
@@ -60,7 +60,7 @@ function Reset({ handle, redeem }: StepProps) {
     const result = await redeem((token) => send(resetPasswordMutation, { input: { token, password } }));
     if (session.peek() !== null) logOut();
     session.value = result.token;
-    // Whoever changed the address may have added a passkey too.
+    // The attacker who changed the email address may also have added a passkey.
     const isUndone = route.peek().query.has('undone');
     go(isUndone ? '/settings' : '/', { replace: true });
     if (isUndone) showToast(t('password.changedAfterUndo'));
@@ -83,7 +83,7 @@ function Confirm({ handle, address, redeem }: StepProps) {
   const [isDone, setDone] = useState(false);
   return (
     <StepPage title={isDone ? t('email.confirmedTitle') : t('email.confirmTitle')} handle={handle}>
-      <p>{rich('email.confirmHint', named(handle, address))}</p>
+      <p>{rich('email.confirmHint', messageValues(handle, address))}</p>
       {isDone ? (
         <a class="button main" href={to('/')}>
           {t('common.continue')}
@@ -107,7 +107,7 @@ function Undo({ handle, address, redeem }: StepProps) {
   };
   return (
     <StepPage title={t('email.undoTitle')} handle={handle}>
-      <p>{rich('email.undoHint', named(handle, address))}</p>
+      <p>{rich('email.undoHint', messageValues(handle, address))}</p>
       <Form submit={t('email.undo')} onSubmit={undo}>
         {null}
       </Form>
@@ -115,7 +115,7 @@ function Undo({ handle, address, redeem }: StepProps) {
   );
 }
 
-function Dead() {
+function InvalidLink() {
   return (
     <StepPage title={t('email.invalidLink')}>
       <p>{t('email.invalidLinkHint')}</p>
@@ -126,4 +126,4 @@ function Dead() {
   );
 }
 
-const named = (handle: string, address: string | null) => ({ handle: <bdi>@{handle}</bdi>, address: <bdi>{address}</bdi> });
+const messageValues = (handle: string, address: string | null) => ({ handle: <bdi>@{handle}</bdi>, address: <bdi>{address}</bdi> });

@@ -10,12 +10,12 @@ import type { FormValues } from '../../../ui/form.tsx';
 import { changeEmailMutation } from './operations.generated.ts';
 import './email.css';
 
-/** Shows when somebody has asked for it, so it takes the focus. */
+/** Takes focus when it appears, because it opens in response to a click. */
 export function AddressForm({ onSent }: { readonly onSent: () => void }) {
   const field = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => field.current!.focus(), []);
   const submit = async ({ address = '' }: FormValues) => {
-    if (await propose(address)) onSent();
+    if (await requestEmailChange(address)) onSent();
   };
   return (
     <Form submit={t('email.sendLink')} onSubmit={submit}>
@@ -38,8 +38,8 @@ export function AddressForm({ onSent }: { readonly onSent: () => void }) {
   );
 }
 
-/** False if the viewer gave no proof. */
-export async function propose(address: string): Promise<boolean> {
+/** Sends a confirmation link. Returns false if the user cancels reauthentication. */
+export async function requestEmailChange(address: string): Promise<boolean> {
   const sent = await withReauthentication(() => send(changeEmailMutation, { input: { address, language } }));
   if (sent === undefined) return false;
   awaitingConfirmation.value = viewer.peek()?.handle ?? '';

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { rich, t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { AddressForm, propose } from './address-form.tsx';
+import { AddressForm, requestEmailChange } from './address-form.tsx';
 
 interface Props {
   /** The address that is waiting for confirmation, if there is one. */
@@ -31,7 +31,7 @@ export function PromptCard({ unconfirmed, onSent, onDismiss }: Props) {
         <button
           class="button small main"
           type="button"
-          onClick={() => void propose(unconfirmed).catch((error: Error) => showToast(error.message))}
+          onClick={() => void requestEmailChange(unconfirmed).catch((error: Error) => showToast(error.message))}
         >
           {t('email.resend')}
         </button>

@@ -11,23 +11,23 @@ const Card = lazy(async () => (await import('./prompt-card.tsx')).PromptCard, { 
 
 const newForMs = 14 * 24 * 3_600_000;
 
-/** Who needs no prompt on this device. Their Home asks the server nothing. */
-const settled = stored('address-prompted', '');
+/** The handle of a user who needs no prompt on this device, which saves a query on the home page. */
+const dismissedFor = stored('address-prompted', '');
 
 /** Asks new users for an email address, and reminds them until it is confirmed. */
 export function AddressPrompt() {
-  const [known, setKnown] = useState<EmailStatusQuery>();
+  const [status, setStatus] = useState<EmailStatusQuery>();
   const { handle = '', createdAt = '' } = viewer.value ?? {};
   const isNew = Date.now() - Date.parse(createdAt) < newForMs;
-  const isOpen = handle !== '' && (awaitingConfirmation.value === handle || (isNew && settled.value !== handle));
-  const settle = () => {
-    settled.value = handle;
+  const isOpen = handle !== '' && (awaitingConfirmation.value === handle || (isNew && dismissedFor.value !== handle));
+  const dismiss = () => {
+    dismissedFor.value = handle;
     if (awaitingConfirmation.peek() === handle) awaitingConfirmation.value = '';
   };
   const show = (addresses: EmailStatusQuery) => {
-    if (!addresses.sendsMail || addresses.email) return settle();
+    if (!addresses.sendsMail || addresses.email) return dismiss();
     if (addresses.unconfirmedEmail) awaitingConfirmation.value = handle;
-    setKnown(addresses);
+    setStatus(addresses);
   };
   const load = () => void execute(emailStatusQuery).then(show, () => undefined);
   useEffect(() => {
@@ -37,5 +37,5 @@ export function AddressPrompt() {
     addEventListener('focus', load);
     return () => removeEventListener('focus', load);
   }, [isOpen]);
-  return isOpen && known ? <Card unconfirmed={known.unconfirmedEmail?.address} onSent={load} onDismiss={settle} /> : null;
+  return isOpen && status ? <Card unconfirmed={status.unconfirmedEmail?.address} onSent={load} onDismiss={dismiss} /> : null;
 }

@@ -5,7 +5,7 @@ import { language, t } from '../../../base/texts.ts';
 import { showToast } from '../../../ui/toast.tsx';
 import { send } from '../../model/mutate.ts';
 import { withReauthentication } from '../accounts/reauthentication.tsx';
-import { AddressForm, propose } from './address-form.tsx';
+import { AddressForm, requestEmailChange } from './address-form.tsx';
 import { UndoLinks } from './undo-links.tsx';
 import type { EmailAddressesQuery, Email } from './operations.generated.ts';
 import { setEmailLanguageMutation, removeEmailMutation, emailAddressesQuery, cancelEmailChangeMutation } from './operations.generated.ts';
@@ -13,27 +13,27 @@ import { setEmailLanguageMutation, removeEmailMutation, emailAddressesQuery, can
 type Addresses = EmailAddressesQuery;
 
 export function EmailSettings() {
-  const [known, load] = useAddresses();
-  if (!known) return null;
+  const [addresses, load] = useAddresses();
+  if (!addresses) return null;
   return (
     <>
-      {(known.sendsMail || known.email) && <CurrentAddress known={known} load={load} />}
-      <UndoLinks current={known.email?.address} />
+      {(addresses.sendsMail || addresses.email) && <CurrentAddress addresses={addresses} load={load} />}
+      <UndoLinks current={addresses.email?.address} />
     </>
   );
 }
 
-function CurrentAddress({ known, load }: { readonly known: Addresses; readonly load: () => void }) {
+function CurrentAddress({ addresses, load }: { readonly addresses: Addresses; readonly load: () => void }) {
   const [isEditing, setEditing] = useState(false);
   const heading = useRef<HTMLHeadingElement>(null);
-  const { sendsMail, email, unconfirmedEmail } = known;
+  const { sendsMail, email, unconfirmedEmail } = addresses;
   const changed = () => {
     setEditing(false);
-    // What had the focus may be gone.
+    // The focused element may have been removed.
     heading.current?.focus();
     load();
   };
-  const button = (text: string, act: () => Promise<unknown>) => (
+  const button = (text: string, act: () => Promise<unaddresses>) => (
     <button class="button small" type="button" onClick={() => void act().then(changed, (error: Error) => showToast(error.message))}>
       {text}
     </button>
@@ -51,7 +51,7 @@ function CurrentAddress({ known, load }: { readonly known: Addresses; readonly l
       )}
       {unconfirmedEmail && (
         <Address {...unconfirmedEmail} state={t('email.unconfirmed')}>
-          {button(t('email.resend'), () => propose(unconfirmedEmail.address))}
+          {button(t('email.resend'), () => requestEmailChange(unconfirmedEmail.address))}
           {button(t('common.cancel'), () => send(cancelEmailChangeMutation))}
         </Address>
       )}
@@ -78,18 +78,18 @@ function Address({ address, refused, state, children }: Email & { readonly state
 }
 
 function useAddresses(): [Addresses | undefined, () => void] {
-  const [known, setKnown] = useState<Addresses>();
-  const load = () => void execute(emailAddressesQuery).then(setKnown, () => undefined);
+  const [addresses, setAddresses] = useState<Addresses>();
+  const load = () => void execute(emailAddressesQuery).then(setAddresses, () => undefined);
   useEffect(() => {
     load();
-    // The link is opened in another tab.
+    // The confirmation link is usually opened in another tab.
     addEventListener('focus', load);
     return () => removeEventListener('focus', load);
   }, []);
-  // The language is chosen on this page, and mails follow it.
-  const ofMails = known?.email?.language ?? language;
+  // Keep the language of emails in sync with the language chosen on this page.
+  const emailLanguage = addresses?.email?.language ?? language;
   useEffect(() => {
-    if (ofMails !== language) void send(setEmailLanguageMutation, { input: { language } }).catch(() => undefined);
-  }, [ofMails]);
-  return [known, load];
+    if (emailLanguage !== language) void send(setEmailLanguageMutation, { input: { language } }).catch(() => undefined);
+  }, [emailLanguage]);
+  return [addresses, load];
 }

@@ -6,7 +6,7 @@ import { useTitle } from '../../components/head.tsx';
 import '../accounts/login.css';
 import './email.css';
 
-/** A step on the way back into an account. */
+/** The layout for a step of password reset or email confirmation. */
 export function StepPage({
   title,
   handle = '',

@@ -19,13 +19,13 @@ import './authorize.css';
 
 type Request = AppRequestQuery['appRequest'];
 
-/** Without a code it is a no. */
+/** A null code means that access was denied. */
 type Decision = Pick<AllowAppMutation['result'], 'code' | 'url'>;
 
-/** The token of a session that is not to be used for this app. Nobody is logged out for that: any link could ask for it. */
-const passedOver = signal<string | null>(null);
+/** A session that must not be used for this app. It is not logged out, because any link could trigger that. */
+const excludedToken = signal<string | null>(null);
 
-/** Where an app sends people, to be let into their account. */
+/** The OAuth consent page. */
 export function Authorize() {
   const [request, setRequest] = useState<Request | Error>();
   useEffect(() => {
@@ -41,7 +41,7 @@ export function Authorize() {
         </p>
       </SignInPage>
     );
-  if (viewer.value && token.value !== passedOver.value) return <Permission {...request} handle={viewer.value.handle} />;
+  if (viewer.value && token.value !== excludedToken.value) return <Consent {...request} handle={viewer.value.handle} />;
   return (
     <>
       <p class="app-waits">{rich('oauth.logIn', { app: <bdi>{request.app.name}</bdi> })}</p>
@@ -50,22 +50,22 @@ export function Authorize() {
   );
 }
 
-/** It leaves the address, or whoever comes back from a provider would be asked again. */
+/** Removes `force_login` from the URL, so that returning from an identity provider does not ask for another login. */
 function applyForceLogin(): void {
   const query = new URLSearchParams(location.search);
   if (!/^(?:true|1)$/i.test(query.get('force_login') ?? '')) return;
-  passedOver.value = token.peek();
+  excludedToken.value = token.peek();
   query.delete('force_login');
   go(`${route.peek().path}?${query.toString()}`, { replace: true });
 }
 
-function Permission({ app, refusalUrl, handle }: Request & { readonly handle: string }) {
+function Consent({ app, refusalUrl, handle }: Request & { readonly handle: string }) {
   const [decision, setDecision] = useState<Decision>();
-  const give = (given: Decision | undefined) => {
-    setDecision(given);
-    if (given?.url) location.replace(given.url);
+  const decide = (result: Decision | undefined) => {
+    setDecision(result);
+    if (result?.url) location.replace(result.url);
   };
-  const allow = async () => give(await withReauthentication(() => send(allowAppMutation, { input: { query: location.search } })));
+  const allow = async () => decide(await withReauthentication(() => send(allowAppMutation, { input: { query: location.search } })));
   if (decision) return <Decided {...decision} app={app} />;
   return (
     <div class="permission">
@@ -73,13 +73,13 @@ function Permission({ app, refusalUrl, handle }: Request & { readonly handle: st
         <div class="whose">
           <UserAvatar handle={handle} />
           <bdi>@{handle}</bdi>
-          <button class="button small" type="button" onClick={() => (passedOver.value = token.peek())}>
+          <button class="button small" type="button" onClick={() => (excludedToken.value = token.peek())}>
             {t('oauth.switchAccount')}
           </button>
         </div>
         <ul>
-          {describeScopes(app).map((power) => (
-            <li key={power}>{power}</li>
+          {describeScopes(app).map((permission) => (
+            <li key={permission}>{permission}</li>
           ))}
         </ul>
         {refusalUrl && <p>{rich('oauth.redirect', { place: <bdi>{receiverOf(refusalUrl)}</bdi> })}</p>}
@@ -87,7 +87,7 @@ function Permission({ app, refusalUrl, handle }: Request & { readonly handle: st
           <Form submit={t('oauth.allow')} onSubmit={allow}>
             {null}
           </Form>
-          <button class="button" type="button" onClick={() => give({ code: null, url: refusalUrl })}>
+          <button class="button" type="button" onClick={() => decide({ code: null, url: refusalUrl })}>
             {t('oauth.deny')}
           </button>
         </div>
@@ -97,7 +97,7 @@ function Permission({ app, refusalUrl, handle }: Request & { readonly handle: st
   );
 }
 
-/** Some browsers open an app only at a click, so the link stands here too. */
+/** Also shows a link, because some browsers open an app only after a click. */
 function Decided({ app, code, url }: Decision & { readonly app: App }) {
   useEffect(() => document.getElementById('main')?.focus(), []);
   return (
@@ -117,7 +117,7 @@ function Decided({ app, code, url }: Decision & { readonly app: App }) {
   );
 }
 
-/** The one thing that an app cannot make up: a host on the web, or the scheme of an app on this device. */
+/** Returns the redirect URL's host or custom scheme. Unlike the app's name, it cannot be faked. */
 function receiverOf(url: string): string {
   return /^https?:/i.test(url) ? new URL(url).host : `${url.split(':')[0]}://`;
 }

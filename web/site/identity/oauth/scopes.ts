@@ -3,7 +3,7 @@ import type { AppRequestQuery } from './operations.generated.ts';
 
 export type App = AppRequestQuery['appRequest']['app'];
 
-const coarse: Readonly<Record<string, string>> = {
+const topLevelScopes: Readonly<Record<string, string>> = {
   read: t('oauth.scope.read'),
   write: t('oauth.scope.write'),
   follow: t('oauth.scope.follow'),
@@ -28,15 +28,15 @@ const subjects: Readonly<Record<string, string>> = {
   statuses: t('oauth.scope.statuses'),
 };
 
-/** What its scopes let an app do, in words. */
+/** Describes an app's scopes for the user. */
 export function describeScopes({ scopes }: App): string[] {
-  const below = (prefix: string) =>
+  const listSubjects = (prefix: string) =>
     new Intl.ListFormat(locale).format(
       scopes.filter((scope) => scope.startsWith(prefix)).map((scope) => subjects[scope.slice(prefix.length)] ?? scope),
     );
-  const [read, written] = [below('read:'), below('write:')];
+  const [read, written] = [listSubjects('read:'), listSubjects('write:')];
   return [
-    ...scopes.filter((scope) => !scope.includes(':')).map((scope) => coarse[scope] ?? scope),
+    ...scopes.filter((scope) => !scope.includes(':')).map((scope) => topLevelScopes[scope] ?? scope),
     ...(read ? [t('oauth.canRead', { subjects: read })] : []),
     ...(written ? [t('oauth.canChange', { subjects: written })] : []),
   ];

@@ -26,15 +26,15 @@ import {
 } from './operations.generated.ts';
 import { send } from '../../model/mutate.ts';
 
-interface Arrival extends RegistrationRulesQuery {
+interface SignUpData extends RegistrationRulesQuery {
   readonly redirect: PendingRedirect;
   readonly newcomer: NonNullable<LoginByProviderMutation['result']['newcomer']>;
 }
 
-/** Where the identity provider sends the browser back. */
+/** The page that the identity provider redirects to. */
 export function ProviderCallback() {
   const [redirect] = useState(takePendingRedirect);
-  const [outcome, setOutcome] = useState<Arrival | Error>();
+  const [outcome, setOutcome] = useState<SignUpData | Error>();
   useEffect(() => void finish(redirect).then(setOutcome, setOutcome), []);
   if (outcome === undefined) return <Spinner />;
   if (!(outcome instanceof Error)) return <Join {...outcome} />;
@@ -48,8 +48,8 @@ export function ProviderCallback() {
   );
 }
 
-/** Goes on to where the person was, unless they are new. */
-async function finish(redirect: PendingRedirect | null): Promise<Arrival | undefined> {
+/** Completes the flow and returns to the original page. For a new user, it returns the data for the sign-up form instead. */
+async function finish(redirect: PendingRedirect | null): Promise<SignUpData | undefined> {
   if (redirect === null) throw new Error(t('login.expired'));
   const input = { ticket: redirect.ticket, answer: location.search };
   await loadProvider();
@@ -72,10 +72,10 @@ function completeSignIn({ from }: PendingRedirect, session: { readonly token: st
   token.value = session.token;
 }
 
-function Join({ redirect, newcomer, about }: Arrival) {
+function Join({ redirect, newcomer, about }: SignUpData) {
   const [application, setApplication] = useState(newcomer.application);
-  const way = newcomer.admitted || (redirect.invitation && about.joining !== 'CLOSED') ? 'OPEN' : about.joining;
-  const hindrance = hindranceOf(way, application);
+  const mode = newcomer.admitted || (redirect.invitation && about.joining !== 'CLOSED') ? 'OPEN' : about.joining;
+  const blocker = signUpBlockerOf(mode, application);
   const join = async ({ handle = '', name, reason }: FormValues) => {
     try {
       completeSignIn(
@@ -90,16 +90,16 @@ function Join({ redirect, newcomer, about }: Arrival) {
   };
   return (
     <SignInPage title={t('signUp.title', { site: site.name })}>
-      {hindrance ? (
-        <p role="alert">{hindrance}</p>
+      {blocker ? (
+        <p role="alert">{blocker}</p>
       ) : (
-        <Form submit={way === 'APPROVAL' ? t('signUp.request') : t('signUp.submit')} onSubmit={join}>
+        <Form submit={mode === 'APPROVAL' ? t('signUp.request') : t('signUp.submit')} onSubmit={join}>
           <HandleField defaultValue={newcomer.handle ?? ''} hint={t('signUp.usernameHint')} />
           <label class="field">
             <span>{t('common.name')}</span>
             <input class="input" name="name" dir="auto" defaultValue={newcomer.name ?? ''} />
           </label>
-          {way === 'APPROVAL' && (
+          {mode === 'APPROVAL' && (
             <label class="field">
               <span>{t('signUp.reason')}</span>
               <textarea class="input" name="reason" dir="auto" rows={3} required />
@@ -115,9 +115,9 @@ function Join({ redirect, newcomer, about }: Arrival) {
   );
 }
 
-function hindranceOf(way: Joining, application: string | null): string | undefined {
-  if (way === 'CLOSED') return t('signUp.closed');
-  if (way === 'INVITED') return t('signUp.needsInvitation');
-  if (way === 'OPEN' || application === null) return undefined;
+function signUpBlockerOf(mode: Joining, application: string | null): string | undefined {
+  if (mode === 'CLOSED') return t('signUp.closed');
+  if (mode === 'INVITED') return t('signUp.needsInvitation');
+  if (mode === 'OPEN' || application === null) return undefined;
   return application === 'refused' ? t('signUp.declined') : t('signUp.pending');
 }

@@ -7,7 +7,7 @@ import { showDialog } from '../accounts/sign-in-controls.tsx';
 import { beginProviderProofMutation, beginProviderLoginMutation, beginProviderLinkMutation } from './operations.generated.ts';
 import { send } from '../../model/mutate.ts';
 
-/** What this tab remembers while it is at the provider. */
+/** State kept in `sessionStorage` during the redirect to the identity provider. */
 export interface PendingRedirect {
   readonly purpose: 'Login' | 'Link' | 'Proof';
   readonly ticket: string;
@@ -18,7 +18,7 @@ export interface PendingRedirect {
 const redirectKey = 'starling:provider';
 const beginMutations = { Login: beginProviderLoginMutation, Link: beginProviderLinkMutation, Proof: beginProviderProofMutation };
 
-/** Where the provider logs out, if the last session came from there. */
+/** The provider's logout URL, if the last session was created through it. */
 export const providerLogout = stored<{ readonly name: string; readonly url: string } | null>('provider-logout', null);
 
 export async function goToProvider(purpose: PendingRedirect['purpose'], invitation?: string): Promise<void> {
@@ -27,7 +27,7 @@ export async function goToProvider(purpose: PendingRedirect['purpose'], invitati
     redirectKey,
     JSON.stringify({ purpose, ticket: ticket!, from: wantedPath(), invitation } satisfies PendingRedirect),
   );
-  // Otherwise the page would say again that the session has ended. What was written stays.
+  // Prevents the "session ended" dialog from reappearing on return. Drafts are kept.
   if (token.peek() === null) forgetViewer();
   location.assign(url!);
 }
@@ -38,7 +38,7 @@ export function takePendingRedirect(): PendingRedirect | null {
   return redirect;
 }
 
-/** On a shared computer, the next person would be let in by one click. */
+/** Otherwise, the next user of a shared computer could log in with one click. */
 export function offerProviderLogout(): void {
   const { name, url } = providerLogout.peek() ?? {};
   providerLogout.value = null;

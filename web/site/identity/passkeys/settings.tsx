@@ -4,7 +4,7 @@ import { showToast } from '../../../ui/toast.tsx';
 import { deviceName } from '../accounts/device-name.ts';
 import type { SignInMethods } from '../accounts/sign-in-methods.ts';
 import { Action } from '../accounts/sign-in-controls.tsx';
-import { canUsePasskeys, makePasskey } from './webauthn.ts';
+import { canUsePasskeys, createPasskey } from './webauthn.ts';
 import { changeSignIn } from '../accounts/change-sign-in.ts';
 import { removePasskeyMutation } from './operations.generated.ts';
 import { send } from '../../model/mutate.ts';
@@ -34,7 +34,7 @@ export function PasskeySettings({ passkeys }: SignInMethods) {
         ))}
       </ul>
       {canUsePasskeys ? (
-        <Action text={t('passkeys.add')} run={() => changeSignIn(makePasskey, t('passkeys.added'))} />
+        <Action text={t('passkeys.add')} run={() => changeSignIn(createPasskey, t('passkeys.added'))} />
       ) : (
         <p>{t('passkeys.unsupported')}</p>
       )}

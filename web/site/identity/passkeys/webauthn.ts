@@ -4,25 +4,25 @@ import type { Operation, NoVariables } from '../../../base/operation.ts';
 import { beginPasskeyMutation, addPasskeyMutation } from './operations.generated.ts';
 import { send } from '../../model/mutate.ts';
 
-// Bytes travel as base64url. Older browsers, and password managers that stand in for the browser, lack the functions for that.
+// Binary fields are converted to and from base64url here, because older browsers and some password managers lack WebAuthn's JSON helpers.
 
 /** A mutation that returns the options for the browser's WebAuthn call. */
 type BeginCeremony = Operation<BeginPasskeyMutation, NoVariables>;
 
-/** They need HTTPS or localhost, and never work under an IP address. */
+/** Passkeys need HTTPS or localhost, and do not work on an IP address. */
 export const canUsePasskeys = 'PublicKeyCredential' in window && !/^[\d.]+$|:/.test(location.hostname);
 
-/** @throws {Error} with a sentence for people. */
-export async function makePasskey(): Promise<void> {
+/** @throws {Error} with a translated message. */
+export async function createPasskey(): Promise<void> {
   const publicKey = await optionsOf<PublicKeyCredentialCreationOptions>(beginPasskeyMutation);
-  const credential = await navigator.credentials.create({ publicKey }).then(textOf, explain);
+  const credential = await navigator.credentials.create({ publicKey }).then(serialize, throwTranslated);
   await send(addPasskeyMutation, { input: { credential } });
 }
 
-/** Lets the person choose a passkey, and returns what it has signed. @throws {Error} with a sentence for people. */
-export async function sign(begin: BeginCeremony, how: CredentialRequestOptions = {}): Promise<string> {
+/** Lets the user choose a passkey, and returns the signed assertion. @throws {Error} with a translated message. */
+export async function sign(begin: BeginCeremony, requestOptions: CredentialRequestOptions = {}): Promise<string> {
   const publicKey = await optionsOf<PublicKeyCredentialRequestOptions>(begin);
-  return navigator.credentials.get({ ...how, publicKey }).then(textOf, explain);
+  return navigator.credentials.get({ ...requestOptions, publicKey }).then(serialize, throwTranslated);
 }
 
 async function optionsOf<Options>(begin: BeginCeremony): Promise<Options> {
@@ -39,7 +39,7 @@ async function optionsOf<Options>(begin: BeginCeremony): Promise<Options> {
   } as Options;
 }
 
-function textOf(credential: Credential | null): string {
+function serialize(credential: Credential | null): string {
   const { id, type, response } = credential as Credential & { response: Record<string, ArrayBuffer | null> };
   const parts = ['clientDataJSON', 'attestationObject', 'authenticatorData', 'signature', 'userHandle'].flatMap((name) =>
     response[name] ? [[name, base64Of(response[name])] as const] : [],
@@ -47,7 +47,7 @@ function textOf(credential: Credential | null): string {
   return JSON.stringify({ id, rawId: id, type, response: Object.fromEntries(parts) });
 }
 
-function explain({ name }: DOMException): never {
+function throwTranslated({ name }: DOMException): never {
   throw new Error(name === 'InvalidStateError' ? t('passkeys.duplicate') : t('passkeys.failed'));
 }
 

@@ -12,9 +12,9 @@ import { sendsMailQuery, requestPasswordResetMutation } from './operations.gener
 export function Forgot() {
   useForgetEndedSession();
   const [sendsMail, setSendsMail] = useState<boolean>();
-  const [asked, setAsked] = useState('');
+  const [requestedFor, setRequestedFor] = useState('');
   useEffect(() => {
-    // Without an answer the form shows, and says what is wrong when it is sent.
+    // If this query fails, show the form anyway. Submitting it reports the error.
     void execute(sendsMailQuery).then(
       (data) => setSendsMail(data.sendsMail),
       () => setSendsMail(true),
@@ -22,20 +22,20 @@ export function Forgot() {
   }, []);
   const request = async ({ account = '' }: FormValues) => {
     await send(requestPasswordResetMutation, { input: { account } });
-    setAsked(account);
+    setRequestedFor(account);
   };
 
   if (sendsMail === undefined) return <Spinner />;
-  if (asked)
+  if (requestedFor)
     return (
       <StepPage title={t('password.checkEmail')}>
         <p>
           {rich('password.resetSent', {
-            account: <bdi>{asked}</bdi>,
+            account: <bdi>{requestedFor}</bdi>,
           })}
         </p>
         <p>{t('password.resetNotReceived')}</p>
-        <button class="button" type="button" onClick={() => setAsked('')}>
+        <button class="button" type="button" onClick={() => setRequestedFor('')}>
           {t('common.retry')}
         </button>
         <OtherOptions />

@@ -1,6 +1,6 @@
 import { showToast } from '../../../ui/toast.tsx';
 
-/** The lists are read again after a refusal too: another moderator may have been faster. */
+/** Shows the outcome as a toast. It reloads after an error too, because another moderator may have acted first. */
 export function reportOutcome(change: Promise<unknown>, success: string, onChange: () => void): void {
   void change
     .then(

@@ -57,7 +57,7 @@ export function Join() {
   );
 }
 
-/** Says how one gets in, before anything is filled in. */
+/** Explains the site's registration mode before showing the form. */
 function Registration(data: RegistrationProps) {
   const { about, code, invitationValid: isInvited } = data;
   const [hasApplied, setApplied] = useState(false);
@@ -163,7 +163,7 @@ function Applied() {
   );
 }
 
-/** For what comes later than its page. */
+/** Focuses an element that mounts after its page. */
 function useFocus<Focused extends HTMLElement>() {
   const element = useRef<Focused>(null);
   useLayoutEffect(() => element.current?.focus({ preventScroll: true }), []);

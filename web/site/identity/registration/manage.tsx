@@ -44,7 +44,7 @@ function Sections({ viewerRole, about: { joining }, invitations, applicationCoun
   useLayoutEffect(() => choose(joining), [joining]);
   const invite = async ({ note, uses, days }: FormValues) => {
     try {
-      // An operator who selects "By invitation" and then creates a link expects both to take effect.
+      // An operator who selects "Invitation only" and then creates a link expects both to take effect.
       if (chosen !== joining && (chosen === 'INVITED' || chosen === 'APPROVAL')) {
         await send(setJoiningMutation, { way: chosen });
         showToast(t('registration.saved', { setting: modeNames[chosen] }));
@@ -78,7 +78,7 @@ function Sections({ viewerRole, about: { joining }, invitations, applicationCoun
   );
 }
 
-/** It takes a button: arrow keys pass "open" on their way. */
+/** Saving needs a button, because the arrow keys would briefly open registration while moving through the options. */
 function ModePicker({
   mode,
   chosen,

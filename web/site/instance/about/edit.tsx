@@ -27,19 +27,19 @@ export function EditSite() {
 }
 
 function Editor({ about }: { readonly about: About }) {
-  /** What another operator has saved meanwhile. It is shown below, and nothing that was typed is lost. */
+  /** A version that another operator saved concurrently. It is shown below the form, which keeps its input. */
   const [newer, setNewer] = useState<About>();
   const [chosen, choose] = useState(about.version === 0 ? language : about.language);
   const save = async ({ name = '', description = '', rules = '', contact = '', privacy = '' }: FormValues) => {
-    // Pasted rules bring numbers of their own.
+    // Strip the numbers and bullets of pasted lists.
     const lines = rules.split('\n').map((line) => line.replace(/^\s*(?:\d+[.)]|[-*•])\s+/, ''));
     const input = { name, description, contact, privacy, language: chosen, rules: lines, version: (newer ?? about).version };
     const { result } = await execute(describeSiteMutation, { input });
-    const [refusal] = result.userErrors;
+    const [userError] = result.userErrors;
     identity.value = result.about;
-    if (!refusal) return go('/about');
+    if (!userError) return go('/about');
     setNewer(result.about);
-    throw new ApiError(refusal, refusal.code);
+    throw new ApiError(userError, userError.code);
   };
   return (
     <div class="about">
@@ -109,7 +109,7 @@ interface FieldProps {
   readonly label: string;
   readonly hint: string;
   readonly defaultValue: string;
-  /** Without them it is one line. */
+  /** Omit for a single-line input. */
   readonly rows?: number;
 }
 

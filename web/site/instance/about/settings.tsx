@@ -6,7 +6,7 @@ import { site } from '../../../base/site.ts';
 import type { Role } from './operations.generated.ts';
 import { viewerRoleQuery } from './operations.generated.ts';
 
-/** Among the settings, where phones reach it too. */
+/** Links about the site. They appear in Settings because phones have no sidebar. */
 export function SiteSettings() {
   const [role, setRole] = useState<Role | null>(null);
   useEffect(() => {

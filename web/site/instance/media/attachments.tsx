@@ -11,7 +11,7 @@ const descriptionMax = 1_500;
 const graphemes = new Intl.Segmenter(undefined, { granularity: 'grapheme' });
 const excessOf = (description: string): number => [...graphemes.segment(description)].length - descriptionMax;
 
-/** Nothing is known that the server would refuse. */
+/** Returns false if the upload was rejected or the alt text is too long. */
 export function isPostable({ key, description }: Attachment): boolean {
   return uploadOf(key).state !== 'refused' && excessOf(description) <= 0;
 }
@@ -21,9 +21,9 @@ interface AttachmentsProps {
   readonly onChange: (pictures: readonly Attachment[]) => void;
 }
 
-/** The pictures of a draft, each beside the field for its description. */
+/** A draft's images with their alt text fields. */
 export function Attachments({ pictures, onChange }: AttachmentsProps) {
-  // What is moved in the page loses the focus, and letters would then be shortcuts.
+  // Reordering drops focus, after which typing would trigger keyboard shortcuts.
   const focused = useRef<HTMLElement | null>(null);
   useLayoutEffect(() => {
     focused.current?.focus({ preventScroll: true });
@@ -58,13 +58,13 @@ export function Attachments({ pictures, onChange }: AttachmentsProps) {
                 <Tool
                   icon="up"
                   label={t('media.moveUp', { number: index + 1 })}
-                  isOff={index === 0}
+                  isDisabled={index === 0}
                   onClick={() => move(index, index - 1)}
                 />
                 <Tool
                   icon="down"
                   label={t('media.moveDown', { number: index + 1 })}
-                  isOff={index === pictures.length - 1}
+                  isDisabled={index === pictures.length - 1}
                   onClick={() => move(index, index + 1)}
                 />
               </>
@@ -77,19 +77,19 @@ export function Attachments({ pictures, onChange }: AttachmentsProps) {
   );
 }
 
-/** From the file itself, so that it shows at once and without a connection. */
+/** Previews the local file, so that it appears immediately and works offline. */
 export function Thumbnail({ picture: { key }, number }: { readonly picture: Attachment; readonly number: number }) {
   const upload = uploadOf(key);
   const [file, setFile] = useState<Blob>();
   const [isBroken, setBroken] = useState(false);
-  // Another tab may still be storing it at first.
+  // Retry on each state change, because another tab may still be storing the file.
   useEffect(() => void (file ?? fileOf(key).then(setFile)), [key, upload.state]);
-  const address = useObjectUrl(file);
-  const isShown = address && !isBroken && upload.state !== 'refused';
+  const url = useObjectUrl(file);
+  const isShown = url && !isBroken && upload.state !== 'refused';
   return (
     <div class="thumbnail" data-state={upload.state}>
       {isShown ? (
-        <img src={address} alt="" decoding="async" draggable={false} onError={() => setBroken(true)} />
+        <img src={url} alt="" decoding="async" draggable={false} onError={() => setBroken(true)} />
       ) : (
         <Icon name={upload.state === 'refused' ? 'warning' : 'picture'} />
       )}
@@ -124,13 +124,13 @@ function State({ picture: { key, description } }: { readonly picture: Attachment
 interface ToolProps {
   readonly icon: 'up' | 'down' | 'close';
   readonly label: string;
-  readonly isOff?: boolean;
+  readonly isDisabled?: boolean;
   readonly onClick: () => void;
 }
 
-function Tool({ icon, label, isOff = false, onClick }: ToolProps) {
+function Tool({ icon, label, isDisabled = false, onClick }: ToolProps) {
   return (
-    <button class="round-button" type="button" aria-label={label} title={label} aria-disabled={isOff} onClick={onClick}>
+    <button class="round-button" type="button" aria-label={label} title={label} aria-disabled={isDisabled} onClick={onClick}>
       <Icon name={icon} />
     </button>
   );

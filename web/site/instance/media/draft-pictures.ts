@@ -13,16 +13,16 @@ import { pendingPosts } from '../../model/outbox.ts';
 const picturesMax = 4;
 
 /** Adds pictures to a draft and starts uploading them. Returns a message if some were left out. */
-export function attach(about: string, files: readonly File[], picturesElsewhere = 0): string | undefined {
-  const { pictures = [] } = draftOf(about);
+export function attach(draftKey: string, files: readonly File[], existingCount = 0): string | undefined {
+  const { pictures = [] } = draftOf(draftKey);
   const fitting = files.filter((file) => file.size <= pictureBytesMax || isScalable(file));
-  const added = fitting.slice(0, picturesMax - picturesElsewhere - pictures.length).map((file) => {
+  const added = fitting.slice(0, picturesMax - existingCount - pictures.length).map((file) => {
     const key = newCommandId();
     saveFile(key, file);
     void upload(key);
     return { key, description: '' };
   });
-  saveDraft(about, { pictures: [...pictures, ...added] });
+  saveDraft(draftKey, { pictures: [...pictures, ...added] });
   if (added.length < fitting.length) return t('media.tooMany', { max: picturesMax });
   return fitting.length < files.length ? tooLarge : undefined;
 }

@@ -12,18 +12,18 @@ interface FilePickerProps {
   readonly children: ComponentChildren;
 }
 
-/** A button that opens the files of the device, or its camera. */
-export function FilePicker({ label, class: looks, from = 'one', onFiles, children }: FilePickerProps) {
+/** A button that opens the file picker or the camera. */
+export function FilePicker({ label, class: className, from = 'one', onFiles, children }: FilePickerProps) {
   const input = useRef<HTMLInputElement>(null);
   const onChange = () => {
     const files = [...input.current!.files!];
-    // The same file may be chosen again.
+    // Reset the input, so that the same file can be chosen again.
     input.current!.value = '';
     if (files.length > 0) onFiles(files);
   };
   return (
     <>
-      <button class={looks} type="button" aria-label={label} title={label} onClick={() => input.current!.click()}>
+      <button class={className} type="button" aria-label={label} title={label} onClick={() => input.current!.click()}>
         {children}
       </button>
       <input
@@ -39,42 +39,42 @@ export function FilePicker({ label, class: looks, from = 'one', onFiles, childre
   );
 }
 
-export function takePasted(event: ClipboardEvent, onFiles: OnFiles): void {
+export function handlePastedFiles(event: ClipboardEvent, onFiles: OnFiles): void {
   const data = event.clipboardData;
   if (!data?.files.length) return;
-  // Office programs put a picture of the text beside the text.
+  // Office apps copy an image of the text along with the text itself.
   if (data.types.includes('text/html') && data.getData('text/plain').trim() !== '' && !data.types.includes('text/uri-list')) return;
   event.preventDefault();
   onFiles([...data.files]);
 }
 
-/** Takes files that are dropped anywhere in the window, unless a dialog covers `form`. True while some are held above it. */
+/** Accepts files dropped anywhere in the window, unless a dialog covers `form`. Returns true during a drag. */
 export function useDrop(form: RefObject<HTMLElement | null>, onFiles: OnFiles): boolean {
-  const [isAbove, setAbove] = useState(false);
+  const [isDragging, setDragging] = useState(false);
   const latest = useRef(onFiles);
   latest.current = onFiles;
   useEffect(() => {
-    const stop = new AbortController();
+    const controller = new AbortController();
     const onDrag = (event: DragEvent) => {
       const isCovered = document.querySelector('dialog[open]') !== form.current?.closest('dialog');
       if (isCovered || !event.dataTransfer?.types.includes('Files')) return;
       event.preventDefault();
-      setAbove(event.type === 'dragover' || (event.type === 'dragleave' && event.relatedTarget !== null));
+      setDragging(event.type === 'dragover' || (event.type === 'dragleave' && event.relatedTarget !== null));
       if (event.type === 'drop') latest.current([...event.dataTransfer.files]);
     };
-    for (const type of ['dragover', 'dragleave', 'drop'] as const) addEventListener(type, onDrag, { signal: stop.signal });
-    return () => stop.abort();
+    for (const type of ['dragover', 'dragleave', 'drop'] as const) addEventListener(type, onDrag, { signal: controller.signal });
+    return () => controller.abort();
   }, [form]);
-  return isAbove;
+  return isDragging;
 }
 
-/** An address that shows the file as long as the component is there. */
+/** Returns an object URL for the file, and revokes it on unmount. */
 export function useObjectUrl(file: Blob | undefined): string | undefined {
-  const [address, setAddress] = useState<string>();
+  const [url, setUrl] = useState<string>();
   useEffect(() => {
-    const made = file && URL.createObjectURL(file);
-    setAddress(made);
-    return () => void (made && URL.revokeObjectURL(made));
+    const created = file && URL.createObjectURL(file);
+    setUrl(created);
+    return () => void (created && URL.revokeObjectURL(created));
   }, [file]);
-  return address;
+  return url;
 }

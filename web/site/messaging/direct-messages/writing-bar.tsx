@@ -6,7 +6,7 @@ import { showToast } from '../../../ui/toast.tsx';
 import { attach } from '../../instance/media/draft-pictures.ts';
 import { draftOf, saveDraft } from '../../model/drafts.ts';
 import { Attachments, isPostable } from '../../instance/media/attachments.tsx';
-import { FilePicker, takePasted, useDrop } from '../../instance/media/file-picker.tsx';
+import { FilePicker, handlePastedFiles, useDrop } from '../../instance/media/file-picker.tsx';
 
 const [graphemesMax, bytesMax, picturesMax] = [2_000, 8_192, 4];
 /** There Enter begins a line, and the keyboard waits until it is asked for. */
@@ -58,7 +58,7 @@ export function WritingBar({ about, onSend }: { readonly about: string; readonly
         value={text}
         onInput={(event) => saveDraft(about, { text: event.currentTarget.value })}
         onKeyDown={onKeyDown}
-        onPaste={(event) => takePasted(event, onFiles)}
+        onPaste={(event) => handlePastedFiles(event, onFiles)}
       />
       <button
         class="button main"

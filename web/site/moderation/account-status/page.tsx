@@ -96,7 +96,7 @@ function AppealButton({ decisionId, reload }: { readonly decisionId: string; rea
 }
 
 function Leave({ handle }: { readonly handle: string }) {
-  const [isAsking, setAsking] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   const leave = async () => {
     await mutate(deleteSuspendedAccountMutation, { pass: pass.peek() ?? '' });
     discardAllDrafts(handle);
@@ -108,11 +108,11 @@ function Leave({ handle }: { readonly handle: string }) {
       <a class="button" href={to('/')}>
         {t('sessions.logOut')}
       </a>
-      <button class="button danger" type="button" onClick={() => setAsking(true)}>
+      <button class="button danger" type="button" onClick={() => setConfirming(true)}>
         {t('deleteAccount.title')}
       </button>
-      {isAsking && (
-        <Dialog title={t('deleteAccount.title')} onClose={() => setAsking(false)}>
+      {isConfirming && (
+        <Dialog title={t('deleteAccount.title')} onClose={() => setConfirming(false)}>
           <Form submit={t('deleteAccount.submit')} kind="danger" onSubmit={leave}>
             <p>{t('deleteAccount.warning')}</p>
           </Form>

@@ -13,7 +13,7 @@ import { postOf } from '../../../model/posts.ts';
 import { viewer } from '../../../model/viewer.ts';
 import { isForFollowers, VisibilityPicker, VisibilityNote } from './visibility.tsx';
 import { Attachments, isPostable } from '../../../instance/media/attachments.tsx';
-import { FilePicker, takePasted, useDrop } from '../../../instance/media/file-picker.tsx';
+import { FilePicker, handlePastedFiles, useDrop } from '../../../instance/media/file-picker.tsx';
 import { UserAvatar } from '../../../components/user-avatar.tsx';
 import { filledPoll, isValidPoll, PollOfDraft, PollToggle } from '../../polls/draft.tsx';
 import { QuoteOfDraft } from '../../quotes/draft.tsx';
@@ -111,7 +111,7 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
       onSubmit={onSubmit}
       onKeyDown={onKeyDown}
       onMouseDown={onMouseDown}
-      onPaste={(event) => takePasted(event, onFiles)}
+      onPaste={(event) => handlePastedFiles(event, onFiles)}
     >
       {isDropping && <p class="composer-drop">{t('media.drop')}</p>}
       <UserAvatar handle={viewer.value?.handle ?? ''} />
