@@ -25,7 +25,7 @@ beforeAll(async () => void (system = await startWholeSystem(settings)));
 afterAll(() => system?.stop());
 
 /** Writes through one gateway, and reads through the other. */
-async function person(handle: string) {
+async function createUser(handle: string) {
   const { token, userId } = await register(system.urls[0], handle);
   const attempt = (name: string, input: string, url = system.urls[0]) =>
     gqlAnswer(url, `mutation { done: ${name}(input: { ${input} }) { position userErrors { code } } }`, {}, token);
@@ -36,63 +36,63 @@ async function person(handle: string) {
     id: userId as UserId,
     attempt,
     read,
-    async does(name: string, input: string): Promise<string> {
-      const answer = await attempt(name, input);
-      expect(answer).toMatchObject({ errors: [], data: { done: { userErrors: [] } } });
-      return answer.data.done.position;
+    async mutate(name: string, input: string): Promise<string> {
+      const response = await attempt(name, input);
+      expect(response).toMatchObject({ errors: [], data: { done: { userErrors: [] } } });
+      return response.data.done.position;
     },
-    posts: async (text: string, more = ''): Promise<string> =>
+    post: async (text: string, more = ''): Promise<string> =>
       (await gql(system.urls[0], `mutation { createPost(input: { text: "${text}" ${more} }) { post { id } } }`, {}, token)).createPost.post
         .id,
     texts: async (list: string) => nodesOf(await read(`${list} { edges { node { ... on Post { text } } } }`)).map(({ text }) => text),
-    told: async (only = 'null') =>
+    notifications: async (only = 'null') =>
       nodesOf(await read(`notifications(only: ${only}) { edges { node { kind actor { handle } } } }`)).map(
         ({ kind, actor }) => `${kind} ${actor.handle}`,
       ),
-    hears: (field: string) =>
+    subscribe: (field: string) =>
       subscribeLive(`${system.urls[1].replace('http', 'ws')}/graphql`, 'it', { query: `subscription { it: ${field} }` }, token).entries,
   };
 }
-type Person = Awaited<ReturnType<typeof person>>;
-const people = <const Handles extends string[]>(...handles: Handles) =>
-  Promise.all(handles.map(person)) as Promise<{ [At in keyof Handles]: Person }>;
+type TestUser = Awaited<ReturnType<typeof createUser>>;
+const createUsers = <const Handles extends string[]>(...handles: Handles) =>
+  Promise.all(handles.map(createUser)) as Promise<{ [At in keyof Handles]: TestUser }>;
 const nodesOf = ({ edges }: { edges: { node: { text: string; kind: string; actor: { handle: string } } }[] }) =>
   edges.map(({ node }) => node);
 
-async function rest({ token }: Person, method: string, path: string, body?: Record<string, string>) {
+async function rest({ token }: TestUser, method: string, path: string, body?: Record<string, string>) {
   const sent = { method, headers: { authorization: `Bearer ${token}` }, ...(body && { body: new URLSearchParams(body) }) };
   const response = await fetch(new URL(`/rest${path}`, system.urls[0]), sent);
   return { status: response.status, body: await response.json() };
 }
 
 describe('muted words', () => {
-  test('hold in timelines, pushes, search, notifications and their count, until they are unmuted', async () => {
-    const [reader, writer] = await people('reader', 'writer');
-    const before = await reader.does('follow', 'handle: "writer"');
-    const changes = reader.hears(`homeTimelineChanges(since: "${before}") { __typename }`);
-    const since = await reader.does('muteWord', 'word: "Finale"');
-    await eventually(() => changes.length, 'the home begins anew');
+  test('apply to timelines, subscriptions, search, notifications and the unread count until they are unmuted', async () => {
+    const [reader, writer] = await createUsers('reader', 'writer');
+    const before = await reader.mutate('follow', 'handle: "writer"');
+    const changes = reader.subscribe(`homeTimelineChanges(since: "${before}") { __typename }`);
+    const since = await reader.mutate('muteWord', 'word: "Finale"');
+    await eventually(() => changes.length, 'the home timeline is reset');
     const listen = () => [
       ...['homeTimeline(', 'publicTimeline(', 'hashtagTimeline(tag: "telly"'].map((list) =>
-        reader.hears(`${list} since: "${since}") { node { text } }`),
+        reader.subscribe(`${list} since: "${since}") { node { text } }`),
       ),
-      reader.hears(`notifications(since: "${since}") { node { post { text } } }`),
+      reader.subscribe(`notifications(since: "${since}") { node { post { text } } }`),
     ];
     const early = listen();
-    const own = await reader.posts('my finale #telly');
-    const muted = await writer.posts('@reader hush, the FINALÉ! #telly #finale');
-    await writer.posts('hush #telly', `contentWarning: "finale" inReplyTo: "${own}"`);
-    await writer.does('like', `id: "${own}"`);
-    await writer.posts('@reader finales #telly');
+    const own = await reader.post('my finale #telly');
+    const muted = await writer.post('@reader hush, the FINALÉ! #telly #finale');
+    await writer.post('hush #telly', `contentWarning: "finale" inReplyTo: "${own}"`);
+    await writer.mutate('like', `id: "${own}"`);
+    await writer.post('@reader finales #telly');
 
-    for (const pushed of [...early, ...listen()]) {
-      await eventually(() => JSON.stringify(pushed).includes('finales'), 'the last post is pushed');
-      expect(JSON.stringify(pushed)).not.toContain('hush');
+    for (const received of [...early, ...listen()]) {
+      await eventually(() => JSON.stringify(received).includes('finales'), 'the last post is delivered');
+      expect(JSON.stringify(received)).not.toContain('hush');
     }
     for (const list of ['homeTimeline', 'publicTimeline(first: 2)', 'hashtagTimeline(tag: "telly")', 'search(text: "telly", type: POSTS)'])
       expect(await reader.texts(list), list).toEqual(['@reader finales #telly', 'my finale #telly']);
     expect(await reader.texts('search(text: "finale", type: HASHTAGS)')).toEqual([]);
-    expect(await reader.told()).toEqual(['MENTION writer', 'LIKE writer']);
+    expect(await reader.notifications()).toEqual(['MENTION writer', 'LIKE writer']);
     expect(await reader.read('unreadNotifications')).toBe(2);
     expect(await reader.read(`post(id: "${muted}") { viewerMutedWords }`)).toEqual({ viewerMutedWords: ['Finale'] });
 
@@ -100,38 +100,39 @@ describe('muted words', () => {
     await restarted.load((await system.node.log.tail())!.position);
     expect(restarted.rulesFor(reader.id)).toMatchObject({ words: [{ word: 'Finale' }] });
 
-    await reader.does('unmuteWord', 'word: "FINALE"');
+    await reader.mutate('unmuteWord', 'word: "FINALE"');
     expect(await reader.texts('homeTimeline')).toHaveLength(4);
     expect(await reader.read('unreadNotifications')).toBe(4);
   });
 
-  test('what cannot work is refused, and there is a limit', async () => {
-    const { id, attempt, does } = await person('picky');
-    const refusalOf = async (word: string) => (await attempt('muteWord', `word: ${JSON.stringify(word)}`)).data.done.userErrors[0]?.code;
+  test('are validated, and limited in number', async () => {
+    const { id, attempt, mutate } = await createUser('picky');
+    const errorCodeOf = async (word: string) => (await attempt('muteWord', `word: ${JSON.stringify(word)}`)).data.done.userErrors[0]?.code;
     for (const word of ['/a+/i', '.*', '(a+)+$', 'cat|dog', String.raw`\bcat`, 'idiot*'])
-      expect(await refusalOf(word), word).toBe('word-is-expression');
-    for (const word of ['', ' ', '?', '\u3164', 'a'.repeat(101), 'ﷺ'.repeat(100)]) expect(await refusalOf(word), word).toBe('word-invalid');
+      expect(await errorCodeOf(word), word).toBe('word-is-expression');
+    for (const word of ['', ' ', '?', '\u3164', 'a'.repeat(101), 'ﷺ'.repeat(100)])
+      expect(await errorCodeOf(word), word).toBe('word-invalid');
     expect((await attempt('muteWord', 'word: "a" seconds: 0')).errors[0]!.message).toContain('Omit it');
     await Promise.all(Array.from({ length: 195 }, (_, number) => system.node.commands.send(id, { type: 'MuteWord', word: `w${number}` })));
-    for (const word of ['x', '猫', 'C++', '🤡', 'f*ck']) await does('muteWord', `word: "${word}"`);
-    expect(await refusalOf('more')).toBe('too-many-muted-words');
-    await does('muteWord', 'word: "X" seconds: 9000');
+    for (const word of ['x', '猫', 'C++', '🤡', 'f*ck']) await mutate('muteWord', `word: "${word}"`);
+    expect(await errorCodeOf('more')).toBe('too-many-muted-words');
+    await mutate('muteWord', 'word: "X" seconds: 9000');
   });
 });
 
-test('mutes for a time end by themselves, unless they were renewed', async () => {
-  const [tired, loud, louder] = await people('tired', 'loud', 'louder');
-  for (const { handle, posts } of [loud, louder]) {
-    await posts('@tired hey');
+test('temporary mutes expire unless they were renewed', async () => {
+  const [tired, loud, louder] = await createUsers('tired', 'loud', 'louder');
+  for (const { handle, post } of [loud, louder]) {
+    await post('@tired hey');
     expect(await rest(tired, 'POST', '/mutes', { user_id: handle, seconds: '60' })).toMatchObject({ body: { muted: true } });
     await rest(tired, 'POST', '/muted_words', { word: handle, seconds: '60' });
   }
-  expect(await tired.told()).toEqual([]);
+  expect(await tired.notifications()).toEqual([]);
   const due = Date.parse((await tired.read('user(handle: "louder") { viewerMutesUntil }')).viewerMutesUntil);
   expect(due - Date.now()).toBeGreaterThan(30_000);
-  await tired.does('mute', 'handle: "louder"');
-  await tired.does('muteWord', 'word: "louder"');
-  // As from a gateway that had read the ends before.
+  await tired.mutate('mute', 'handle: "louder"');
+  await tired.mutate('muteWord', 'word: "louder"');
+  // Simulate an expiry job that read the expiry times before the renewal.
   await system.node.commands.send(tired.id, { type: 'UnmuteUser', otherId: louder.id, due });
   await system.node.commands.send(tired.id, { type: 'UnmuteWord', word: 'louder', due });
 
@@ -141,40 +142,40 @@ test('mutes for a time end by themselves, unless they were renewed', async () =>
     sleep: (ms: number, signal?: AbortSignal) => systemClock.sleep(ms / 100, signal),
   };
   onTestFinished(startMuteExpiry({ ...system.node, ...system.node.readSide!, clock, cluster: { nodes: () => [] } }));
-  await eventually(async () => (await tired.read('mutedWords { word }')).length === 1, 'the time is up');
-  expect(await tired.told()).toEqual(['MENTION loud']);
+  await eventually(async () => (await tired.read('mutedWords { word }')).length === 1, 'the mute has expired');
+  expect(await tired.notifications()).toEqual(['MENTION loud']);
   expect((await rest(tired, 'GET', '/muted_words')).body).toEqual({ words: [{ word: 'louder' }] });
 });
 
-test('an edit brings a muted word into a post that was read before, and takes it out again', async () => {
-  const [wary, fickle] = await people('wary', 'fickle');
-  await wary.does('follow', 'handle: "fickle"');
-  await wary.does('muteWord', 'word: "pelican"');
-  const id = await fickle.posts('harmless');
+test('an edit that adds or removes a muted word hides or reveals a post that was already cached', async () => {
+  const [wary, fickle] = await createUsers('wary', 'fickle');
+  await wary.mutate('follow', 'handle: "fickle"');
+  await wary.mutate('muteWord', 'word: "pelican"');
+  const id = await fickle.post('harmless');
   expect(await wary.texts('homeTimeline')).toEqual(['harmless']);
-  await fickle.does('editPost', `id: "${id}" text: "the pelican did it"`);
+  await fickle.mutate('editPost', `id: "${id}" text: "the pelican did it"`);
   expect(await wary.texts('homeTimeline')).toEqual([]);
-  await fickle.does('editPost', `id: "${id}" text: "sorry"`);
+  await fickle.mutate('editPost', `id: "${id}" text: "sorry"`);
   expect(await wary.texts('homeTimeline')).toEqual(['sorry']);
 });
 
-test('notifications: strangers apart, mentions alone, and what is new', async () => {
-  const [host, pal, passer] = await people('host', 'pal', 'passer');
-  await host.does('follow', 'handle: "pal"');
-  const id = await host.posts('hello');
-  const since = await host.does('changePrivacy', 'strangersApart: true');
-  const pushed = host.hears(`notifications(since: "${since}") { node { actor { handle } } }`);
+test('notifications can be filtered by strangers, mentions and group, and report whether they are new', async () => {
+  const [host, pal, passer] = await createUsers('host', 'pal', 'passer');
+  await host.mutate('follow', 'handle: "pal"');
+  const id = await host.post('hello');
+  const since = await host.mutate('changePrivacy', 'strangersApart: true');
+  const received = host.subscribe(`notifications(since: "${since}") { node { actor { handle } } }`);
   for (const each of [passer, pal]) {
-    await each.posts('@host hi');
-    await each.does('like', `id: "${id}"`);
+    await each.post('@host hi');
+    await each.mutate('like', `id: "${id}"`);
   }
-  expect(await host.told()).toEqual(['LIKE pal', 'MENTION pal']);
-  expect(await host.told('MENTIONS')).toEqual(['MENTION pal']);
-  expect(await host.told('STRANGERS')).toEqual(['LIKE passer', 'MENTION passer']);
+  expect(await host.notifications()).toEqual(['LIKE pal', 'MENTION pal']);
+  expect(await host.notifications('MENTIONS')).toEqual(['MENTION pal']);
+  expect(await host.notifications('STRANGERS')).toEqual(['LIKE passer', 'MENTION passer']);
   expect(await host.read('unreadNotifications')).toBe(2);
-  expect(await host.told(`null, exceptGroups: ["LIKE-${id}"]`)).toEqual(['MENTION pal']);
-  await eventually(() => pushed.length >= 2, 'two are pushed');
-  expect(JSON.stringify(pushed)).not.toContain('passer');
+  expect(await host.notifications(`null, exceptGroups: ["LIKE-${id}"]`)).toEqual(['MENTION pal']);
+  await eventually(() => received.length >= 2, 'two notifications are delivered');
+  expect(JSON.stringify(received)).not.toContain('passer');
 
   const opened = await host.read('notificationsReadUpTo');
   const { edges } = await host.read('notifications { edges { cursor } }');
@@ -183,89 +184,89 @@ test('notifications: strangers apart, mentions alone, and what is new', async ()
     { isNew: true, was: true },
     { isNew: false, was: true },
   ]);
-  await host.does('changePrivacy', 'strangersApart: false');
-  expect(await host.told()).toHaveLength(4);
+  await host.mutate('changePrivacy', 'strangersApart: false');
+  expect(await host.notifications()).toHaveLength(4);
 });
 
-describe('rates', () => {
-  const tooFast = { errors: [{ extensions: { code: 'RATE_LIMITED', retryAfterMs: expect.any(Number) } }] };
+describe('rate limits', () => {
+  const rateLimited = { errors: [{ extensions: { code: 'RATE_LIMITED', retryAfterMs: expect.any(Number) } }] };
 
-  test('of many posts at once only so many pass; all gateways know it, and a repeated one is answered', async () => {
-    const spammer = await person('spammer');
-    const first = await spammer.does('createPost', 'text: "buy" commandId: "first"');
-    // Neither of these counts.
-    await spammer.does('createPost', 'text: "buy" commandId: "first"');
+  test('limit concurrent posts across all gateways, but still accept a retry', async () => {
+    const spammer = await createUser('spammer');
+    const first = await spammer.mutate('createPost', 'text: "buy" commandId: "first"');
+    // Neither a retry nor a rejected post counts toward the limit.
+    await spammer.mutate('createPost', 'text: "buy" commandId: "first"');
     await spammer.attempt('createPost', 'text: ""');
-    const answers = await Promise.all(Array.from({ length: 40 }, () => spammer.attempt('createPost', 'text: "buy"')));
-    expect(answers.filter(({ errors }) => errors.length === 0)).toHaveLength(29);
+    const responses = await Promise.all(Array.from({ length: 40 }, () => spammer.attempt('createPost', 'text: "buy"')));
+    expect(responses.filter(({ errors }) => errors.length === 0)).toHaveLength(29);
     const elsewhere = async () => (await spammer.attempt('createPost', 'text: "buy"', system.urls[1])).errors[0];
-    expect((await eventually(elsewhere, 'the other gateway refuses', 10_000, 50)).message).toMatch(
+    expect((await eventually(elsewhere, 'the other gateway enforces the limit', 10_000, 50)).message).toMatch(
       /hourly limit for posts and reposts \(30\)/,
     );
     expect((await spammer.read('viewer { postCount }')).postCount).toBeLessThan(35);
-    expect(await spammer.does('createPost', 'text: "buy" commandId: "first"')).toBe(first);
+    expect(await spammer.mutate('createPost', 'text: "buy" commandId: "first"')).toBe(first);
     expect((await rest(spammer, 'POST', '/tweet/spammer', { tweet: 'buy' })).status).toBe(429);
   });
 
-  test('mentions, of one person who does not answer and of all; follows', async () => {
-    const [pest, target] = await people('pest', 'target');
+  test('limit mentions of a user who has not replied, mentions overall, and follows', async () => {
+    const [pest, target] = await createUsers('pest', 'target');
     let last = '';
-    for (let count = 0; count < 6; count += 1) last = await pest.posts('@target hey');
-    expect(await pest.attempt('createPost', `text: "and more" inReplyTo: "${last}"`)).toMatchObject(tooFast);
-    expect(await pest.attempt('createPost', 'text: "@target hey"')).toMatchObject(tooFast);
-    await target.posts('@pest yes?');
-    await pest.posts('@target @a @b @c @d @e');
-    expect(await pest.attempt('createPost', 'text: "@f"')).toMatchObject(tooFast);
-    await pest.posts('to nobody');
-    for (let count = 0; count < 12; count += 1) for (const name of ['follow', 'unfollow']) await pest.does(name, 'handle: "target"');
-    expect(await pest.attempt('follow', 'handle: "target"')).toMatchObject(tooFast);
+    for (let count = 0; count < 6; count += 1) last = await pest.post('@target hey');
+    expect(await pest.attempt('createPost', `text: "and more" inReplyTo: "${last}"`)).toMatchObject(rateLimited);
+    expect(await pest.attempt('createPost', 'text: "@target hey"')).toMatchObject(rateLimited);
+    await target.post('@pest yes?');
+    await pest.post('@target @a @b @c @d @e');
+    expect(await pest.attempt('createPost', 'text: "@f"')).toMatchObject(rateLimited);
+    await pest.post('to nobody');
+    for (let count = 0; count < 12; count += 1) for (const name of ['follow', 'unfollow']) await pest.mutate(name, 'handle: "target"');
+    expect(await pest.attempt('follow', 'handle: "target"')).toMatchObject(rateLimited);
   });
 });
 
-const suggestedTo = async ({ read }: Person): Promise<string[]> =>
+const suggestedTo = async ({ read }: TestUser): Promise<string[]> =>
   (await read('suggestions(first: 100) { reason user { handle } }')).map(
-    ({ reason, user }: { reason: string; user: Person }) => `${reason} ${user.handle}`,
+    ({ reason, user }: { reason: string; user: TestUser }) => `${reason} ${user.handle}`,
   );
 
-test('whom to follow: friends of friends, the chosen, the popular, and never the unwanted', async () => {
-  const [seeker, one, two] = await people('seeker', 'friend1', 'friend2', 'by_one', 'by_both', 'greeter');
-  const unwanted = await people('no_blocker', 'no_shy', 'no_ignored', 'no_muted', 'no_blocked', 'no_reported', 'no_asked');
+test('suggestions list friends of friends, recommended accounts and popular accounts, and honor every exclusion', async () => {
+  const [seeker, one, two] = await createUsers('seeker', 'friend1', 'friend2', 'by_one', 'by_both', 'greeter');
+  const unwanted = await createUsers('no_blocker', 'no_shy', 'no_ignored', 'no_muted', 'no_blocked', 'no_reported', 'no_asked');
   expect((await suggestedTo(seeker)).slice(0, 2)).toEqual(['CHOSEN greeter', expect.stringMatching(/^POPULAR/)]);
   expect((await gql(system.urls[0], '{ suggestions { reason } }')).suggestions).toHaveLength(10);
-  for (const { handle } of [one, two]) await seeker.does('follow', `handle: "${handle}"`);
+  for (const { handle } of [one, two]) await seeker.mutate('follow', `handle: "${handle}"`);
   for (const handle of ['by_one', 'by_both', 'seeker', 'friend2', ...unwanted.map((each) => each.handle)])
-    await one.does('follow', `handle: "${handle}"`);
-  await two.does('follow', 'handle: "by_both"');
+    await one.mutate('follow', `handle: "${handle}"`);
+  await two.mutate('follow', 'handle: "by_both"');
   expect((await suggestedTo(seeker)).filter((each) => each.includes(' no_'))).toHaveLength(7);
 
-  await unwanted[6].does('lockAccount', '');
-  await seeker.does('follow', 'handle: "no_asked"');
+  await unwanted[6].mutate('lockAccount', '');
+  await seeker.mutate('follow', 'handle: "no_asked"');
   const [blocker, shy, ignored] = unwanted;
-  await blocker.does('block', 'handle: "seeker"');
-  await shy.does('changePrivacy', 'notSuggested: true');
-  const unanswered = await ignored.posts('@seeker hello?');
-  await seeker.does('mute', 'handle: "no_muted" seconds: 9000');
-  await seeker.does('block', 'handle: "no_blocked"');
+  await blocker.mutate('block', 'handle: "seeker"');
+  await shy.mutate('changePrivacy', 'notSuggested: true');
+  const unanswered = await ignored.post('@seeker hello?');
+  await seeker.mutate('mute', 'handle: "no_muted" seconds: 9000');
+  await seeker.mutate('block', 'handle: "no_blocked"');
   await gql(system.urls[0], 'mutation { report(input: { handle: "no_reported", reason: "rude" }) { commandId } }', {}, seeker.token);
   const suggested = await suggestedTo(seeker);
   expect(suggested.slice(0, 3)).toEqual(['FRIENDS by_both', 'FRIENDS by_one', 'CHOSEN greeter']);
   expect(suggested.join()).not.toMatch(/ no_| seeker| friend/);
   expect((await rest(seeker, 'GET', '/suggestions?limit=1')).body).toMatchObject([{ name: 'by_both' }]);
-  await seeker.does('like', `id: "${unanswered}"`);
+  await seeker.mutate('like', `id: "${unanswered}"`);
   expect(await suggestedTo(seeker)).toContain('FRIENDS no_ignored');
 });
 
-test('who is limited reaches followers alone, and is neither found nor suggested', async () => {
-  const [troll, fan, other] = await people('trollkin', 'fan', 'bystander');
+test('a limited account notifies only its followers, and is omitted from search and suggestions', async () => {
+  const [troll, fan, other] = await createUsers('trollkin', 'fan', 'bystander');
   await system.runJob({ job: 'create-user', arguments: { handle: 'warden', password } }, quiet);
   const warden = await tokenOf(system.urls[0], 'warden');
-  await fan.does('follow', 'handle: "trollkin"');
-  await other.does('follow', 'handle: "fan"');
-  await troll.posts('@fan @bystander #trollkin');
-  await other.does('like', `id: "${await troll.posts('harmless')}"`);
+  await fan.mutate('follow', 'handle: "trollkin"');
+  await other.mutate('follow', 'handle: "fan"');
+  await troll.post('@fan @bystander #trollkin');
+  await other.mutate('like', `id: "${await troll.post('harmless')}"`);
   const seen = async () => [
-    (await other.told()).length,
-    (await other.told('STRANGERS')).length,
+    (await other.notifications()).length,
+    (await other.notifications('STRANGERS')).length,
     ...(await Promise.all(
       ['POSTS', 'USERS', 'HASHTAGS'].map(async (type) => (await other.texts(`search(text: "trollkin", type: ${type})`)).length),
     )),
@@ -284,21 +285,21 @@ test('who is limited reaches followers alone, and is neither found nor suggested
   expect(await seen()).toEqual([1, 1, 1, 1, 1, 1]);
   await decide('LIMIT');
   expect(await seen()).toEqual([0, 0, 0, 0, 0, 0]);
-  expect(await fan.told()).toContain('MENTION trollkin');
+  expect(await fan.notifications()).toContain('MENTION trollkin');
   await decide('UNLIMIT');
   expect(await seen()).toEqual([1, 1, 1, 1, 1, 0]);
 });
 
-test('the rows go with their account, and a replay gives the same', async () => {
+test('mutes and privacy settings are deleted with their account, and a replay builds the same rows', async () => {
   for (const handle of ['picky', 'seeker', 'no_shy', 'tired', 'wary'])
     await system.runJob({ job: 'delete-user', arguments: { handle } }, quiet);
   const text = ['muted_words', 'mute_ends', 'privacy'].map((table) => `select from ${live}.${table}`).join(' union all ');
   await eventually(async () => (await system.node.readSide!.database.query({ text })).length === 0, 'no row is left');
-  const { does } = await person('stays');
+  const { mutate } = await createUser('stays');
   for (const seconds of [9000, 8000]) {
-    await does('muteWord', `word: "ünï" seconds: ${seconds}`);
-    await does('mute', `handle: "pal" seconds: ${seconds}`);
-    await does('changePrivacy', 'strangersApart: true');
+    await mutate('muteWord', `word: "ünï" seconds: ${seconds}`);
+    await mutate('mute', `handle: "pal" seconds: ${seconds}`);
+    await mutate('changePrivacy', 'strangersApart: true');
   }
   expect(await system.runJob({ job: 'replay', arguments: {} }, quiet)).toMatchObject({
     projections: [{ outcome: 'equal' }, { outcome: 'equal' }],

@@ -17,15 +17,15 @@ afterAll(() => system?.stop());
 
 type Data = Awaited<ReturnType<System['gql']>>;
 
-/** What comes of a mutation: its payload, with `fields`. */
+/** Runs a mutation, and returns the `fields` of its payload. */
 async function act(token: string, mutation: string, type: string, input: object, fields = 'userErrors { code }'): Promise<Data> {
   return (await system.gql(`mutation ($input: ${type}!) { ${mutation}(input: $input) { ${fields} } }`, { input }, token))[mutation];
 }
 const caughtUp = async () => system.services.caughtUp.waitFor(['network'], (await system.log.tail())!.position, 30_000);
 const block = (token: string, handle: string) => act(token, 'block', 'BlockInput', { handle }, 'user { viewerBlocks }');
 
-describe('what is hidden or gone answers as if it were not there', () => {
-  const doings = [
+describe('a hidden or deleted post', () => {
+  const mutations = [
     ['createPost', 'CreatePostInput', (id: string) => ({ text: 'an answer', inReplyTo: id })],
     ['like', 'LikeInput', (id: string) => ({ id })],
     ['unlike', 'LikeInput', (id: string) => ({ id })],
@@ -35,23 +35,23 @@ describe('what is hidden or gone answers as if it were not there', () => {
     ['removeBookmark', 'BookmarkInput', (id: string) => ({ id })],
   ] as const;
 
-  test('to whoever answers, likes, reposts or bookmarks it', async () => {
+  test('is reported as not found for replies, likes, reposts and bookmarks', async () => {
     const [ada, ben, cat] = await Promise.all(['ada1', 'ben1', 'cat1'].map((handle) => system.register(handle)));
     const byBlocker = await system.createPost(ben!.token, 'by who blocks');
     const byBlocked = await system.createPost(cat!.token, 'by who is blocked');
-    const gone = await system.createPost(cat!.token, 'soon gone');
-    await act(cat!.token, 'deletePost', 'DeletePostInput', { id: gone.id });
+    const deleted = await system.createPost(cat!.token, 'soon gone');
+    await act(cat!.token, 'deletePost', 'DeletePostInput', { id: deleted.id });
     await block(ben!.token, 'ada1');
     await block(ada!.token, 'cat1');
-    for (const id of [byBlocker.id, byBlocked.id, gone.id, 'no id', ada!.id])
-      for (const [mutation, type, inputOf] of doings)
+    for (const id of [byBlocker.id, byBlocked.id, deleted.id, 'no id', ada!.id])
+      for (const [mutation, type, inputOf] of mutations)
         expect(await act(ada!.token, mutation, type, inputOf(id)), `${mutation} ${id}`).toEqual({
           userErrors: [{ code: 'post-not-found' }],
         });
   });
 });
 
-test('a command id that was used for something else is refused, and the second thing does not happen', async () => {
+test('reusing a command id for a different command is rejected and has no effect', async () => {
   const [ada, ben] = await Promise.all(['ada2', 'ben2'].map((handle) => system.register(handle)));
   const [one, other] = [await system.createPost(ben!.token, 'one'), await system.createPost(ben!.token, 'other')];
   const commandId = 'mine';
@@ -70,7 +70,7 @@ test('a command id that was used for something else is refused, and the second t
     expect(await act(ada!.token, mutation, type, { ...input, commandId }), mutation).toEqual({
       userErrors: [{ code: 'command-id-reused' }],
     });
-  // The same id of somebody else is another one.
+  // Command ids are scoped to a user.
   expect(await act(ben!.token, 'like', 'LikeInput', { id: other.id, commandId })).toEqual({ userErrors: [] });
   await caughtUp();
   const { posts, user } = await system.gql(
@@ -96,22 +96,22 @@ test('a command id that was used for something else is refused, and the second t
 describe('a text', () => {
   const fields = 'post { hashtags mentions { handle } } userErrors { code }';
 
-  test('of a hundred hashtags and mentions counts the first fifty of each', async () => {
+  test('has only its first 50 hashtags and 50 mentions recognized', async () => {
     const { token } = await system.register('ada3');
     const handles = Array.from({ length: 60 }, (_, number) => `m${number}`);
     for (const handle of handles) await registerQuickly(handle);
     const hashtags = Array.from({ length: 100 }, (_, number) => `#t${number}`).join('');
     expect((await act(token, 'createPost', 'CreatePostInput', { text: hashtags }, fields)).post.hashtags).toEqual(['t0']);
-    const apart = Array.from({ length: 100 }, (_, number) => `#t${number}`).join(' ');
-    expect((await act(token, 'createPost', 'CreatePostInput', { text: apart }, fields)).post.hashtags).toHaveLength(50);
+    const spaced = Array.from({ length: 100 }, (_, number) => `#t${number}`).join(' ');
+    expect((await act(token, 'createPost', 'CreatePostInput', { text: spaced }, fields)).post.hashtags).toHaveLength(50);
     const text = handles.map((handle) => `@${handle}`).join(' ');
     const { post } = await act(token, 'createPost', 'CreatePostInput', { text }, fields);
     expect(post.mentions).toEqual(handles.slice(0, 50).map((handle) => ({ handle })));
   });
 
-  test('with a word of 30,000 letters after an @ is refused at once, and a shorter one mentions nobody', async () => {
+  test('with a 30,000-letter handle is rejected quickly, and a 499-letter handle mentions nobody', async () => {
     const { token } = await system.register('ada4');
-    const begunAt = performance.now();
+    const startedAt = performance.now();
     const long = `@${'a'.repeat(30_000)}`;
     expect(await act(token, 'createPost', 'CreatePostInput', { text: long }, fields)).toEqual({
       post: null,
@@ -122,18 +122,18 @@ describe('a text', () => {
       expect(await act(token, mutation, type, { handle: long })).toEqual({ userErrors: [{ code: 'user-not-found' }] });
     }
     expect(await system.gql('query ($long: String!) { user(handle: $long) { id } }', { long })).toEqual({ user: null });
-    expectTiming(performance.now() - begunAt).toBeLessThan(3_000);
+    expectTiming(performance.now() - startedAt).toBeLessThan(3_000);
     const short = { text: `@${'a'.repeat(499)}` };
     expect((await act(token, 'createPost', 'CreatePostInput', short, fields)).post.mentions).toEqual([]);
   });
 
-  test('that is empty stays so behind a warning', async () => {
+  test('that is empty is rejected even with a content warning', async () => {
     const { token } = await system.register('ada5');
     const input = { text: ' ', contentWarning: 'careful' };
     expect(await act(token, 'createPost', 'CreatePostInput', input, fields)).toEqual({ post: null, userErrors: [{ code: 'post-empty' }] });
   });
 
-  /** Without a password. */
+  /** Skips password hashing. */
   async function registerQuickly(handle: string): Promise<void> {
     const { commands, namespace } = system.services;
     const command = { type: 'RegisterUser', handle: handle as Handle, name: handle, passwordHash: '-' } as const;
@@ -141,11 +141,11 @@ describe('a text', () => {
   }
 });
 
-test('a thread that is 5,000 deep is read from both ends', async () => {
+test('a thread 5,000 replies deep can be read from both ends', async () => {
   const { id, token } = await system.register('ada6');
   const posts = await appendThread(id as UserId, 5_000);
   await caughtUp();
-  const begunAt = performance.now();
+  const startedAt = performance.now();
   const { top, bottom } = await system.gql(
     `query ($top: ID!, $bottom: ID!) {
       top: post(id: $top) { replyCount thread(first: 4096) { id } rest: thread(first: 4096, skip: 4096) { id } }
@@ -153,18 +153,18 @@ test('a thread that is 5,000 deep is read from both ends', async () => {
     { top: posts[0], bottom: posts.at(-1) },
     token,
   );
-  expectTiming(performance.now() - begunAt).toBeLessThan(5_000);
+  expectTiming(performance.now() - startedAt).toBeLessThan(5_000);
   expect(top.replyCount).toBe(1);
   expect(top.thread.map((post: Data) => post.id)).toEqual(posts.slice(1, 4_097));
   expect(top.rest.map((post: Data) => post.id)).toEqual(posts.slice(4_097));
   expect(bottom.inReplyTo.id).toBe(posts.at(-2));
   expect(bottom.ancestors.map((post: Data) => post.id)).toEqual(posts.slice(-4_097, -1));
-  // One that is answered at its end, and loses its middle.
+  // Replying at the end and deleting in the middle also work.
   expect(await act(token, 'createPost', 'CreatePostInput', { text: 'last', inReplyTo: posts.at(-1) })).toEqual({ userErrors: [] });
   expect(await act(token, 'deletePost', 'DeletePostInput', { id: posts[2_500] })).toEqual({ userErrors: [] });
 });
 
-/** Appends answers, each to the one before, as the user's actor would. */
+/** Appends a chain of replies directly to the log. */
 async function appendThread(author: UserId, length: number): Promise<PostId[]> {
   const posts = Array.from({ length }, () => newPostId(systemClock, systemRandom));
   const events = posts.map((postId, at): PostCreated => {

@@ -15,7 +15,7 @@ import { createNetworkModel } from '../support/model/network-model.ts';
 import type { NetworkModel } from '../support/model/network-model.ts';
 import type { ModelPost, ModelUser } from '../support/model/model-rows.ts';
 
-// Every list of a system in which people have left, come back, blocked and muted each other, beside what the log says of it.
+// Compares every list with a reference model built from the log, on a site with suspensions, deletions, blocks and mutes.
 
 let system: WholeSystem;
 let model: NetworkModel;
@@ -31,14 +31,14 @@ afterAll(() => system?.stop());
 
 const whole: PageRange = { take: 'first', count: 100 };
 const idOf = (handle: string): UserId => userIdOf(parseHandle(handle)!, system.node.log.namespace);
-const isThere = (id: UserId) => model.users.get(id)!.standing === 'there';
-const separates = (viewer: ModelUser | undefined, other: UserId) =>
+const isActive = (id: UserId) => model.users.get(id)!.standing === 'there';
+const hasBlock = (viewer: ModelUser | undefined, other: UserId) =>
   viewer !== undefined && (viewer.blocked.has(other) || viewer.blockedBy.has(other));
 
-/** Nobody who is signed in, somebody without and some with blocks and mutes. */
-describe.each([null, 'nora', 'ada', 'ben', 'hiro', 'wei'])('%s sees', (handle) => {
+/** An anonymous viewer, a viewer without blocks or mutes, and several with them. */
+describe.each([null, 'nora', 'ada', 'ben', 'hiro', 'wei'])('the viewer %s sees', (handle) => {
   const viewerOf = () => (handle === null ? undefined : model.users.get(idOf(handle))!);
-  const shows = (other: UserId) => isThere(other) && !separates(viewerOf(), other);
+  const shows = (other: UserId) => isActive(other) && !hasBlock(viewerOf(), other);
 
   const usersOf = async (list: UserList, owners: readonly string[]) => {
     const pages = await readModel.userLists(viewerOf()?.id ?? null, list, owners as UserId[], whole);
@@ -46,14 +46,14 @@ describe.each([null, 'nora', 'ada', 'ben', 'hiro', 'wei'])('%s sees', (handle) =
   };
   const newestFirst = (users: Iterable<UserId>) => [...users].filter(shows).toReversed();
 
-  test('who likes and reposts each post', async () => {
+  test('the likers and reposters of each post', async () => {
     const posts = [...model.posts.values()];
     const ids = posts.map(({ id }) => id);
     expect(await usersOf('likedBy', ids)).toEqual(new Map(posts.map(({ id, likes }) => [id, newestFirst(likes)])));
     expect(await usersOf('repostedBy', ids)).toEqual(new Map(posts.map(({ id, reposters }) => [id, newestFirst(reposters)])));
   });
 
-  test('who follows whom', async () => {
+  test('the followers and followees of each user', async () => {
     const users = [...model.users.values()];
     const ids = users.map(({ id }) => id);
     const byPlace = (follows: readonly (readonly [UserId, string])[]) =>
@@ -68,11 +68,11 @@ describe.each([null, 'nora', 'ada', 'ben', 'hiro', 'wei'])('%s sees', (handle) =
       expect(await usersOf(list, ids)).toEqual(new Map(users.map((user) => [user.id, shows(user.id) ? newestFirst(of(user)) : []])));
   });
 
-  test('the public posts, also by hashtag, word and author', async () => {
+  test('the public timeline, hashtag timelines and posts by author', async () => {
     const viewer = viewerOf();
-    const hides = (id: UserId | null) => id !== null && (separates(viewer, id) || (viewer?.muted.has(id) ?? false));
+    const hides = (id: UserId | null) => id !== null && (hasBlock(viewer, id) || (viewer?.muted.has(id) ?? false));
     const isShown = ({ author, parentAuthor, mentioned }: ModelPost) =>
-      isThere(author) && (author === viewer?.id || ![author, parentAuthor, ...mentioned].some(hides));
+      isActive(author) && (author === viewer?.id || ![author, parentAuthor, ...mentioned].some(hides));
     const posts = await allPages((range) => readModel.publicTimeline(viewer?.id ?? null, range));
     expect(posts.map(({ id }) => id)).toEqual(
       [...model.posts.values()]
@@ -106,16 +106,16 @@ async function allPages(read: (range: PageRange) => Promise<Page<PostRow>>): Pro
   }
 }
 
-test('there are people who have left, and what they did is gone with them', () => {
-  expect([...fates.suspended, ...fates.deleted].some((handle) => isThere(idOf(handle)))).toBe(false);
-  expect(fates.restored.every((handle) => isThere(idOf(handle)))).toBe(true);
+test('the fixture contains suspended, deleted and restored accounts', () => {
+  expect([...fates.suspended, ...fates.deleted].some((handle) => isActive(idOf(handle)))).toBe(false);
+  expect(fates.restored.every((handle) => isActive(idOf(handle)))).toBe(true);
 });
 
 test.each(['nora', 'ada', 'ben', 'hiro', 'wei'])('%s sees the posts that they like', async (handle) => {
   const viewer = model.users.get(idOf(handle))!;
   const liked = await allPages((range) => readModel.likedPosts(viewer.id, range));
   const expected = [...model.posts.values()].filter(
-    ({ author, likes }) => likes.has(viewer.id) && isThere(author) && !separates(viewer, author),
+    ({ author, likes }) => likes.has(viewer.id) && isActive(author) && !hasBlock(viewer, author),
   );
   expect(new Set(liked.map(({ id }) => id))).toEqual(new Set(expected.map(({ id }) => id)));
 });

@@ -15,7 +15,7 @@ const password = 'correct horse battery';
 let smtp: SmtpServer;
 let system: WholeSystem;
 let url: string;
-let leaver: string;
+let deletedUserId: string;
 
 beforeAll(async () => {
   smtp = await startSmtpServer();
@@ -29,7 +29,7 @@ afterAll(async () => {
 
 const sql = (text: string, ...values: unknown[]) => system.node.readSide!.database.query<Record<string, unknown>>({ text, values });
 
-/** The payload, with the code of its refusal or error as `outcome`. */
+/** Returns the payload, plus the code of its user error or GraphQL error as `outcome`. */
 async function act(name: string, input: Record<string, string>, { token = undefined as string | undefined, at = url, more = '' } = {}) {
   const fields = Object.entries(input).map(([field, value]) => `${field}: ${JSON.stringify(value)}`);
   const { data, errors } = await gqlAnswer(
@@ -40,14 +40,14 @@ async function act(name: string, input: Record<string, string>, { token = undefi
   );
   return { ...data?.[name], outcome: errors[0]?.extensions?.code ?? data[name].userErrors[0]?.code ?? 'done' };
 }
-const outcomeOf = async (...asked: Parameters<typeof act>): Promise<string> => (await act(...asked)).outcome;
-const forgot = (account: string, at = url) => outcomeOf('requestPasswordReset', { account }, { at });
+const outcomeOf = async (...args: Parameters<typeof act>): Promise<string> => (await act(...args)).outcome;
+const requestReset = (account: string, at = url) => outcomeOf('requestPasswordReset', { account }, { at });
 const reset = (token: string, chosen = 'a new password', at = url) => outcomeOf('resetPassword', { token, password: chosen }, { at });
 const emailOf = (token: string) => gql(url, '{ email { address refused } unconfirmedEmail { address refused } }', {}, token);
 const isSignedIn = async (token: string) => (await gqlAnswer(url, '{ viewer { id } }', {}, token)).errors.length === 0;
-const allIsSent = () => eventually(async () => (await sql('select from starling.mails')).length === 0, 'the queue is empty');
+const waitForEmptyQueue = () => eventually(async () => (await sql('select from starling.mails')).length === 0, 'the queue is empty');
 
-async function person(name: string, address = `${name}@example.org`, language = 'en') {
+async function createUser(name: string, address = `${name}@example.org`, language = 'en') {
   const handle = `m_${name}`;
   const { token, userId } = await register(url, handle, password);
   await smtp.giveAddress(url, token, address, language);
@@ -56,55 +56,59 @@ async function person(name: string, address = `${name}@example.org`, language = 
   return { handle, token, userId, address, link };
 }
 
-test('the links of a deleted account are dead at once', async () => {
-  const { token, userId, link } = await person('leaver');
+test('deleting an account invalidates its links immediately', async () => {
+  const { token, userId, link } = await createUser('leaver');
   smtp.makeTrouble('later@example.org', ...Array<string>(20).fill('451 later'));
   await act('changeEmail', { address: 'later@example.org' }, { token });
-  const made = await link();
+  const resetToken = await link();
   await act('deleteAccount', { password }, { token });
-  expect(await reset(made)).toBe('link-invalid');
-  leaver = userId;
+  expect(await reset(resetToken)).toBe('link-invalid');
+  deletedUserId = userId;
 });
 
-describe('a reset', () => {
-  test('is for the account of its link, ends its sessions and links, and is told in its language', async () => {
-    const [ada, other] = [await person('ada', 'ada@example.org', 'de-AT'), await register(url, 'm_other')];
+describe('a password reset', () => {
+  test('applies to the link’s account, revokes its sessions and other links, and sends emails in its language', async () => {
+    const [ada, other] = [await createUser('ada', 'ada@example.org', 'de-AT'), await register(url, 'm_other')];
     const earlier = await ada.link();
-    expect(await forgot('@M_Ada')).toBe('done');
+    expect(await requestReset('@M_Ada')).toBe('done');
     const { subject, links, token } = await smtp.next(ada.address);
     expect([subject, links]).toEqual(['Setze dein Passwort für Starling zurück', [`https://starling.example/reset#${token}`]]);
     expect(JSON.stringify(await sql('select * from starling.links'))).not.toContain(token);
     expect(await gql(url, `{ accountLink(token: "${token}") { handle } }`)).toEqual({ accountLink: { handle: 'm_ada' } });
     expect(await reset(token, 'short')).toBe('password-too-short');
 
-    const back = await act('resetPassword', { token, password: 'a new password' }, { token: other.token, more: 'token user { handle }' });
-    expect(back.user.handle).toBe('m_ada');
-    expect(await Promise.all([ada, other, back].map((each) => isSignedIn(each.token)))).toEqual([false, true, true]);
+    const session = await act(
+      'resetPassword',
+      { token, password: 'a new password' },
+      { token: other.token, more: 'token user { handle }' },
+    );
+    expect(session.user.handle).toBe('m_ada');
+    expect(await Promise.all([ada, other, session].map((each) => isSignedIn(each.token)))).toEqual([false, true, true]);
     expect((await smtp.next(ada.address)).subject).toBe('Dein Passwort bei Starling wurde geändert');
     expect([await reset(token), await reset(earlier, 'a third password')]).toEqual(['link-invalid', 'link-invalid']);
     expect(await outcomeOf('login', { handle: 'm_ada', password: 'a new password' })).toBe('done');
   });
 
-  test('refuses links that are late, altered, or for something else', async () => {
-    const { token, userId, link } = await person('late');
-    const late = await link();
-    for (const name of ['confirmEmail', 'undoEmailChange']) expect(await outcomeOf(name, { token: late })).toBe('link-invalid');
+  test('rejects a link that is expired, altered or meant for another purpose', async () => {
+    const { token, userId, link } = await createUser('late');
+    const expired = await link();
+    for (const name of ['confirmEmail', 'undoEmailChange']) expect(await outcomeOf(name, { token: expired })).toBe('link-invalid');
     await sql('update starling.links set expires_at = now() where user_id = $1', userId);
     await act('changeEmail', { address: 'else@example.org' }, { token });
-    for (const wrong of [late, (await link()).slice(1), '', '\0', (await smtp.next('else@example.org')).token])
+    for (const wrong of [expired, (await link()).slice(1), '', '\0', (await smtp.next('else@example.org')).token])
       expect(await reset(wrong)).toBe('link-invalid');
   });
 
-  test('changes the password once when two gateways get one link', async () => {
-    const { handle, link } = await person('twice');
+  test('changes the password once when two gateways receive the same link', async () => {
+    const { handle, link } = await createUser('twice');
     const token = await link();
     const outcomes = await Promise.all(system.urls.map((at, index) => reset(token, `password ${index}`, at)));
     expect(outcomes.toSorted()).toEqual(['done', 'link-invalid']);
     expect(await outcomeOf('login', { handle, password: `password ${outcomes.indexOf('done')}` })).toBe('done');
   });
 
-  test('can be repeated after a crash that left its link, but not with another password', async () => {
-    const { userId, link } = await person('crash');
+  test('can be retried after a crash left its link in place, but not with another password', async () => {
+    const { userId, link } = await createUser('crash');
     const token = await link();
     const rows = JSON.stringify(await sql('select * from starling.links where user_id = $1', userId));
     const leaveLink = () =>
@@ -116,29 +120,31 @@ describe('a reset', () => {
     expect(await reset(token)).toBe('done');
   });
 
-  test('is answered before anybody is looked up', async () => {
+  test('request gets its response before the account is looked up', async () => {
     await system.node.readSide!.database.transaction({}, async (session) => {
       await session.query({ text: 'lock starling.addresses' });
-      for (const account of ['m_ada', 'm_nobody', 'nobody@example.org']) expect(await forgot(account)).toBe('done');
+      for (const account of ['m_ada', 'm_nobody', 'nobody@example.org']) expect(await requestReset(account)).toBe('done');
     });
     await smtp.next('ada@example.org');
   });
 
-  test('lists all accounts of a shared address, each three times an hour', async () => {
+  test('email lists all accounts that share the address, each at most three times an hour', async () => {
     const address = 'family@example.org';
-    for (const name of ['one', 'two']) await person(name, address);
-    for (const account of ['FAMILY@Example.org', 'm_one', 'm_one', 'm_one', address]) expect(await forgot(account)).toBe('done');
+    for (const name of ['one', 'two']) await createUser(name, address);
+    for (const account of ['FAMILY@Example.org', 'm_one', 'm_one', 'm_one', address]) expect(await requestReset(account)).toBe('done');
     const named = [];
     while (named.length < 4) named.push((await smtp.next(address)).text.match(/m_\w+/g)!.join());
     expect(named.toSorted()).toEqual(['m_one', 'm_one', 'm_one,m_two', 'm_two']);
   });
 });
 
-describe('an address', () => {
-  test('needs a fresh proof, is one alone, and counts once it is confirmed', async () => {
-    const { token, userId, address, link } = await person('mover');
+describe('an email address', () => {
+  test('must be a single address, requires reauthentication to change, and takes effect once confirmed', async () => {
+    const { token, userId, address, link } = await createUser('mover');
     for (const wrong of ['a@example.org, b@example.org', 'a@example.org\r\nBcc: b@example.org'])
-      expect([await outcomeOf('changeEmail', { address: wrong }, { token }), await forgot(wrong)]).toEqual(Array(2).fill('BAD_USER_INPUT'));
+      expect([await outcomeOf('changeEmail', { address: wrong }, { token }), await requestReset(wrong)]).toEqual(
+        Array(2).fill('BAD_USER_INPUT'),
+      );
     await sql('update starling.sessions set created_at = created_at - 3600000 where user_id = $1', userId);
     expect(await outcomeOf('changeEmail', { address: 'new@example.org' }, { token })).toBe('proof-needed');
     expect(await outcomeOf('removeEmail', {}, { token })).toBe('proof-needed');
@@ -153,8 +159,8 @@ describe('an address', () => {
     expect(await reset(earlier)).toBe('link-invalid');
   });
 
-  test('comes back by its undo, whatever was changed since', async () => {
-    const { token, address } = await person('owner');
+  test('is restored by the undo link, regardless of later changes', async () => {
+    const { token, address } = await createUser('owner');
     await sql(`update starling.addresses set trusted_since = now() - interval '1 day'`);
     await smtp.giveAddress(url, token, 'second@example.org');
     await sql(`update starling.addresses set trusted_since = now() - interval '1 day'`);
@@ -168,55 +174,55 @@ describe('an address', () => {
     expect(await isSignedIn(token)).toBe(false);
     for (const used of [undo, await smtp.next('second@example.org')])
       expect(await outcomeOf('undoEmailChange', { token: used.token })).toBe('link-invalid');
-    const back = await act('resetPassword', { token: resetToken, password }, { more: 'token' });
-    expect((await emailOf(back.token)).email.address).toBe(address);
+    const session = await act('resetPassword', { token: resetToken, password }, { more: 'token' });
+    expect((await emailOf(session.token)).email.address).toBe(address);
   });
 
-  test('is in no event, and leaves with its account, as links and waiting mails do', async () => {
+  test('never appears in events, and is deleted with its account along with links and queued emails', async () => {
     const log = JSON.stringify(await readAll(system.node.log));
     expect(log).toContain('m_leaver');
     expect(log).not.toMatch(/(?:leaver|owner|family|new)@example/);
     await applyRetention({ ...system.node, ...system.node.readSide! });
     for (const table of ['addresses', 'links', 'mails'])
-      expect(await sql(`select from starling.${table} where user_id = $1`, leaver)).toEqual([]);
+      expect(await sql(`select from starling.${table} where user_id = $1`, deletedUserId)).toEqual([]);
   });
 });
 
-describe('the mail server', () => {
-  test('refuses for good: the address is marked, until a mail arrives after a second try', async () => {
-    const { handle, token, address } = await person('full');
+describe('when the mail server', () => {
+  test('rejects an address permanently, it is flagged until a later email is delivered', async () => {
+    const { handle, token, address } = await createUser('full');
     smtp.makeTrouble(address, '550 5.1.1 no such user', '451 4.7.1 come back later');
-    await forgot(handle);
-    await eventually(async () => (await emailOf(token)).email.refused, 'it is marked');
-    await forgot(handle);
+    await requestReset(handle);
+    await eventually(async () => (await emailOf(token)).email.refused, 'the address is flagged');
+    await requestReset(handle);
     await smtp.next(address);
-    await allIsSent();
+    await waitForEmptyQueue();
     expect([(await emailOf(token)).email.refused, smtp.unreadOf(address)]).toEqual([false, []]);
     expect(await system.node.metrics.text()).toContain('starling_mails_total{outcome="refused"} 1');
   });
 
-  test('is silent: the other gateway sends the rest, and the same message once its lease has ended', async () => {
-    const [slow, quick] = [await person('slow'), await person('quick')];
-    let answer!: () => void;
-    smtp.makeTrouble(slow.address, new Promise<void>((resolve) => (answer = resolve)));
-    await forgot(slow.handle);
+  test('hangs, the other gateway sends the remaining emails, and resends the stuck one after its lease expires', async () => {
+    const [slow, quick] = [await createUser('slow'), await createUser('quick')];
+    let respond!: () => void;
+    smtp.makeTrouble(slow.address, new Promise<void>((resolve) => (respond = resolve)));
+    await requestReset(slow.handle);
     const first = await smtp.next(slow.address);
-    await forgot(quick.handle, system.urls[1]);
+    await requestReset(quick.handle, system.urls[1]);
     await smtp.next(quick.address);
     expect(smtp.unreadOf(slow.address)).toEqual([]);
 
     await sql('update starling.mails set due_at = now() where user_id = $1', slow.userId);
-    await forgot(quick.handle, system.urls[1]);
+    await requestReset(quick.handle, system.urls[1]);
     expect((await smtp.next(slow.address)).parsed.messageId).toBe(first.parsed.messageId);
-    answer();
-    await allIsSent();
+    respond();
+    await waitForEmptyQueue();
   });
 });
 
-test('mails bear the name that the site has now', async () => {
+test('emails use the site’s current name', async () => {
   const site = 'name: "Vögel & Co", description: "", rules: [], contact: "", privacy: "", language: "en", version: 0';
   await gql(url, `mutation { describeSite(input: { ${site} }) { userErrors { code } } }`, {}, await tokenOf(url, 'hiro'));
-  await forgot('m_late');
+  await requestReset('m_late');
   const { subject, parsed } = await smtp.next('late@example.org');
   expect([subject, parsed.from!.value[0]!.name]).toEqual(['Reset your password for Vögel & Co', 'Vögel & Co']);
 });

@@ -1,6 +1,6 @@
 import { noPassword } from '../../../src/network/identity/accounts/sign-in-methods.ts';
 
-// The last sign-in method cannot be removed, so the tests of each method need the events of the others.
+// The last login method cannot be removed, so the tests of each method need the events of the others.
 
 export const passkeyAdded = {
   type: 'PasskeyAdded',

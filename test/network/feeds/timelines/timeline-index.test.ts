@@ -30,12 +30,12 @@ import type { TimelinePages } from '../../../../src/network/feeds/timelines/page
 
 const postgres = usePostgres();
 
-/** Pages from memory beside those of the same moment from SQL. */
+/** Starts timeline pages, and counts how often they fall back to SQL. */
 function startPages({ log }: Writer, { database, readModel, caughtUp }: Projected, bytesMax = 2 ** 26, logger = silentLogger) {
   let fromSql = 0;
   const counted =
-    <Asked extends unknown[], Answer>(read: (...asked: Asked) => Answer) =>
-    (...asked: Asked) => ((fromSql += 1), read(...asked));
+    <Args extends unknown[], Value>(read: (...args: Args) => Value) =>
+    (...args: Args) => ((fromSql += 1), read(...args));
   const { timelinePages: pages, close } = startTimelines({
     metrics: createMetrics(),
     log,
@@ -54,32 +54,31 @@ function startPages({ log }: Writer, { database, readModel, caughtUp }: Projecte
     logger,
   });
   postgres.cleanUp(close);
-  const fromMemory = async <Answer>(ask: (from: TimelinePages) => Promise<Answer>) => {
+  const fromMemory = async <Value>(read: (from: TimelinePages) => Promise<Value>) => {
     const before = fromSql;
-    const answer = await ask(pages);
-    return fromSql === before ? answer : undefined;
+    const result = await read(pages);
+    return fromSql === before ? result : undefined;
   };
   return {
     pages,
     fromMemory,
     sqlPages: () => fromSql,
-    begun: () => eventually(() => fromMemory((from) => from.public(null, { take: 'first', count: 1 }, false)), 'the index answers'),
+    loaded: () => eventually(() => fromMemory((from) => from.public(null, { take: 'first', count: 1 }, false)), 'the index has loaded'),
   };
 }
 
-/** All else. */
 function withoutCounts({ replyCount: _1, repostCount: _2, likeCount: _3, author, ...row }: PostRow) {
   const { id, handle, name, bio, createdAt } = author;
   return { ...row, author: { id, handle, name, bio, createdAt } };
 }
 
-/** Relations have no order. */
+/** Sorts the relationships, whose order is unspecified. */
 function comparable<Found extends CatchUp>({ followees, blocked, blockedBy, muted, entries, ...rest }: Found) {
   const sorted = [followees, blocked, blockedBy, muted].map((ids) => ids.toSorted());
   return { sorted, entries, ...rest };
 }
 
-/** Between any two places of the log, where an entry of the timeline stands or not. */
+/** A random range. Its cursors do not have to point at entries of the timeline. */
 function drawRange({ float }: ReturnType<typeof seededRandom>, { logId, commit }: Position): PageRange {
   const pick = () => ({ logId, commit: 1 + Math.floor(float() * commit), index: 0 });
   return {
@@ -90,8 +89,8 @@ function drawRange({ float }: ReturnType<typeof seededRandom>, { logId, commit }
   };
 }
 
-/** A timeline as SQL and as memory give it. */
-interface BothWays {
+/** Reads the same timeline from SQL and from memory. */
+interface TimelineReaders {
   readonly kind: CursorKind;
   readonly sql: (range: PageRange) => Promise<Page<PostRow>>;
   readonly memory: (from: TimelinePages, range: PageRange, counts: boolean) => Promise<Connection<PostRow>>;
@@ -102,10 +101,10 @@ function drawTimelines(
   readModel: Queries,
   viewer: UserId | null,
   owner: UserId,
-): readonly BothWays[] {
+): readonly TimelineReaders[] {
   const own = float() < 0.8;
   const filter = { replies: float() < 0.5, reposts: float() < 0.5 };
-  const home: BothWays | undefined =
+  const home: TimelineReaders | undefined =
     viewer === null
       ? undefined
       : {
@@ -128,28 +127,28 @@ function drawTimelines(
   ];
 }
 
-it.each(sized([1], { soak: [1, 2, 3] }))('memory and SQL give the same pages, whatever people did (seed %i)', async (seed) => {
+it.each(sized([1], { soak: [1, 2, 3] }))('memory and SQL return the same pages after random activity (seed %i)', async (seed) => {
   const writer = createWriter();
   const projected = await postgres.project(writer.log);
   const { readModel, reach, database } = projected;
   let pages!: ReturnType<typeof startPages>;
-  // One half of the history comes from the tables, the other from the log.
+  // The index loads the first half of the history from the tables, and receives the second half from the log.
   const onHalf = async () => {
     await reach((await writer.log.tail())!.position);
     pages = startPages(writer, projected);
-    await pages.begun();
+    await pages.loaded();
   };
   await writeHistory(seed, { writer, onHalf });
   const random = seededRandom(seed);
 
-  /** What a subscription begins with. Memory knows what goes from timelines only as long as nothing has gone. */
-  const compareHandOvers = async (viewer: UserId, after: Position) => {
+  /** Memory can serve the catch-up for changes only if nothing was removed since the cursor, so that one may come from SQL. */
+  const compareCatchUps = async (viewer: UserId, after: Position) => {
     const found = await pages.fromMemory(({ catchUps }) => catchUps.homeCatchUp(viewer, after, 1_000));
     expect(comparable(found!)).toEqual(comparable(await readModel.homeCatchUp(viewer, after, 1_000)));
     const changes = await pages.pages.catchUps.homeChangesCatchUp(viewer, after, 1_000);
     expect(comparable(changes)).toEqual(comparable(await readModel.homeChangesCatchUp(viewer, after, 1_000)));
   };
-  const compareTimeline = async ({ kind, sql, memory }: BothWays, range: PageRange) => {
+  const compareTimeline = async ({ kind, sql, memory }: TimelineReaders, range: PageRange) => {
     const expected = connectionOf(await sql(range), writer.log.id, (row) => postEdge(kind, row));
     const counts = random.float() < 0.5;
     const found = await pages.fromMemory((from) => memory(from, range, counts));
@@ -173,31 +172,31 @@ it.each(sized([1], { soak: [1, 2, 3] }))('memory and SQL give the same pages, wh
           const [kind] = timeline.kind.split('/');
           shown.set(kind!, (shown.get(kind!) ?? 0) + (await compareTimeline(timeline, drawRange(random, position))));
         }
-      if (viewer !== null) await compareHandOvers(viewer, { ...position, commit: 1 + Math.floor(random.float() * position.commit) });
+      if (viewer !== null) await compareCatchUps(viewer, { ...position, commit: 1 + Math.floor(random.float() * position.commit) });
     }
     return Math.min(...shown.values());
   };
   expect(await compare()).toBeGreaterThan(200);
 
-  const does = (user: number, event: DomainEvent) => writer.append(userStreamOf(writer.userId(user)), [event]);
-  await does(0, { type: 'PostCreated', postId: postIdOf(9_000), text: 'not for all', details: { visibility: 'unlisted' } });
-  await does(1, { type: 'AccountSuspended' });
-  await does(2, { type: 'ProfileChanged', name: 'Somebody else' });
+  const append = (user: number, event: DomainEvent) => writer.append(userStreamOf(writer.userId(user)), [event]);
+  await append(0, { type: 'PostCreated', postId: postIdOf(9_000), text: 'not for all', details: { visibility: 'unlisted' } });
+  await append(1, { type: 'AccountSuspended' });
+  await append(2, { type: 'ProfileChanged', name: 'Somebody else' });
   await compare();
-  await does(1, { type: 'AccountRestored' });
+  await append(1, { type: 'AccountRestored' });
   await compare();
-  await does(3, { type: 'AccountDeleted' });
+  await append(3, { type: 'AccountDeleted' });
   await reach((await writer.log.tail())!.position);
   const isGone = async () => (await database.query({ text: `select from network5.absences where state = 'gone'` })).length > 0;
   await eventually(isGone, 'the rows of the account are gone');
   await compare({ without: 3 });
 
   await replay({ projections: bothProjections, log: writer.log, database, clock: systemClock, logger: silentLogger });
-  await pages.begun();
+  await pages.loaded();
   await compare({ without: 3 });
 });
 
-describe('never older than the read model', () => {
+describe('a page is never older than the read model', () => {
   const newest: PageRange = { take: 'first', count: 5 };
 
   async function startWithPosts(log = (own: EventLog) => own) {
@@ -212,24 +211,24 @@ describe('never older than the read model', () => {
       return newestPage(pages.pages);
     };
     await post('the first');
-    await pages.begun();
+    await pages.loaded();
     return { ...projected, ...pages, post, newestPage };
   }
   const textsOf = ({ edges }: Connection<PostRow>) => edges.map(({ node }) => node.text);
 
-  it('every post is there as soon as it can be read, from memory', async () => {
+  it('includes each post as soon as the read model has it, mostly from memory', async () => {
     const { post, sqlPages } = await startWithPosts();
     const before = sqlPages();
     for (let round = 0; round < 50; round += 1) expect(textsOf(await post(`post ${round}`))[0]).toBe(`post ${round}`);
     expect(sqlPages() - before).toBeLessThan(25);
   });
 
-  it('PostgreSQL answers while the index hears nothing of the log', async () => {
-    const deaf = (log: EventLog): EventLog => ({
+  it('falls back to PostgreSQL while the log subscription is stalled', async () => {
+    const stalling = (log: EventLog): EventLog => ({
       ...log,
-      subscribe: (after, signal) => silenceAfter(log.subscribe(after, signal), 'silence', signal),
+      subscribe: (after, signal) => stallAfter(log.subscribe(after, signal), 'silence', signal),
     });
-    const { post, sqlPages } = await startWithPosts(deaf);
+    const { post, sqlPages } = await startWithPosts(stalling);
     await post('silence');
     const before = sqlPages();
     expect(textsOf(await post('unheard'))).toEqual(['unheard', 'silence', 'the first']);
@@ -237,11 +236,11 @@ describe('never older than the read model', () => {
     expect(sqlPages() - before).toBe(2);
   });
 
-  it('PostgreSQL answers after it has lost its last rows', async () => {
+  it('falls back to PostgreSQL after the database has lost its latest rows', async () => {
     const { fromMemory, database, newestPage, post } = await startWithPosts();
     await post('another');
     const move = (places: number) => database.query({ text: `update starling.checkpoints set place = place + (${places})` });
-    expect(await eventually(() => fromMemory(newestPage), 'memory answers')).toBeDefined();
+    expect(await eventually(() => fromMemory(newestPage), 'a page is served from memory')).toBeDefined();
     await move(-1);
     expect(await fromMemory(newestPage)).toBeUndefined();
     await move(1);
@@ -249,7 +248,7 @@ describe('never older than the read model', () => {
   });
 });
 
-it('the first post of somebody who was suspended at that moment is there after the return', async () => {
+it('a first post that was indexed during its author’s suspension appears once the account is restored', async () => {
   const writer = createWriter();
   const projected = await postgres.project(writer.log);
   for (const user of [0, 1, 2]) await writer.register(user);
@@ -259,7 +258,7 @@ it('the first post of somebody who was suspended at that moment is there after t
   const viewer = writer.userId(0);
   const pages = startPages(writer, projected);
   await projected.reach((await writer.log.tail())!.position);
-  await pages.begun();
+  await pages.loaded();
   const [user, postId] = [userStreamOf(writer.userId(1)), postIdOf(2)];
   await writer.append(user, [{ type: 'PostCreated', postId, text: 'the first' }, { type: 'AccountSuspended' }]);
   const textsIn = async (position: Position) => {
@@ -273,18 +272,18 @@ it('the first post of somebody who was suspended at that moment is there after t
   expect(await textsIn(await writer.append(user, [{ type: 'AccountRestored' }]))).toEqual(['the first', 'of somebody else']);
 });
 
-it.each(['the log', 'the tables'])('of what comes from %s, the oldest posts of all make room, and PostgreSQL has them', async (source) => {
+it.each(['the log', 'the tables'])('evicts the oldest posts loaded from %s, and serves them from PostgreSQL', async (source) => {
   const writer = createWriter();
   const projected = await postgres.project(writer.log);
   for (const user of [0, 1, 2]) await writer.register(user);
   await writer.follow(2, 1);
   await writer.post(1, 1_000, 'a rare word');
   const early = source === 'the log' ? startPages(writer, projected, 25_000) : undefined;
-  await early?.begun();
+  await early?.loaded();
   for (let post = 0; post < 300; post += 1) await writer.post(0, post);
   await projected.reach((await writer.log.tail())!.position);
   const pages = early ?? startPages(writer, projected, 25_000);
-  await pages.begun();
+  await pages.loaded();
   const read = (user: number, count: number) => (from: TimelinePages) =>
     from.home(writer.userId(user), true, { take: 'first', count }, false);
   const first = await pages.fromMemory(read(0, 20));
@@ -295,7 +294,7 @@ it.each(['the log', 'the tables'])('of what comes from %s, the oldest posts of a
   expect((await read(2, 100)(pages.pages)).edges.map(({ node }) => node.text)).toEqual(['a rare word']);
 });
 
-it('PostgreSQL gives home timelines where who follows whom takes all memory, and the log says so', async () => {
+it('logs a warning and serves home timelines from PostgreSQL if the follow graph fills the memory limit', async () => {
   const writer = createWriter();
   const projected = await postgres.project(writer.log);
   for (const user of [0, 1]) await writer.register(user);
@@ -304,15 +303,15 @@ it('PostgreSQL gives home timelines where who follows whom takes all memory, and
   await projected.reach((await writer.log.tail())!.position);
   const warnings: object[] = [];
   const pages = startPages(writer, projected, 1, { ...silentLogger, warn: (fields) => warnings.push(fields) });
-  await pages.begun();
+  await pages.loaded();
   expect(warnings).toEqual([{ users: 2, follows: 1, neededMb: 1, givenMb: 1 }]);
   const read = (from: TimelinePages) => from.home(writer.userId(0), true, { take: 'first', count: 5 }, false);
   expect(await pages.fromMemory(read)).toBeUndefined();
   expect((await read(pages.pages)).edges).toHaveLength(1);
 });
 
-/** Goes silent once a post with this text has come. */
-async function* silenceAfter(batches: AsyncIterable<readonly RecordedCommit[]>, text: string, signal: AbortSignal) {
+/** Stalls after yielding a post with this text. */
+async function* stallAfter(batches: AsyncIterable<readonly RecordedCommit[]>, text: string, signal: AbortSignal) {
   for await (const commits of batches) {
     yield commits;
     if (commits.some(({ events }) => events.some((event) => event.type === 'PostCreated' && event.text === text))) break;

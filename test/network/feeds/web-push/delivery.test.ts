@@ -54,7 +54,7 @@ test('a notification carries the access token, which the database holds only enc
   expect(await received(1)).toMatchObject({ access_token: token });
   expect(JSON.stringify(await sql('select * from starling.push_subscriptions'))).not.toContain(token);
 
-  // This is what an earlier release stored. The app's next request brings the token.
+  // Simulate a subscription stored by an earlier release. The app's next request supplies the token.
   await sql(`update starling.push_subscriptions set subscription = subscription #- '{app,sealedToken}'`);
   await post('@ben');
   expect(await received(2)).toMatchObject({ access_token: '' });

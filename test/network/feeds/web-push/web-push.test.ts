@@ -21,7 +21,7 @@ afterAll(async () => {
   await service?.close();
 });
 
-const subscribing = 'mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { userErrors { code } } }';
+const subscribeMutation = 'mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { userErrors { code } } }';
 const signUp = async (handle: string) => (await register(system.urls[0], handle, 'correct horse')).token;
 const rows = (text: string, ...values: string[]) => system.node.readSide!.database.query({ text, values });
 const rowsOf = ({ subscription }: Device) =>
@@ -31,11 +31,11 @@ async function act(token: string, field: string): Promise<void> {
   expect((await gql(system.urls[0], `mutation { done: ${field} { userErrors { code } } }`, {}, token)).done.userErrors).toEqual([]);
 }
 
-/** At both gateways, so that both are awake and compete. */
+/** Subscribes at both gateways, so that both of their workers compete for the queue. */
 async function subscribe(token: string, choices: object = {}): Promise<Device> {
   const device = service.newDevice((await gql(system.urls[1], '{ webPushKey }', {}, token)).webPushKey);
   for (const url of system.urls)
-    await gql(url, subscribing, { input: { ...device.subscription, mentions: true, answers: true, ...choices } }, token);
+    await gql(url, subscribeMutation, { input: { ...device.subscription, mentions: true, answers: true, ...choices } }, token);
   return device;
 }
 
@@ -44,42 +44,42 @@ async function post(token: string, text: string, more: object = {}): Promise<{ i
   return (await gql(system.urls[0], create, { input: { text, ...more } }, token)).createPost.post;
 }
 
-/** The texts that a device has when nothing more is on its way to it. */
-async function finallyAt(device: Device): Promise<string[]> {
+/** Waits until the device's queue is empty, and returns the texts that it received. */
+async function receivedBy(device: Device): Promise<string[]> {
   const end = placeText((await system.node.log.tail())!.position);
   const waiting = `select from starling.push_subscriptions where subscription->>'auth' = $1
     and (token_hash in (select token_hash from starling.pushes) or (select place from starling.push_checkpoints) < $2)`;
-  await eventually(async () => (await rows(waiting, device.subscription.auth, end)).length === 0, 'all is pushed', 30_000);
+  await eventually(async () => (await rows(waiting, device.subscription.auth, end)).length === 0, 'all notifications are sent', 30_000);
   return device.got.map(({ body }) => body).toSorted();
 }
 
 describe.concurrent('Web Push', () => {
-  test('mentions and answers come once, as chosen, in the language of the device, folded by thread', async () => {
+  test('sends mentions and replies once, by the device’s preferences and language, tagged by thread', async () => {
     const [ada, bob, cy] = [await signUp('p_ada'), await signUp('p_bob'), await signUp('p_cy')];
-    const [ofAda, ofBob] = [
+    const [adaDevice, bobDevice] = [
       await subscribe(ada, { mentions: false, language: 'de-AT' }),
       await subscribe(bob, { answers: false, language: 'ar' }),
     ];
     const [byAda, byBob] = [await post(ada, 'first'), await post(bob, 'second')];
     const mention = await post(cy, '@p_ada @p_bob she dies', { contentWarning: 'the ending' });
     for (const { id } of [byAda, byAda, byBob]) await post(cy, 'yes', { inReplyTo: id });
-    expect([await finallyAt(ofAda), await finallyAt(ofBob)]).toEqual([['yes', 'yes'], ['the ending']]);
-    expect(ofAda.got[0]).toMatchObject({ title: 'p_cy hat geantwortet', lang: 'de', tag: ofAda.got[1]!.tag });
-    expect(Math.max(...ofAda.got.map(({ unread }) => unread!))).toBe(3);
-    expect(ofBob.got[0]).toMatchObject({ title: 'أشار إليك p_cy', dir: 'rtl', path: new URL(mention.url).pathname.slice(1) });
+    expect([await receivedBy(adaDevice), await receivedBy(bobDevice)]).toEqual([['yes', 'yes'], ['the ending']]);
+    expect(adaDevice.got[0]).toMatchObject({ title: 'p_cy hat geantwortet', lang: 'de', tag: adaDevice.got[1]!.tag });
+    expect(Math.max(...adaDevice.got.map(({ unread }) => unread!))).toBe(3);
+    expect(bobDevice.got[0]).toMatchObject({ title: 'أشار إليك p_cy', dir: 'rtl', path: new URL(mention.url).pathname.slice(1) });
   });
 
-  test('a follow request comes, and a follow does not', async () => {
+  test('sends a follow request, but not a follow', async () => {
     const [shy, early, late] = [await signUp('p_shy'), await signUp('p_before'), await signUp('p_asks')];
     const device = await subscribe(shy);
     await act(early, 'follow(input: { handle: "p_shy" })');
     await act(shy, 'lockAccount');
     await act(late, 'follow(input: { handle: "p_shy" })');
-    expect(await finallyAt(device)).toEqual(['@p_asks']);
+    expect(await receivedBy(device)).toEqual(['@p_asks']);
     expect(device.got[0]).toMatchObject({ title: 'p_asks requested to follow you', path: 'notifications' });
   });
 
-  test('only what the notifications show: no muted word or person, no stranger who is kept apart, nothing of oneself', async () => {
+  test('skips muted words, muted users, filtered strangers and the user’s own posts', async () => {
     const [dee, friend, bore, stranger] = [
       await signUp('p_dee'),
       await signUp('p_friend'),
@@ -93,30 +93,30 @@ describe.concurrent('Web Push', () => {
     await act(dee, 'changePrivacy(input: { strangersApart: true })');
     for (const token of [dee, bore, stranger]) await post(token, '@p_dee look');
     for (const text of ['@p_dee Football!', '@p_dee tea?']) await post(friend, text);
-    expect(await finallyAt(device)).toEqual(['@p_dee tea?']);
+    expect(await receivedBy(device)).toEqual(['@p_dee tea?']);
   });
 
-  test('a busy service is asked again, without what was blocked meanwhile; a silent one holds nobody up', async () => {
+  test('retries after a 429 but drops notifications from a user blocked since, and is not delayed by an unresponsive service', async () => {
     const [eve, fay, rude] = [await signUp('p_eve'), await signUp('p_fay'), await signUp('p_rude')];
     const [busy, silent] = [await subscribe(eve), await subscribe(fay)];
     [busy.status, silent.status] = [429, 'silence'];
     await post(rude, '@p_fay @p_eve fools');
     await post(fay, `@p_eve ${'🦜'.repeat(490)}`);
-    await eventually(() => busy.requests >= 2 && silent.requests === 1, 'both services were asked');
+    await eventually(() => busy.requests >= 2 && silent.requests === 1, 'both services have received requests');
     await act(eve, 'block(input: { handle: "p_rude" })');
     await system.caughtUp();
     const leased = `select from starling.pushes join starling.push_subscriptions using (token_hash)
       where subscription->>'auth' = $1 and due_at > now() + '30 s'`;
     await eventually(async () => (await rows(leased, busy.subscription.auth)).length === 0, 'no attempt is in progress');
     busy.status = 201;
-    expect(await finallyAt(busy)).toEqual([`@p_eve ${'🦜'.repeat(293)}…`]);
+    expect(await receivedBy(busy)).toEqual([`@p_eve ${'🦜'.repeat(293)}…`]);
   });
 
-  test('410 ends a subscription, and a redirect is not followed', async () => {
+  test('deletes a subscription after a 410, and does not follow redirects', async () => {
     const [gone, moved] = [await subscribe(await signUp('p_gus')), await subscribe(await signUp('p_hal'))];
     [gone.status, moved.status] = [410, 307];
     await post(await signUp('p_ida'), '@p_gus @p_hal');
-    await Promise.all([finallyAt(gone), finallyAt(moved)]);
+    await Promise.all([receivedBy(gone), receivedBy(moved)]);
     expect([(await rowsOf(gone)).length, (await rowsOf(moved)).length, moved.requests]).toEqual([0, 1, 1]);
   });
 
@@ -124,7 +124,7 @@ describe.concurrent('Web Push', () => {
     ['p_off', 'unsubscribeWebPush'],
     ['p_out', 'logout'],
     ['p_left', 'deleteAccount(input: { password: "correct horse" })'],
-  ] as const)('nothing is kept of the device of %s after %s', async ([handle, field]) => {
+  ] as const)('deletes the subscription of %s after %s', async ([handle, field]) => {
     const token = await signUp(handle);
     const device = await subscribe(token);
     expect(await rowsOf(device)).toHaveLength(1);
@@ -132,26 +132,26 @@ describe.concurrent('Web Push', () => {
     expect(await rowsOf(device)).toEqual([]);
   });
 
-  test('a browser that another person takes over hears nothing more of the first', async () => {
+  test('stops notifying the previous user when another user subscribes in the same browser', async () => {
     const [jo, kim] = [await signUp('p_jo'), await signUp('p_kim')];
     const device = await subscribe(jo);
     await subscribe(kim, device.subscription);
     await Promise.all([post(kim, '@p_jo'), post(jo, '@p_kim')]);
-    expect(await finallyAt(device)).toEqual(['@p_kim']);
+    expect(await receivedBy(device)).toEqual(['@p_kim']);
   });
 
-  test('bad endpoints and keys are refused, as is who has no session', async () => {
+  test('rejects invalid endpoints, invalid keys and anonymous callers', async () => {
     const token = await signUp('p_lu');
     const good = { ...service.newDevice('').subscription, mentions: true, answers: true };
     const codeOf = async (bad: object, as?: string) =>
-      (await gqlAnswer(system.urls[0], subscribing, { input: { ...good, ...bad } }, as)).errors?.[0]?.extensions?.code;
+      (await gqlAnswer(system.urls[0], subscribeMutation, { input: { ...good, ...bad } }, as)).errors?.[0]?.extensions?.code;
     for (const bad of [{ endpoint: system.urls[1] }, { endpoint: '\0' }, { auth: 'short' }, { p256dh: `B${'A'.repeat(86)}` }]) {
       expect(await codeOf(bad, token)).toBe('BAD_USER_INPUT');
     }
     expect(await codeOf({})).toBe('UNAUTHENTICATED');
   });
 
-  test('a service is told the contact of the site, and is not called if its name leads to loopback', async () => {
+  test('sends the site’s contact as the VAPID subject, and never connects to a host that resolves to loopback', async () => {
     const keys = generateKeys();
     const device = service.newDevice(keys.publicKey);
     const subscription = {
@@ -162,13 +162,13 @@ describe.concurrent('Web Push', () => {
       language: 'en',
       site: system.urls[0],
     } as const;
-    const sending = { keys, contact: 'Write to ama@school.example.', signal: AbortSignal.timeout(20_000) };
+    const options = { keys, contact: 'Write to ama@school.example.', signal: AbortSignal.timeout(20_000) };
     const resolver = { resolve4: async () => ['127.0.0.1'], resolve6: async () => [] };
     const sender = createPushSender(systemClock, [service.url], resolver);
-    await sender.send(subscription, '{}', sending);
+    await sender.send(subscription, '{}', options);
     expect(device.subject).toBe('mailto:ama@school.example');
     const endpoint = `https://push.localhost:${new URL(service.url).port}/`;
-    expect(await sender.send({ ...subscription, endpoint }, '{}', sending)).toEqual({
+    expect(await sender.send({ ...subscription, endpoint }, '{}', options)).toEqual({
       outcome: 'gone',
       reason: 'the host has no public IP address',
     });

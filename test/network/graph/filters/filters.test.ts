@@ -49,7 +49,7 @@ const addFilter = (user: AppUser, keyword: string, more: object = {}) =>
 const sees = async (user: AppUser, { id }: { id: string }, path = 'timelines/home') => (await user.ids(path)).includes(id);
 
 describe('a filter', () => {
-  it('warns by default, and is named in both APIs', async () => {
+  it('warns by default, and its matches are reported in both APIs', async () => {
     const reader = await newReader();
     const { id } = await reader.post(v2, 'title=Art&context[]=home');
     await reader.post(`${v2}/${id}/keywords`, 'keyword=art&whole_word=false');
@@ -67,7 +67,7 @@ describe('a filter', () => {
     expect(await reader.say('My own party')).toMatchObject({ filtered: [] });
   });
 
-  it.each(everywhere)('for %s hides posts nowhere else', async (context) => {
+  it.each(everywhere)('for the %s context hides posts in no other context', async (context) => {
     const reader = await newReader();
     const list = await reader.post('lists', { title: 'All' });
     await reader.post(`lists/${list.id}/accounts`, { account_ids: [author.id] });
@@ -100,7 +100,7 @@ describe('a filter', () => {
     expect(await seen()).toEqual([false, false]);
   });
 
-  it.each([null, ''])('loses its expiry to expires_in: %j, and keeps it otherwise', async (never) => {
+  it.each([null, ''])('has its expiry removed by expires_in: %j, and keeps it when the field is omitted', async (never) => {
     const reader = await newReader();
     const { id, expires_at } = await addFilter(reader, 'sleet', { expires_in: 3_600 });
     expect(await reader.put(`${v2}/${id}`, { title: 'Other' })).toMatchObject({ expires_at });
@@ -108,7 +108,7 @@ describe('a filter', () => {
     expect(await reader.get(v2)).toMatchObject([{ title: 'Other', expires_at: null }]);
   });
 
-  it('keeps keywords that are added in parallel, and nothing of a rejected change', async () => {
+  it('keeps keywords that are added concurrently, and applies no part of a rejected update', async () => {
     const reader = await newReader();
     const path = `${v2}/${(await addFilter(reader, 'a')).id}`;
     await Promise.all(['b', 'c', 'd'].map((keyword) => reader.post(`${path}/keywords`, { keyword })));
@@ -119,7 +119,7 @@ describe('a filter', () => {
     expect(await reader.get(v2)).toMatchObject([{ title: 'Topic', keywords: [{}, {}, {}, {}] }]);
   });
 
-  it('has all its options in version 1', async () => {
+  it('supports all options of the v1 API', async () => {
     const reader = await newReader();
     const sent = { phrase: 'fog', context: ['public'], whole_word: false };
     const { id } = await reader.post('filters', sent);
@@ -167,11 +167,11 @@ describe('a filter', () => {
     const { id } = await addFilter(reader, 'breeze', { context: ['public'] });
     for (const text of ['gale', 'breeze']) await author.say(text);
     const frame = (name: string) => frames.find(({ event }) => event === name);
-    await eventually(() => Boolean(frame('update') && frame('filters_changed')), 'both events have come');
+    await eventually(() => Boolean(frame('update') && frame('filters_changed')), 'both events have arrived');
     expect(JSON.parse(frame('update')!.payload)).toMatchObject({ content: '<p>breeze</p>', filtered: [{ filter: { id } }] });
   });
 
-  it('applies to push notifications', async () => {
+  it('applies to Web Push notifications', async () => {
     const reader = await newReader();
     const app = await reader.withScopes('read push');
     const device = pushService.newDevice((await app.get('/api/v2/instance')).configuration.vapid.public_key);
@@ -180,14 +180,14 @@ describe('a filter', () => {
     await addFilter(reader, 'thunder', { context: ['notifications'] });
     await addFilter(reader, 'finale', { title: 'Spoilers', filter_action: 'warn' });
     for (const text of ['thunder', 'finale']) await author.say(`@${reader.handle} ${text}`);
-    await eventually(() => device.got.length > 0, 'a push has come');
+    await eventually(() => device.got.length > 0, 'a notification has arrived');
     expect(device.got).toMatchObject([{ body: 'Filtered: Spoilers' }]);
   });
 });
 
 describe('filters in the format of older nodes', () => {
-  /** A double for an older node in the cluster: the gateways are told of one, while the actors would accept any event. */
-  async function besideOlderNode<Result>(work: () => Promise<Result>): Promise<Result> {
+  /** Mocks an older node in the cluster membership. Only the gateways see it: the actors would still accept any event. */
+  async function withOlderNode<Result>(work: () => Promise<Result>): Promise<Result> {
     const { membership } = system.node;
     const older = membership.members().map((member) => ({ ...member, understands: { ...member.understands, events: 4 } }));
     const spy = vi.spyOn(membership, 'members').mockReturnValue(older);
@@ -199,7 +199,7 @@ describe('filters in the format of older nodes', () => {
     ["don't 🇪🇸", " don ' t 🇪 🇸 "],
   ])('keep their ids when they get new options: %s', async (word, hashed) => {
     const reader = await newReader();
-    const old = await besideOlderNode(() => addFilter(reader, word));
+    const old = await withOlderNode(() => addFilter(reader, word));
     expect(old.keywords).toMatchObject([{ id: numberOfHex(hash('sha256', hashed)) }]);
     const status = await author.say(word);
     expect([await reader.get(v2), await sees(reader, status)]).toEqual([[old], false]);
@@ -210,7 +210,7 @@ describe('filters in the format of older nodes', () => {
 
   it('keep their keywords when a muted word that they share expires', async () => {
     const reader = await newReader();
-    for (const expires_in of [null, 600]) await besideOlderNode(() => addFilter(reader, 'frost', { expires_in }));
+    for (const expires_in of [null, 600]) await withOlderNode(() => addFilter(reader, 'frost', { expires_in }));
     const before = await reader.get(v2);
     const clock = {
       ...systemClock,

@@ -30,13 +30,13 @@ test.each([
   ['แมว', 'ฉันรักแมวมาก', 'หมา'],
   ['дурак', 'Ты ДУРАК', 'дураки'],
   ['غبي', 'أنت غَبِيّ', 'ذكي'],
-])('%s is in %j, and not in %j', (word, has, lacks) => {
+])('%s matches %j, but not %j', (word, has, lacks) => {
   expect(patternOfPost({ text: has })).toContain(patternOf(word));
   expect(patternOfPost({ text: '', media: [{ description: has }] })).toContain(patternOf(word));
   expect(patternOfPost({ text: lacks })).not.toContain(patternOf(word));
 });
 
-test('page by page, in both directions, every other post comes once, however many in a row are muted', async () => {
+test('pagination in either direction returns each unmuted post once, however long the runs of muted posts are', async () => {
   const runs = fc.array(fc.constantFrom(0, 0, 1, 25, 1_100), { maxLength: 6 });
   const property = fc.asyncProperty(runs, fc.integer({ min: 1, max: 4 }), fc.boolean(), async (lengths, count, forwards) => {
     const texts = lengths.flatMap((length) => [...Array<string>(length).fill('muted'), 'wanted']);

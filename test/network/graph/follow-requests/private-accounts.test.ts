@@ -17,15 +17,15 @@ let system: WholeSystem;
 beforeAll(async () => void (system = await startWholeSystem()));
 afterAll(() => system?.stop());
 
-const now = async (person: Online, fields: string) => (await system.caughtUp(), person.ask(`{ ${fields} }`));
-const sinceNow = async (person: Online) =>
-  `since: "${(await now(person, 'publicTimeline { pageInfo { position } }')).publicTimeline.pageInfo.position}"`;
+const readLatest = async (user: Online, fields: string) => (await system.caughtUp(), user.ask(`{ ${fields} }`));
+const sinceNow = async (user: Online) =>
+  `since: "${(await readLatest(user, 'publicTimeline { pageInfo { position } }')).publicTimeline.pageInfo.position}"`;
 const valuesOf = ({ edges }: { edges: readonly { node: object }[] }): string[] => edges.map(({ node }) => Object.values(node)[0]);
 const context = { signal: new AbortController().signal, report: () => undefined };
 const verify = () =>
   verifySystem({ log: system.node.log, database: system.node.readSide!.database }, { sample: { users: 10, seed: 1 } }, context);
 
-test('a request is told, waits, and opens the home when it is accepted; REST does the same', async () => {
+test('a follow request notifies the account and grants access only once accepted, using the REST API', async () => {
   const [ada, bob] = await signUp(system.urls[0], 'ada', 'bob');
   const rest = async ({ token }: Online, method: string, path: string, body?: object) => {
     const headers = { authorization: `Bearer ${token}`, ...(body && { 'content-type': 'application/json' }) };
@@ -34,9 +34,9 @@ test('a request is told, waits, and opens the home when it is accepted; REST doe
   expect(await rest(ada, 'POST', '/lock')).toContain('"locked":true');
   expect(await rest(ada, 'POST', '/tweet/ada', { tweet: 'by default' })).toContain('"visibility":"followers"');
   expect(await rest(ada, 'POST', '/tweet/ada', { tweet: 'so', visibility: 'private' })).toContain('public, unlisted or followers');
-  const told = ada.listen(`notifications(${await sinceNow(ada)}) { node { kind } }`);
+  const notifications = ada.listen(`notifications(${await sinceNow(ada)}) { node { kind } }`);
   expect(await rest(bob, 'POST', '/follow/bob', { followee_id: 'ada' })).toContain('"requested":true');
-  await expect.poll(() => told.entries).toEqual([{ node: { kind: 'FOLLOW_REQUEST' } }]);
+  await expect.poll(() => notifications.entries).toEqual([{ node: { kind: 'FOLLOW_REQUEST' } }]);
   expect(await rest(ada, 'GET', '/follow_requests')).toContain('"name":"bob"');
   expect(await rest(bob, 'GET', '/feed/bob')).not.toContain('by default');
 
@@ -45,15 +45,15 @@ test('a request is told, waits, and opens the home when it is accepted; REST doe
   expect(await rest(ada, 'POST', '/followers', { user_id: 'bob' })).toContain('"follows":true');
   for (const { entries } of [open, bob.listen(changes)]) await expect.poll(() => entries).toEqual([{ __typename: 'TimelineReset' }]);
   expect(await rest(bob, 'GET', '/feed/bob')).toContain('by default');
-  expect(valuesOf((await now(ada, 'notifications { edges { node { kind } } }')).notifications)).toEqual(['FOLLOW']);
+  expect(valuesOf((await readLatest(ada, 'notifications { edges { node { kind } } }')).notifications)).toEqual(['FOLLOW']);
 
   await rest(ada, 'DELETE', '/followers', { user_id: 'bob' });
   expect(await rest(bob, 'GET', '/feed/bob')).not.toContain('by default');
-  expect(await now(ada, 'unreadNotifications')).toEqual({ unreadNotifications: 0 });
+  expect(await readLatest(ada, 'unreadNotifications')).toEqual({ unreadNotifications: 0 });
   expect(await ada.act('acceptFollower', 'handle: "nobody"')).toBe('user-not-found');
   expect(await ada.act('acceptFollower', 'handle: "ada"')).toBe('cannot-follow-self');
   expect(await system.node.metrics.text()).toContain('command="AcceptFollower"');
-  // The last test finds what this leaves behind.
+  // The last test checks that this deletion leaves no rows behind.
   await bob.act('follow', 'handle: "ada"');
   expect(await bob.act('deleteAccount')).toBeUndefined();
 });
@@ -61,31 +61,31 @@ test('a request is told, waits, and opens the home when it is accepted; REST doe
 interface Post {
   readonly id: string;
   readonly author: string;
-  readonly closed: boolean;
-  named: string | undefined;
+  readonly followersOnly: boolean;
+  mentioned: string | undefined;
 }
 
-/** All the rules. Pairs are "follower followee", and "blocker blocked". */
+/** A reference model of the rules. Each pair is "follower followee" or "blocker blocked". */
 function createModel() {
-  const [follows, asks, blocks, locked] = [new Set<string>(), new Set<string>(), new Set<string>(), new Set<string>()];
-  const areApart = (a: string, b = '') => blocks.has(`${a} ${b}`) || blocks.has(`${b} ${a}`);
-  const end = (pair: string) => follows.delete(pair) || asks.delete(pair);
-  const admit = (pair: string) => asks.delete(pair) && follows.add(pair);
+  const [follows, requests, blocks, locked] = [new Set<string>(), new Set<string>(), new Set<string>(), new Set<string>()];
+  const hasBlock = (a: string, b = '') => blocks.has(`${a} ${b}`) || blocks.has(`${b} ${a}`);
+  const end = (pair: string) => follows.delete(pair) || requests.delete(pair);
+  const accept = (pair: string) => requests.delete(pair) && follows.add(pair);
   const reads = (viewer: string, { author }: Post) => viewer === author || follows.has(`${viewer} ${author}`);
-  const does: Record<string, (a: string, b: string) => unknown> = {
-    follow: (a, b) => areApart(a, b) || follows.has(`${a} ${b}`) || (locked.has(b) ? asks : follows).add(`${a} ${b}`),
+  const actions: Record<string, (a: string, b: string) => unknown> = {
+    follow: (a, b) => hasBlock(a, b) || follows.has(`${a} ${b}`) || (locked.has(b) ? requests : follows).add(`${a} ${b}`),
     unfollow: (a, b) => end(`${a} ${b}`),
-    acceptFollower: (a, b) => admit(`${b} ${a}`),
+    acceptFollower: (a, b) => accept(`${b} ${a}`),
     removeFollower: (a, b) => end(`${b} ${a}`),
     lockAccount: (a) => locked.add(a),
-    unlockAccount: (a) => locked.delete(a) && [...asks].filter((pair) => pair.endsWith(a)).map(admit),
+    unlockAccount: (a) => locked.delete(a) && [...requests].filter((pair) => pair.endsWith(a)).map(accept),
     block: (a, b) => [blocks.add(`${a} ${b}`), end(`${a} ${b}`), end(`${b} ${a}`)],
     unblock: (a, b) => blocks.delete(`${a} ${b}`),
   };
   const sees = (viewer: string, post: Post) =>
-    !areApart(viewer, post.author) && (!post.closed || reads(viewer, post) || post.named === viewer);
-  const hasAtHome = (viewer: string, post: Post) => viewer === post.author || (reads(viewer, post) && !areApart(viewer, post.named));
-  return { follows, asks, locked, does, sees, hasAtHome };
+    !hasBlock(viewer, post.author) && (!post.followersOnly || reads(viewer, post) || post.mentioned === viewer);
+  const isInHome = (viewer: string, post: Post) => viewer === post.author || (reads(viewer, post) && !hasBlock(viewer, post.mentioned));
+  return { follows, requests, locked, actions, sees, isInHome };
 }
 
 const weights = {
@@ -102,75 +102,80 @@ const weights = {
   unblock: 4,
 };
 
-test(`in a random history SQL, memory and pushes agree with the model (seed ${seed})`, async () => {
+test(`SQL, memory and subscriptions agree with the model after random activity (seed ${seed})`, async () => {
   const random = seededRandom(seed);
   const pick = <Item>(items: readonly Item[]) => items[Math.floor(random.float() * items.length)]!;
-  const people = await signUp(system.urls[0], 'p1', 'p2', 'p3');
-  const readers = people.map(({ handle, token }) => online(system.urls[1], handle, token));
+  const users = await signUp(system.urls[0], 'p1', 'p2', 'p3');
+  const readers = users.map(({ handle, token }) => online(system.urls[1], handle, token));
   const model = createModel();
   let posts: Post[] = [];
-  const since = await sinceNow(people[0]);
+  const since = await sinceNow(users[0]);
   const timelines = readers.flatMap((reader) =>
-    [undefined, ...people.map(({ handle }) => handle)].map((owner) => ({
+    [undefined, ...users.map(({ handle }) => handle)].map((owner) => ({
       reader,
       owner,
-      shows: (post: Post) => (owner ? post.author === owner && model.sees(reader.handle, post) : model.hasAtHome(reader.handle, post)),
-      pushed: reader.listen<{ node: object }>(`${owner ? `userTimeline(handle: "${owner}"` : 'homeTimeline('} ${since}) { node { id } }`)
+      shows: (post: Post) => (owner ? post.author === owner && model.sees(reader.handle, post) : model.isInHome(reader.handle, post)),
+      received: reader.listen<{ node: object }>(`${owner ? `userTimeline(handle: "${owner}"` : 'homeTimeline('} ${since}) { node { id } }`)
         .entries,
       expected: [] as string[],
     })),
   );
 
-  async function write(author: Online, visibility?: string, named?: string): Promise<void> {
-    const { id } = await author.post(named ? `so @${named}` : 'so', { visibility });
-    const post = { id, author: author.handle, named, closed: visibility ? visibility === 'FOLLOWERS' : model.locked.has(author.handle) };
+  async function write(author: Online, visibility?: string, mentioned?: string): Promise<void> {
+    const { id } = await author.post(mentioned ? `so @${mentioned}` : 'so', { visibility });
+    const post = {
+      id,
+      author: author.handle,
+      mentioned,
+      followersOnly: visibility ? visibility === 'FOLLOWERS' : model.locked.has(author.handle),
+    };
     posts.unshift(post);
-    for (const { shows, expected, pushed } of timelines) {
+    for (const { shows, expected, received } of timelines) {
       if (shows(post)) expected.push(id);
-      await eventually(() => pushed.length >= expected.length, 'the post is pushed');
-      expect(valuesOf({ edges: pushed })).toEqual(expected);
+      await eventually(() => received.length >= expected.length, 'the post is delivered');
+      expect(valuesOf({ edges: received })).toEqual(expected);
     }
   }
 
   async function comparePages(): Promise<void> {
     for (const { reader, owner, shows } of timelines) {
-      // Memory gives pages by `first`, and PostgreSQL those by `last`.
+      // `first` is served from memory, and `last` from PostgreSQL.
       const pages = ['first', 'last']
         .map((end) => `${end}: ${owner ? 'posts' : 'homeTimeline'}(${end}: 100) { edges { node { id } } }`)
         .join(' ');
       const own = 'viewer { followerCount } followRequests { edges { node { handle } } }';
-      const found = await now(reader, owner ? `user(handle: "${owner}") { ${pages} }` : `${pages} ${own}`);
+      const found = await readLatest(reader, owner ? `user(handle: "${owner}") { ${pages} }` : `${pages} ${own}`);
       for (const end of ['first', 'last'])
         expect(valuesOf((found.user ?? found)[end]), end).toEqual(posts.filter(shows).map(({ id }) => id));
       if (owner) continue;
-      const towards = (pairs: Set<string>) => people.map(({ handle }) => handle).filter((other) => pairs.has(`${other} ${reader.handle}`));
-      expect(valuesOf(found.followRequests).toSorted()).toEqual(towards(model.asks));
+      const towards = (pairs: Set<string>) => users.map(({ handle }) => handle).filter((other) => pairs.has(`${other} ${reader.handle}`));
+      expect(valuesOf(found.followRequests).toSorted()).toEqual(towards(model.requests));
       expect(found.viewer.followerCount).toBe(towards(model.follows).length);
     }
   }
 
-  for (const person of people) await write(person, 'PUBLIC');
+  for (const user of users) await write(user, 'PUBLIC');
   const operations = Object.entries(weights).flatMap(([name, weight]) => Array.from({ length: weight }, () => name));
   for (let step = 1; step <= 200; step += 1) {
-    const [operation, one] = [pick(operations), pick(people)];
-    const other = pick(people.filter((each) => each !== one)).handle;
+    const [operation, one] = [pick(operations), pick(users)];
+    const other = pick(users.filter((each) => each !== one)).handle;
     const own = posts.find(({ author }) => author === one.handle);
     if (operation === 'post') await write(one, pick(['PUBLIC', 'FOLLOWERS', undefined]), pick([other, undefined]));
     else if (operation === 'editPost') {
       if (own === undefined) continue;
-      own.named = own.named === other ? undefined : other;
-      await one.act(operation, `id: "${own.id}", text: "anew ${own.named ? `@${other}` : ''}"`);
+      own.mentioned = own.mentioned === other ? undefined : other;
+      await one.act(operation, `id: "${own.id}", text: "anew ${own.mentioned ? `@${other}` : ''}"`);
     } else if (operation === 'deletePost') {
       await one.act(operation, `id: "${own?.id}"`);
       posts = posts.filter((post) => post !== own);
     } else if ((await one.act(operation, operation.endsWith('Account') ? '' : `handle: "${other}"`)) === undefined)
-      model.does[operation]!(one.handle, other);
+      model.actions[operation]!(one.handle, other);
     if (step % 20 === 0) await comparePages();
   }
-  for (const person of people) await write(person, 'PUBLIC');
+  for (const user of users) await write(user, 'PUBLIC');
 });
 
-test('follows and requests are the same in any batches, applied twice, and after a replay', async () => {
+test('follows and requests are the same for any batch size, for duplicate batches, and in a replay', async () => {
   const { log, readSide } = system.node;
   const { database } = readSide!;
   const end = (await log.tail())!.position.commit;

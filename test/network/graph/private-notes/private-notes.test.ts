@@ -117,7 +117,7 @@ describe('privacy', () => {
     const { publicTimeline } = await gql(url, '{ publicTimeline(first: 1) { edges { cursor } } }');
     const field = `publicTimeline(after: "${publicTimeline.edges[0].cursor}") { node { author { privateNote } } }`;
     const subscribers = [author.token, bystander.token, subject.token, undefined].map((token) => online(url, '', token).listen(field));
-    // The first post may arrive while the subscriptions catch up. The second one is pushed live.
+    // The first post may arrive while the subscriptions catch up. The second one is delivered live.
     for (const count of [1, 2]) {
       await subject.say(`Post ${count}`);
       await eventually(() => subscribers.every(({ entries }) => entries.length === count), 'every subscriber receives the post');

@@ -10,18 +10,18 @@ let system: System;
 beforeAll(async () => (system = await startSystem()));
 afterAll(() => system?.stop());
 
-const people = new Map<string, { token: string; id: string }>();
-const tokenOf = (handle: string) => people.get(handle)!.token;
+const accounts = new Map<string, { token: string; id: string }>();
+const tokenOf = (handle: string) => accounts.get(handle)!.token;
 
-async function start(...handles: string[]) {
-  for (const handle of handles) people.set(handle, await system.register(handle));
+async function registerAll(...handles: string[]) {
+  for (const handle of handles) accounts.set(handle, await system.register(handle));
 }
 
-/** As an operator's command does; returns the position to read at. */
+/** Sends a command directly, as the CLI does, and returns its position. */
 async function operate(handle: string, command: Command): Promise<string> {
-  const { answer } = await system.services.commands.send(people.get(handle)!.id as UserId, command, {});
-  if (answer.outcome !== 'accepted') throw new Error(JSON.stringify(answer));
-  return formatPosition(answer.position);
+  const { answer: result } = await system.services.commands.send(accounts.get(handle)!.id as UserId, command, {});
+  if (result.outcome !== 'accepted') throw new Error(JSON.stringify(result));
+  return formatPosition(result.position);
 }
 
 async function logIn(handle: string, password = 'correct horse') {
@@ -30,16 +30,16 @@ async function logIn(handle: string, password = 'correct horse') {
 }
 
 async function act(handle: string, field: string) {
-  const answer = await system.gql(`mutation { done: ${field} { position userErrors { code } } }`, {}, tokenOf(handle));
-  expect(answer.done.userErrors).toEqual([]);
-  return answer.done.position as string;
+  const result = await system.gql(`mutation { done: ${field} { position userErrors { code } } }`, {}, tokenOf(handle));
+  expect(result.done.userErrors).toEqual([]);
+  return result.done.position as string;
 }
 
-/** All that a reader sees of others. */
+/** Reads every place in which `other` could appear to the viewer. */
 async function seenBy(handle: string, other: string, postId: string, atLeast: string) {
   const posts = '{ edges { node { text author { handle } } repostedBy { handle } } }';
   const users = '{ edges { node { handle } } }';
-  // The fields of one query do not wait for each other.
+  // Wait in a separate query, because `atLeast` only delays its own field.
   await system.gql('query ($atLeast: Position!) { viewer(atLeast: $atLeast) { id } }', { atLeast }, tokenOf(handle));
   return system.gql(
     `query ($other: String!, $post: ID!) {
@@ -57,7 +57,7 @@ async function seenBy(handle: string, other: string, postId: string, atLeast: st
   );
 }
 
-/** Everything that two people can do with each other. */
+/** Makes two users follow, like, repost, mention and reply to each other. */
 async function befriend(one: string, other: string) {
   const own = await system.createPost(tokenOf(one), `by ${one}`);
   const post = await system.createPost(tokenOf(other), `by ${other} @${one} #sky`);
@@ -71,15 +71,15 @@ async function befriend(one: string, other: string) {
   return { post, position };
 }
 
-/** Lists, and those in them, without the entries that name somebody. */
+/** Recursively removes the list entries that contain the handle. */
 function without(handle: string, seen: unknown): unknown {
   if (Array.isArray(seen)) return seen.map((each) => without(handle, each)).filter((each) => !JSON.stringify(each).includes(handle));
   if (typeof seen !== 'object' || seen === null) return seen;
   return Object.fromEntries(Object.entries(seen).map(([field, value]) => [field, without(handle, value)]));
 }
 
-test('who is suspended is hidden everywhere, cannot log in, and comes back whole', async () => {
-  await start('ada', 'bea', 'mallory');
+test('a suspended account is hidden everywhere, cannot log in, and is fully restored afterward', async () => {
+  await registerAll('ada', 'bea', 'mallory');
   await befriend('ada', 'bea');
   const { post, position } = await befriend('ada', 'mallory');
   const before = await seenBy('ada', 'mallory', post.id, position);
@@ -100,22 +100,22 @@ test('who is suspended is hidden everywhere, cannot log in, and comes back whole
   expect((await logIn('mallory')).token).toEqual(expect.any(String));
 });
 
-test('a session that the log has ended is void, whatever the table of sessions says', async () => {
-  await start('eve');
+test('a session that an event has revoked is invalid even if its row still exists', async () => {
+  await registerAll('eve');
   const { token: elsewhere } = await logIn('eve');
   const isSignedIn = async (token: string) => (await system.ask('{ viewer { id } }', {}, token)).errors.length === 0;
   expect(await isSignedIn(elsewhere)).toBe(true);
-  // As when the gateway dies between the event and the end of the sessions.
+  // Simulate a gateway that crashes after appending the event, before it deletes the session rows.
   const position = await operate('eve', { type: 'EndSessions' });
   await system.gql('query ($atLeast: Position) { user(handle: "eve", atLeast: $atLeast) { id } }', { atLeast: position });
-  system.services.sessions.revalidate(new Set([people.get('eve')!.id as UserId]));
+  system.services.sessions.revalidate(new Set([accounts.get('eve')!.id as UserId]));
   expect([await isSignedIn(tokenOf('eve')), await isSignedIn(elsewhere)]).toEqual([false, false]);
   const { token } = await logIn('eve');
   expect(await isSignedIn(token)).toBe(true);
 });
 
-test('one sees where one is logged in, and ends a session elsewhere', async () => {
-  await start('cleo');
+test('a user can list their sessions and end one of them, but not another user’s', async () => {
+  await registerAll('cleo');
   const login = 'mutation { login(input: { handle: "cleo", password: "correct horse" }) { token } }';
   const { body } = await system.post(JSON.stringify({ query: login }), {
     'content-type': 'application/json',
@@ -130,7 +130,7 @@ test('one sees where one is logged in, and ends a session elsewhere', async () =
 
   const end = (id: string, token: string) =>
     system.gql('mutation ($id: ID!) { endSession(id: $id) { userErrors { code } } }', { id }, token);
-  await start('somebody');
+  await registerAll('somebody');
   await end(sessions[0].id, tokenOf('somebody'));
   expect(await list()).toHaveLength(2);
   expect(await end(sessions[0].id, tokenOf('cleo'))).toEqual({ endSession: { userErrors: [] } });
@@ -138,8 +138,8 @@ test('one sees where one is logged in, and ends a session elsewhere', async () =
   expect((await system.ask('{ viewer { id } }', {}, elsewhere)).errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
 });
 
-test('a deleted account is gone for everybody, with its handle, and takes back what it did', async () => {
-  await start('flora', 'gone');
+test('a deleted account disappears everywhere, its reactions are removed, and its handle stays reserved', async () => {
+  await registerAll('flora', 'gone');
   const { post, position } = await befriend('flora', 'gone');
   await seenBy('flora', 'gone', post.id, position);
   const mutation = 'mutation ($password: String!) { deleteAccount(input: { password: $password }) { position userErrors { code field } } }';
@@ -163,7 +163,7 @@ test('a deleted account is gone for everybody, with its handle, and takes back w
   );
 });
 
-test('who registers while nobody applies events has an empty home, and stays signed in', async () => {
+test('a user who registers while projections are stopped has an empty home timeline and stays logged in', async () => {
   await system.stopProjections();
   const { register } = await system.gql('mutation { register(input: { handle: "early", password: "correct horse" }) { token } }');
   expect(await system.gql('{ homeTimeline { edges { cursor } } }', {}, register.token)).toEqual({ homeTimeline: { edges: [] } });

@@ -63,7 +63,7 @@ describe('ChangePassword', () => {
     given(annRegistered).when(change).isAcceptedWith(passwordChanged);
   });
 
-  test('records which session stays signed in', () => {
+  test('records which session stays logged in', () => {
     given(annRegistered)
       .when({ ...change, keptSession: 'session' })
       .isAcceptedWith({ ...passwordChanged, keptSession: 'session' });
@@ -88,7 +88,7 @@ describe('RemovePassword', () => {
     given(annRegistered, passkeyAdded, passwordRemoved).when(remove).isAcceptedWithNothingToRecord();
   });
 
-  test('is rejected for the last sign-in method, even with a recovery code', () => {
+  test('is rejected for the last login method, even with a recovery code', () => {
     given(annRegistered).when(remove).isRejectedWith('last-way-in');
     given(annRegistered, codeCreated).when(remove).isRejectedWith('last-way-in');
   });
@@ -124,7 +124,7 @@ describe('ResetWaysIn', () => {
   const reset = { type: 'ResetWaysIn', passwordHash: '$new', kept: [], keepsIdentity: false } as const;
   const allMethods = [passkeyAdded, identityLinked, codeCreated];
 
-  test('sets the password and removes the other sign-in methods and the recovery code', () => {
+  test('sets the password and removes the other login methods and the recovery code', () => {
     given(annRegistered, ...allMethods)
       .when(reset)
       .isAcceptedWith(passkeyRemoved, identityUnlinked, codeUsed, passwordChanged);

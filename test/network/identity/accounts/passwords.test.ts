@@ -33,10 +33,10 @@ async function startUser(handle: string) {
 
 const isSignedIn = async (token: string) => (await system.ask('{ viewer { id } }', {}, token)).errors.length === 0;
 
-test('a new password opens the account, the old one does not, and others who were logged in are logged out', async () => {
+test('changing the password invalidates the old one and ends all other sessions', async () => {
   const { token, logIn, change } = await startUser('ada');
-  const { token: elsewhere } = await logIn(old);
-  expect(await isSignedIn(elsewhere)).toBe(true);
+  const { token: otherToken } = await logIn(old);
+  expect(await isSignedIn(otherToken)).toBe(true);
   expect(await change({ oldPassword: old, newPassword: changed })).toEqual({
     token: null,
     expiresAt: expect.any(String),
@@ -44,32 +44,32 @@ test('a new password opens the account, the old one does not, and others who wer
     position: expect.any(String),
     userErrors: [],
   });
-  expect(await isSignedIn(elsewhere)).toBe(false);
+  expect(await isSignedIn(otherToken)).toBe(false);
   expect(await isSignedIn(token)).toBe(true);
   expect((await logIn(old)).userErrors).toEqual([{ code: 'wrong-credentials' }]);
   expect(await isSignedIn((await logIn(changed)).token)).toBe(true);
 });
 
-const leaveDocument = 'mutation ($input: DeleteAccountInput!) { deleteAccount(input: $input) { userErrors { code } } }';
+const deleteAccountDocument = 'mutation ($input: DeleteAccountInput!) { deleteAccount(input: $input) { userErrors { code } } }';
 
-test('others who fail to log in, also at the same address, keep nobody who is signed in from it or from deleting the account', async () => {
+test('failed logins, even from the same IP address, do not stop a logged-in user from changing the password or deleting the account', async () => {
   const { token, logIn, change } = await startUser('besieged');
   for (let time = 0; time < limits.logInAttemptsPerHandleMax; time++) await logIn('guessed it');
   await expect(logIn(old)).rejects.toThrow('Too many attempts');
   expect((await change({ oldPassword: old, newPassword: changed })).userErrors).toEqual([]);
-  expect((await system.gql(leaveDocument, { input: { password: changed } }, token)).deleteAccount.userErrors).toEqual([]);
+  expect((await system.gql(deleteAccountDocument, { input: { password: changed } }, token)).deleteAccount.userErrors).toEqual([]);
 });
 
-test('who guesses the old password in a session that was left open is stopped in that session alone', async () => {
+test('guessing the current password is rate limited per session', async () => {
   const { token, logIn, change } = await startUser('careless');
   for (let time = 0; time < limits.logInAttemptsPerHandleMax; time++) await change({ oldPassword: 'guessed it', newPassword: changed });
   await expect(change({ oldPassword: old, newPassword: changed })).rejects.toThrow('Too many attempts');
-  await expect(system.gql(leaveDocument, { input: { password: old } }, token)).rejects.toThrow('Too many attempts');
-  const { token: elsewhere } = await logIn(old);
-  expect((await system.gql(leaveDocument, { input: { password: old } }, elsewhere)).deleteAccount.userErrors).toEqual([]);
+  await expect(system.gql(deleteAccountDocument, { input: { password: old } }, token)).rejects.toThrow('Too many attempts');
+  const { token: otherToken } = await logIn(old);
+  expect((await system.gql(deleteAccountDocument, { input: { password: old } }, otherToken)).deleteAccount.userErrors).toEqual([]);
 });
 
-test('it takes the old password, and a new one that is long enough', async () => {
+test('a password change requires the current password and a long enough new one', async () => {
   const { logIn, change } = await startUser('eve');
   expect((await change({ oldPassword: 'guessed it', newPassword: changed })).userErrors).toEqual([
     { code: 'wrong-credentials', field: ['input', 'oldPassword'] },
@@ -80,7 +80,7 @@ test('it takes the old password, and a new one that is long enough', async () =>
   expect(await isSignedIn((await logIn(old)).token)).toBe(true);
 });
 
-test('a client that repeats the command gets the same answer, and another password with its id is refused', async () => {
+test('a retried password change returns the original result, and reusing its command id is rejected', async () => {
   const { logIn, change } = await startUser('bob');
   const input = { oldPassword: old, newPassword: changed, commandId: 'once' };
   const { position } = await change(input);
@@ -91,7 +91,7 @@ test('a client that repeats the command gets the same answer, and another passwo
   expect((await logIn(changed)).userErrors).toEqual([]);
 });
 
-test('who logs in with the old password while it is changed is not signed in afterwards', async () => {
+test('a login with the old password that races with the change leaves no valid session', async () => {
   const { logIn, change } = await startUser('race');
   const logIns = Array.from({ length: 4 }, () =>
     system.ask('mutation { login(input: { handle: "race", password: "correct horse" }) { token } }'),
@@ -106,9 +106,9 @@ test('who logs in with the old password while it is changed is not signed in aft
 
 test('logging out everywhere ends all sessions', async () => {
   const { token, logIn } = await startUser('cleo');
-  const { token: elsewhere } = await logIn(old);
-  expect((await system.gql('mutation { logoutEverywhere { userErrors { code } } }', {}, elsewhere)).logoutEverywhere).toEqual({
+  const { token: otherToken } = await logIn(old);
+  expect((await system.gql('mutation { logoutEverywhere { userErrors { code } } }', {}, otherToken)).logoutEverywhere).toEqual({
     userErrors: [],
   });
-  expect([await isSignedIn(token), await isSignedIn(elsewhere)]).toEqual([false, false]);
+  expect([await isSignedIn(token), await isSignedIn(otherToken)]).toEqual([false, false]);
 });

@@ -9,7 +9,7 @@ afterAll(() => system?.stop());
 const update = `mutation ($input: UpdateProfileInput!) {
   updateProfile(input: $input) { user { handle name bio } position commandId userErrors { code field } } }`;
 
-test('name and bio change, each by itself, and everybody sees it', async () => {
+test('the name and bio can be changed independently, and are public', async () => {
   const { token } = await system.register('ada');
   const change = async (input: object) => (await system.gql(update, { input }, token)).updateProfile;
   expect(await change({ name: ' Ada Lovelace ', commandId: 'first' })).toEqual({
@@ -23,7 +23,7 @@ test('name and bio change, each by itself, and everybody sees it', async () => {
     name: 'Ada Lovelace',
     bio: 'Writes notes.\n\nAnd programs.',
   });
-  // The same command once more changes nothing back.
+  // Retrying the first command does not undo the later change.
   expect((await change({ name: ' Ada Lovelace ', commandId: 'first' })).user.bio).toBe('Writes notes.\n\nAnd programs.');
   expect((await change({ name: 'Countess', commandId: 'first' })).userErrors).toEqual([
     { code: 'command-id-reused', field: ['input', 'commandId'] },
@@ -37,19 +37,19 @@ test.each([
   [{ name: 'two\nlines' }, 'The name cannot contain line breaks or control characters.'],
   [{ bio: 'b'.repeat(501) }, 'Your bio can have at most 500 characters (8192 bytes).'],
   [{ bio: 'nul \0' }, '"bio" contains an invalid character: NUL or an unpaired surrogate.'],
-])('is refused: %#', async (input, message) => {
+])('rejects an invalid name or bio (case %#)', async (input, message) => {
   const { token } = await system.register(`refused_${Object.values(input)[0]!.length}`);
   const { errors } = await system.ask(update, { input }, token);
   expect(errors).toMatchObject([{ message, extensions: { code: 'BAD_USER_INPUT' } }]);
 });
 
-test('a bio may have 500 characters of any length', async () => {
+test('the bio limit counts graphemes, not code points', async () => {
   const { token } = await system.register('family');
   const bio = '👩‍👩‍👧'.repeat(400);
   expect((await system.gql(update, { input: { bio } }, token)).updateProfile.user.bio).toBe(bio);
 });
 
-test('who is signed out changes nothing', async () => {
+test('updating a profile requires a login', async () => {
   const { errors } = await system.ask(update, { input: { name: 'Nobody' } });
   expect(errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
 });

@@ -24,50 +24,50 @@ afterAll(async () => {
   await smtp.stop();
 });
 
-async function withAddress(handle: string, address = `${handle}@example.org`): Promise<string> {
+async function signUpWithEmail(handle: string, address = `${handle}@example.org`): Promise<string> {
   const token = await signUp(handle);
   await smtp.giveAddress(url(), token, address);
   return token;
 }
 
-async function mailsTo(address: string): Promise<string[]> {
-  await eventually(async () => (await sql('select from starling.mails')).length === 0, 'the mail queue is empty', 20_000);
+async function emailsTo(address: string): Promise<string[]> {
+  await eventually(async () => (await sql('select from starling.mails')).length === 0, 'the email queue is empty', 20_000);
   return smtp.unreadOf(address).map(({ text }) => text);
 }
 
 describe('a security notice', () => {
   test('reports a password change once, even if the request is repeated', async () => {
-    const token = await withAddress('changer');
+    const token = await signUpWithEmail('changer');
     const change = `changePassword(${input({ newPassword: 'another password', commandId: 'once' })})`;
     expect([await outcome(change, token), await outcome(change, token)]).toEqual(['ok', 'ok']);
-    expect(await mailsTo('changer@example.org')).toEqual([expect.stringContaining('was changed, and all other sessions')]);
+    expect(await emailsTo('changer@example.org')).toEqual([expect.stringContaining('was changed, and all other sessions')]);
   });
 
   test('reports the use of a recovery code', async () => {
-    const { code } = await mutate('makeRecoveryCode', await withAddress('lost'), 'code');
+    const { code } = await mutate('makeRecoveryCode', await signUpWithEmail('lost'), 'code');
     await outcome(`recoverAccount(${input({ handle: 'lost', code, newPassword: password })})`);
-    expect(await mailsTo('lost@example.org')).toContainEqual(expect.stringContaining('Your recovery code was used.'));
+    expect(await emailsTo('lost@example.org')).toContainEqual(expect.stringContaining('Your recovery code was used.'));
   });
 
   test('names an authorized app', async () => {
-    await (await newApp(url())).allow(await withAddress('mobile'));
-    expect(await mailsTo('mobile@example.org')).toEqual([expect.stringContaining('Perch')]);
+    await (await newApp(url())).allow(await signUpWithEmail('mobile'));
+    expect(await emailsTo('mobile@example.org')).toEqual([expect.stringContaining('Perch')]);
   });
 
-  test('is sent three times an hour for each kind', async () => {
-    const token = await withAddress('eager');
-    for (let made = 0; made < 5; made++) expect(await outcome('makeRecoveryCode', token)).toBe('ok');
-    expect(await mailsTo('eager@example.org')).toHaveLength(3);
+  test('is sent at most three times an hour for each kind', async () => {
+    const token = await signUpWithEmail('eager');
+    for (let count = 0; count < 5; count++) expect(await outcome('makeRecoveryCode', token)).toBe('ok');
+    expect(await emailsTo('eager@example.org')).toHaveLength(3);
     await outcome(`changePassword(${input({ newPassword: password })})`, token);
-    expect(await mailsTo('eager@example.org')).toHaveLength(4);
+    expect(await emailsTo('eager@example.org')).toHaveLength(4);
   });
 });
 
 test('login accepts a confirmed email address that one account uses, and limits guesses', async () => {
   const attempt = (handle: string, typed = password) => outcome(`login(${input({ handle, password: typed })})`);
-  await withAddress('iris');
+  await signUpWithEmail('iris');
   expect(await attempt(' Iris@Example.org ')).toBe('ok');
-  for (const handle of ['twin1', 'twin2']) await withAddress(handle, 'twins@example.org');
+  for (const handle of ['twin1', 'twin2']) await signUpWithEmail(handle, 'twins@example.org');
   await outcome(`register(${input({ handle: 'hasty', password, email: 'hasty@example.org' })})`);
   for (const name of ['twins', 'hasty', 'nobody']) expect(await attempt(`${name}@example.org`)).toBe('wrong-credentials');
   for (let guess = 0; guess < limits.logInAttemptsPerHandleMax; guess++)
@@ -75,11 +75,11 @@ test('login accepts a confirmed email address that one account uses, and limits 
   expect([await attempt('İRIS@example.org'), await attempt('iris')]).toEqual(['RATE_LIMITED', 'ok']);
 });
 
-test('sign-up sends no mail beyond the limit of its network, and keeps the address unconfirmed', async () => {
+test('sign-up sends no email once the client’s IP address is over its limit, and leaves the email address unconfirmed', async () => {
   await outcome('requestPasswordReset(input: { account: "nobody" })');
   await sql('update starling.mail_counts set count = $1', limits.mailsPerClientMax);
   const { token } = await mutate(`register(${input({ handle: 'late', password, email: 'box+1@example.org' })})`, undefined, 'token');
-  expect(await mailsTo('box+1@example.org')).toEqual([]);
+  expect(await emailsTo('box+1@example.org')).toEqual([]);
   expect(await query('{ unconfirmedEmail { address } }', token)).toEqual({ unconfirmedEmail: { address: 'box+1@example.org' } });
 });
 
@@ -90,7 +90,7 @@ describe('unfinished anonymous logins', () => {
     expect((await sql('select from starling.challenges')).length).toBe(2);
   });
 
-  test('do not lock out signed-in users at the same IP address', async () => {
+  test('do not lock out logged-in users at the same IP address', async () => {
     await outcome('beginPasskeyLogin');
     await sql(`insert into starling.challenges select int4send(n), asker, expires_at, content
       from (select * from starling.challenges order by expires_at desc limit 1) one, generate_series(1, ${limits.challengesPerAddressMax}) n`);
@@ -118,7 +118,7 @@ describe('applications', () => {
     expect((await query('{ waysIn { needsRecoveryCode } }', token)).waysIn.needsRecoveryCode).toBe(false);
   });
 
-  test('are limited for each IP address, paginated, and can be refused together', async () => {
+  test('are limited for each IP address, paginated, and can be rejected in bulk', async () => {
     await apply('spam');
     await sql(`insert into starling.applications select copy.* from starling.applications one, generate_series(1, 58) n,
       jsonb_populate_record(one, jsonb_build_object('handle', 'spam' || n, 'id', gen_random_uuid())) copy`);

@@ -24,7 +24,7 @@ afterAll(() => system?.stop());
 const password = 'correct horse';
 const signUp = async (handle: string) => (await register(url, handle, password)).token;
 const works = async (token: string) => (await askAsApp(other, 'GET /api/v1/apps/verify_credentials', token)).status === 200;
-const ends = (token: string) => eventually(async () => !(await works(token)), 'the token is refused');
+const waitUntilRevoked = (token: string) => eventually(async () => !(await works(token)), 'the token is rejected');
 const verifier = 'v'.repeat(43);
 const pkce = { code_challenge: hash('sha256', verifier, 'base64url'), code_challenge_method: 'S256' };
 const badGrant = { status: 400, body: { error: 'invalid_grant' } };
@@ -33,18 +33,18 @@ test.each([
   ['icecubesapp://', '?'],
   ['com.tapbots.Ivory.10217:/request_token', '?'],
   ['https://elk.example/api/oauth/https%3A%2F%2Felk.example?a=1', '&'],
-])('the code goes to %s as it was written, and is good once at any gateway', async (redirect, joint) => {
+])('redirects to %s verbatim, with a code that can be redeemed once at any gateway', async (redirect, separator) => {
   const app = await newApp(url, 'read write admin:read', redirect);
   const { code, url: next } = await app.allow(ada, { ...pkce, state: 'a &b' });
-  expect(next).toBe(`${redirect}${joint}code=${code}&state=a%20%26b`);
-  const answers = await Promise.all(system.urls.map((at) => app.redeem({ code, code_verifier: verifier }, at)));
-  expect(answers.toSorted((a, b) => a.status - b.status)).toMatchObject([
+  expect(next).toBe(`${redirect}${separator}code=${code}&state=a%20%26b`);
+  const responses = await Promise.all(system.urls.map((at) => app.redeem({ code, code_verifier: verifier }, at)));
+  expect(responses.toSorted((a, b) => a.status - b.status)).toMatchObject([
     { body: { scope: 'read write', token_type: 'Bearer' } },
     badGrant,
   ]);
 });
 
-test('a code is for one app, address and verifier, and ends with the session that made it', async () => {
+test('a code is bound to its app, redirect URI and PKCE verifier, and is revoked with the session that created it', async () => {
   const [app, second] = [await newApp(url), await newApp(url)];
   const claims = [
     [pkce, {}],
@@ -53,8 +53,8 @@ test('a code is for one app, address and verifier, and ends with the session tha
     [{}, second.pair],
     [{}, { redirect_uri: 'x://' }],
   ];
-  for (const [asked, claimed] of claims)
-    expect(await app.redeem({ code: (await app.allow(ada, asked)).code, ...claimed })).toMatchObject(badGrant);
+  for (const [authorization, redemption] of claims)
+    expect(await app.redeem({ code: (await app.allow(ada, authorization)).code, ...redemption })).toMatchObject(badGrant);
   for (const client_secret of ['', 'wrong'])
     expect(await app.redeem({ client_secret })).toMatchObject({ status: 401, body: { error: 'invalid_client' } });
   expect((await app.redeem({ grant_type: 'password' })).body.error).toBe('unsupported_grant_type');
@@ -64,8 +64,8 @@ test('a code is for one app, address and verifier, and ends with the session tha
   expect(await app.redeem({ code })).toMatchObject(badGrant);
 });
 
-test('what is wrong with an app or its request is named', async () => {
-  const addresses = [
+test('an invalid app registration or authorization request gets an error that names the parameter', async () => {
+  const invalidUris = [
     '',
     '/back',
     'https:back',
@@ -75,7 +75,7 @@ test('what is wrong with an app or its request is named', async () => {
     'https://a.example/#x',
     `a:${'b'.repeat(2_000)}`,
   ];
-  for (const wrong of [...addresses.map((redirect_uris) => ({ redirect_uris })), { client_name: ' ' }, { scopes: 'read all' }]) {
+  for (const wrong of [...invalidUris.map((redirect_uris) => ({ redirect_uris })), { client_name: ' ' }, { scopes: 'read all' }]) {
     const { status, body } = await askAsApp(url, 'POST /api/v1/apps', '', { client_name: 'A', redirect_uris: 'a://', ...wrong });
     expect([status, body.error]).toEqual([422, expect.stringContaining(Object.keys(wrong)[0]!)]);
   }
@@ -87,7 +87,7 @@ test('what is wrong with an app or its request is named', async () => {
   }
 });
 
-test('the token of an app opens no other face', async () => {
+test('an app token is rejected by GraphQL, REST, exports and uploads', async () => {
   const token = await (await newApp(url)).logIn(ada);
   expect((await gqlAnswer(url, '{ viewer { id } }', {}, token)).errors[0]?.extensions?.code).toBe('FORBIDDEN');
   const headers = { authorization: `Bearer ${token}` };
@@ -97,12 +97,12 @@ test('the token of an app opens no other face', async () => {
   const socket = new WebSocket(`${url}/graphql`, 'graphql-transport-ws');
   socket.on('open', () => socket.send(JSON.stringify({ type: 'connection_init', payload: headers })));
   expect((await once(socket, 'close'))[0]).toBe(4403);
-  // Released gateways look up only what begins so.
+  // Gateways of earlier releases only accept tokens with this prefix.
   expect(token).not.toMatch(/^st_/);
   expect(await works(`st_${token.slice(3)}`)).toBe(false);
 });
 
-test('allowing needs a fresh proof, and the token outlives the sessions of the site', async () => {
+test('authorizing an app requires reauthentication, and its token outlives web sessions', async () => {
   const [app, cy] = [await newApp(url), await signUp('cy')];
   const token = await app.logIn(cy);
   const age = (aged: string, ms: number) =>
@@ -115,30 +115,30 @@ test('allowing needs a fresh proof, and the token outlives the sessions of the s
   expect(await works(token)).toBe(true);
 });
 
-test('a token is ended by its app, in the sessions, and by a new password', async () => {
+test('a token can be revoked by its app, from the session list, or by a password change', async () => {
   const [app, dee] = [await newApp(url, 'read push'), await signUp('dee')];
   const first = await app.logIn(dee);
   const { sessions } = await gql(url, '{ sessions { id app { name scopes } } }', {}, dee);
   expect(sessions).toMatchObject([{ app: { name: 'Perch', scopes: ['read', 'push'] } }, { app: null }]);
   const [second, third] = [await app.logIn(dee), await app.logIn(dee)];
   await gql(url, `mutation { endSession(id: "${sessions[0].id}") { userErrors { code } } }`, {}, dee);
-  await ends(first);
-  const answers = [await (await newApp(url)).revoke(second), await app.revoke(dee), await app.revoke(second), await app.revoke(second)];
-  expect(answers.map(({ status }) => status)).toEqual([403, 403, 200, 200]);
-  await ends(second);
+  await waitUntilRevoked(first);
+  const responses = [await (await newApp(url)).revoke(second), await app.revoke(dee), await app.revoke(second), await app.revoke(second)];
+  expect(responses.map(({ status }) => status)).toEqual([403, 403, 200, 200]);
+  await waitUntilRevoked(second);
   expect(await works(third)).toBe(true);
   await gql(url, 'mutation { changePassword(input: { newPassword: "another horse" }) { position } }', {}, dee);
-  await ends(third);
+  await waitUntilRevoked(third);
 });
 
-test('with a token of its own an app opens accounts', async () => {
+test('an app can register accounts with a client credentials token', async () => {
   const app = await newApp(url, 'read write');
-  const answer = await fetch(`${url}/oauth/token`, {
+  const response = await fetch(`${url}/oauth/token`, {
     method: 'POST',
     headers: { authorization: `Basic ${btoa(Object.values(app.pair).join(':'))}` },
     body: new URLSearchParams({ grant_type: 'client_credentials' }),
   });
-  const { access_token: token } = (await answer.json()) as { access_token: string };
+  const { access_token: token } = (await response.json()) as { access_token: string };
   const join = (username: string, as = token) => askAsApp(url, 'POST /api/v1/accounts', as, { username, password, agreement: true });
   expect(await works((await join('eve')).body.access_token)).toBe(true);
   expect(await join('ada')).toMatchObject({ status: 422, body: { details: { username: [{ error: 'ERR_TAKEN' }] } } });
@@ -149,8 +149,8 @@ test('with a token of its own an app opens accounts', async () => {
   expect((await join('fay')).status).toBe(401);
 });
 
-test('one address cannot register apps without end', async () => {
+test('app registration is rate limited per IP address', async () => {
   const add = async () => (await askAsApp(url, 'POST /api/v1/apps', '', { client_name: 'A', redirect_uris: 'a://' })).status;
-  for (let made = 0; made < limits.appsPerAddressMax; made++) await add();
+  for (let count = 0; count < limits.appsPerAddressMax; count++) await add();
   expect(await add()).toBe(429);
 });

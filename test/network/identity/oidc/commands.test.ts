@@ -26,7 +26,7 @@ describe('UnlinkIdentity', () => {
     given(annRegistered, identityLinked, identityUnlinked).when(unlink).isAcceptedWithNothingToRecord();
   });
 
-  test('is rejected for the last sign-in method', () => {
+  test('is rejected for the last login method', () => {
     given(annRegistered, identityLinked, passwordRemoved).when(unlink).isRejectedWith('last-way-in');
     given({ type: 'UserRegistered', handle: parseHandle('ann')!, name: 'Ann', passwordHash: noPassword }, identityLinked)
       .when(unlink)

@@ -30,26 +30,26 @@ async function visit(sub: string, purpose = 'Login', token?: string, authTime?: 
   const { url, ticket } = await mutate(`beginProvider${purpose}`, token, 'url ticket');
   return input({ ticket, answer: await provider.visit(url, sub, authTime) });
 }
-const arrive = async (sub: string, authTime?: number) =>
+const logInWithProvider = async (sub: string, authTime?: number) =>
   mutate(`loginByProvider(${await visit(sub, 'Login', undefined, authTime)})`, undefined, 'token logoutUrl newcomer { ticket }');
-const ticketOf = async (sub: string): Promise<string> => (await arrive(sub)).newcomer.ticket;
+const ticketOf = async (sub: string): Promise<string> => (await logInWithProvider(sub)).newcomer.ticket;
 const join = (ticket: string, handle: string) => outcome(`joinByProvider(${input({ ticket, handle, reason: 'Birds' })})`);
 
 describe('one identity', () => {
-  test('opens one account, with several tickets on two gateways at once', async () => {
+  test('creates only one account, even with several tickets on two gateways at once', async () => {
     const tickets = [await ticketOf('racer'), await ticketOf('racer')];
     const outcomes = await Promise.all(Array.from({ length: 8 }, (_, n) => join(tickets[n % 2]!, `racer${n}`)));
     expect(outcomes.filter((each) => each !== 'identity-taken' && each !== 'login-expired')).toEqual(['ok']);
   });
 
-  test('is linked to one of eight accounts that try at once', async () => {
+  test('is linked to only one of eight accounts that try concurrently', async () => {
     const tokens = await Promise.all(Array.from({ length: 8 }, (_, n) => signUp(`linker${n}`)));
     const visits = await Promise.all(tokens.map((token) => visit('shared', 'Link', token)));
     const outcomes = await Promise.all(tokens.map((token, n) => outcome(`linkProvider(${visits[n]})`, token)));
     expect(outcomes.filter((each) => each !== 'identity-taken')).toEqual(['ok']);
   });
 
-  test('is no sign-in method for a second account that an earlier release linked to it', async () => {
+  test('is not a login method for a second account that an earlier release linked to it', async () => {
     const [, token] = [await signUp('first'), await signUp('second')];
     const { commands, log } = system.node;
     for (const handle of ['first', 'second'])
@@ -58,7 +58,7 @@ describe('one identity', () => {
     expect(await outcome('removePassword', token)).toBe('last-way-in');
   });
 
-  test('files one application, and duplicates from an earlier release open one account', async ({ onTestFinished }) => {
+  test('files only one application, and duplicates from an earlier release create only one account', async ({ onTestFinished }) => {
     await outcome('setJoining(way: APPROVAL)', boss);
     onTestFinished(async () => void (await outcome('setJoining(way: OPEN)', boss)));
     const pending = async (): Promise<{ id: string }[]> => (await query('{ applications { id } }', boss)).applications;
@@ -78,7 +78,7 @@ describe('an old session at the provider', () => {
   beforeAll(async () => void (await join(await ticketOf('idle'), 'idle')));
 
   test('does not reauthenticate, even if the browser drops the parameters', async () => {
-    const { token } = await arrive('idle');
+    const { token } = await logInWithProvider('idle');
     const { url, ticket } = await mutate('beginProviderProof', token, 'url ticket');
     const answer = await provider.visit(url.replaceAll(/&(?:prompt|max_age)=\w+/g, ''), 'idle', lastMonth);
     expect(await outcome(`proveByProvider(${input({ ticket, answer })})`, token)).toBe('provider-refused');
@@ -86,7 +86,7 @@ describe('an old session at the provider', () => {
   });
 
   test('logs in, but sensitive changes need reauthentication', async () => {
-    const { token } = await arrive('idle', lastMonth);
+    const { token } = await logInWithProvider('idle', lastMonth);
     expect(await outcome('makeRecoveryCode', token)).toBe('proof-needed');
     await outcome(`proveByProvider(${await visit('idle', 'Proof', token)})`, token);
     expect(await outcome('makeRecoveryCode', token)).toBe('ok');
@@ -94,7 +94,7 @@ describe('an old session at the provider', () => {
 });
 
 test('the logout URL has an id_token_hint that the provider accepts', async () => {
-  const { logoutUrl } = await arrive('leaver');
+  const { logoutUrl } = await logInWithProvider('leaver');
   expect(logoutUrl).toContain('id_token_hint=ey');
   expect((await fetch(logoutUrl)).status).toBe(200);
 });
@@ -112,7 +112,7 @@ describe('the status (with a stub in place of the failing provider)', () => {
     ['The secret has expired', 400, {}],
     ['The secret is unknown', 401, { 'www-authenticate': 'Basic realm="id"' }],
     ['Down for maintenance', 503, {}],
-  ])('passes on "%s"', async (description, status, headers) => {
+  ])('reports the provider’s error "%s"', async (description, status, headers) => {
     provider.open(`${publicUrl}/provider`);
     await visit('anyone');
     const returned = await visit('anyone');
@@ -127,7 +127,7 @@ describe('the status (with a stub in place of the failing provider)', () => {
     await untilReported(`"${provider.url}/", but the provider reports "${provider.url}/realm/"`);
     expect(await system.node.metrics.text()).toContain('starling_dependency_failing{dependency="identity-provider"} 1');
     provider.open(`${publicUrl}/provider`);
-    await arrive('anyone');
+    await logInWithProvider('anyone');
     await eventually(async () => (await warnings()) === '', 'the status has recovered', 10_000, 100);
   });
 });

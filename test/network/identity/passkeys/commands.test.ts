@@ -38,7 +38,7 @@ describe('RemovePasskey', () => {
     given(annRegistered, passkeyAdded, passkeyRemoved).when(remove).isAcceptedWithNothingToRecord();
   });
 
-  test('is rejected for the last sign-in method', () => {
+  test('is rejected for the last login method', () => {
     given(annRegistered, passkeyAdded, passwordRemoved).when(remove).isRejectedWith('last-way-in');
   });
 });

@@ -70,7 +70,7 @@ describe('an email undo link', () => {
     expect(await smtp.next('brief@example.org')).toMatchObject({ subject: 'Your email address on Starling was changed', links: [] });
   });
 
-  test('is listed with the sign-in methods', async () => {
+  test('is listed with the login methods', async () => {
     const { token } = await withUndoLink('listed');
     expect((await query('{ waysIn { emailUndoLinks { address expiresAt } } }', token)).waysIn.emailUndoLinks).toEqual([
       { address: 'listed@old.example', expiresAt: expect.any(String) },
@@ -118,7 +118,7 @@ describe('reset links and invitations', () => {
     ],
     ['suspended_by_command', (handle) => job('suspend-user', { handle }), (handle) => job('restore-user', { handle })],
     ['deleted', (_, token) => outcome('deleteAccount(input: {})', token), undefined],
-  ])('are revoked for good when their issuer is %s', async (handle, endRole, restoreRole) => {
+  ])('are revoked permanently when their issuer is %s', async (handle, endRole, restoreRole) => {
     const staff = await newModerator(handle);
     await signUp(`for_${handle}`);
     const [link, code] = [await resetLink(`for_${handle}`, staff), await invite(staff)];
@@ -174,7 +174,7 @@ describe('reset links and invitations', () => {
 test('an address that an operator removes is notified, without a link', async () => {
   await smtp.giveAddress(url(), await signUp('wiped_out'), 'wiped_out@old.example');
   await job('password', { handle: 'wiped_out', password, endOtherWays: true });
-  // Another mail wakes the sender, which otherwise polls slowly.
+  // Another email wakes the sender, which otherwise polls slowly.
   await smtp.giveAddress(url(), await signUp('next_member'), 'next_member@old.example');
   expect(await smtp.next('wiped_out@old.example')).toMatchObject({
     text: expect.stringContaining('no longer uses this email address'),

@@ -37,7 +37,7 @@ beforeEach(async () => void (await sql('truncate jobs, starling.delivery_destina
 
 const add = (host: string, count = 1) => sql(`insert into jobs (host) select '${host}' from generate_series(1, ${count})`);
 const lease = async () => (await queue.lease(hourMs, []))!;
-/** As ten gateways would. */
+/** Simulates ten gateways that lease concurrently. */
 const leaseAtOnce = async () => (await Promise.all(Array.from({ length: 10 }, lease))).filter(Boolean);
 const fail = (job: Lease, retryAfterMs = hourMs) => queue.settle(job, { type: 'unavailable', reason: 'down', retryAfterMs });
 
@@ -54,7 +54,7 @@ test('each job is leased once, unless it has expired or its lane is busy', async
   expect([ids.length, new Set(ids).size]).toEqual([5, 5]);
 });
 
-test('a failure pauses its destination alone; then one job probes it, and its success releases the rest', async () => {
+test('a failure pauses only its destination; then one job probes it, and a success releases the rest', async () => {
   await add('a', 5);
   await fail(await lease());
   await add('b');

@@ -31,7 +31,7 @@ it.each([
   expect(classify(command, response).cause).toBe(cause);
 });
 
-it('does not let the words in an address pause all mail', () => {
+it('does not mistake words in a recipient’s address for a server problem', () => {
   for (const response of [
     '550 5.1.1 <sender@helo.example> unknown',
     '550 5.1.2 No route to helo.example.',

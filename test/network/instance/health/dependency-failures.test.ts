@@ -39,13 +39,13 @@ async function userWithAddress(handle: string) {
   return { token, address, requestReset };
 }
 
-describe('mail', () => {
-  test('greets with the public host name', async () => {
+describe('email', () => {
+  test('uses the public host name in EHLO', async () => {
     await userWithAddress('ada');
     expect(logins.helo).toBe('social.example');
   });
 
-  test('a complaint about the sender keeps the mail and does not mark the recipient', async () => {
+  test('a rejected sender address leaves the email queued, and does not flag the recipient', async () => {
     const { token, address, requestReset } = await userWithAddress('ben');
     smtp.makeTrouble(address, ...Array<string>(20).fill('550 5.1.0 Sender address rejected: User unknown'));
     await requestReset();

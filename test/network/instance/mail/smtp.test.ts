@@ -18,7 +18,7 @@ async function start(options?: Parameters<typeof startSmtpServer>[0]) {
   return { ...smtp, send };
 }
 
-test('no text adds a header, a recipient or an element', async () => {
+test('text cannot inject a header, a recipient or an HTML element', async () => {
   const { send, next } = await start();
   const words = '" <eve@example.org>, سرب\r\nBcc: eve@example.org\r\n.\r\n<img src=x>';
   expect(await send({ words })).toBeUndefined();
@@ -33,13 +33,13 @@ test.each([
   ['450 4.2.0', 'temporary'],
   ['550 5.1.1', 'recipient'],
   ['554 5.7.1', 'unclear'],
-])('the cause of %s is "%s", and the reason has no address', async (status, cause) => {
+])('classifies %s as "%s", and removes the email address from the reason', async (status, cause) => {
   const { send, makeTrouble } = await start();
   makeTrouble(address, `${status} no`);
   expect(await send()).toEqual({ cause, reason: `the server responded to RCPT TO with ${status} no …` });
 });
 
-test('an attempt at a silent server can be aborted', async () => {
+test('a delivery to an unresponsive server can be aborted', async () => {
   const { send, next, makeTrouble } = await start();
   makeTrouble(address, new Promise(() => undefined));
   const timeout = new AbortController();
@@ -64,14 +64,14 @@ test('EHLO always has a fully qualified name', async () => {
 });
 
 test.each([
-  ['offers none', undefined, /STARTTLS/],
-  ['has a certificate that nobody vouches for', { authOptional: true }, /certificate/],
-])('where TLS is due, a server that %s gets nothing', async (_, options, reason) => {
+  ['does not offer STARTTLS', undefined, /STARTTLS/],
+  ['has an untrusted certificate', { authOptional: true }, /certificate/],
+])('when TLS is required, nothing is sent to a server that %s', async (_, options, reason) => {
   const { send } = await start(options);
   expect(await send({ more: '&tls=true' })).toEqual({ cause: 'server', reason: expect.stringMatching(reason) });
 });
 
-test('TLS is due everywhere but on the loopback', () => {
+test('TLS is required by default for every host except loopback', () => {
   const tlsOf = (server: string) => serverOf(`${server}?from=${address}`).tls;
   expect(['smtp://localhost', 'smtp://[::1]:25', 'smtp://127.0.0.1.example', 'smtps://mail.example'].map(tlsOf)).toEqual([
     'none',
@@ -93,11 +93,11 @@ test.each([
   ['smtp://u:hush@mail.example', 'from='],
   ['smtp://mail.example?hush', 'the only supported query parameters'],
   [`smtp://mail.example?from=${address}&timeout=hush`, 'seconds'],
-])('%s is refused with the cure, and is not repeated', (text, cure) => {
-  expect(() => serverOf(text)).toThrow(new RegExp(`^STARLING_MAIL: (?!.*hush).*${cure}`));
+])('rejects %s with a hint, without revealing the secret', (text, hint) => {
+  expect(() => serverOf(text)).toThrow(new RegExp(`^STARLING_MAIL: (?!.*hush).*${hint}`));
 });
 
-test('an address is one bare mailbox', () => {
+test('an email address must be a single plain mailbox', () => {
   expect([" O'Neil+x@Example.ORG ", 'jörg@bücher.example'].map(parseEmailAddress)).toEqual([
     "O'Neil+x@example.org",
     'jörg@xn--bcher-kva.example',

@@ -18,7 +18,7 @@ async function encodeFile(file: Buffer, crop?: Size): ReturnType<typeof encode> 
 const plain = (width: number, height: number) => sharp({ create: { width, height, channels: 3, background: 'teal' } });
 const pixelsOf = async (file: Buffer, page = 0) => (await sharp(file, { page }).ensureAlpha().raw().toBuffer()).toString('base64');
 
-test('a screenshot keeps every pixel, also when it is exported and imported again', async () => {
+test('a screenshot is stored losslessly, even after an export and import', async () => {
   const screenshot = sample('coloured-text.png');
   const { original } = await encodeFile((await encodeFile(screenshot)).original);
   expect((await pixelsOf(original)) === (await pixelsOf(screenshot))).toBe(true);
@@ -32,9 +32,9 @@ test('a photo saved as PNG is still compressed', async () => {
 });
 
 test.each([
-  ['a photo of a 64-megapixel phone', () => plain(9_248, 6_936).jpeg({ optimiseCoding: false }).toBuffer(), { width: 3_326 }],
-  ['a progressive photo of a camera', () => plain(6_240, 4_160).jpeg({ progressive: true }).toBuffer(), { width: 3_527 }],
-  ['a GIF of four seconds at 720p', async () => sample('four-seconds.gif'), { width: 1_280, animated: true }],
+  ['a photo from a 64-megapixel phone', () => plain(9_248, 6_936).jpeg({ optimiseCoding: false }).toBuffer(), { width: 3_326 }],
+  ['a progressive JPEG from a camera', () => plain(6_240, 4_160).jpeg({ progressive: true }).toBuffer(), { width: 3_527 }],
+  ['a four-second GIF at 720p', async () => sample('four-seconds.gif'), { width: 1_280, animated: true }],
 ])('%s is accepted', async (_, file, expected) => {
   expect(await encodeFile(await file())).toMatchObject(expected);
 });
@@ -50,6 +50,6 @@ test.each([
   ['a truncated animated PNG', sample('animated.png').subarray(0, -30), 'it is damaged'],
   ['an AVIF sequence', Buffer.from('\0\0\0\x18ftypavis\0\0\0\0avismsf1'), 'Animated AVIF files are not supported'],
   ['a video', Buffer.from('\0\0\0\x18ftypmp42\0\0\0\0mp42isom'), 'MP4 files are not supported'],
-])('%s is refused with the real cause', async (_, file, cause) => {
+])('%s is rejected with a specific reason', async (_, file, cause) => {
   await expect(encodeFile(file)).rejects.toThrow(cause);
 });

@@ -23,17 +23,17 @@ const run = (posts: string, author: string, context = quiet) => system.runJob({ 
 const storedFiles = async () => (await readdir(system.node.directory.inside('media'), { recursive: true })).toSorted();
 const leftOut = (what: string, count: number) => ({ what: expect.stringContaining(what), count });
 
-/** Returns the path of the posts. */
-async function write(posts: string, beside: Record<string, Buffer> = { 'a.jpg': photo, 'more/b.png': sample('transparent.png') }) {
+/** Writes a posts file and its media files, and returns the path of the posts file. */
+async function write(posts: string, mediaFiles: Record<string, Buffer> = { 'a.jpg': photo, 'more/b.png': sample('transparent.png') }) {
   const folder = join(await tempDir('import'), 'export');
-  for (const [name, content] of Object.entries({ posts, ...beside })) {
+  for (const [name, content] of Object.entries({ posts, ...mediaFiles })) {
     await mkdir(dirname(join(folder, name)), { recursive: true });
     await writeFile(join(folder, name), content);
   }
   return join(folder, 'posts');
 }
 
-/** The oldest first. */
+/** Oldest first. */
 async function postsOf(handle: string) {
   const { user } = await gql(
     system.urls[0],
@@ -43,12 +43,12 @@ async function postsOf(handle: string) {
   return user.posts.edges.map(({ node }: { node: object }) => node).toReversed();
 }
 
-test('a table brings its pictures, once', async () => {
+test('imports the images of a CSV file, and does not duplicate them in a second run', async () => {
   const file = await write('text,pictures,descriptions\nplain,,\ntwo,a.jpg|more/b.png,|Second\n,a.jpg,This | that\n');
-  const told: string[] = [];
-  const report = ({ phase, done, total }: Progress) => told.push(`${phase} ${done}/${total}`);
+  const progress: string[] = [];
+  const report = ({ phase, done, total }: Progress) => progress.push(`${phase} ${done}/${total}`);
   expect(await run(file, 'ada', { ...quiet, report })).toMatchObject({ posts: 3, pictures: 3, leftOut: [] });
-  expect(told).toEqual(expect.arrayContaining(['checking the pictures 1/2', 'posts 2/3']));
+  expect(progress).toEqual(expect.arrayContaining(['checking the pictures 1/2', 'posts 2/3']));
   const posts = await postsOf('ada');
   expect(posts).toMatchObject([
     { id: importedPostId('ada', createFingerprints()('ada\nplain')), media: [] },
@@ -64,7 +64,7 @@ test('a table brings its pictures, once', async () => {
   expect([await postsOf('ada'), await storedFiles()]).toEqual([posts.slice(0, 2), files]);
 });
 
-test('an interrupted import goes on', async () => {
+test('an interrupted import can be resumed', async () => {
   const file = await write(`text,media\n${',a.jpg\n'.repeat(6)}`);
   const stop = new AbortController();
   const report = ({ phase, done }: Progress) => phase === 'posts' && done > 0 && stop.abort();
@@ -73,7 +73,7 @@ test('an interrupted import goes on', async () => {
   expect(await postsOf('bob')).toMatchObject(Array.from({ length: 6 }, () => ({ media: [{}] })));
 });
 
-test('JSON names them in lists, also far from its beginning', async () => {
+test('imports image lists from JSON, even if the first records have none', async () => {
   const records = [
     ...Array.from({ length: 25 }, () => ({ text: 'text' })),
     { pictures: ['a.jpg', 'more/b.png'], descriptions: [null, 'B'] },
@@ -94,7 +94,7 @@ test.each([
   ['a.jpg|a.jpg|a.jpg|a.jpg|a.jpg,', 'at most 4'],
   ['a.jpg|a.jpg,one|two|three', '3 descriptions'],
   ['a.jpg,LONG', '1500 characters'],
-])('%s is refused with its line, before anything is written', async (cells, sentence) => {
+])('rejects %s with its line number, before anything is written', async (cells, message) => {
   const file = await write('', {
     'a.jpg': photo,
     '../outside.jpg': photo,
@@ -109,17 +109,17 @@ test.each([
     `text,pictures,alt\n"two\nlines",a.jpg,\nbad,${cells.replace('LONG', 'x'.repeat(1_501)).replace('FOLDER', dirname(file))}\n`,
   );
   const before = [await system.node.log.tail(), await storedFiles()];
-  await expect(run(file, 'nobody')).rejects.toThrow(new RegExp(`posts:4: .*${sentence}`));
+  await expect(run(file, 'nobody')).rejects.toThrow(new RegExp(`posts:4: .*${message}`));
   expect([await system.node.log.tail(), await storedFiles()]).toEqual(before);
 });
 
-test('a column whose files are not there is counted, and its posts do not come again with them', async () => {
+test('reports a media column whose files are missing, and does not reimport its posts once they exist', async () => {
   const table = 'text,media\none,https://example.org/a.jpg\ntwo,a.jpg\nthree,film.mp4\nfour,NA\n';
   expect(await run(await write(table, {}), 'dan')).toMatchObject({ posts: 4, leftOut: [leftOut('remote media', 3)] });
   expect(await run(await write(table), 'dan')).toMatchObject({ repeated: 4, leftOut: [leftOut('remote media', 2), leftOut('before', 1)] });
 });
 
-test('the repeated header of one column is no post', async () => {
+test('does not import the repeated header of a single-column file as a post', async () => {
   await run(await write('text\none\ntext\nText\n'), 'eve');
   expect(await postsOf('eve')).toMatchObject([{ text: 'one' }, { text: 'Text' }]);
 });
@@ -136,16 +136,16 @@ const tweet = (id: string, text: string, type = 'photo') => ({
 const tweets = `window.YTD.tweets.part0 = ${JSON.stringify([tweet('1', 'look'), tweet('2', ''), tweet('3', ''), tweet('4', 'film', 'video')])}`;
 const tweetFiles = { 'tweets_media/1-Ab.jpg': photo, 'tweets_media/2-Ab.jpg': photo, 'tweets_media/3-Ab.jpg': Buffer.alloc(0) };
 
-test('an archive of Twitter brings the pictures that it has', async () => {
+test('imports the available images of a Twitter archive', async () => {
   const file = await write(tweets, tweetFiles);
-  const lacking = [leftOut('videos', 1), leftOut('damaged', 1), leftOut('only an image', 1)];
-  expect(await run(file, 'fay')).toMatchObject({ pictures: 2, leftOut: lacking });
+  const skipped = [leftOut('videos', 1), leftOut('damaged', 1), leftOut('only an image', 1)];
+  expect(await run(file, 'fay')).toMatchObject({ pictures: 2, leftOut: skipped });
   expect(await run(file, 'fay')).toMatchObject({ pictures: 0, repeated: 3 });
   expect(await postsOf('fay')).toMatchObject([{ text: 'look', media: [{}] }, { text: '', sensitive: true, media: [{}] }, { media: [] }]);
   expect(await run(await write(tweets, {}), 'gus')).toMatchObject({ posts: 2, pictures: 0 });
 });
 
-test('an archive of Mastodon brings descriptions and focus too, and nothing from outside', async () => {
+test('imports alt text and focal points from a Mastodon archive, and no files from outside it', async () => {
   const attachment = ['/bucket/media_attachments/files/1/a.jpg', '/../outside.jpg'].map((url) => ({
     url,
     mediaType: 'image/jpeg',
@@ -158,10 +158,10 @@ test('an archive of Mastodon brings descriptions and focus too, and nothing from
   expect(await postsOf('hal')).toMatchObject([{ media: [{ description: 'Dusk', focus: { x: 0.5, y: -1 } }] }]);
 });
 
-test('a node without a place for pictures refuses a table, and takes the texts of an archive', async () => {
-  const bare = (posts: string) => importJob.run({ ...system.node, readSide: undefined }, { posts, author: 'ida' }, quiet);
-  await expect(bare(await write('text,pictures\none,a.jpg\n'))).rejects.toThrow('STARLING_MEDIA');
-  expect(await bare(await write(tweets, tweetFiles))).toMatchObject({
+test('a node without media storage rejects a CSV file with images, but imports the text of an archive', async () => {
+  const importWithoutStorage = (posts: string) => importJob.run({ ...system.node, readSide: undefined }, { posts, author: 'ida' }, quiet);
+  await expect(importWithoutStorage(await write('text,pictures\none,a.jpg\n'))).rejects.toThrow('STARLING_MEDIA');
+  expect(await importWithoutStorage(await write(tweets, tweetFiles))).toMatchObject({
     posts: 2,
     leftOut: expect.arrayContaining([leftOut('STARLING_MEDIA', 3)]),
   });

@@ -42,7 +42,7 @@ const succeed: Reply = (response) => {
   return response.writeHead(206, { 'content-range': `bytes ${start}-${end}/${content.length}` }).end(content.subarray(start, end! + 1));
 };
 
-/** The server gives the scripted replies and then works. Pauses between retries take no real time. */
+/** The server sends the scripted responses and then works normally. Pauses between retries take no real time. */
 async function startStore(script: Reply[], job?: StoreJob) {
   const requests: string[] = [];
   const server = createServer((request, response) => {
@@ -80,7 +80,7 @@ test('a download that breaks off resumes without losing or repeating a byte', as
   expect((await buffer((await store.open(key))!.body)).equals(content)).toBe(true);
 });
 
-test('a job outlasts throttling that makes a request give up, but does not wait for ever', async () => {
+test('a job retries throttling for longer than a request does, but not forever', async () => {
   await expect((await startStore(throttled(15))).store.get(key)).rejects.toThrow('S3: status 503 SlowDown: The reason.');
   expect(await (await startStore(throttled(15), {})).store.get(key)).toMatchObject({ bytes: content.length });
   await expect((await startStore(throttled(100), {})).store.get(key)).rejects.toThrow('SlowDown');
@@ -119,7 +119,7 @@ test.each([
   await expect((await startStore([reply], {})).store.get(key)).rejects.toThrow(reason);
 });
 
-test('a page that is not a listing does not pass for an empty bucket', async () => {
+test('a response that is not a listing is not mistaken for an empty bucket', async () => {
   const { store } = await startStore([(response) => response.end('<html>Welcome</html>')]);
   await expect(Readable.from(store.list()).toArray()).rejects.toThrow('is not a bucket');
 });

@@ -4,18 +4,18 @@ import type { UserId } from '../../../../src/events/ids.ts';
 import { startSweeper, sweep } from '../../../../src/network/instance/media/sweeper.ts';
 import { download, formOf, sample } from '../../../support/pictures.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startPictureSystem } from './system.ts';
-import type { Person, PictureSystem } from './system.ts';
+import { startMediaSystem } from './system.ts';
+import type { MediaUser, MediaSystem } from './system.ts';
 import { loadSavedSessions } from '../../../../src/operations/backup/saved-sessions.ts';
 import { openDataDirectory } from '../../../../src/platform/disk/data-directory.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 
-let system: PictureSystem;
-let ada: Person;
+let system: MediaSystem;
+let ada: MediaUser;
 beforeAll(async () => {
-  system = await startPictureSystem();
-  ada = await system.person('ada');
+  system = await startMediaSystem();
+  ada = await system.createUser('ada');
 });
 afterAll(() => system.stop());
 
@@ -27,7 +27,7 @@ async function sweepAfter(...hours: number[]): Promise<void> {
   for (const each of hours) await passHours(each).then(() => sweep(system.services));
 }
 
-test('an unused upload goes after a day, by itself, and so does what a killed gateway left', async () => {
+test('deletes an unused upload after a day, along with the temporary files of a killed gateway', async () => {
   const { id } = await ada.upload();
   await sweepAfter(23);
   expect(await filesOf(id)).toBe(2);
@@ -36,13 +36,13 @@ test('an unused upload goes after a day, by itself, and so does what a killed ga
   await utimes(`${system.folder}/incoming/starling-upload-old`, 0, 0);
   const sweepers = [startSweeper(system.services, {}), startSweeper(system.services, {})];
   await system.clock.advance(60_000);
-  await eventually(async () => (await filesOf(id)) === 0, 'the files go');
+  await eventually(async () => (await filesOf(id)) === 0, 'the files are deleted');
   await Promise.all(sweepers.map((sweeper) => sweeper.stop()));
   expect(await sql('select from starling.uploads')).toEqual([]);
   expect(await system.filesIn('incoming')).toEqual(['starling-upload-new']);
 });
 
-test.each([false, true])('a picture stays until a day after its last post (uploads lost: %s)', async (isLost) => {
+test.each([false, true])('keeps an image until a day after its last post is deleted (upload rows lost: %s)', async (isLost) => {
   const { id } = await ada.upload();
   const posts = [await ada.post([{ id }]), await ada.post([{ id }])];
   if (isLost) await sql('delete from starling.uploads');
@@ -57,19 +57,19 @@ test.each([false, true])('a picture stays until a day after its last post (uploa
   expect(await filesOf(id)).toBe(0);
 });
 
-test('faces and pictures go with their account', async () => {
-  const eve = await system.person('eve');
-  const [face, posted] = [await eve.upload(formOf(sample('photo.avif'), { purpose: 'avatar' })), await eve.upload()];
-  const files = async () => sweepAfter(25, 25).then(async () => (await filesOf(face.id)) + (await filesOf(posted.id)));
+test('deletes the avatar and post images of a deleted account', async () => {
+  const eve = await system.createUser('eve');
+  const [avatar, posted] = [await eve.upload(formOf(sample('photo.avif'), { purpose: 'avatar' })), await eve.upload()];
+  const files = async () => sweepAfter(25, 25).then(async () => (await filesOf(avatar.id)) + (await filesOf(posted.id)));
   await eve.post([{ id: posted.id }]);
-  await eve.mutate(`updateProfile(input: { avatar: "${face.id}" }) { position }`);
+  await eve.mutate(`updateProfile(input: { avatar: "${avatar.id}" }) { position }`);
   expect(await files()).toBe(4);
   await eve.mutate('deleteAccount(input: { password: "correct horse" }) { position }');
-  await eventually(async () => (await files()) === 0, 'they go');
+  await eventually(async () => (await files()) === 0, 'the files are deleted');
 });
 
-test('the pictures of a deleted post stay while a report of it is open, and are not served', async () => {
-  const [{ id }, bob] = [await ada.upload(), await system.person('bob')];
+test('keeps the images of a deleted post while a report about it is open, without serving them', async () => {
+  const [{ id }, bob] = [await ada.upload(), await system.createUser('bob')];
   const { post } = await ada.post([{ id }]);
   await bob.mutate(`report(input: { postId: "${post.id}", reason: "look" }) { commandId }`);
   await ada.mutate(`deletePost(input: { id: "${post.id}" }) { position }`);
@@ -80,7 +80,7 @@ test('the pictures of a deleted post stay while a report of it is open, and are 
   expect(await filesOf(id)).toBe(0);
 });
 
-test('nothing goes for a week after a restore', async () => {
+test('deletes nothing for a week after a restore', async () => {
   const { id } = await ada.upload();
   const directory = await openDataDirectory(await tempDir('restored'));
   await writeFile(directory.inside('sessions.ndjson'), '');
@@ -88,7 +88,7 @@ test('nothing goes for a week after a restore', async () => {
     [167, 2],
     [1, 0],
   ]) {
-    // As each start does; only the first finds the file.
+    // This runs on every start, but only the first run finds the file.
     await loadSavedSessions(directory, system.database, system.services.logger);
     await sql(`update starling.sweeper_rests set until = until - interval '${hours} hours'`);
     await sweepAfter(25);
@@ -97,7 +97,7 @@ test('nothing goes for a week after a restore', async () => {
   await directory.release();
 });
 
-test('a claim renews the lease, but not of what is marked', async () => {
+test('a claim renews the lease, unless the upload is already marked for deletion', async () => {
   const { id } = await ada.upload();
   await passHours(25);
   await claim(id);
@@ -107,7 +107,7 @@ test('a claim renews the lease, but not of what is marked', async () => {
   expect(await claim(id)).toBeUndefined();
 });
 
-test('a claim wins that is committed while the sweeper marks', async () => {
+test('a claim that commits while the sweeper is marking takes precedence', async () => {
   const { id } = await ada.upload();
   await passHours(25);
   let sweeping: Promise<void> | undefined;
@@ -121,14 +121,14 @@ test('a claim wins that is committed while the sweeper marks', async () => {
   expect(await filesOf(id)).toBe(2);
 });
 
-test('a lease that ends during a sweep is left for the next', async () => {
+test('a lease that expires during a sweep is left for the next sweep', async () => {
   const { id } = await ada.upload();
   const waitFor = () => sql(`update starling.uploads set lease_ends = now() where id = '${id}'`).then(() => true);
   await sweep({ ...system.services, caughtUp: { waitFor } });
   expect(await filesOf(id)).toBe(2);
 });
 
-test('very many pictures of unknown posts are spared until the operator agrees; others go meanwhile', async () => {
+test('a mass deletion of images of unknown posts needs the operator’s consent, but unused uploads are still deleted', async () => {
   const [{ id }, unused] = [await ada.upload(), await ada.upload()];
   await claim(id);
   await sql(`insert into starling.uploads select md5(n::text), '${ada.id}', 'post', 'claimed', now() from generate_series(1, 100) n`);
@@ -139,8 +139,8 @@ test('very many pictures of unknown posts are spared until the operator agrees; 
   expect(await filesOf(id)).toBe(0);
 });
 
-// The last one: the projections stay stopped.
-test('nothing goes while the read model is behind, whatever the node believes', async () => {
+// This test must be last, because it leaves the projections stopped.
+test('deletes nothing while the read model lags, even if the node reports that it has caught up', async () => {
   const { id } = await ada.upload();
   await system.stopProjections();
   await system.gql(`mutation { createPost(input: { text: "", media: [{ id: "${id}" }] }) { position } }`, {}, ada.token);

@@ -11,11 +11,11 @@ import { startSystem } from '../../../integration/gateway/system.ts';
 import { networkApi } from '../../../support/network-api.ts';
 import { networkRoutes } from '../../../../src/api/routes.ts';
 
-export type PictureSystem = Awaited<ReturnType<typeof startPictureSystem>>;
-export type Person = Awaited<ReturnType<PictureSystem['person']>>;
+export type MediaSystem = Awaited<ReturnType<typeof startMediaSystem>>;
+export type MediaUser = Awaited<ReturnType<MediaSystem['createUser']>>;
 
-/** A system with a gateway that takes pictures, and whose clock the test moves. */
-export async function startPictureSystem() {
+/** Starts a system whose gateway accepts uploads and runs on a manual clock. */
+export async function startMediaSystem() {
   const [system, folder] = await Promise.all([startSystem(), makeTempDir('pictures')]);
   const { log, database } = system;
   const clock = createManualClock();
@@ -37,14 +37,14 @@ export async function startPictureSystem() {
     caughtUp,
     folder: folder.path,
     filesIn: (name: 'incoming' | 'files') => readdir(join(folder.path, name), { recursive: true }),
-    async person(handle: string) {
+    async createUser(handle: string) {
       const { token, id } = await system.register(handle);
       return {
         id,
         token,
         upload: (form?: FormData | Blob) => upload(url, token, form),
         post: (media: readonly object[], more?: object) => postPictures(url, token, media, more),
-        /** Returns once the read model has it. */
+        /** Resolves once the read model has applied the mutation. */
         mutate: async (field: string) => (await gql(url, `mutation { it: ${field} }`, {}, token).finally(caughtUp)).it,
       };
     },

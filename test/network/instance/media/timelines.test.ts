@@ -14,10 +14,10 @@ beforeAll(async () => {
 });
 afterAll(() => system?.stop());
 
-const picture = '{ id url previewUrl width height animated description focus { x y } blurhash }';
-const edge = `{ node { id media ${picture} author { avatar ${picture} header ${picture} } } }`;
+const imageFields = '{ id url previewUrl width height animated description focus { x y } blurhash }';
+const edge = `{ node { id media ${imageFields} author { avatar ${imageFields} header ${imageFields} } } }`;
 
-test('pages from memory and pushes show pictures, and faces that change or go, as PostgreSQL does', async () => {
+test('pages from memory and subscriptions match PostgreSQL for post images and for changing avatars and header images', async () => {
   const [url] = system.urls;
   const { token, position } = await register(url, 'ada');
   const ask = (document: string) => gql(url, document, {}, token);
@@ -42,28 +42,28 @@ test('pages from memory and pushes show pictures, and faces that change or go, a
     await ask(`mutation { updateProfile(input: { ${change} }) { position } }`);
     const media = [{ id, description: `Step ${step}`, focus: { x: 0.5, y: -1 } }];
     await postPictures(url, token, media);
-    const pushed = await eventually(() => entries[step], 'the post is pushed');
-    expect(pushed).toMatchObject({ node: { media, author } });
-    // A mark that memory knows nothing of tells who has answered.
+    const delivered = await eventually(() => entries[step], 'the post is delivered');
+    expect(delivered).toMatchObject({ node: { media, author } });
+    // Change a column in PostgreSQL only, to detect which source served a page.
     await system.node.readSide!.database.query({ text: `update ${live}.posts set language = 'sql'` });
-    const remembered = await eventually(async () => {
+    const fromMemory = await eventually(async () => {
       const found = await pages('first');
       return found.every(({ source }) => source[0].node.language === null) && found;
-    }, 'memory answers');
+    }, 'the pages are served from memory');
     for (const [at, { edges, source }] of (await pages('last')).entries()) {
-      expect([source[0].node.language, edges[0]]).toEqual(['sql', pushed]);
-      expect(remembered[at].edges).toEqual(edges);
+      expect([source[0].node.language, edges[0]]).toEqual(['sql', delivered]);
+      expect(fromMemory[at].edges).toEqual(edges);
     }
   }
 });
 
-test('descriptions count against the room of the memory', async () => {
+test('alt text counts toward the timeline memory limit', async () => {
   const [url] = system.urls;
   const { log, readSide } = system.node;
   const { token } = await register(url, 'bob');
   const { id } = await upload(url, token);
-  const kept = async (bytesMax: number) =>
+  const countEntries = async (bytesMax: number) =>
     (await readSide!.database.transaction({}, (session) => loadTimelineIndex(session, log, bytesMax))).entries.count;
   for (let post = 0; post < 7; post++) await postPictures(url, token, [{ id, description: '鳥'.repeat(1_500) }]);
-  expect(await kept(7 * 3_000)).toBeLessThan(await kept(2 ** 20));
+  expect(await countEntries(7 * 3_000)).toBeLessThan(await countEntries(2 ** 20));
 });

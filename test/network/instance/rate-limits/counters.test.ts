@@ -8,7 +8,7 @@ import { decider } from '../../../../src/network/commands.ts';
 
 const hourMs = 3_600_000;
 
-/** An account that is opened now. `flood` says how many of 500 follows pass. */
+/** Simulates a new account. `flood` sends 500 follows, and returns how many were accepted. */
 function account(flags: Parameters<typeof readConfig>[0], address: string) {
   const clock = createManualClock();
   const transport = { publish: () => undefined, subscribe: async () => async () => undefined } as never;
@@ -31,16 +31,16 @@ function account(flags: Parameters<typeof readConfig>[0], address: string) {
   return { clock, flood };
 }
 
-test('a rate holds for an hour, and is higher once the account is not new', async () => {
+test('a rate limit applies per hour, and is higher once the account is no longer new', async () => {
   const { clock, flood } = account({}, '192.0.2.1');
-  for (const [hours, passing] of [
+  for (const [hours, accepted] of [
     [0.5, 100],
     [0.75, 0],
     [0.25, 100],
     [72, 400],
   ] as const) {
     await clock.advance(hours * hourMs);
-    expect(await flood()).toBe(passing);
+    expect(await flood()).toBe(accepted);
   }
 });
 
@@ -51,11 +51,11 @@ test.each([
   [{ rates: 'follows=7' }, '::1', 7],
   [{ rates: 'follows=9/2, new-days=0' }, '::1', 9],
   [{ rates: 'off' }, '192.0.2.1', 500],
-])('with %j, from %s, %i pass', async (flags, address, passing) => {
-  expect(await account(flags, address).flood()).toBe(passing);
+])('with %j, a client at %s has %i follows accepted', async (flags, address, accepted) => {
+  expect(await account(flags, address).flood()).toBe(accepted);
 });
 
-test.each(['likes=3', 'posts=0', 'posts=5/9', 'posts', 'constructor=1'])('--rates %s is refused', (rates) => {
+test.each(['likes=3', 'posts=0', 'posts=5/9', 'posts', 'constructor=1'])('--rates %s is rejected', (rates) => {
   expect(() => readConfig({ rates }, {})).toThrow(`--rates: "${rates}"`);
 });
 

@@ -13,7 +13,7 @@ async function countAccepted(times: number, action: (index: number) => Promise<s
   return codes.filter((code) => code === 'ok').length;
 }
 
-test('replies stop notifying a silent participant, while the conversation goes on', async () => {
+test('replies stop notifying a participant who has not responded, but are still accepted', async () => {
   const [ada, fan, accomplice, sender] = [await join(), await join(), await join(), await join()];
   for (const follower of [fan, accomplice]) await follower.act('follow', `handle: "${sender.handle}"`);
   const { id } = await accomplice.post(`@${ada.handle} @${fan.handle}`);
@@ -49,7 +49,7 @@ test('all upload routes share one limit, which deleting an upload does not reset
   for (const { status, headers } of responses) expect([status, Number(headers.get('retry-after')) > 60]).toEqual([429, true]);
 });
 
-test('all commands are limited, but users can still protect themselves and leave', async () => {
+test('all commands are limited, but users can still protect themselves and delete their account', async () => {
   const [ada, ben] = [await join(), await join()];
   const { id } = await ada.post('hello');
   expect(await countAccepted(4, (index) => ada.act('updateProfile', `bio: "${index}"`))).toBe(2);

@@ -24,7 +24,7 @@ describe('SendMessage', () => {
     given(annRegistered, sent, deleted).when(send).isAcceptedWithNothingToRecord();
   });
 
-  test('needs text or a picture', () => {
+  test('needs text or an image', () => {
     const media = [{ id: 'picture', width: 1, height: 1, animated: false, blurhash: '' }];
     given(annRegistered)
       .when({ ...send, text: ' ' })

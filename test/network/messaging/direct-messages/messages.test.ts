@@ -23,73 +23,79 @@ import type { WholeSystem } from '../../../support/whole-system.ts';
 import { readZip } from '../../../support/zip.ts';
 
 let system: WholeSystem;
-let pushes: PushService;
+let pushService: PushService;
 let warden: Online;
 let number = 0;
 
 beforeAll(async () => {
-  pushes = await startPushService();
-  system = await startWholeSystem({ livedIn: true, operators: 'nora', rates: 'on', pushServices: pushes.url });
+  pushService = await startPushService();
+  system = await startWholeSystem({ livedIn: true, operators: 'nora', rates: 'on', pushServices: pushService.url });
   warden = online(system.urls[0], 'nora', await tokenOf(system.urls[0], 'nora'));
 });
 afterAll(async () => {
   await system?.stop();
-  await pushes?.close();
+  await pushService?.close();
 });
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 const sql = (text: string) => system.node.readSide!.database.query({ text });
-const three = () => signUp(system.urls[0], `ann${++number}`, `ben${number}`, `cem${number}`);
+const threeUsers = () => signUp(system.urls[0], `ann${++number}`, `ben${number}`, `cem${number}`);
 const idOf = ({ handle }: Online) => userIdOf(handle as Handle, system.node.log.namespace);
-const elsewhere = ({ handle, token }: Online) => online(system.urls[1], handle, token);
-const now = async (who: Online, field: string) => (await system.caughtUp(), (await elsewhere(who).ask(`{ it: ${field} }`)).it);
-const relate = async (who: Online, how: string, other: Online) => (await who.act(how, `handle: "${other.handle}"`), system.caughtUp());
-const forgetting = async () => JSON.stringify(await readAll(await forgetDeleted(system.node.log, quiet)));
+const atOtherGateway = ({ handle, token }: Online) => online(system.urls[1], handle, token);
+const readLatest = async (user: Online, field: string) => (
+  await system.caughtUp(),
+  (await atOtherGateway(user).ask(`{ it: ${field} }`)).it
+);
+const relate = async (user: Online, mutation: string, other: Online) => (
+  await user.act(mutation, `handle: "${other.handle}"`),
+  system.caughtUp()
+);
+const logAfterErasure = async () => JSON.stringify(await readAll(await forgetDeleted(system.node.log, quiet)));
 
-/** The message with the id of its conversation as `talk`, or the code of the refusal. */
+/** Returns the message with its `conversationId`, or the error code. */
 async function send(from: Online, to: readonly { handle: string }[] | string, text: string, more: object = {}) {
   const document = `mutation ($input: SendMessageInput!) { sendMessage(input: $input) {
     message { id number conversation { id } media { url } } userErrors { code } } }`;
-  const named = typeof to === 'string' ? { conversationId: to } : { to: to.map(({ handle }) => handle) };
-  const { message, userErrors } = (await from.ask(document, { input: { ...named, text, ...more } })).sendMessage;
-  return userErrors[0]?.code ?? { ...message, talk: message?.conversation.id };
+  const target = typeof to === 'string' ? { conversationId: to } : { to: to.map(({ handle }) => handle) };
+  const { message, userErrors } = (await from.ask(document, { input: { ...target, text, ...more } })).sendMessage;
+  return userErrors[0]?.code ?? { ...message, conversationId: message?.conversation.id };
 }
 
-async function textsIn(who: Online, talk: string): Promise<string[] | undefined> {
-  const found = await now(who, `conversation(id: "${talk}") { messages { edges { node { text } } } }`);
+async function textsIn(user: Online, conversationId: string): Promise<string[] | undefined> {
+  const found = await readLatest(user, `conversation(id: "${conversationId}") { messages { edges { node { text } } } }`);
   return found?.messages.edges.map(({ node }: { node: { text: string } }) => node.text).toReversed();
 }
 
-async function listOf(who: Online, requests = false): Promise<string[]> {
-  const { edges } = await now(who, `conversations(requests: ${requests}) { edges { node { unread lastMessage { text } } } }`);
+async function listOf(user: Online, requests = false): Promise<string[]> {
+  const { edges } = await readLatest(user, `conversations(requests: ${requests}) { edges { node { unread lastMessage { text } } } }`);
   return edges.map(({ node }: { node: { unread: number; lastMessage: { text: string } } }) => `${node.lastMessage.text} ${node.unread}`);
 }
 
-test('two who begin at once begin the same conversation, and nobody else gets any of it', async () => {
-  const [ann, ben, cem] = await three();
-  const [first, second] = await Promise.all([send(ann, [ben], `#psst @${cem.handle}`), send(elsewhere(ben), [ann, ben], 'psst')]);
-  expect(first.talk).toBe(second.talk);
-  expect(await textsIn(ben, first.talk)).toHaveLength(2);
-  expect(await now(ben, `message(id: "${first.number}") { id }`)).toEqual({ id: first.id });
+test('two users who message each other concurrently share one conversation, which nobody else can access', async () => {
+  const [ann, ben, cem] = await threeUsers();
+  const [first, second] = await Promise.all([send(ann, [ben], `#psst @${cem.handle}`), send(atOtherGateway(ben), [ann, ben], 'psst')]);
+  expect(first.conversationId).toBe(second.conversationId);
+  expect(await textsIn(ben, first.conversationId)).toHaveLength(2);
+  expect(await readLatest(ben, `message(id: "${first.number}") { id }`)).toEqual({ id: first.id });
   for (const outsider of [cem, warden]) {
     for (const field of [
       `message(id: "${first.id}")`,
       `message(id: "${first.number}")`,
-      `conversation(id: "${first.talk}")`,
+      `conversation(id: "${first.conversationId}")`,
       `node(id: "${first.id}")`,
     ])
-      expect(await now(outsider, `${field} { id }`)).toBeNull();
-    expect(await send(outsider, first.talk, 'me too')).toBe('conversation-not-found');
-    expect(await outsider.act('markConversationRead', `id: "${first.talk}"`)).toBe('conversation-not-found');
+      expect(await readLatest(outsider, `${field} { id }`)).toBeNull();
+    expect(await send(outsider, first.conversationId, 'me too')).toBe('conversation-not-found');
+    expect(await outsider.act('markConversationRead', `id: "${first.conversationId}"`)).toBe('conversation-not-found');
     expect(await outsider.act('report', `messageId: "${first.id}" reason: "x"`)).toBe('message-not-found');
   }
-  expect(await now(cem, 'unreadNotifications')).toBe(0);
+  expect(await readLatest(cem, 'unreadNotifications')).toBe(0);
   expect(await ben.act('deleteMessage', `id: "${first.id}"`)).toBe('message-not-found');
   expect(await system.node.metrics.text()).toContain('command="SendMessage"');
 });
 
-test('bad input is refused, eight people are not, and a repeated command has one effect', async () => {
-  const [ann, ...others] = [...(await three()), ...(await three()), ...(await three())] as const;
+test('validates input, allows eight participants, and is idempotent', async () => {
+  const [ann, ...others] = [...(await threeUsers()), ...(await threeUsers()), ...(await threeUsers())] as const;
   const [ben] = others;
   for (const to of [[], [ann], others]) await expect(send(ann, to, 'hi')).rejects.toThrow('between 1 and 7 other people');
   await expect(send(ann, [ben], 'hi', { conversationId: 'x' })).rejects.toThrow('either');
@@ -97,114 +103,117 @@ test('bad input is refused, eight people are not, and a repeated command has one
   expect(await send(ann, [{ handle: 'no one' }], 'hi')).toBe('user-not-found');
   expect(await send(ann, [ben], ' ')).toBe('message-empty');
   expect(await send(ann, [ben], 'x'.repeat(2_001))).toBe('message-too-long');
-  expect(await textsIn(others[7], (await send(ann, others.slice(1), 'all')).talk)).toEqual(['all']);
+  expect(await textsIn(others[7], (await send(ann, others.slice(1), 'all')).conversationId)).toEqual(['all']);
   const once = await send(ann, [ben], 'once', { commandId: 'same' });
   await relate(ben, 'block', ann);
-  expect(await send(ann, once.talk, 'once', { commandId: 'same' })).toEqual(once);
-  expect(await textsIn(ann, once.talk)).toEqual(['once']);
+  expect(await send(ann, once.conversationId, 'once', { commandId: 'same' })).toEqual(once);
+  expect(await textsIn(ann, once.conversationId)).toEqual(['once']);
 });
 
-test('messages, read marks and deletions are pushed across gateways; hidden marks are not', async () => {
-  const [ann, ben, cem] = await three();
-  const changes = elsewhere(ann).listen('messageChanges { message { text } deletedId conversation { readMarks { upTo } } }');
+test('delivers messages, read receipts and deletions across gateways, except disabled read receipts', async () => {
+  const [ann, ben, cem] = await threeUsers();
+  const changes = atOtherGateway(ann).listen('messageChanges { message { text } deletedId conversation { readMarks { upTo } } }');
   let seen = 0;
-  const next = async () => (await eventually(() => changes.entries.length > seen, 'a push'), changes.entries[seen++]);
+  const next = async () => (await eventually(() => changes.entries.length > seen, 'a subscription event'), changes.entries[seen++]);
   expect(await next()).toMatchObject({ conversation: null });
-  // One who leaves takes nothing from those who stay.
-  const leaving = elsewhere(cem).listen('messageChanges { deletedId }');
+  // Closing one subscription must not affect the others.
+  const leaving = atOtherGateway(cem).listen('messageChanges { deletedId }');
   await eventually(() => leaving.entries.length > 0, 'a second subscription has begun');
   await leaving.stop();
   await send(ben, [cem], 'not for ann');
-  const { talk } = await send(ann, [ben], 'a request');
-  const read = () => ben.act('markConversationRead', `id: "${talk}" upTo: "999999999999999999"`);
+  const { conversationId } = await send(ann, [ben], 'a request');
+  const read = () => ben.act('markConversationRead', `id: "${conversationId}" upTo: "999999999999999999"`);
   expect(await next()).toMatchObject({ message: { text: 'a request' } });
   await read();
-  const answer = await send(ben, talk, 'yes');
+  const reply = await send(ben, conversationId, 'yes');
   expect(await next()).toMatchObject({ message: { text: 'yes' }, conversation: { readMarks: [] } });
-  const second = await send(ann, talk, 'good');
+  const second = await send(ann, conversationId, 'good');
   await next();
   expect(await listOf(ben)).toEqual(['good 1', 'not for ann 0']);
   await read();
   expect(await next()).toMatchObject({ conversation: { readMarks: [{ upTo: second.number }] } });
 
   await ben.act('changePrivacy', 'hidesReadMarks: true');
-  await send(ann, talk, 'and?');
+  await send(ann, conversationId, 'and?');
   expect(await next()).toMatchObject({ conversation: { readMarks: [] } });
   await read();
   await ben.act('changePrivacy', 'hidesReadMarks: false');
-  await ben.act('deleteMessage', `id: "${answer.id}"`);
-  expect(await next()).toMatchObject({ deletedId: answer.id, conversation: { readMarks: [{ upTo: second.number }] } });
+  await ben.act('deleteMessage', `id: "${reply.id}"`);
+  expect(await next()).toMatchObject({ deletedId: reply.id, conversation: { readMarks: [{ upTo: second.number }] } });
   await ann.act('changePrivacy', 'hidesReadMarks: true');
-  expect(await now(ann, `conversation(id: "${talk}") { readMarks { upTo } }`)).toEqual({ readMarks: [] });
+  expect(await readLatest(ann, `conversation(id: "${conversationId}") { readMarks { upTo } }`)).toEqual({ readMarks: [] });
 });
 
-test('a block refuses, and what crossed it never arrives; a group goes on', async () => {
-  const [ann, ben, cem] = await three();
-  const [{ talk }, group] = [await send(ann, [ben], 'before'), await send(cem, [ann, ben], 'hello')];
+test('a block rejects new messages and permanently drops those in flight, while a group conversation continues', async () => {
+  const [ann, ben, cem] = await threeUsers();
+  const [{ conversationId }, group] = [await send(ann, [ben], 'before'), await send(cem, [ann, ben], 'hello')];
   await relate(ben, 'block', ann);
-  for (const to of [talk, [ben, warden]]) expect(await send(ann, to, 'no')).toBe('conversation-closed');
-  expect(await textsIn(ben, talk)).toEqual([]);
-  // As from a gateway that had not heard of the block yet.
+  for (const to of [conversationId, [ben, warden]]) expect(await send(ann, to, 'no')).toBe('conversation-closed');
+  expect(await textsIn(ben, conversationId)).toEqual([]);
+  // Simulate a gateway that has not seen the block yet.
   const messageId = newTimedId(system.node.clock, system.node.random) as MessageId;
   await system.node.commands.send(idOf(ann), { type: 'SendMessage', messageId, to: [idOf(ben)], text: 'crossed', standing: 'answered' });
-  await send(ann, group.talk, 'during');
+  await send(ann, group.conversationId, 'during');
   await ben.act('unblock', `handle: "${ann.handle}"`);
-  await send(ann, talk, 'after');
-  expect([await textsIn(ben, talk), await textsIn(ann, talk)]).toEqual([
+  await send(ann, conversationId, 'after');
+  expect([await textsIn(ben, conversationId), await textsIn(ann, conversationId)]).toEqual([
     ['before', 'after'],
     ['before', 'crossed', 'after'],
   ]);
-  expect([await textsIn(ben, group.talk), await textsIn(cem, group.talk)]).toEqual([['hello'], ['hello', 'during']]);
+  expect([await textsIn(ben, group.conversationId), await textsIn(cem, group.conversationId)]).toEqual([['hello'], ['hello', 'during']]);
 });
 
-test('a stranger takes one line among the requests and soon has to wait; a muted or limited one takes none', async () => {
-  const [spammer, ben, cem] = await three();
+test('a stranger gets one entry in message requests and is rate limited, and a muted or limited user gets none', async () => {
+  const [spammer, ben, cem] = await threeUsers();
   for (let at = 0; at < 10; at++) await send(spammer, [[ben], [ben, cem], [ben, warden]][at % 3]!, `spam${at}`);
   await expect(send(spammer, [ben], 'more')).rejects.toThrow('RATE_LIMITED');
-  expect([await listOf(ben), await listOf(ben, true), await now(ben, 'unreadConversations')]).toEqual([[], ['spam9 4'], 0]);
+  expect([await listOf(ben), await listOf(ben, true), await readLatest(ben, 'unreadConversations')]).toEqual([[], ['spam9 4'], 0]);
   await send(ben, [spammer], 'go on');
   await send(spammer, [ben], 'thanks');
-  expect(await now(ben, 'unreadConversations')).toBe(1);
+  expect(await readLatest(ben, 'unreadConversations')).toBe(1);
   await relate(ben, 'mute', spammer);
-  expect([await listOf(ben, true), await now(ben, 'unreadConversations')]).toEqual([[], 0]);
+  expect([await listOf(ben, true), await readLatest(ben, 'unreadConversations')]).toEqual([[], 0]);
   await warden.act('decide', `handle: "${spammer.handle}" measures: [LIMIT] words: "spam"`);
   expect(await listOf(cem, true)).toEqual([]);
   await relate(cem, 'follow', spammer);
   expect(await listOf(cem)).toEqual(['spam7 3']);
 });
 
-test('the archive gives back what gets a message, unless it is muted; Web Push names only who is welcome', async () => {
-  const [ann, ben, cem] = await three();
+test('a new message unarchives a conversation unless it is muted, and Web Push skips muted conversations and strangers', async () => {
+  const [ann, ben, cem] = await threeUsers();
   await relate(ann, 'follow', ben);
-  const { talk } = await send(ben, [ann, cem], 'one');
-  const archive = () => ann.act('archiveConversation', `id: "${talk}"`);
+  const { conversationId } = await send(ben, [ann, cem], 'one');
+  const archive = () => ann.act('archiveConversation', `id: "${conversationId}"`);
   await archive();
   expect(await listOf(ann)).toEqual([]);
-  await send(ben, talk, 'two');
-  await ann.ask(`mutation { muteConversation(id: "${talk}") { userErrors { code } } }`);
-  expect([await listOf(ann), await now(ann, 'unreadConversations')]).toEqual([['two 2'], 0]);
+  await send(ben, conversationId, 'two');
+  await ann.ask(`mutation { muteConversation(id: "${conversationId}") { userErrors { code } } }`);
+  expect([await listOf(ann), await readLatest(ann, 'unreadConversations')]).toEqual([['two 2'], 0]);
   await archive();
-  const device = pushes.newDevice(await now(ann, 'webPushKey'));
+  const device = pushService.newDevice(await readLatest(ann, 'webPushKey'));
   const input = { ...device.subscription, mentions: false, answers: false };
   await ann.ask('mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { userErrors { code } } }', { input });
-  await send(ben, talk, 'three');
+  await send(ben, conversationId, 'three');
   await send(cem, [ann], 'a stranger');
   const welcome = await send(ben, [ann], 'secret');
   expect(await listOf(ann)).toEqual(['secret 1']);
-  await eventually(() => device.got.length, 'a push');
-  expect(device.got).toMatchObject([{ title: ben.handle, body: 'New message', path: `messages/${welcome.talk}` }]);
+  await eventually(() => device.got.length, 'a Web Push notification');
+  expect(device.got).toMatchObject([{ title: ben.handle, body: 'New message', path: `messages/${welcome.conversationId}` }]);
 });
 
-test('moderators read the reported message alone, also a deleted one, and can delete it', async () => {
-  const [ann, ben, cem] = await three();
+test('moderators can read only the reported message, even after its deletion, and can delete it', async () => {
+  const [ann, ben, cem] = await threeUsers();
   const [threat, insult] = [await send(ann, [ben], 'a threat'), await send(ann, [ben], 'an insult')];
   const about = ({ id }: { id: string }) => `handle: "${ann.handle}" postId: "${id}"`;
-  expect(JSON.stringify(await now(warden, `moderation { case(${about(threat)}) { post { text } } }`))).not.toContain('threat');
+  expect(JSON.stringify(await readLatest(warden, `moderation { case(${about(threat)}) { post { text } } }`))).not.toContain('threat');
   await ann.act('deleteMessage', `id: "${threat.id}"`);
-  expect(await forgetting()).not.toContain('a threat');
+  expect(await logAfterErasure()).not.toContain('a threat');
   await relate(ben, 'block', ann);
   for (const { id } of [threat, insult]) expect(await ben.act('report', `messageId: "${id}" reason: "look"`)).toBeUndefined();
-  const { cases } = await now(warden, 'moderation { cases(first: 100) { post { text isMessage deleted edits { text } } above { text } } }');
+  const { cases } = await readLatest(
+    warden,
+    'moderation { cases(first: 100) { post { text isMessage deleted edits { text } } above { text } } }',
+  );
   expect(cases.slice(-2)).toMatchObject([
     { post: { text: 'a threat', isMessage: true, deleted: true }, above: [] },
     { post: { text: 'an insult', isMessage: true, deleted: false }, above: [] },
@@ -212,24 +221,24 @@ test('moderators read the reported message alone, also a deleted one, and can de
   expect(JSON.stringify(await system.runJob({ job: 'list-reports', arguments: {} }, quiet))).toMatch(/an insult.*a threat/);
   expect(await cem.act('report', `postId: "${threat.id}" author: "${ann.handle}" reason: "x"`)).toBe('post-not-found');
   expect(await warden.act('decide', `${about(insult)} measures: [DELETE] words: "no"`)).toBeUndefined();
-  expect(await textsIn(ann, insult.talk)).toEqual([]);
-  expect((await forgetting()).match(/a threat|an insult/g)).toEqual(['a threat']);
+  expect(await textsIn(ann, insult.conversationId)).toEqual([]);
+  expect((await logAfterErasure()).match(/a threat|an insult/g)).toEqual(['a threat']);
 });
 
-test('pictures need their signed link; an export has all, and a deleted account leaves nothing', async ({ onTestFinished }) => {
-  const [ann, ben, cem] = await three();
+test('images need a signed URL, exports include messages, and deleting an account removes its messages', async ({ onTestFinished }) => {
+  const [ann, ben, cem] = await threeUsers();
   const { node, urls } = system;
   const { database } = node.readSide!;
-  const pictures = { uploads: createUploads(database), storage: await openStorage(node.media!, node.clock) };
+  const images = { uploads: createUploads(database), storage: await openStorage(node.media!, node.clock) };
   const sweepLater = async () => {
-    await sweep({ ...node, ...node.readSide!, images: pictures });
+    await sweep({ ...node, ...node.readSide!, images });
     await sql(`update starling.uploads set lease_ends = lease_ends - interval '2 days'`);
-    await sweep({ ...node, ...node.readSide!, images: pictures });
+    await sweep({ ...node, ...node.readSide!, images });
   };
   const media = [{ id: (await upload(urls[0], ann.token!)).id }];
   expect(await send(ben, [ann], '', { media })).toBe('media-not-found');
   const sent = await send(ann, [ben, cem], 'my <last> words', { media });
-  await send(ben, sent.talk, 'farewell');
+  await send(ben, sent.conversationId, 'farewell');
   await sweepLater();
   const [{ url }] = sent.media;
   expect([(await download(url)).status, (await download(url.split('?')[0])).status]).toEqual([200, 404]);
@@ -245,26 +254,26 @@ test('pictures need their signed link; an export has all, and a deleted account 
   expect(exported('outbox.json')).not.toContain('words');
 
   await ann.act('deleteAccount', 'password: "correct horse battery"');
-  await send(cem, sent.talk, 'we go on');
-  expect(await textsIn(ben, sent.talk)).toEqual(['farewell', 'we go on']);
+  await send(cem, sent.conversationId, 'we go on');
+  expect(await textsIn(ben, sent.conversationId)).toEqual(['farewell', 'we go on']);
   await sweepLater();
-  expect(await pictures.storage.store.get(`${media[0]!.id}.original`)).toBeUndefined();
+  expect(await images.storage.store.get(`${media[0]!.id}.original`)).toBeUndefined();
   for (const rows of ['messages where sender', 'deliveries where user_id', 'conversations where user_id'])
     expect(await sql(`select from ${live}.${rows} = '${idOf(ann)}'`)).toEqual([]);
-  expect(await forgetting()).not.toContain('<last>');
+  expect(await logAfterErasure()).not.toContain('<last>');
 });
 
-test('the machine room and the statistics show not even that messages are sent', async () => {
-  const [ann, ben] = await three();
+test('the operations dashboard and statistics do not reveal that direct messages are sent', async () => {
+  const [ann, ben] = await threeUsers();
   await send(ann, [ben], 'unseen');
   await ann.post('seen');
   const rates = async () => JSON.stringify(await warden.ask('{ machineRoom { rates { type } } }'));
   await eventually(async () => (await rates()).includes('CreatePost'), 'the post is counted');
   expect(await rates()).not.toMatch(/message/i);
-  expect(JSON.stringify(await now(ben, 'statistics { runs { edges { node { byType { type } } } } }'))).not.toMatch(/message/i);
+  expect(JSON.stringify(await readLatest(ben, 'statistics { runs { edges { node { byType { type } } } } }'))).not.toMatch(/message/i);
 });
 
-test('verify finds a message that went to the wrong person, and a replay mends it', async () => {
+test('verify detects a message delivered to the wrong user, and a replay repairs it', async () => {
   const { log, readSide, media } = system.node;
   const options = { sample: { users: 1, seed: 1 }, media };
   const faults = async () =>

@@ -6,7 +6,7 @@ import type { PostRow } from '../../../../../src/network/model/post-row.ts';
 import { Entry } from '../../../../../src/network/feeds/timelines/entry.ts';
 import { PostItem } from '../../../../../src/network/feeds/timelines/subscriptions/post-item.ts';
 import { invalidationsOf } from '../../../../../src/network/feeds/timelines/subscriptions/invalidations.ts';
-import { breathe, userIdNumber } from './world.ts';
+import { flushTasks, userIdNumber } from './world.ts';
 
 const user = userIdNumber(1);
 const ids = ['a', 'b', 'c'] as PostId[];
@@ -27,6 +27,6 @@ test('a queued change is dropped if its post becomes hidden before it is sent', 
     postsById: async (lookups) => lookups.map(({ id }) => (id === 'b' && sent.length > 0 ? null : rowOf(id))),
   });
   stream.attach({ deliver: ({ postId }) => void sent.push(postId), whenWritable: () => undefined, ended: () => undefined });
-  await breathe();
+  await flushTasks();
   expect(sent).toEqual(['a', 'c']);
 });

@@ -5,8 +5,8 @@ import { comparePositions } from '../../../../../src/events/position.ts';
 import type { Position } from '../../../../../src/events/position.ts';
 import type { PostStream } from '../../../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
 import { seededRandom } from '../../../../../src/platform/random.ts';
-import { breathe, createWorld, userIdNumber } from './world.ts';
-import type { Happened, World } from './world.ts';
+import { flushTasks, createWorld, userIdNumber } from './world.ts';
+import type { HistoryEntry, World } from './world.ts';
 import type { PostItem } from '../../../../../src/network/feeds/timelines/subscriptions/post-item.ts';
 import { seedsToRun } from '../../../../support/seeds.ts';
 
@@ -119,8 +119,8 @@ async function check(seed: number): Promise<number> {
     () => clients.length > 0 && resume(pick(clients)),
     () => here.advance(1 + Math.floor(random.float() * 4)),
     () => here.advance(1 + Math.floor(random.float() * 4)),
-    () => here.answerOne(),
-    () => here.answerOne(),
+    () => here.executeOne(),
+    () => here.executeOne(),
     () => here.deliverOne(),
     () => here.deliverOne(),
     () => random.float() < 0.3 && here.failOne(),
@@ -129,29 +129,29 @@ async function check(seed: number): Promise<number> {
     () => toRelease.shift()?.(),
   ];
 
-  await breathe();
+  await flushTasks();
   for (let step = 0; step < 120; step += 1) {
     await pick(steps)();
-    await breathe(2);
+    await flushTasks(2);
   }
   // Resume failed subscriptions, as a client would, and run until everything is idle.
   for (let round = 0; round < 500; round += 1) {
     here.advance(here.history.length);
-    here.answerOne();
+    here.executeOne();
     here.deliverOne();
     here.wakeOne();
     while (toRelease.length > 0) toRelease.shift()?.();
-    await breathe(2);
+    await flushTasks(2);
     for (const client of clients) if (client.failed) resume(client);
     if (here.idle() && toRelease.length === 0 && round > 20) break;
   }
-  await breathe(8);
+  await flushTasks(8);
   for (const client of clients) verifyDeliveries(seed, client, here.history);
   await here.feed.close();
   return clients.reduce((sum, { deliveries }) => sum + deliveries.length, 0);
 }
 
-function verifyDeliveries(seed: number, client: Client, history: readonly Happened[]): void {
+function verifyDeliveries(seed: number, client: Client, history: readonly HistoryEntry[]): void {
   const where = `seed ${seed}, ${JSON.stringify(client.timeline)} from ${client.start.commit}`;
   for (const [index, { entry }] of client.deliveries.entries()) {
     const before = index === 0 ? client.start : client.deliveries[index - 1]!.entry.position;
@@ -173,7 +173,7 @@ function verifyDeliveries(seed: number, client: Client, history: readonly Happen
 function relationBetween(
   client: Client,
   author: UserId,
-  history: readonly Happened[],
+  history: readonly HistoryEntry[],
   from: number,
   length: number,
 ): 'always' | 'never' | 'changed' {

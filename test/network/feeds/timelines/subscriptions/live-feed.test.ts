@@ -5,7 +5,7 @@ import { catchUpEventsMax, catchUpsMax } from '../../../../../src/network/feeds/
 import type { PostStream } from '../../../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
 import { limits } from '../../../../../src/config/limits.ts';
 import { eventually } from '../../../../support/wait-for.ts';
-import { breathe, createWorld, userIdNumber } from './world.ts';
+import { flushTasks, createWorld, userIdNumber } from './world.ts';
 import type { World } from './world.ts';
 
 const [ann, ben] = [userIdNumber(1), userIdNumber(2)];
@@ -46,15 +46,15 @@ function slowReceiver() {
 test('a follow delivers no earlier posts, and an unfollow stops delivery immediately', async () => {
   world = createWorld();
   const received = collect(world.feed.homeTimeline(ann, undefined));
-  await breathe();
+  await flushTasks();
   await world.post(ben);
-  await breathe();
+  await flushTasks();
   await world.follow(ann, ben);
   const after = await world.post(ben);
-  await breathe();
+  await flushTasks();
   await world.unfollow(ann, ben);
   await world.post(ben);
-  await breathe();
+  await flushTasks();
   expect(received.ids).toEqual([after]);
 });
 
@@ -63,13 +63,13 @@ test('a subscription without a cursor starts at the time of subscribing, however
   await world.post(ann);
   world.advance();
   const received = collect(world.feed.userTimeline(null, ann, undefined));
-  await breathe();
+  await flushTasks();
   const since = await world.post(ann);
   world.advance();
-  await breathe();
-  world.answerOne();
+  await flushTasks();
+  world.executeOne();
   world.deliverOne();
-  await breathe();
+  await flushTasks();
   expect(received.ids).toEqual([since]);
 });
 
@@ -77,35 +77,35 @@ test('fails with NOT_CAUGHT_UP, without further queries, if the read model falls
   world = createWorld({ manual: true });
   await world.post(ann);
   world.advance();
-  await breathe();
+  await flushTasks();
   const received = collect(world.feed.userTimeline(null, ann, await world.tail()));
-  await breathe();
+  await flushTasks();
   world.advance(-1);
   vi.spyOn(world.caughtUp, 'waitFor').mockResolvedValue(false);
-  world.answerOne();
+  world.executeOne();
   world.deliverOne();
-  await breathe();
+  await flushTasks();
   expect(received.error).toMatchObject({ extensions: { code: 'NOT_CAUGHT_UP' } });
   expect(world.counts.snapshots).toBe(1);
 });
 
 test('does not load posts that have no subscribers, and loads a batch with one query', async () => {
   world = createWorld({ manual: true });
-  await breathe();
+  await flushTasks();
   collect(world.feed.userTimeline(null, ann, undefined));
-  await breathe();
-  world.answerOne();
+  await flushTasks();
+  world.executeOne();
   world.deliverOne();
-  await breathe();
+  await flushTasks();
   // While the feed waits for the read model to apply the first post, the others accumulate into one batch.
   for (let post = 0; post < 10; post += 1) await world.post(ann);
   for (let post = 0; post < 10; post += 1) await world.post(ben);
-  await breathe();
+  await flushTasks();
   world.advance(100);
   for (let turn = 0; turn < 20; turn += 1) {
-    world.answerOne();
+    world.executeOne();
     world.deliverOne();
-    await breathe();
+    await flushTasks();
   }
   expect(world.counts.postsToDeliver).toBeLessThanOrEqual(2);
   expect(comparePositions(world.feed.position, await world.tail())).toBe(0);
@@ -113,59 +113,59 @@ test('does not load posts that have no subscribers, and loads a batch with one q
 
 test('does not treat a post as deleted when a database crash has temporarily lost it', async () => {
   world = createWorld({ manual: true });
-  await breathe();
+  await flushTasks();
   const received = collect(world.feed.userTimeline(null, ann, undefined));
-  await breathe();
+  await flushTasks();
   while (!world.idle()) {
-    world.answerOne();
+    world.executeOne();
     world.deliverOne();
-    await breathe();
+    await flushTasks();
   }
   const post = await world.post(ann);
   world.advance();
-  await breathe();
+  await flushTasks();
   // The read model has announced the post, but loses it before the feed's query runs.
   world.advance(-1);
-  world.answerOne();
+  world.executeOne();
   world.deliverOne();
-  await breathe();
+  await flushTasks();
   expect(received.ids).toEqual([]);
   world.advance();
   for (let turn = 0; turn < 10; turn += 1) {
     world.wakeOne();
-    await breathe();
-    world.answerOne();
+    await flushTasks();
+    world.executeOne();
     world.deliverOne();
-    await breathe();
+    await flushTasks();
   }
   expect(received.ids).toEqual([post]);
 });
 
 test('a subscriber who joins while a post is being delivered receives it once', async () => {
   world = createWorld({ manual: true });
-  await breathe();
+  await flushTasks();
   const others = Array.from({ length: 130 }, () => collect(world.feed.userTimeline(null, ann, undefined)));
-  await breathe();
+  await flushTasks();
   while (!world.idle()) {
-    world.answerOne();
+    world.executeOne();
     world.deliverOne();
-    await breathe();
+    await flushTasks();
   }
   const late = collect(world.feed.userTimeline(null, ann, undefined));
-  await breathe();
+  await flushTasks();
   // The late subscriber's snapshot is taken before the post, and its result arrives while the feed is paused in the middle of the fan-out.
-  world.answerOne();
+  world.executeOne();
   const post = await world.post(ann);
   world.advance();
-  await breathe();
+  await flushTasks();
   const first = others[0]!;
   const stopWatching = world.whenPaused(
     () => first.ids.length === 1 && others.at(-1)!.ids.length === 0,
     () => world.deliverOne('oldest'),
   );
-  world.answerOne();
+  world.executeOne();
   world.deliverOne('newest');
-  await breathe(10);
+  await flushTasks(10);
   expect(stopWatching(), 'the snapshot arrived during the pause').toBe(true);
   expect(late.ids).toEqual([post]);
   for (const { ids } of others) expect(ids).toEqual([post]);
@@ -173,43 +173,43 @@ test('a subscriber who joins while a post is being delivered receives it once', 
 
 test('applies the timeline’s rules to a post that arrived during the catch-up and was not loaded yet', async () => {
   world = createWorld({ manual: true });
-  await breathe();
+  await flushTasks();
   const [birds, all] = ['bird', null].map((tag) => collect(world.feed.publicTimeline(null, tag, undefined)));
-  await breathe();
+  await flushTasks();
   // The queries have run, but their results are still in flight.
-  world.answerOne();
-  world.answerOne();
+  world.executeOne();
+  world.executeOne();
   const post = await world.post(ann);
   world.advance();
-  await breathe();
+  await flushTasks();
   for (let turn = 0; turn < 10; turn += 1) {
     world.deliverOne('oldest');
-    await breathe();
-    world.answerOne();
+    await flushTasks();
+    world.executeOne();
   }
   expect([birds!.ids, all!.ids]).toEqual([[], [post]]);
 });
 
 test('applies the timeline’s rules to a queued post that was later loaded for another subscriber', async () => {
   world = createWorld({ manual: true });
-  await breathe();
+  await flushTasks();
   const slow = world.feed.publicTimeline(null, 'bird', undefined);
   const quick = collect(world.feed.publicTimeline(null, null, undefined));
-  await breathe();
-  world.answerOne();
-  world.answerOne();
+  await flushTasks();
+  world.executeOne();
+  world.executeOne();
   const post = await world.post(ann);
   world.advance();
-  await breathe();
+  await flushTasks();
   // Both have joined before the post is read.
   for (let turn = 0; turn < 2; turn += 1) world.deliverOne();
-  await breathe();
+  await flushTasks();
   expect([...slow.waiting()]).toMatchObject([{ postId: post, loaded: false }]);
-  world.answerOne();
+  world.executeOne();
   world.deliverOne();
-  await breathe();
+  await flushTasks();
   const birds = collect(slow);
-  await breathe();
+  await flushTasks();
   expect([birds.ids, quick.ids]).toEqual([[], [post]]);
 });
 
@@ -218,10 +218,10 @@ test('a thousand simultaneous subscribers cause no log reads, and only a few con
   await world.post(ann);
   const since = await world.tail();
   for (let post = 0; post < 3; post += 1) await world.post(ann);
-  await breathe();
+  await flushTasks();
   const before = { ...world.counts };
   const all = Array.from({ length: 1_000 }, () => collect(world.feed.userTimeline(null, ann, since)));
-  await breathe(50);
+  await flushTasks(50);
   expect(all.every(({ ids }) => ids.length === 3)).toBe(true);
   expect(world.counts).toMatchObject({ reads: 0, subscribes: before.subscribes, tails: before.tails, snapshots: 1_000 });
   expect(world.counts.snapshotsAtOnceMax).toBeLessThanOrEqual(catchUpsMax);
@@ -235,7 +235,7 @@ test('clients that resume from the same snapshot position share their items', as
     const stream = world.feed.userTimeline(null, ann, { ...(await world.tail()), commit: 0 });
     stream.attach({ deliver: (entry) => void entries.add(entry), whenWritable: () => undefined, ended: () => undefined });
   }
-  await breathe(10);
+  await flushTasks(10);
   expect(entries.size).toBe(1);
 });
 
@@ -244,13 +244,13 @@ test('a queue overflow fails with CONSUMER_TOO_SLOW and releases the queued item
   const stream = world.feed.homeTimeline(ann, undefined);
   let error: Error | undefined;
   stream.attach({ deliver: () => undefined, whenWritable: () => new Promise(() => undefined), ended: (cause) => (error = cause) });
-  await breathe();
+  await flushTasks();
   for (let post = 0; post < limits.subscriberBufferEntriesMax; post += 1) await world.post(ann);
-  await breathe(20);
+  await flushTasks(20);
   expect(error).toBeUndefined();
   expect([...stream.waiting()]).toHaveLength(limits.subscriberBufferEntriesMax);
   await world.post(ann);
-  await breathe(20);
+  await flushTasks(20);
   expect(error).toMatchObject({ extensions: { code: 'CONSUMER_TOO_SLOW' } });
   expect([...stream.waiting()]).toEqual([]);
 });
@@ -266,7 +266,7 @@ test('a subscriber with slow resolvers receives a whole burst, but its queue is 
   for (let push = 0; push < 3 * limits.subscriberBufferEntriesMax; push += 1) stream.push(item);
   while (delivered < 3 * limits.subscriberBufferEntriesMax) {
     read();
-    await breathe(1);
+    await flushTasks(1);
   }
   expect(error).toBeUndefined();
   for (let push = 0; push <= limits.subscriberExecutionsWaitingMax; push += 1) stream.push(item);
@@ -280,7 +280,7 @@ test('closing the feed ends a stream exactly once', async () => {
   const ends: unknown[] = [];
   const stream = world.feed.homeTimeline(ann, undefined);
   stream.attach({ deliver: () => undefined, whenWritable: () => undefined, ended: (error) => ends.push(error) });
-  await breathe();
+  await flushTasks();
   await world.feed.close();
   stream.end();
   expect(ends).toEqual([undefined]);
@@ -291,10 +291,10 @@ test('buffers items until a sink is attached', async () => {
   const items = Array.from({ length: 3 }, () => ({ loaded: true, gone: false }));
   stream.begin(items.slice(0, 2));
   stream.push(items[2]!);
-  await breathe();
+  await flushTasks();
   const delivered: object[] = [];
   stream.attach({ deliver: (item) => void delivered.push(item), whenWritable: () => undefined, ended: () => undefined });
-  await breathe();
+  await flushTasks();
   expect(delivered).toEqual(items);
 });
 
@@ -305,7 +305,7 @@ test('applies backpressure to catch-up items too', async () => {
   stream.attach({ deliver: () => receiver.take(() => (delivered += 1)), whenWritable: receiver.room, ended: () => undefined });
   stream.begin(Array.from({ length: 3 }, () => ({ loaded: true, gone: false })));
   for (const expected of [0, 1, 2, 3]) {
-    await breathe();
+    await flushTasks();
     expect(delivered).toBe(expected);
     receiver.makeRoom(1);
   }
@@ -317,18 +317,18 @@ test('an unfollow drops the author’s queued posts, and following again does no
   const receiver = slowReceiver();
   const stream = world.feed.homeTimeline(ann, undefined);
   stream.attach({ deliver: ({ postId }) => receiver.take(() => ids.push(postId)), whenWritable: receiver.room, ended: () => undefined });
-  await breathe();
+  await flushTasks();
   await world.follow(ann, ben);
   await world.post(ben);
   const own = await world.post(ann);
   await world.post(ben);
-  await breathe();
+  await flushTasks();
   await world.unfollow(ann, ben);
   await world.follow(ann, ben);
   const after = await world.post(ben);
-  await breathe();
+  await flushTasks();
   receiver.makeRoom(10);
-  await breathe();
+  await flushTasks();
   expect(ids).toEqual([own, after]);
 });
 
@@ -343,9 +343,9 @@ test('a sink that throws ends its own stream and no other', async () => {
     ended: (cause) => (error = cause),
   });
   const other = collect(world.feed.userTimeline(null, ann, undefined));
-  await breathe();
+  await flushTasks();
   const post = await world.post(ann);
-  await breathe();
+  await flushTasks();
   expect(error?.message).toBe('broken');
   expect(other.ids).toEqual([post]);
 });
@@ -354,10 +354,10 @@ test('a catch-up restarts when its recording overflows, and misses nothing', asy
   world = createWorld({ manual: true });
   const first = await world.post(ann);
   world.advance();
-  await breathe();
+  await flushTasks();
   const received = collect(world.feed.homeTimeline(ann, { ...(await world.tail()), commit: 0 }));
-  await breathe();
-  world.answerOne();
+  await flushTasks();
+  world.executeOne();
   for (let change = 0; change <= catchUpEventsMax; change += 1) await world.unfollow(ann, ben);
   const last = await world.post(ann);
   world.advance(world.history.length);
@@ -365,8 +365,8 @@ test('a catch-up restarts when its recording overflows, and misses nothing', asy
   await eventually(() => comparePositions(world.feed.position, end) === 0, 'the feed has processed all events');
   for (let turn = 0; turn < 2; turn += 1) {
     world.deliverOne();
-    await breathe();
-    world.answerOne();
+    await flushTasks();
+    world.executeOne();
   }
   expect(received.ids).toEqual([first, last]);
   expect(world.counts.snapshots).toBe(2);

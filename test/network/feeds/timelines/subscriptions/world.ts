@@ -23,30 +23,30 @@ import type { Random } from '../../../../../src/platform/random.ts';
 import { eventTypes } from '../../../../../src/network/events.ts';
 import { startTimelines } from '../../../../../src/network/feeds/timelines/start.ts';
 
-export interface Happened {
+export interface HistoryEntry {
   readonly position: Position;
   readonly userId: UserId;
   readonly event: DomainEvent;
 }
 
-/** A request to the fake read model: answered from its state when the test says so, and delivered when the test says so. */
-interface Pending {
-  readonly answer: () => unknown;
-  answered?: { readonly value: unknown };
+/** A query to the fake read model. The test decides when it executes, and separately when its result arrives. */
+interface PendingQuery {
+  readonly execute: () => unknown;
+  executed?: { readonly value: unknown };
   readonly resolve: (value: unknown) => void;
   readonly reject: (error: Error) => void;
 }
 
 /**
- * A log, a read model behind it and a live feed, in which nothing moves by itself: a test decides when the read model advances, when it answers and
- * when waits are over. `manual: false` lets everything happen as soon as it can.
+ * Creates an in-memory log, a fake read model and a live feed. With `manual: true`, the test decides when the read model advances, when
+ * queries complete and when sleeps end. Otherwise everything happens as soon as possible.
  */
 export function createWorld(options: { random?: Random; manual?: boolean } = {}) {
   const random = options.random ?? seededRandom(1);
   const manual = options.manual ?? false;
   const log = createMemoryLog({ eventTypes, random });
-  const history: Happened[] = [];
-  const pending: Pending[] = [];
+  const history: HistoryEntry[] = [];
+  const pending: PendingQuery[] = [];
   const sleeping: (() => void)[] = [];
   const waiters = new Set<{ position: Position; resolve: (reached: boolean) => void }>();
   const counts = { subscribes: 0, reads: 0, tails: 0, snapshots: 0, postsToDeliver: 0, snapshotsAtOnce: 0, snapshotsAtOnceMax: 0 };
@@ -79,28 +79,28 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
     return head.position;
   };
 
-  const ask = <T>(answer: () => T): Promise<T> => {
-    if (!manual) return Promise.resolve().then(answer);
+  const query = <T>(execute: () => T): Promise<T> => {
+    if (!manual) return Promise.resolve().then(execute);
     return new Promise((resolve, reject) => {
-      pending.push({ answer, resolve: resolve as (value: unknown) => void, reject });
+      pending.push({ execute, resolve: resolve as (value: unknown) => void, reject });
     });
   };
 
-  const seen = () => history.slice(0, applied);
+  const appliedEvents = () => history.slice(0, applied);
   const postsNow = (): Map<PostId, PostRow> => {
     const posts = new Map<PostId, PostRow>();
-    for (const { position, userId, event } of seen()) {
+    for (const { position, userId, event } of appliedEvents()) {
       if (event.type === 'PostCreated') posts.set(event.postId, postRow(event.postId, userId, position));
       if (event.type === 'PostDeleted') posts.delete(event.postId);
     }
     return posts;
   };
-  /** What stood in timelines and was deleted. */
-  const goneNow = (): RemovedEntry[] => {
-    const created = new Map<PostId, Happened>();
-    return seen().flatMap((happened) => {
-      const { event, position: endedAt } = happened;
-      if (event.type === 'PostCreated') created.set(event.postId, happened);
+  /** The entries of deleted posts. */
+  const removedNow = (): RemovedEntry[] => {
+    const created = new Map<PostId, HistoryEntry>();
+    return appliedEvents().flatMap((entry) => {
+      const { event, position: endedAt } = entry;
+      if (event.type === 'PostCreated') created.set(event.postId, entry);
       const post = event.type === 'PostDeleted' ? created.get(event.postId) : undefined;
       return post === undefined || event.type !== 'PostDeleted'
         ? []
@@ -109,7 +109,7 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
   };
   const followeesNow = (viewer: UserId): UserId[] => {
     const followees = new Set<UserId>();
-    for (const { userId, event } of seen()) {
+    for (const { userId, event } of appliedEvents()) {
       if (userId !== viewer) continue;
       if (event.type === 'UserFollowed') followees.add(event.followeeId);
       if (event.type === 'UserUnfollowed') followees.delete(event.followeeId);
@@ -136,24 +136,24 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
       entries: entries.slice(0, limit + 1).map((row) => ({ row, mentionedIds: [] })),
     };
   };
-  const counted = async <T>(answer: () => T): Promise<T> => {
+  const counted = async <T>(execute: () => T): Promise<T> => {
     counts.snapshots += 1;
     counts.snapshotsAtOnce += 1;
     counts.snapshotsAtOnceMax = Math.max(counts.snapshotsAtOnceMax, counts.snapshotsAtOnce);
-    return ask(answer).finally(() => {
+    return query(execute).finally(() => {
       counts.snapshotsAtOnce -= 1;
     });
   };
 
   const readModel = {
-    // Nobody is locked here.
+    // These tests have no private accounts.
     newFollowers: async (events: readonly { user: UserId; position: Position }[]) => ({
       position: events.at(-1)!.position,
       followers: events.map(({ user }) => [user]),
     }),
     postsToDeliver: (ids: readonly PostId[]) => {
       counts.postsToDeliver += 1;
-      return ask(() => {
+      return query(() => {
         const posts = postsNow();
         return {
           position: positionOfReadModel(),
@@ -180,14 +180,14 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
           after,
           limit,
         );
-        const gone = goneNow().filter(({ ownerId, endedAt }) => owners.includes(ownerId) && comparePositions(endedAt, after) > 0);
-        const reset = seen().some(
+        const gone = removedNow().filter(({ ownerId, endedAt }) => owners.includes(ownerId) && comparePositions(endedAt, after) > 0);
+        const reset = appliedEvents().some(
           ({ userId, event, position }) => userId === viewer && event.type.endsWith('ollowed') && comparePositions(position, after) > 0,
         );
         return { ...found, gone: gone.slice(0, limit + 1), reset };
       }),
     removedEntries: (ids: readonly PostId[]) =>
-      ask(() => ({ position: positionOfReadModel(), entries: goneNow().filter(({ postId }) => ids.includes(postId)) })),
+      query(() => ({ position: positionOfReadModel(), entries: removedNow().filter(({ postId }) => ids.includes(postId)) })),
     userCatchUp: (_viewer: UserId | null, author: UserId, after: Position | undefined, limit: number) =>
       counted(() =>
         snapshot(
@@ -197,11 +197,11 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
           limit,
         ),
       ),
-    // Nobody here writes a hashtag.
+    // These tests post no hashtags.
     publicCatchUp: (_viewer: UserId | null, tag: string | null, after: Position | undefined, limit: number) =>
       counted(() =>
         snapshot(
-          () => (tag === null ? seen().map(({ userId }) => userId) : []),
+          () => (tag === null ? appliedEvents().map(({ userId }) => userId) : []),
           () => [],
           after,
           limit,
@@ -252,7 +252,7 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
   let atPause = () => {};
   const clock: Clock = {
     now: () => 0,
-    // Every look takes so long that the feed makes a pause.
+    // Each reading advances the clock enough to make the feed yield to the event loop.
     monotonicMs() {
       atPause();
       return (time += 1_000);
@@ -303,31 +303,31 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
     follow: (viewer: UserId, followeeId: UserId) => append(viewer, { type: 'UserFollowed', followeeId }),
     unfollow: (viewer: UserId, followeeId: UserId) => append(viewer, { type: 'UserUnfollowed', followeeId }),
     tail: async () => (await log.tail())?.position ?? { logId: log.id, commit: 0, index: 0 },
-    /** The fake read model looks at its state for one request, whose answer is then on its way. */
-    answerOne() {
-      const request = pick(pending.filter(({ answered }) => answered === undefined));
-      if (request) request.answered = { value: request.answer() };
+    /** Executes one pending query against the current state. Its result is in flight until `deliverOne`. */
+    executeOne() {
+      const request = pick(pending.filter(({ executed }) => executed === undefined));
+      if (request) request.executed = { value: request.execute() };
     },
     deliverOne(which: 'any' | 'oldest' | 'newest' = 'any') {
-      const answered = pending.filter((request) => request.answered !== undefined);
-      const request = which === 'any' ? pick(answered) : answered.at(which === 'oldest' ? 0 : -1);
+      const executed = pending.filter((request) => request.executed !== undefined);
+      const request = which === 'any' ? pick(executed) : executed.at(which === 'oldest' ? 0 : -1);
       if (request === undefined) return;
       pending.splice(pending.indexOf(request), 1);
-      request.resolve(request.answered?.value);
+      request.resolve(request.executed?.value);
     },
     failOne() {
       const request = pick(pending);
       if (request === undefined) return;
       pending.splice(pending.indexOf(request), 1);
-      request.reject(new DatabaseUnavailable('gone for a moment'));
+      request.reject(new DatabaseUnavailable('simulated outage'));
     },
-    /** Does something as soon as `condition` holds at a pause of the feed. The function it returns tells whether that has been. */
+    /** Runs `act` the first time that the feed yields while `condition` holds. The returned function reports whether that has happened. */
     whenPaused(condition: () => boolean, act: () => void): () => boolean {
       let acted = false;
       atPause = () => {
         if (acted || !condition()) return;
         acted = true;
-        // The pause begins behind this look at the clock.
+        // The feed yields right after this reading of the clock.
         queueMicrotask(act);
       };
       return () => acted;
@@ -340,8 +340,8 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
 
 export type World = ReturnType<typeof createWorld>;
 
-/** Lets everything run that can run. */
-export async function breathe(turns = 4): Promise<void> {
+/** Lets all pending asynchronous work run. */
+export async function flushTasks(turns = 4): Promise<void> {
   for (let turn = 0; turn < turns; turn += 1) await nextTurn();
 }
 

@@ -9,20 +9,20 @@ import { limits } from '../../../../src/config/limits.ts';
 import { Decoder } from '../../../../src/media/decoder.ts';
 import { download, formOf, sample } from '../../../support/pictures.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startPictureSystem } from './system.ts';
-import type { Person, PictureSystem } from './system.ts';
+import { startMediaSystem } from './system.ts';
+import type { MediaUser, MediaSystem } from './system.ts';
 import sharp from 'sharp';
 
-let system: PictureSystem;
-let ada: Person;
+let system: MediaSystem;
+let ada: MediaUser;
 beforeAll(async () => {
-  system = await startPictureSystem();
-  ada = await system.person('ada');
+  system = await startMediaSystem();
+  ada = await system.createUser('ada');
 });
 afterAll(() => system.stop());
-const uploadsUnderWay = (count: number) =>
+const waitForUploadsInFlight = (count: number) =>
   eventually(async () => (await system.filesIn('incoming')).length === 2 * count, `${count} uploads have a folder with a file`);
-afterEach(() => uploadsUnderWay(0));
+afterEach(() => waitForUploadsInFlight(0));
 
 const photo = sample('location.jpg');
 const plain = (width: number, height: number, channels: 3 | 4 = 3) =>
@@ -30,7 +30,7 @@ const plain = (width: number, height: number, channels: 3 | 4 = 3) =>
 const statusOf = async (url: string) => (await download(url)).status;
 const unsigned = (url: string) => url.split('?')[0]!;
 
-describe('what is served', () => {
+describe('a served image', () => {
   test.each([
     ['orientation-6.jpg', { format: 'jpeg', width: 480, height: 640 }],
     ['location.jpg', { format: 'jpeg' }],
@@ -39,14 +39,14 @@ describe('what is served', () => {
     ['transparent.png', { format: 'webp', hasAlpha: true }],
     ['animated.gif', { format: 'webp', width: 96, height: 96, pages: 12, delay: Array.from({ length: 12 }, () => 80) }],
     ['animated.webp', { format: 'webp', pages: 12 }],
-  ])('of %s is its pixels alone', async (name, expected) => {
-    const taken = await ada.upload(formOf(sample(name)));
-    const [original, small] = await Promise.all([download(taken.url), download(taken.previewUrl)]);
+  ])('from %s is re-encoded without metadata', async (name, expected) => {
+    const uploaded = await ada.upload(formOf(sample(name)));
+    const [original, small] = await Promise.all([download(uploaded.url), download(uploaded.previewUrl)]);
     const [large, preview] = await Promise.all([sharp(original.bytes).metadata(), sharp(small.bytes).metadata()]);
     expect(large).toMatchObject(expected);
     expect(original.headers['content-type']).toBe(`image/${expected.format}`);
     const blurhash = expect.toSatisfy((hash: string) => isBlurhashValid(hash).result);
-    expect(taken).toMatchObject({ width: large.width, height: large.height, animated: 'pages' in expected, blurhash });
+    expect(uploaded).toMatchObject({ width: large.width, height: large.height, animated: 'pages' in expected, blurhash });
     expect([preview.format, preview.pages ?? 1]).toEqual(['webp', 1]);
     for (const { exif, icc, xmp, iptc, orientation } of [large, preview]) expect(exif ?? icc ?? xmp ?? iptc ?? orientation).toBeUndefined();
     if (expected.format !== 'jpeg') return;
@@ -54,17 +54,17 @@ describe('what is served', () => {
     for (const [channel, red] of [220, 40, 40].entries()) expect(Math.abs(corner[channel]! - red)).toBeLessThanOrEqual(2);
   });
 
-  test('has nothing that was hidden behind the picture, in a file of the largest size', async () => {
+  test('omits data appended to the upload, even at the maximum file size', async () => {
     const { url } = await ada.upload(formOf(Buffer.concat([photo, Buffer.alloc(limits.mediaBytesMax - photo.length, 'hidden')])));
     expect((await download(url)).bytes.includes('hidden')).toBe(false);
   });
 
-  test('is limited by its area, and by what WebP can hold', async () => {
+  test('is scaled to the pixel limit and to the maximum dimensions of WebP', async () => {
     expect(await ada.upload(formOf(await plain(4_000, 3_000).jpeg().toBuffer()))).toMatchObject({ width: 3_326, height: 2_494 });
     expect(await ada.upload(formOf(await plain(10, 20_000, 4).png().toBuffer()))).toMatchObject({ width: 8, height: 16_383 });
   });
 
-  test.each([64, 900])('comes in ranges, and not again to who has it (%i pixels wide)', async (side) => {
+  test.each([64, 900])('supports range and conditional requests (%i pixels wide)', async (side) => {
     const noise = sharp({
       create: { width: side, height: side, channels: 3, background: 'grey', noise: { type: 'gaussian', mean: 128, sigma: 60 } },
     });
@@ -79,7 +79,7 @@ describe('what is served', () => {
   });
 });
 
-describe('what is refused', () => {
+describe('an upload is rejected', () => {
   const file = (name: string) => () => formOf(sample(name));
   const fields = (given: Parameters<typeof formOf>[1]) => () => formOf(photo, given);
   const raw =
@@ -89,44 +89,50 @@ describe('what is refused', () => {
   const part = (rest: string) => raw(`--b\r\nContent-Disposition: form-data; ${rest}`);
   test.each<[string, number, string, string, () => FormData | Blob | Promise<FormData>]>([
     ['HEIC', 422, 'type-unsupported', 'Use JPEG instead', file('photo.heic')],
-    ['half a file', 422, 'unreadable', 'damaged', file('cut-off.jpg')],
+    ['a truncated file', 422, 'unreadable', 'damaged', file('cut-off.jpg')],
     ['text', 422, 'unreadable', 'not an image', file('not-a-picture.jpg')],
     ['SVG', 422, 'type-unsupported', 'SVG files', file('drawing.svg')],
     ['TIFF', 422, 'type-unsupported', 'TIFF files', async () => formOf(await plain(8, 8).tiff().toBuffer())],
     ['an empty file', 422, 'unreadable', 'not an image', () => formOf(Buffer.alloc(0))],
     ['128 megapixels', 422, 'too-large', '70', file('too-many-pixels.png')],
-    ['36 progressive ones', 422, 'too-large', '34', async () => formOf(await plain(6_000, 6_000).jpeg({ progressive: true }).toBuffer())],
+    [
+      'a progressive JPEG of 36 megapixels',
+      422,
+      'too-large',
+      '34',
+      async () => formOf(await plain(6_000, 6_000).jpeg({ progressive: true }).toBuffer()),
+    ],
     ['600 frames', 422, 'too-long', '500', file('many-frames.gif')],
     ['12 frames of 4.2 megapixels', 422, 'too-long', '48', () => formOf(sample('animated.gif').fill(Buffer.from([0, 8]), 6, 10))],
-    ['a byte too many', 413, 'file-too-large', '16 MiB', () => formOf(Buffer.alloc(limits.mediaBytesMax + 1))],
-    ['far too many', 413, 'file-too-large', '16 MiB', () => formOf(Buffer.alloc(2 * limits.mediaBytesMax))],
+    ['a file one byte over the limit', 413, 'file-too-large', '16 MiB', () => formOf(Buffer.alloc(limits.mediaBytesMax + 1))],
+    ['a file far over the limit', 413, 'file-too-large', '16 MiB', () => formOf(Buffer.alloc(2 * limits.mediaBytesMax))],
     ['two files', 413, 'too-many-files', 'one', fields({ file: new Blob(['x']) })],
     ['no file', 422, 'file-missing', '"file"', part('name="focus"\r\n\r\n0,0\r\n--b--')],
-    ['a long description', 422, 'field-invalid', '1500', fields({ description: 'x'.repeat(1_501) })],
-    ['NUL in it', 422, 'field-invalid', 'NUL', fields({ description: 'a\0b' })],
-    ['a focus outside', 422, 'field-invalid', '-1 to 1', fields({ focus: '0,2' })],
-    ['half a focus', 422, 'field-invalid', '-1 to 1', fields({ focus: '0,' })],
-    ['another purpose', 422, 'field-invalid', 'avatar', fields({ purpose: 'constructor' })],
+    ['overlong alt text', 422, 'field-invalid', '1500', fields({ description: 'x'.repeat(1_501) })],
+    ['alt text with NUL', 422, 'field-invalid', 'NUL', fields({ description: 'a\0b' })],
+    ['a focal point out of range', 422, 'field-invalid', '-1 to 1', fields({ focus: '0,2' })],
+    ['an incomplete focal point', 422, 'field-invalid', '-1 to 1', fields({ focus: '0,' })],
+    ['an unknown purpose', 422, 'field-invalid', 'avatar', fields({ purpose: 'constructor' })],
     ['JSON', 400, 'form-invalid', 'multipart', raw('{}', 'application/json')],
     ['no boundary', 400, 'form-invalid', 'multipart', raw('x', 'multipart/form-data')],
     ['an empty body', 400, 'form-invalid', 'complete', raw('')],
-    ['a form that ends in its file', 400, 'form-invalid', 'complete', part('name="file"; filename="a"\r\n\r\nabc')],
-    ['one that ends in a field', 400, 'form-invalid', 'complete', part('name="focus"\r\n\r\nabc')],
-    ['one that ends in a header', 400, 'form-invalid', 'complete', part('na')],
-    ['one whose header never ends', 422, 'file-missing', '"file"', part('name="file"\r\n--b--\r\n')],
+    ['a form truncated in its file', 400, 'form-invalid', 'complete', part('name="file"; filename="a"\r\n\r\nabc')],
+    ['a form truncated in a field', 400, 'form-invalid', 'complete', part('name="focus"\r\n\r\nabc')],
+    ['a form truncated in a header', 400, 'form-invalid', 'complete', part('na')],
+    ['a form with an unterminated header', 422, 'file-missing', '"file"', part('name="file"\r\n--b--\r\n')],
   ])(
-    '%s: %i',
-    async (_, status, code, cure, form) => {
+    'for %s, with status %i',
+    async (_, status, code, hint, form) => {
       expect(await ada.upload(await form())).toMatchObject({
         status,
-        error: { code: `media-${code}`, message: expect.stringContaining(cure) },
+        error: { code: `media-${code}`, message: expect.stringContaining(hint) },
       });
     },
     20_000,
   );
 
-  test('more unused uploads than anybody needs, until one is used', async () => {
-    const hoarder = await system.person('hoarder');
+  test('while the user has too many unused uploads', async () => {
+    const hoarder = await system.createUser('hoarder');
     const { id } = await hoarder.upload();
     await system.database.query({
       text: 'insert into starling.uploads select md5(n::text), owner, purpose, state, lease_ends from starling.uploads, generate_series(2, $2) n where id = $1',
@@ -137,7 +143,7 @@ describe('what is refused', () => {
     expect((await hoarder.upload()).status).toBe(200);
   });
 
-  test('a picture for which too many wait, and one that takes too long', async () => {
+  test('when the decoder’s queue is full, or decoding times out', async () => {
     const decoder = new Decoder(system.clock);
     onTestFinished(() => decoder.close());
     const job = { path: import.meta.filename, folder: system.folder };
@@ -148,7 +154,7 @@ describe('what is refused', () => {
     expect(await outcomes[1]).toContain('is no picture');
   });
 
-  test('pictures while their store is away, but no text', async () => {
+  test('while the media store is unavailable, but text posts still work', async () => {
     const { url } = await ada.upload();
     await rename(`${system.folder}/files`, `${system.folder}/away`);
     onTestFinished(() => rename(`${system.folder}/away`, `${system.folder}/files`));
@@ -159,12 +165,12 @@ describe('what is refused', () => {
   });
 });
 
-describe('a client that has sent half', () => {
+describe('a client that has sent half of its request', () => {
   async function sendHalf(token = ada.token, path = '/media', whole = new Response(formOf(photo))) {
     const body = Buffer.from(await whole.arrayBuffer());
     const socket = connect(system.port, '127.0.0.1');
-    let answer = '';
-    socket.on('data', (bytes) => (answer += bytes.toString())).on('error', () => undefined);
+    let response = '';
+    socket.on('data', (bytes) => (response += bytes.toString())).on('error', () => undefined);
     const headers = [
       'Host: localhost',
       `Authorization: Bearer ${token}`,
@@ -176,36 +182,36 @@ describe('a client that has sent half', () => {
     return {
       socket,
       sendRest: () => socket.write(body.subarray(body.length >> 1)),
-      status: () => eventually(() => Number(answer.split(' ')[1]), 'an answer'),
+      status: () => eventually(() => Number(response.split(' ')[1]), 'a response'),
     };
   }
 
-  test('has minutes for a picture, but 30 seconds for anything else or without a token', async () => {
+  test('gets minutes to finish an upload, but 30 seconds for other requests or without a valid token', async () => {
     const query = await sendHalf(ada.token, '/graphql', Response.json({ query: '{ __typename }' }));
     const [phone, stranger] = [await sendHalf(), await sendHalf('wrong')];
     expect(await stranger.status()).toBe(401);
-    await uploadsUnderWay(1);
+    await waitForUploadsInFlight(1);
     await system.clock.advance(limits.requestTimeoutMs + 2_000);
     expect(await query.status()).toBe(408);
-    await eventually(() => stranger.socket.destroyed, 'the stranger is cut off');
+    await eventually(() => stranger.socket.destroyed, 'the unauthenticated client is disconnected');
     await system.clock.advance(9 * 60_000);
     phone.sendRest();
     expect(await phone.status()).toBe(200);
     phone.socket.destroy();
   });
 
-  test('holds one of few places, and leaves nothing behind when it hangs up', async () => {
+  test('occupies one of the user’s upload slots, and leaves no files when it disconnects', async () => {
     const clients = await Promise.all(Array.from({ length: limits.uploadsAtOncePerUserMax }, () => sendHalf()));
-    await uploadsUnderWay(clients.length);
+    await waitForUploadsInFlight(clients.length);
     expect((await ada.upload()).status).toBe(429);
     for (const { socket } of clients) socket.destroy();
-    await uploadsUnderWay(0);
+    await waitForUploadsInFlight(0);
     expect((await ada.upload()).status).toBe(200);
   });
 });
 
 describe('posts and profiles', () => {
-  test('an upload needs its own signature, which ends', async () => {
+  test('an unattached upload is served only with its own signature, which expires', async () => {
     const [{ url }, other] = [await ada.upload(), await ada.upload()];
     for (const query of ['', new URL(other.url).search, '?signature=é']) expect(await statusOf(unsigned(url) + query)).toBe(404);
     await system.clock.advance(limits.uploadLeaseMs);
@@ -214,7 +220,7 @@ describe('posts and profiles', () => {
     expect(await statusOf(url)).toBe(404);
   });
 
-  test('a post shows its pictures to all, until the moment it is deleted; it can be written again', async () => {
+  test('a post’s images are public until it is deleted, and can then be attached again', async () => {
     const described = formOf(photo, { description: 'Möwen "am" Meer \\ 🌊', focus: '0.5,-1' });
     const [first, second] = [await ada.upload(described), await ada.upload(described)];
     const { post } = await ada.post([{ id: second.id, description: 'better', focus: null }, { id: first.id }]);
@@ -229,15 +235,15 @@ describe('posts and profiles', () => {
     expect(await statusOf(post.media[1].url)).toBe(200);
   });
 
-  test('a command that is repeated makes one post, and is not taken for one with other pictures', async () => {
+  test('a retry creates one post, and reusing its command id with other images is rejected', async () => {
     const [{ id }, other, once] = [await ada.upload(), await ada.upload(), { commandId: 'once' }];
     expect(await ada.post([{ id }], once)).toEqual(await ada.post([{ id }], once));
     expect((await ada.post([{ id: other.id }], once)).userErrors).toMatchObject([{ code: 'command-id-reused' }]);
     expect([await statusOf(other.url), await statusOf(unsigned(other.url))]).toEqual([200, 404]);
   });
 
-  test('a post takes up to four different pictures of its author', async () => {
-    const [{ id }, foreign] = [await ada.upload(), await (await system.person('bob')).upload()];
+  test('a post accepts up to four distinct images that its author uploaded', async () => {
+    const [{ id }, foreign] = [await ada.upload(), await (await system.createUser('bob')).upload()];
     for (const wrong of [foreign.id, '0'.repeat(32), '\0'])
       expect((await ada.post([{ id }, { id: wrong }])).userErrors).toEqual([{ code: 'media-not-found', field: ['input', 'media', '1'] }]);
     await expect(ada.post([{ id }, { id }])).rejects.toThrow('once');
@@ -245,12 +251,17 @@ describe('posts and profiles', () => {
     expect((await ada.post([])).userErrors).toMatchObject([{ code: 'post-empty' }]);
   });
 
-  test('faces are cut to size, stay, change, and go with the account', async () => {
-    const eve = await system.person('eve');
-    const face = (purpose: string) => eve.upload(formOf(sample('animated.gif'), { purpose }));
+  test('avatars and header images are cropped, can be replaced or removed, and are hidden by a suspension', async () => {
+    const eve = await system.createUser('eve');
+    const uploadAs = (purpose: string) => eve.upload(formOf(sample('animated.gif'), { purpose }));
     const update = async (input: string) =>
       (await eve.mutate(`updateProfile(input: { ${input} }) { user { bio avatar { id } header { id } } }`)).user;
-    const [avatar, header, next, posted] = [await face('avatar'), await face('header'), await face('avatar'), await face('post')];
+    const [avatar, header, next, posted] = [
+      await uploadAs('avatar'),
+      await uploadAs('header'),
+      await uploadAs('avatar'),
+      await uploadAs('post'),
+    ];
     const statuses = () => Promise.all([avatar, header, next, posted].map(({ url }) => statusOf(unsigned(url))));
     expect([avatar, header]).toMatchObject([
       { width: 400, height: 400, animated: false },
@@ -268,9 +279,9 @@ describe('posts and profiles', () => {
     expect(await statuses()).toEqual([404, 404, 404, 404]);
   });
 
-  test.each(['followers', 'unheard-of'])('a post in the log whose visibility is "%s" is closed', async (visibility) => {
+  test.each(['followers', 'unheard-of'])('a stored post with the visibility "%s" is treated as followers-only', async (visibility) => {
     const { log, clock, random } = system.services;
-    const author = await system.person(visibility.slice(0, 5));
+    const author = await system.createUser(visibility.slice(0, 5));
     const { id, url } = await author.upload();
     const [postId, stream] = [newPostId(clock, random), userStreamOf(author.id as UserId)];
     const details = { visibility: visibility as 'followers', media: [{ id, width: 1, height: 1, animated: false, blurhash: '' }] };
