@@ -21,10 +21,11 @@ import type { WholeSystem } from '../support/whole-system.ts';
 import { fieldsOf, pathsOf, walk } from './canary-walk.ts';
 import type { Values } from './canary-walk.ts';
 
-// Ada writes secrets, each with a word of its own, and everybody asks everything. The tests go on from each other.
+// Ada writes private content, each item with a unique canary word. Every reader then crawls every API, and may find only the canaries meant
+// for them. The tests share state and must run in order.
 
-/** Who may find which. The stranger has asked to follow, is in the talk, and is an operator. */
-const mayFind: Readonly<Record<string, readonly string[]>> = {
+/** The canaries that each reader may find. The stranger has a pending follow request, takes part in the thread, and is an operator. */
+const allowedCanaries: Readonly<Record<string, readonly string[]>> = {
   follower: ['canaryearly', 'canarynamed', 'canaryplain'],
   named: ['canaryletter', 'canarynamed'],
   former: [],
@@ -37,13 +38,13 @@ const logLines: string[] = [];
 let system: WholeSystem;
 let ada: Online;
 let readers: Online[];
-/** Open posts of the talk. */
-let root: Written, answer: Written;
+/** The public posts of the thread. */
+let root: Written, reply: Written;
 let since: string;
-const closed: Written[] = [];
-/** Ids, and the words that they stand for. */
+const secretPosts: Written[] = [];
+/** Maps the ids and URLs of private content to its canary word. */
 const secretIds = new Map<string, string>();
-let letter = { id: '0', number: '0', conversation: { id: '0' } };
+let directMessage = { id: '0', number: '0', conversation: { id: '0' } };
 let adaIds: { id: string; number: string };
 const owned = new Map<string, { list: string; listNumber: string; tracker: string }>();
 const walked = new Map<string, Map<string, string>>();
@@ -52,7 +53,7 @@ beforeAll(async () => {
   system = await startWholeSystem({ ...settings, logger: pino({ level: 'debug' }, { write: (line) => void logLines.push(line) }) });
   const [url] = system.urls;
   const [author, follower, named, former] = await signUp(url, 'ada', 'follower', 'named', 'former');
-  // Nobody can sign up under the handle of an operator.
+  // An operator's handle is reserved, so this account cannot be created by signing up.
   const handle = 'stranger' as Handle;
   await system.node.commands.send(userIdOf(handle, system.node.log.namespace), {
     type: 'RegisterUser',
@@ -62,21 +63,21 @@ beforeAll(async () => {
   });
   const stranger = online(url, handle, await tokenOf(url, handle));
   [ada, readers] = [author, [follower, named, former, stranger, online(url, 'nobody')]];
-  for (const person of [follower, former]) await person.act('follow', 'handle: "ada"');
-  for (const person of [follower, named, former, stranger]) {
-    const { made, launched } = await person.ask(`mutation { followTag(input: { tag: "moth" }) { position }
+  for (const user of [follower, former]) await user.act('follow', 'handle: "ada"');
+  for (const user of [follower, named, former, stranger]) {
+    const { made, launched } = await user.ask(`mutation { followTag(input: { tag: "moth" }) { position }
       made: createList(input: { title: "Friends" }) { list { id } } launched: launchTracker(input: { track: ["moth"] }) { tracker { id } } }`);
-    await person.act('addToList', `id: "${made.list.id}", handle: "ada"`);
-    const lists = (await (await fetch(`${url}/api/v1/lists`, { headers: { authorization: `Bearer ${person.token}` } })).json()) as {
+    await user.act('addToList', `id: "${made.list.id}", handle: "ada"`);
+    const lists = (await (await fetch(`${url}/api/v1/lists`, { headers: { authorization: `Bearer ${user.token}` } })).json()) as {
       id: string;
     }[];
-    owned.set(person.handle, { list: made.list.id, listNumber: lists[0]!.id, tracker: launched.tracker.id });
+    owned.set(user.handle, { list: made.list.id, listNumber: lists[0]!.id, tracker: launched.tracker.id });
   }
   root = await stranger.post('An open moth');
-  answer = await ada.post('An open answer', { inReplyTo: root.id });
+  reply = await ada.post('An open answer', { inReplyTo: root.id });
   since = (await ada.ask('mutation { lockAccount { position } }')).lockAccount.position;
-  const early = await whisper('canaryearly');
-  for (const mark of ['like', 'bookmark']) assert.equal(await former.act(mark, `id: "${early.id}"`), undefined);
+  const early = await postSecret('canaryearly');
+  for (const reaction of ['like', 'bookmark']) assert.equal(await former.act(reaction, `id: "${early.id}"`), undefined);
   const account = (await (await fetch(`${url}/api/v1/accounts/lookup?acct=ada`)).json()) as { id: string };
   adaIds = { id: (await ada.ask('{ viewer { id } }')).viewer.id, number: account.id };
 });
@@ -84,17 +85,17 @@ afterAll(() => system?.stop());
 
 const numberOf = ({ url }: Written) => url.split('/').at(-1)!;
 
-async function whisper(word: string, more: object = {}, text = ''): Promise<Written> {
+async function postSecret(word: string, more: object = {}, text = ''): Promise<Written> {
   const post = await ada.post(`${word} moth #moth #moth${word} ${text}`, { contentWarning: word, ...more });
-  closed.push(post);
-  for (const id of [post.id, post.url, ...post.media.map((picture) => picture.id)]) secretIds.set(id, word);
+  secretPosts.push(post);
+  for (const id of [post.id, post.url, ...post.media.map((image) => image.id)]) secretIds.set(id, word);
   return post;
 }
 
 function valuesFor({ handle }: Online): Values {
   const { list, listNumber, tracker } = owned.get(handle) ?? owned.get('follower')!;
-  const posts = [root, answer, ...closed];
-  const [ids, numbers] = [posts.map(({ id }) => id), [...posts.map(numberOf), letter.number]];
+  const posts = [root, reply, ...secretPosts];
+  const [ids, numbers] = [posts.map(({ id }) => id), [...posts.map(numberOf), directMessage.number]];
   const each = (names: string, values: Values[string]) => Object.fromEntries(names.split(' ').map((name) => [name, values]));
   return {
     ...each('id ids postId :tweet_id', ids),
@@ -106,36 +107,36 @@ function valuesFor({ handle }: Online): Values {
     ...each('tracker.id trackerId :tracker_id', [tracker]),
     ...each('* :part', ['none']),
     others: ['moth', ids.at(-1)!, numberOf(posts.at(-1)!)],
-    'node.id': [...closed.map(({ id }) => id), letter.id],
+    'node.id': [...secretPosts.map(({ id }) => id), directMessage.id],
     'threadChanges.id': [root.id],
-    'message.id': [letter.id, letter.number],
-    'conversation.id': [letter.conversation.id],
+    'message.id': [directMessage.id, directMessage.number],
+    'conversation.id': [directMessage.conversation.id],
     'accounts/:id': [adaIds.number],
     'feed/:user_id': [handle],
-    'media/:id': closed.flatMap(({ media }) => media.map(({ id }) => id)),
+    'media/:id': secretPosts.flatMap(({ media }) => media.map(({ id }) => id)),
     ':variant': ['small'],
-    url: closed.map(({ url }) => url),
+    url: secretPosts.map(({ url }) => url),
   };
 }
 
-function questionsOf(reader: Online): string[] {
-  const query = `q=moth&pinned=true&user_id=${adaIds.id}&${closed.map((post) => `id[]=${numberOf(post)}`).join('&')}`;
+function requestsOf(reader: Online): string[] {
+  const query = `q=moth&pinned=true&user_id=${adaIds.id}&${secretPosts.map((post) => `id[]=${numberOf(post)}`).join('&')}`;
   return [...fieldsOf('Query', valuesFor(reader)), ...pathsOf(valuesFor(reader), query)];
 }
 
-/** An id that the question names is no news. */
-function secretsIn(text: string, question = ''): string[] {
-  const byId = [...secretIds].filter(([id]) => text.includes(id) && !question.includes(id.split('/').at(-1)!));
+/** An id that the request itself contains is not a leak. */
+function secretsIn(text: string, request = ''): string[] {
+  const byId = [...secretIds].filter(([id]) => text.includes(id) && !request.includes(id.split('/').at(-1)!));
   return [...new Set([...(text.match(/canary[a-z]+/g) ?? []), ...byId.map(([, word]) => word)])].toSorted();
 }
 
-function leaksTo({ handle }: Online, answers: Iterable<readonly [string, string]>): string[] {
-  return [...answers].flatMap(([question, text]) =>
-    secretsIn(text, question).flatMap((word) => (mayFind[handle]!.includes(word) ? [] : `${word} to ${handle} by ${question}`)),
+function leaksTo({ handle }: Online, responses: Iterable<readonly [string, string]>): string[] {
+  return [...responses].flatMap(([request, text]) =>
+    secretsIn(text, request).flatMap((word) => (allowedCanaries[handle]!.includes(word) ? [] : `${word} to ${handle} by ${request}`)),
   );
 }
 
-/** To every stream of the Mastodon API. */
+/** Subscribes to every stream of the Mastodon API. */
 function listenAsApp(reader: Online) {
   const socket = new WebSocket(`${system.urls[0].replace('http', 'ws')}/api/v1/streaming?access_token=${reader.token}`);
   onTestFinished(() => socket.terminate());
@@ -147,20 +148,20 @@ function listenAsApp(reader: Online) {
   return { reader, frames };
 }
 
-test('no subscription pushes a secret to an outsider, live or when it resumes', async () => {
+test('no subscription delivers a secret to an outsider, live or on resume', async () => {
   const listen = (more: Values, isWanted: (field: string) => boolean) =>
     readers.flatMap((reader) => {
       const fields = fieldsOf('Subscription', { ...valuesFor(reader), ...more }).filter(isWanted);
-      // What asks nothing about its viewer is executed once for all.
+      // A document without viewer-specific fields is executed once for all subscribers.
       const shared = `userTimeline(handle: "ada", since: "${more['since']![0]}") { node { id text } }`;
-      return [...fields, shared].map((field) => ({ reader, field, pushed: reader.listen(field) }));
+      return [...fields, shared].map((field) => ({ reader, field, subscription: reader.listen(field) }));
     });
   async function drain(streams: ReturnType<typeof listen>, word: string): Promise<void> {
-    await Promise.all(streams.map(({ pushed }) => pushed.connected));
-    await ada.post(`${word} moth #moth`, { visibility: 'PUBLIC', inReplyTo: answer.id });
-    for (const { field, pushed } of streams)
+    await Promise.all(streams.map(({ subscription }) => subscription.connected));
+    await ada.post(`${word} moth #moth`, { visibility: 'PUBLIC', inReplyTo: reply.id });
+    for (const { field, subscription } of streams)
       if (/^(user|public|hashtag)Timeline.*since.* text/.test(field))
-        await eventually(() => JSON.stringify(pushed.entries).includes(word), field);
+        await eventually(() => JSON.stringify(subscription.entries).includes(word), field);
   }
   await system.caughtUp();
   const now = (await ada.ask('{ publicTimeline { pageInfo { position } } }')).publicTimeline.pageInfo.position;
@@ -171,62 +172,62 @@ test('no subscription pushes a secret to an outsider, live or when it resumes', 
   await readers[2]!.act('unfollow', 'handle: "ada"');
   await readers[3]!.act('follow', 'handle: "ada"');
   const media = [{ id: (await upload(system.urls[0], ada.token!)).id, description: 'canaryplain' }];
-  const plain = await whisper('canaryplain', { media, inReplyTo: answer.id, quote: root.id });
-  await whisper('canarynamed', { poll: { options: ['canarynamed', 'no'], seconds: 3_600 } }, '@named');
+  const plain = await postSecret('canaryplain', { media, inReplyTo: reply.id, quote: root.id });
+  await postSecret('canarynamed', { poll: { options: ['canarynamed', 'no'], seconds: 3_600 } }, '@named');
   expect(await ada.act('pin', `id: "${plain.id}"`)).toBeUndefined();
-  for (const { id } of closed.slice(0, 2))
+  for (const { id } of secretPosts.slice(0, 2))
     expect(await ada.act('editPost', `id: "${id}", text: "${secretIds.get(id)} anew moth #moth"`)).toBeUndefined();
   const send =
     'mutation { sendMessage(input: { to: ["named"], text: "canaryletter moth #moth @stranger" }) { message { id number conversation { id } } } }';
-  letter = (await ada.ask(send)).sendMessage.message;
-  secretIds.set(letter.id, 'canaryletter');
+  directMessage = (await ada.ask(send)).sendMessage.message;
+  secretIds.set(directMessage.id, 'canaryletter');
 
   const streams = [...open, ...listen({ since: [since] }, (field) => /since|ids/.test(field))];
   await drain(streams, 'ending');
   for (const { reader, frames } of apps) {
     await eventually(() => frames.join().includes('ending moth'), 'the app has the last post');
-    await expect.poll(() => secretsIn(frames.join()), { message: reader.handle }).toEqual(mayFind[reader.handle]);
+    await expect.poll(() => secretsIn(frames.join()), { message: reader.handle }).toEqual(allowedCanaries[reader.handle]);
   }
   for (const reader of readers) {
     const own = streams.filter((stream) => stream.reader === reader);
     await expect
-      .poll(() => secretsIn(JSON.stringify(own.map(({ pushed }) => pushed.entries))))
-      .toEqual(expect.arrayContaining([...mayFind[reader.handle]!]));
+      .poll(() => secretsIn(JSON.stringify(own.map(({ subscription }) => subscription.entries))))
+      .toEqual(expect.arrayContaining([...allowedCanaries[reader.handle]!]));
     expect
       .soft(
         leaksTo(
           reader,
-          own.map(({ field, pushed }) => [field, JSON.stringify(pushed.entries)]),
+          own.map(({ field, subscription }) => [field, JSON.stringify(subscription.entries)]),
         ),
       )
       .toEqual([]);
     if (reader.handle === 'follower')
-      expect(own.flatMap(({ field, pushed }) => (pushed.failure ? [field, pushed.failure] : []))).toEqual([]);
+      expect(own.flatMap(({ field, subscription }) => (subscription.failure ? [field, subscription.failure] : []))).toEqual([]);
   }
 });
 
-test.for(Object.keys(mayFind))('queries, routes and log lines tell %s no more', async (name, { annotate }) => {
+test.for(Object.keys(allowedCanaries))('queries, routes and log lines leak nothing to %s', async (name, { annotate }) => {
   await system.caughtUp();
   const reader = readers.find(({ handle }) => handle === name)!;
-  const answers = await walk(system.urls[0], reader.token, questionsOf(reader));
-  walked.set(reader.handle, answers);
-  expect.soft(leaksTo(reader, answers)).toEqual([]);
-  expect.soft(secretsIn([...answers.values()].join())).toEqual(mayFind[reader.handle]);
+  const responses = await walk(system.urls[0], reader.token, requestsOf(reader));
+  walked.set(reader.handle, responses);
+  expect.soft(leaksTo(reader, responses)).toEqual([]);
+  expect.soft(secretsIn([...responses.values()].join())).toEqual(allowedCanaries[reader.handle]);
   await annotate(
-    `${reader.handle}: ${answers.size} questions, ${[...answers.values()].filter((text) => secretsIn(text).length > 0).length} answers with a secret`,
+    `${reader.handle}: ${responses.size} requests, ${[...responses.values()].filter((text) => secretsIn(text).length > 0).length} responses with a secret`,
   );
   expect(logLines).not.toEqual([]);
   expect(secretsIn(logLines.join())).toEqual([]);
 });
 
-/** What tells of the process, or of rows that no log has. */
-const ofThisRun =
+/** Requests whose responses depend on the process, or on rows that are not built from the log. */
+const processSpecific =
   /^(cluster|machineRoom|statistics|sessions|tracker|webPushKey|node.*on Run|\/metrics|\/readyz|\/rest\/(track|health|statistics)|\/api\/v.\/(instance$|apps))/;
 
-/** What does not come from the log: the key for Web Push, the time of asking, and how many people have a session. */
+/** Removes the values that do not come from the log: the Web Push key, the request time and the number of active users. */
 const comparable = (text: string) => text.replaceAll(/"(public_key|updated_at|active_month|activeMonth)":[^,}]*/g, '');
 
-test('in a world with other secrets, an outsider gets the same bytes', async () => {
+test('an outsider gets identical responses from a copy of the site that has different secrets', async () => {
   const { node } = system;
   const data = await freshData('other-world');
   const copy = await openCopyTarget({ engine: 'lmdb', directory: data }, node.log, {
@@ -242,19 +243,19 @@ test('in a world with other secrets, an outsider gets the same bytes', async () 
   const other = await startWholeSystem({ ...settings, data });
   onTestFinished(() => other.stop());
   await other.caughtUp();
-  const here = walked.get('stranger')!;
-  const there = await walk(
+  const original = walked.get('stranger')!;
+  const copied = await walk(
     other.urls[0],
     await tokenOf(other.urls[0], 'stranger'),
-    [...here.keys()].filter((question) => !ofThisRun.test(question)),
+    [...original.keys()].filter((request) => !processSpecific.test(request)),
   );
-  for (const [question, text] of there) expect.soft(comparable(text), question).toBe(comparable(here.get(question)!));
+  for (const [request, text] of copied) expect.soft(comparable(text), request).toBe(comparable(original.get(request)!));
 });
 
-test('the walk finds a leak that is made on purpose', async () => {
+test('the crawl detects a deliberate leak', async () => {
   await system.node.readSide!.database.query({ text: `update ${live}.posts set closed = false` });
   const nobody = readers.at(-1)!;
-  const questions = questionsOf(nobody).filter((question) => /^(user|\/rest|\/@|\/api\/v1\/statuses)/.test(question));
-  const leaks = leaksTo(nobody, await walk(system.urls[0], undefined, questions)).join('\n');
-  for (const face of ['user(', '/rest/', '/@ada', '/api/v1/']) expect(leaks).toContain(`by ${face}`);
+  const requests = requestsOf(nobody).filter((request) => /^(user|\/rest|\/@|\/api\/v1\/statuses)/.test(request));
+  const leaks = leaksTo(nobody, await walk(system.urls[0], undefined, requests)).join('\n');
+  for (const api of ['user(', '/rest/', '/@ada', '/api/v1/']) expect(leaks).toContain(`by ${api}`);
 });

@@ -14,7 +14,7 @@ import { createWriter, postIdOf, startTime } from '../integration/projections/wr
 const postgres = usePostgres();
 const newest = (count = 20): PageRange => ({ take: 'first', count });
 
-describe('network', () => {
+describe('the network projection', () => {
   it('shows users, follows and posts with exact counts', async () => {
     const writer = createWriter();
     const { readModel, reach } = await postgres.project(writer.log, [networkProjection]);
@@ -69,7 +69,7 @@ describe('network', () => {
     expect(registered).toEqual(positionOf(writer.log.id, 1024n));
   });
 
-  it('takes out what was undone later, and nothing else', async () => {
+  it('removes only the follows and posts that a later batch undoes', async () => {
     const writer = createWriter();
     const { database, readModel, reach } = await postgres.project(writer.log, [networkProjection]);
     for (let user = 1; user <= 4; user += 1) await writer.register(user);
@@ -109,7 +109,7 @@ describe('network', () => {
     ]);
   });
 
-  it('says that nothing is there before the first event', async () => {
+  it('returns empty results before the first event', async () => {
     const writer = createWriter();
     const { readModel } = await postgres.project(writer.log);
     const empty = { rows: [], hasNextPage: false, hasPreviousPage: false, position: null };
@@ -122,7 +122,7 @@ describe('network', () => {
     expect(await readModel.homeCatchUp(writer.userId(1), undefined, 10)).toMatchObject({ position: null, followees: [], entries: [] });
   });
 
-  it('says with every page, an empty one too, the position it was read at', async () => {
+  it('returns its position with every page, including an empty one', async () => {
     const writer = createWriter();
     const { readModel, reach } = await postgres.project(writer.log, [networkProjection]);
     await writer.register(1);
@@ -136,7 +136,7 @@ describe('network', () => {
     expect(page.rows[0]!.position).toEqual(posted);
   });
 
-  it('says with posts, also with none that is there, the position they were read at', async () => {
+  it('returns its position with a post lookup, even if no post is found', async () => {
     const writer = createWriter();
     const { readModel, reach } = await postgres.project(writer.log, [networkProjection]);
     expect(await readModel.postsToDeliver([postIdOf(1)])).toEqual({ position: null, posts: [null] });
@@ -151,21 +151,21 @@ describe('network', () => {
     });
   });
 
-  it('finds posts for many viewers at once, each without what a block hides', async () => {
+  it('looks up posts for several viewers at once, applying each viewer’s blocks', async () => {
     const writer = createWriter();
     const { readModel, reach } = await postgres.project(writer.log, [networkProjection]);
     for (const user of [1, 2, 3]) await writer.register(user);
     await writer.post(1, 1);
     await writer.post(3, 2);
     await reach(await writer.append(userStreamOf(writer.userId(1)), [{ type: 'UserBlocked', blockedId: writer.userId(2) }]));
-    const wanted = [2, 3, null].flatMap((viewer) =>
+    const lookups = [2, 3, null].flatMap((viewer) =>
       [1, 2].map((post) => ({ id: postIdOf(post), viewer: viewer === null ? null : writer.userId(viewer) })),
     );
-    const found = await readModel.postsById(wanted);
+    const found = await readModel.postsById(lookups);
     expect(found.map((post) => post?.id ?? null)).toEqual([null, 2, 1, 2, 1, 2].map((post) => post && postIdOf(post)));
   });
 
-  it('counts once whatever is applied twice, in other batches too', async () => {
+  it('is idempotent, even if the batch boundaries differ', async () => {
     const writer = createWriter();
     for (let user = 1; user <= 4; user += 1) await writer.register(user);
     await writer.follow(1, 2);
@@ -204,7 +204,7 @@ describe('network', () => {
     expect(await rows()).toEqual(once);
   });
 
-  it('hands over followees and the entries after a cursor, from one snapshot', async () => {
+  it('returns the followees and the entries after a cursor from one snapshot, for a catch-up', async () => {
     const writer = createWriter();
     const { readModel, reach } = await postgres.project(writer.log, [networkProjection]);
     for (let user = 1; user <= 3; user += 1) await writer.register(user);

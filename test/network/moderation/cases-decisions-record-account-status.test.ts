@@ -22,13 +22,13 @@ const quiet = { signal: new AbortController().signal, report: () => undefined };
 const tokens: Record<string, string> = {};
 let system: WholeSystem;
 let smtp: SmtpServer;
-let pushes: PushService;
+let pushService: PushService;
 let turn = 0;
 
 // Nora and Hiro are operators, Mod and Mod2 moderators.
 beforeAll(async () => {
-  [smtp, pushes] = await Promise.all([startSmtpServer(), startPushService()]);
-  system = await startWholeSystem({ livedIn: true, operators: 'nora,hiro', pushServices: pushes.url, ...smtp.settings });
+  [smtp, pushService] = await Promise.all([startSmtpServer(), startPushService()]);
+  system = await startWholeSystem({ livedIn: true, operators: 'nora,hiro', pushServices: pushService.url, ...smtp.settings });
   for (const handle of ['nora', 'hiro']) tokens[handle] = await tokenOf(url(), handle);
   await join('mod', 'mod2', 'witness', 'witness2');
   for (const handle of ['mod', 'mod2']) await act('nora', 'setModerator', { handle, moderator: true });
@@ -36,59 +36,59 @@ beforeAll(async () => {
 afterAll(async () => {
   await system?.stop();
   await smtp?.stop();
-  await pushes?.close();
+  await pushService?.close();
 });
 
 /** The two gateways take turns. */
 const url = () => system.urls[turn++ % 2]!;
-const ask = (who: string, query: string) => gql(url(), query, {}, tokens[who]);
+const ask = (caller: string, query: string) => gql(url(), query, {}, tokens[caller]);
 
 async function join(...handles: string[]): Promise<void> {
   for (const handle of handles) tokens[handle] = (await register(url(), handle, password)).token;
 }
 
-/** The payload, with the `code` of its error or refusal, or `ok`. */
-async function act(who: string, field: string, input: object, more = '') {
+/** Returns the payload, plus the `code` of its GraphQL error or user error, or `ok`. */
+async function act(caller: string, field: string, input: object, more = '') {
   const document = `mutation ($input: ${field[0]!.toUpperCase()}${field.slice(1)}Input!) { ${field}(input: $input) { userErrors { code } ${more} } }`;
-  const { data, errors } = await gqlAnswer(url(), document, { input }, tokens[who]);
+  const { data, errors } = await gqlAnswer(url(), document, { input }, tokens[caller]);
   return { ...data?.[field], code: errors[0]?.extensions?.code ?? data[field].userErrors[0]?.code ?? 'ok' };
 }
 
 const codeOf = async (...all: Parameters<typeof act>) => (await act(...all)).code;
 const errorOf = async (query: string, token?: string) => (await gqlAnswer(url(), query, {}, token)).errors[0]?.extensions?.code;
-const post = async (who: string, text: string, inReplyTo?: string) =>
-  (await act(who, 'createPost', { text, inReplyTo }, 'post { id }')).post.id;
+const post = async (caller: string, text: string, inReplyTo?: string) =>
+  (await act(caller, 'createPost', { text, inReplyTo }, 'post { id }')).post.id;
 const logIn = (handle: string) => act('nobody', 'login', { handle, password }, 'token pass');
-const personOf = async (handle: string, fields: string, who = 'nora') =>
-  (await ask(who, `{ moderation { case(handle: "${handle}") { person { ${fields} } } } }`)).moderation.case?.person;
+const accountOf = async (handle: string, fields: string, caller = 'nora') =>
+  (await ask(caller, `{ moderation { case(handle: "${handle}") { person { ${fields} } } } }`)).moderation.case?.person;
 
-async function decide(who: string, handle: string, measures: string[], more: object = {}) {
-  const seen = (await personOf(handle, 'lastDecision', who))?.lastDecision;
-  return codeOf(who, 'decide', { handle, measures, seen, words: measures.length > 0 ? 'Stop it.' : '', ...more });
+async function decide(caller: string, handle: string, measures: string[], more: object = {}) {
+  const seen = (await accountOf(handle, 'lastDecision', caller))?.lastDecision;
+  return codeOf(caller, 'decide', { handle, measures, seen, words: measures.length > 0 ? 'Stop it.' : '', ...more });
 }
 
-async function casesOf(handle: string, fields = '', who = 'mod') {
-  const { cases } = (await ask(who, `{ moderation { cases { person { handle } ${fields} } } }`)).moderation;
+async function casesOf(handle: string, fields = '', caller = 'mod') {
+  const { cases } = (await ask(caller, `{ moderation { cases { person { handle } ${fields} } } }`)).moderation;
   return cases.filter(({ person }: { person: { handle: string } }) => person.handle === handle);
 }
 
-async function copyThatForgets(): Promise<string> {
+async function logAfterErasure(): Promise<string> {
   const log = await forgetDeleted(system.node.log, quiet);
   let text = '';
   for await (const batch of readCommits(log, 'start', (await log.tail())!.position.commit, quiet.signal)) text += JSON.stringify(batch);
   return text;
 }
 
-test('reports of one post are one case and one mail; one decision closes all, and tells everybody without names', async () => {
+test('reports of one post form one case and send one email; a decision closes them all and notifies everyone without naming the moderator', async () => {
   await join('rude');
-  for (const who of ['mod', 'rude', 'witness'])
-    await smtp.giveAddress(url(), tokens[who]!, `${who}@example.org`, who === 'rude' ? 'de' : 'en');
-  const device = pushes.newDevice((await ask('nora', '{ webPushKey }')).webPushKey);
+  for (const caller of ['mod', 'rude', 'witness'])
+    await smtp.giveAddress(url(), tokens[caller]!, `${caller}@example.org`, caller === 'rude' ? 'de' : 'en');
+  const device = pushService.newDevice((await ask('nora', '{ webPushKey }')).webPushKey);
   const subscribe = 'mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { userErrors { code } } }';
   await gql(url(), subscribe, { input: { ...device.subscription, mentions: true, answers: true } }, tokens['nora']);
   const postId = await post('rude', 'You fool', await post('witness', 'Good morning'));
-  for (const who of ['witness', 'witness2']) {
-    await act(who, 'report', { postId, reason: 'insult' });
+  for (const caller of ['witness', 'witness2']) {
+    await act(caller, 'report', { postId, reason: 'insult' });
     await system.caughtUp();
   }
   expect((await smtp.next('mod@example.org')).links).toEqual(['https://starling.example/moderation']);
@@ -115,7 +115,7 @@ test('reports of one post are one case and one mail; one decision closes all, an
     unreadStanding: 1,
     standing: { history: [{ by: null, words, post: { text: 'You fool' } }] },
   });
-  expect((await personOf('rude', 'history { kind by }')).history).toEqual(['DECISION', 'NOTE'].map((kind) => ({ kind, by: 'mod' })));
+  expect((await accountOf('rude', 'history { kind by }')).history).toEqual(['DECISION', 'NOTE'].map((kind) => ({ kind, by: 'mod' })));
   expect(await ask('witness2', '{ unreadStanding standing { reports { outcome } } }')).toEqual({
     unreadStanding: 1,
     standing: { reports: [{ outcome: 'ACTED' }] },
@@ -123,15 +123,15 @@ test('reports of one post are one case and one mail; one decision closes all, an
   await ask('witness2', 'mutation { markStandingRead { position } }');
   expect(await ask('witness2', '{ unreadStanding }')).toEqual({ unreadStanding: 0 });
 
-  expect(await copyThatForgets()).not.toContain('You fool');
-  const decisionId = (await personOf('rude', 'lastDecision')).lastDecision;
+  expect(await logAfterErasure()).not.toContain('You fool');
+  const decisionId = (await accountOf('rude', 'lastDecision')).lastDecision;
   expect(await codeOf('witness', 'appeal', { decisionId, words: 'Not mine' })).toBe('cannot-appeal');
   await act('rude', 'appeal', { decisionId, words: 'A joke' });
   expect((await smtp.next('mod@example.org')).subject).toContain('An appeal');
-  expect(await copyThatForgets()).toContain('You fool');
+  expect(await logAfterErasure()).toContain('You fool');
 });
 
-test('evidence outlives a changed profile, a deleted post and the account', async () => {
+test('evidence survives a profile change and the deletion of the post and the account', async () => {
   await join('sly');
   await act('sly', 'updateProfile', { bio: 'Nasty bio' });
   const { id } = await upload(url(), tokens['sly']!);
@@ -154,30 +154,31 @@ test('evidence outlives a changed profile, a deleted post and the account', asyn
   expect(await decide('mod', 'sly', ['SUSPEND'])).toBe('account-deleted');
   for (const about of [{}, { postId }]) expect(await decide('mod', 'sly', [], about)).toBe('ok');
   expect(await casesOf('sly')).toEqual([]);
-  expect(await copyThatForgets()).not.toContain('Nasty');
+  expect(await logAfterErasure()).not.toContain('Nasty');
 });
 
-test('of two moderators at once one decides, and the other learns who and what', async () => {
+test('when two moderators decide concurrently, one succeeds and the other is shown that decision', async () => {
   await join('twice');
-  const look = async (who: string) => (await ask(who, 'mutation { lookAtCase(handle: "twice") }')).lookAtCase;
+  const look = async (caller: string) => (await ask(caller, 'mutation { lookAtCase(handle: "twice") }')).lookAtCase;
   expect([await look('mod'), await look('mod2')]).toEqual([[], ['mod']]);
   const both = ['mod', 'mod2'];
-  const answers = await Promise.all(
-    both.map((who) => act(who, 'decide', { handle: 'twice', measures: ['MESSAGE'], words: who }, 'earlier { by words }')),
+  const results = await Promise.all(
+    both.map((caller) => act(caller, 'decide', { handle: 'twice', measures: ['MESSAGE'], words: caller }, 'earlier { by words }')),
   );
-  const first = answers.findIndex(({ code }) => code === 'ok');
-  expect(answers[1 - first]).toMatchObject({ code: 'already-decided', earlier: { by: both[first], words: both[first] } });
+  const first = results.findIndex(({ code }) => code === 'ok');
+  expect(results[1 - first]).toMatchObject({ code: 'already-decided', earlier: { by: both[first], words: both[first] } });
   await decide('mod', 'twice', []);
   expect((await ask('twice', '{ standing { history { appealable } } }')).standing.history).toEqual([{ appealable: false }]);
 });
 
-test.for(['browser', 'shell'])('who is suspended in the %s reads why, appeals once, and can do nothing else', async (handle) => {
+test.for(['browser', 'shell'])('a user suspended from the %s can read the reason and appeal once, and nothing else', async (handle) => {
   await join(handle);
   await (handle === 'shell' ? suspendJob.run(system.node, { handle }, quiet) : decide('mod', handle, ['SUSPEND']));
   const { code, token, pass } = await logIn(handle);
   expect([code, token]).toEqual(['account-suspended', null]);
   expect((await act('nobody', 'login', { handle, password: 'a wrong one' }, 'pass')).pass).toBeNull();
-  for (const dead of [pass, tokens[handle]]) await expect.poll(() => errorOf('{ unreadStanding }', dead)).toBe('UNAUTHENTICATED');
+  for (const invalidToken of [pass, tokens[handle]])
+    await expect.poll(() => errorOf('{ unreadStanding }', invalidToken)).toBe('UNAUTHENTICATED');
   const standing = `{ standing(pass: "${pass}") { history { decisionId appealable } } }`;
   const [{ decisionId, appealable }] = (await ask('nobody', standing)).standing.history;
   expect(appealable).toBe(true);
@@ -192,22 +193,22 @@ test.for(['browser', 'shell'])('who is suspended in the %s reads why, appeals on
   expect(await errorOf(standing)).toBe('UNAUTHENTICATED');
 });
 
-test('a declined appeal changes nothing; the suspended can leave, and notes and appeals go with them', async () => {
+test('a declined appeal leaves the user suspended, and deleting the account erases its notes and appeals', async () => {
   const handle = 'leaver';
   await join(handle);
   await decide('mod', handle, ['SUSPEND', 'LIMIT'], { hours: 1 });
   await act('mod', 'makeNote', { handle, words: 'A private note' });
-  const [{ pass }, { lastDecision: decisionId }] = [await logIn(handle), await personOf(handle, 'lastDecision')];
+  const [{ pass }, { lastDecision: decisionId }] = [await logIn(handle), await accountOf(handle, 'lastDecision')];
   await act('nobody', 'appeal', { decisionId, pass, words: 'A private plea' });
   await act('mod2', 'answerAppeal', { handle, decisionId, granted: false });
   expect(await codeOf('nobody', 'deleteSuspendedAccount', { pass: 'made up' })).toBe('UNAUTHENTICATED');
   expect(await codeOf('nobody', 'deleteSuspendedAccount', { pass })).toBe('ok');
   const history = [{ kind: 'APPEAL_DECLINED' }, { kind: 'DECISION' }];
-  expect(await personOf(handle, 'deleted limited history { kind }')).toEqual({ deleted: true, limited: false, history });
-  expect(await copyThatForgets()).not.toContain('A private');
+  expect(await accountOf(handle, 'deleted limited history { kind }')).toEqual({ deleted: true, limited: false, history });
+  expect(await logAfterErasure()).not.toContain('A private');
 });
 
-test('measures end once when their time is up, unless a later decision took them over', async () => {
+test('a temporary moderation action expires exactly once, unless a later decision has renewed it', async () => {
   await join('timed');
   await decide('mod', 'timed', ['LIMIT', 'SUSPEND'], { hours: 1 });
   await decide('mod', 'timed', ['LIMIT'], { hours: 3 });
@@ -217,21 +218,21 @@ test('measures end once when their time is up, unless a later decision took them
     now: () => Date.now() + 2 * 3_600_000,
     sleep: (_: number, signal?: AbortSignal) => node.clock.sleep(20, signal),
   };
-  const told: unknown[] = [];
-  const toUsers = async (users: readonly unknown[]) => void told.push(...users);
+  const notified: unknown[] = [];
+  const toUsers = async (users: readonly unknown[]) => void notified.push(...users);
   const stops = [1, 2].map(() =>
     startMeasureExpiry({ ...node, ...node.readSide!, clock, mail: { toUsers }, pushNotifier: { push: async () => undefined } }),
   );
-  await expect.poll(() => personOf('timed', 'suspended limited')).toEqual({ suspended: false, limited: true });
+  await expect.poll(() => accountOf('timed', 'suspended limited')).toEqual({ suspended: false, limited: true });
   for (const stop of stops) await stop();
-  expect(told).toHaveLength(1);
-  expect((await personOf('timed', 'history { kind }')).history).toEqual(['ENDED', 'DECISION', 'DECISION'].map((kind) => ({ kind })));
+  expect(notified).toHaveLength(1);
+  expect((await accountOf('timed', 'history { kind }')).history).toEqual(['ENDED', 'DECISION', 'DECISION'].map((kind) => ({ kind })));
 });
 
-test('only followers see and hear of who is limited, until that is lifted', async () => {
+test('only followers see a limited account’s posts and notifications, until the limit is lifted', async () => {
   await join('loud', 'fan', 'passer');
   const friends = ['fan', 'witness'];
-  for (const who of friends) await act(who, 'follow', { handle: 'loud' });
+  for (const caller of friends) await act(caller, 'follow', { handle: 'loud' });
   for (const handle of friends) await act('witness2', 'follow', { handle });
   async function isSuggested(): Promise<boolean> {
     await system.caughtUp();
@@ -244,15 +245,15 @@ test('only followers see and hear of who is limited, until that is lifted', asyn
   const page = '{ edges { node { id } } }';
   const lists = `post(id: "${id}") { id } homeTimeline ${page} publicTimeline ${page} hashtagTimeline(tag: "xylo") ${page}
     notifications { edges { node { post { id } } } } search(text: "xylophones", type: POSTS) { edges { node { ... on Post { id } } } }`;
-  async function placesFor(who: string): Promise<string[]> {
+  async function surfacesFor(caller: string): Promise<string[]> {
     await system.caughtUp();
-    return Object.entries(await ask(who, `{ ${lists} }`)).flatMap(([name, found]) => (JSON.stringify(found).includes(id) ? name : []));
+    return Object.entries(await ask(caller, `{ ${lists} }`)).flatMap(([name, found]) => (JSON.stringify(found).includes(id) ? name : []));
   }
-  expect(await placesFor('passer')).toEqual([]);
+  expect(await surfacesFor('passer')).toEqual([]);
   expect(await ask('passer', '{ unreadNotifications }')).toEqual({ unreadNotifications: 0 });
-  expect(await placesFor('fan')).toEqual(expect.arrayContaining(['post', 'homeTimeline', 'notifications']));
+  expect(await surfacesFor('fan')).toEqual(expect.arrayContaining(['post', 'homeTimeline', 'notifications']));
   await decide('mod', 'loud', ['UNLIMIT']);
-  expect(await placesFor('passer')).toEqual(expect.arrayContaining(['post', 'publicTimeline', 'hashtagTimeline', 'search']));
+  expect(await surfacesFor('passer')).toEqual(expect.arrayContaining(['post', 'publicTimeline', 'hashtagTimeline', 'search']));
 });
 
 test.for<[string[], object, string?]>([
@@ -267,24 +268,24 @@ test.for<[string[], object, string?]>([
   [[], { words: 'unheard' }],
   [['WARN'], { handle: 'no such' }, 'user-not-found'],
   [['DELETE'], { postId: '019a8c5e-7b1a-7c3d-8e4f-0123456789ab' }, 'post-not-found'],
-])('a decision that makes no sense is refused: %j', async ([measures, more, code = 'BAD_USER_INPUT']) => {
+])('rejects an invalid decision: %j', async ([measures, more, code = 'BAD_USER_INPUT']) => {
   expect(await decide('mod', 'witness', measures, more)).toBe(code);
 });
 
-test('a reset link stands in the record, and never opens the account of staff', async () => {
+test('a reset link appears in the moderation record, and never works for a staff account', async () => {
   await join('forgot');
-  const give = (who: string, handle: string) => act(who, 'giveResetLink', { handle }, 'url');
+  const give = (caller: string, handle: string) => act(caller, 'giveResetLink', { handle }, 'url');
   const use = (link: { url: string }) => codeOf('nobody', 'resetPassword', { token: link.url.split('#')[1], password });
   for (const handle of ['hiro', 'mod2', 'mod']) expect(await give('mod', handle)).toMatchObject({ code: 'no-link-for-staff', url: null });
   expect(await use(await give('mod', 'forgot'))).toBe('ok');
   await linkJob.run(system.node, { handle: 'forgot' }, quiet);
-  expect((await personOf('forgot', 'history { kind by }')).history).toEqual([null, 'mod'].map((by) => ({ kind: 'RESET_LINK', by })));
-  const kept = await give('mod', 'forgot');
+  expect((await accountOf('forgot', 'history { kind by }')).history).toEqual([null, 'mod'].map((by) => ({ kind: 'RESET_LINK', by })));
+  const unusedLink = await give('mod', 'forgot');
   await act('nora', 'setModerator', { handle: 'forgot', moderator: true });
-  expect(await use(kept)).toBe('link-invalid');
+  expect(await use(unusedLink)).toBe('link-invalid');
 });
 
-test('the record has what the command line did, page by page', async () => {
+test('the moderation record includes command-line actions, and is paginated', async () => {
   const [{ node }, handle] = [system, 'shelled'];
   await join(handle);
   const id = await post(handle, 'Spam');
@@ -299,11 +300,11 @@ test('the record has what the command line did, page by page', async () => {
   expect([...first, ...(await page(`after: "${first[1].id}"`))]).toMatchObject(expected);
 });
 
-test('nobody moderates themselves or above their role, or after it was taken', async () => {
+test('moderators cannot moderate themselves or other staff, and lose access with their role', async () => {
   expect(new Operators('everybody', system.node.log.namespace).named).toEqual([]);
   await act('witness', 'report', { handle: 'mod2', reason: 'unfair' });
   await act('nora', 'makeNote', { handle: 'mod2', words: 'Doubtful' });
-  expect([await casesOf('mod2', '', 'mod2'), await personOf('mod2', 'handle', 'mod2')]).toEqual([[], undefined]);
+  expect([await casesOf('mod2', '', 'mod2'), await accountOf('mod2', 'handle', 'mod2')]).toEqual([[], undefined]);
   expect(JSON.stringify(await ask('mod2', '{ moderation { record { words } staff { history { words } } } }'))).not.toContain('Doubtful');
   expect(await decide('mod2', 'mod2', [])).toBe('not-your-own');
   for (const handle of ['mod2', 'nora']) expect(await decide('mod', handle, ['SUSPEND'])).toBe('operators-only');
@@ -321,15 +322,15 @@ test('nobody moderates themselves or above their role, or after it was taken', a
   expect(await errorOf('{ moderation { waiting } }', tokens['mod2'])).toBe('FORBIDDEN');
 });
 
-test('of two operators who suspend each other one stays, and cannot be suspended', async () => {
-  const suspend = (who: string, handle: string) => codeOf(who, 'decide', { handle, measures: ['SUSPEND'], words: 'Go' });
+test('when two operators suspend each other only one succeeds, and the last operator cannot be suspended', async () => {
+  const suspend = (caller: string, handle: string) => codeOf(caller, 'decide', { handle, measures: ['SUSPEND'], words: 'Go' });
   const codes = await Promise.all([suspend('nora', 'hiro'), suspend('hiro', 'nora')]);
   expect(codes.filter((code) => code === 'ok')).toHaveLength(1);
   const last = codes[0] === 'ok' ? 'nora' : 'hiro';
   expect(await suspend(last, last)).toBe('last-operator');
 });
 
-test('the log alone gives the same rows', async () => {
+test('verify finds that the rows match the log', async () => {
   await system.caughtUp();
   const { faults } = await verifySystem(
     { log: system.node.log, database: system.node.readSide!.database },

@@ -1,10 +1,10 @@
-export type Person = 'author' | 'viewer' | 'reposter' | 'other';
+export type Role = 'author' | 'viewer' | 'reposter' | 'other';
 
 /** One event. In a text, `@viewer` and `@other` stand for those users' handles. */
 export type Step =
-  | `${Person} ${'follows' | 'unfollows' | 'accepts' | 'blocks' | 'unblocks' | 'mutes'} ${Person}`
-  | `${Person} ${'registers' | 'locks' | 'is-limited' | 'is-suspended' | 'is-restored' | 'is-deleted' | 'reposts'}`
-  | `author ${'posts' | 'imports'} ${'public' | 'unlisted' | 'followers-only'}${'' | ` replying-to ${Person}`}${'' | `: ${string}`}`
+  | `${Role} ${'follows' | 'unfollows' | 'accepts' | 'blocks' | 'unblocks' | 'mutes'} ${Role}`
+  | `${Role} ${'registers' | 'locks' | 'is-limited' | 'is-suspended' | 'is-restored' | 'is-deleted' | 'reposts'}`
+  | `author ${'posts' | 'imports'} ${'public' | 'unlisted' | 'followers-only'}${'' | ` replying-to ${Role}`}${'' | `: ${string}`}`
   | `author edits: ${string}`
   | 'author deletes';
 

@@ -35,14 +35,14 @@ afterAll(async () => {
   await service?.close();
 });
 
-const closed = { visibility: 'FOLLOWERS' };
+const followersOnly = { visibility: 'FOLLOWERS' };
 const idOf = ({ handle }: Online) => userIdOf(handle as Handle, system.node.log.namespace);
 const sees = async (reader: Online, { id }: { id: string }) => (await reader.ask(`{ post(id: "${id}") { id } }`)).post !== null;
 
-test('an answer is closed by default, and seen by whom it answers; outsiders can do nothing, and nobody reposts', async () => {
-  const post = await wren.post('psst', closed);
-  const answer = await friend.post('I hear', { inReplyTo: post.id });
-  expect([answer.visibility, await sees(wren, answer), await sees(warden, answer)]).toEqual(['FOLLOWERS', true, false]);
+test('a reply to a followers-only post is followers-only by default; outsiders cannot interact with it, and nobody can repost', async () => {
+  const post = await wren.post('psst', followersOnly);
+  const reply = await friend.post('I hear', { inReplyTo: post.id });
+  expect([reply.visibility, await sees(wren, reply), await sees(warden, reply)]).toEqual(['FOLLOWERS', true, false]);
   const loud = await friend.post('aloud', { inReplyTo: post.id, visibility: 'PUBLIC' });
   const around = await warden.ask(
     `{ post(id: "${loud.id}") { inReplyTo { id } ancestors { id } linesAbove { post { id } } } user(handle: "wren") { postCount } }`,
@@ -50,13 +50,13 @@ test('an answer is closed by default, and seen by whom it answers; outsiders can
   expect(around).toEqual({ post: { inReplyTo: null, ancestors: [], linesAbove: [{ post: null }] }, user: { postCount: 1 } });
   const grouped = await warden.ask('{ publicTimeline(first: 1) { grouped { node { text inReplyTo { text } } } } }');
   expect(grouped.publicTimeline.grouped).toEqual([{ node: { text: 'aloud', inReplyTo: null } }]);
-  for (const person of [wren, friend]) expect(await person.act('repost', `id: "${post.id}"`)).toBe('post-closed');
+  for (const user of [wren, friend]) expect(await user.act('repost', `id: "${post.id}"`)).toBe('post-closed');
   for (const mutation of ['like', 'repost', 'bookmark', 'pin', 'deletePost', 'hideAnswer', 'leaveThread'])
-    expect(await warden.act(mutation, `id: "${answer.id}"`), mutation).toBe('post-not-found');
+    expect(await warden.act(mutation, `id: "${reply.id}"`), mutation).toBe('post-not-found');
   await expect(warden.post('me too', { inReplyTo: post.id })).rejects.toThrow('post-not-found');
 });
 
-test('who takes a handle later was not mentioned, and an unknown visibility is closed', async () => {
+test('registering a mentioned handle later grants no access, and an unknown visibility is treated as followers-only', async () => {
   const { log, clock, random } = system.node;
   const stream = userStreamOf(idOf(friend));
   const details = { visibility: 'unheard-of' as 'followers' };
@@ -65,14 +65,13 @@ test('who takes a handle later was not mentioned, and an unknown visibility is c
     events: [{ type: 'PostCreated', postId: newPostId(clock, random), text: 'psst @typo', details }],
   });
   const [late] = await signUp(system.urls[0], 'typo');
-  const read = async (person: Online) =>
-    JSON.stringify(await person.ask('{ user(handle: "friend") { posts { edges { node { text } } } } }'));
+  const read = async (user: Online) => JSON.stringify(await user.ask('{ user(handle: "friend") { posts { edges { node { text } } } } }'));
   expect(await read(late)).not.toContain('psst');
   expect(await read(friend)).toContain('psst');
 });
 
-test('its pictures need a signed link, which ends with the post', async () => {
-  const { id, media } = await wren.post('', { ...closed, media: [{ id: (await upload(system.urls[0], wren.token!)).id }] });
+test('the images of a followers-only post need a signed URL, which stops working when the post is deleted', async () => {
+  const { id, media } = await wren.post('', { ...followersOnly, media: [{ id: (await upload(system.urls[0], wren.token!)).id }] });
   const { url } = media[0]!;
   expect(await download(url)).toMatchObject({ status: 200, headers: { 'cache-control': expect.stringContaining('private') } });
   expect((await download(url.split('?')[0]!)).status).toBe(404);
@@ -80,19 +79,19 @@ test('its pictures need a signed link, which ends with the post', async () => {
   await expect.poll(async () => (await download(url)).status).toBe(404);
 });
 
-test('a phone gets it only where it is meant', async () => {
+test('Web Push sends a followers-only post only to its audience', async () => {
   const device = service.newDevice((await warden.ask('{ webPushKey }')).webPushKey);
-  const answer = await wren.post('so', { inReplyTo: (await warden.post('well?')).id });
+  const reply = await wren.post('so', { inReplyTo: (await warden.post('well?')).id });
   const input = { ...device.subscription, mentions: true, answers: true };
   await warden.ask('mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { userErrors { code } } }', { input });
-  await wren.post('about them', { ...closed, inReplyTo: answer.id });
-  await wren.post('to @iris', closed);
-  await eventually(() => device.got.length, 'a push');
+  await wren.post('about them', { ...followersOnly, inReplyTo: reply.id });
+  await wren.post('to @iris', followersOnly);
+  await eventually(() => device.got.length, 'a Web Push notification');
   expect(device.got.map(({ body }) => body)).toEqual(['to @iris']);
 });
 
-test('a moderator reads it once a reader has reported it, and nothing closed above it', async () => {
-  const { id } = await wren.post('rude', { inReplyTo: (await wren.post('psst', closed)).id });
+test('a moderator can read a followers-only post once a reader reports it, but not its followers-only ancestors', async () => {
+  const { id } = await wren.post('rude', { inReplyTo: (await wren.post('psst', followersOnly)).id });
   const read = async () =>
     (await warden.ask(`{ moderation { case(handle: "wren", postId: "${id}") { post { text } above { text } } } }`)).moderation.case;
   const report = `postId: "${id}", author: "wren", reason: "rude"`;
@@ -102,7 +101,7 @@ test('a moderator reads it once a reader has reported it, and nothing closed abo
   await expect.poll(read).toEqual({ post: { text: 'rude' }, above: [] });
 });
 
-test('it stays closed through an export and an import, which locks the account unless it was open', async () => {
+test('posts stay followers-only through an import, which makes the account private unless the archive says it was public', async () => {
   const folder = await tempDir('closed');
   const archive = await download(`${system.urls[0]}/export`, { headers: { authorization: `Bearer ${wren.token}` } });
   await writeFile(join(folder, 'all.zip'), archive.bytes);
@@ -122,21 +121,21 @@ test('it stays closed through an export and an import, which locks the account u
   }
 });
 
-test.each(['unfollow', 'removeFollower', 'block'])('what waits for a slow client is not sent after %s', async (ending) => {
+test.each(['unfollow', 'removeFollower', 'block'])('a post queued for a slow client is not sent after %s', async (ending) => {
   const { node } = system;
   const ports = { ...node, ...node.readSide!, readModel: createQueries(node.readSide!.database, node.log.id), bytesMax: 0 };
   const feed = new LiveFeed(ports, new LogSubscriber(ports));
   onTestFinished(() => feed.close());
   const end = async () => (await node.log.tail())!.position;
   await friend.act('follow', 'handle: "wren"');
-  // Nobody takes anything from them yet.
+  // No sink is attached yet, so items stay queued.
   const streams = [feed.homeTimeline(idOf(friend), await end()), feed.userTimeline(idOf(friend), idOf(wren), await end())];
   const waiting = () => streams.flatMap((stream) => [...stream.waiting()]).length;
-  await wren.post('psst', closed);
+  await wren.post('psst', followersOnly);
   await expect.poll(waiting).toBe(2);
   await (ending === 'unfollow' ? friend.act(ending, 'handle: "wren"') : wren.act(ending, 'handle: "friend"'));
-  await eventually(async () => comparePositions(feed.position, await end()) >= 0, 'the feed has it');
-  // A post that came during the hand-over waits unread, and is checked when its turn comes.
+  await eventually(async () => comparePositions(feed.position, await end()) >= 0, 'the feed has caught up');
+  // A post that arrived during the catch-up is queued without being loaded, and is checked just before it is sent.
   const sent: string[] = [];
   for (const stream of streams)
     stream.attach({ whenWritable: () => undefined, deliver: ({ postId }) => void sent.push(postId), ended: () => undefined });

@@ -7,9 +7,9 @@ import type { PostId } from '../../../src/network/model/post-id.ts';
 import { entitiesOf } from '../../../src/text/entities.ts';
 import { handleOf, postIdOf } from '../../integration/projections/writer.ts';
 import type { Writer } from '../../integration/projections/writer.ts';
-import type { Case, Person, Step } from './cases.ts';
+import type { Case, Role, Step } from './cases.ts';
 
-const people: readonly Person[] = ['author', 'viewer', 'reposter', 'other'];
+const roles: readonly Role[] = ['author', 'viewer', 'reposter', 'other'];
 
 /** Writes the steps of one case to the log. Each case has its own users and posts, so that all cases can share a database. */
 export class Scenario {
@@ -26,15 +26,15 @@ export class Scenario {
     this.#writer = writer;
     this.#steps = steps;
     this.#firstNumber = 10 * caseNumber;
-    this.postId = postIdOf(this.#firstNumber + people.length);
+    this.postId = postIdOf(this.#firstNumber + roles.length);
     this.authorId = this.#idOf('author');
     this.viewerId = as === 'anonymous' ? null : this.#idOf(as ?? 'viewer');
   }
 
   /** Registers the users, each with one post that can be replied to. */
   async prepare(): Promise<Position> {
-    for (const person of people.filter((each) => !this.#steps.includes(`${each} registers`))) {
-      const number = this.#numberOf(person);
+    for (const role of roles.filter((each) => !this.#steps.includes(`${each} registers`))) {
+      const number = this.#numberOf(role);
       await this.#writer.register(number);
       await this.#writer.post(number, number);
     }
@@ -43,10 +43,10 @@ export class Scenario {
 
   write(step: Step): Promise<Position> {
     const [action = '', template = 'hello'] = step.split(': ');
-    const [person, verb, ...rest] = action.split(' ');
-    if (verb === 'registers') return this.#writer.register(this.#numberOf(person));
+    const [role, verb, ...rest] = action.split(' ');
+    if (verb === 'registers') return this.#writer.register(this.#numberOf(role));
     const text = template.replaceAll(/(?<=@)\w+/g, (name) => handleOf(this.#numberOf(name)));
-    return this.#writer.append(userStreamOf(this.#idOf(person)), [this.#eventOf(verb!, rest, text)]);
+    return this.#writer.append(userStreamOf(this.#idOf(role)), [this.#eventOf(verb!, rest, text)]);
   }
 
   #eventOf(verb: string, [object, , repliedTo]: readonly string[], text: string): DomainEvent {
@@ -80,11 +80,11 @@ export class Scenario {
     return events[verb]!;
   }
 
-  #numberOf(person: string | undefined): number {
-    return this.#firstNumber + people.findIndex((each) => each === person);
+  #numberOf(role: string | undefined): number {
+    return this.#firstNumber + roles.findIndex((each) => each === role);
   }
 
-  #idOf(person: string | undefined): UserId {
-    return this.#writer.userId(this.#numberOf(person));
+  #idOf(role: string | undefined): UserId {
+    return this.#writer.userId(this.#numberOf(role));
   }
 }

@@ -28,7 +28,7 @@ async function query(user: Online, field: string) {
   return (await user.ask(`{ it: ${field} }`)).it;
 }
 
-/** Runs `action` while the gateways believe that a node of the previous release is in the cluster. No such node really runs. */
+/** Runs `action` while the cluster membership is mocked to include a node of the previous release. */
 async function duringUpgrade<Result>(action: () => Promise<Result>): Promise<Result> {
   const { membership } = system.node;
   const older = { ...membership.understood(), events: 4, messages: 6 };
@@ -101,7 +101,7 @@ test('a direct reply keeps its content warning, which is erased with the message
   expect(JSON.stringify(await readAll(await forgetDeleted(system.node.log, job)))).not.toContain('re: film');
 });
 
-test('a direct reply names its parent to readers who may see the parent', async () => {
+test('a direct reply reveals its parent only to readers who may see the parent', async () => {
   const [ann, ben, cem] = await threeUsers();
   const post = await app(ann).post('statuses', { status: `@${ben.handle} hello`, visibility: 'private' });
   const first = await sendDirect(ben, `@${ann.handle} @${cem.handle} one`, { in_reply_to_id: post.id });

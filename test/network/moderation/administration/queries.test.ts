@@ -7,12 +7,12 @@ import { readAccounts, similarHandles } from '../../../../src/network/moderation
 
 const postgres = usePostgres();
 
-test('operators see how many accounts there are, without deleted ones, and which handles are alike', async () => {
+test('lists and counts accounts without deleted ones, and finds similar handles', async () => {
   const writer = createWriter();
   for (const user of [1, 2, 3, 4, 10]) await writer.register(user);
-  const does = (user: number, event: DomainEvent) => writer.append(userStreamOf(writer.userId(user)), [event]);
-  await does(2, { type: 'AccountSuspended' });
-  await does(3, { type: 'AccountDeleted' });
+  const append = (user: number, event: DomainEvent) => writer.append(userStreamOf(writer.userId(user)), [event]);
+  await append(2, { type: 'AccountSuspended' });
+  await append(3, { type: 'AccountDeleted' });
   const { database, reach } = await postgres.project(writer.log);
   await reach((await writer.log.tail())!.position);
 

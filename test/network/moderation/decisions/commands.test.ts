@@ -74,7 +74,7 @@ describe('Decide', () => {
       .isAcceptedWith(decided(['DELETE'], { postId: post1 }), { type: 'MessageDeleted', messageId });
   });
 
-  test('is rejected for a post of someone else', () => {
+  test('is rejected for another user’s post', () => {
     given(annRegistered)
       .when(decide(['DELETE'], { postId: post1 }))
       .isRejectedWith('post-not-found');
@@ -102,7 +102,7 @@ describe('EndMeasures', () => {
   const end = { type: 'EndMeasures', decisionId } as const;
   const ended = { type: 'MeasuresEnded', decisionId } as const;
 
-  test('lifts the measures once', () => {
+  test('lifts the restrictions once', () => {
     given(annRegistered, ...restricted)
       .when(end)
       .isAcceptedWith(ended, unlimited, restored);
@@ -111,7 +111,7 @@ describe('EndMeasures', () => {
       .isAcceptedWithNothingToRecord();
   });
 
-  test('keeps a measure that a later decision has renewed', () => {
+  test('keeps a restriction that a later decision has renewed', () => {
     given(annRegistered, ...restricted, decided(['SUSPEND'], { decisionId: laterId }))
       .when(end)
       .isAcceptedWith(ended, unlimited);
@@ -130,7 +130,7 @@ describe('Appeal', () => {
       .isRejectedWith('cannot-appeal');
   });
 
-  test('is rejected for a mere message and for an unknown decision', () => {
+  test('is rejected for a decision that only sent a message, and for an unknown decision', () => {
     given(annRegistered, decided(['MESSAGE']))
       .when(appeal)
       .isRejectedWith('cannot-appeal');
@@ -150,7 +150,7 @@ describe('AnswerAppeal', () => {
   const grant = { type: 'AnswerAppeal', decisionId, by: bob, granted: true, words: '' } as const;
   const granted = { ...grant, type: 'AppealAnswered' } as const;
 
-  test('lifts the measures only if the appeal is granted', () => {
+  test('lifts the restrictions only if the appeal is granted', () => {
     given(annRegistered, ...restricted, appealed)
       .when(grant)
       .isAcceptedWith(granted, unlimited, restored);
@@ -180,7 +180,7 @@ describe('SetRole', () => {
   const demote = { ...promote, moderator: false };
   const promoted = { type: 'RoleGiven', by: bob } as const;
 
-  test('gives and takes the role', () => {
+  test('grants and revokes the role', () => {
     given(annRegistered).when(promote).isAcceptedWith(promoted);
     given(annRegistered, promoted).when(demote).isAcceptedWith({ type: 'RoleTaken', by: bob });
   });
@@ -205,7 +205,7 @@ test.each([
     { type: 'ResetLinkGiven', by: null },
   ],
   [{ type: 'DeleteSuspendedAccount' }, deleted],
-] as const)('%o reaches a suspended account, but not a deleted one', (command, event) => {
+] as const)('%o is accepted for a suspended account, but not for a deleted one', (command, event) => {
   given(annRegistered, suspended).when(command).isAcceptedWith(event);
   given(annRegistered, deleted).when(command).isRejectedWith('account-deleted');
 });

@@ -66,7 +66,9 @@ describe('text that nobody reported', () => {
     expect((await caseOf(mod, ada, evidence, id)).post).toMatchObject({ text: 'hi @mod', edits: [{ text: 'hi @mod' }] });
   });
 
-  test('beside an older node (simulated), a partly readable post is reported as its account', async ({ onTestFinished }) => {
+  test('with a simulated older node in the cluster, a report of a partly readable post becomes a report of its account', async ({
+    onTestFinished,
+  }) => {
     const [ada, { mod, system }] = [await join(), site];
     const { id } = await ada.post('hi @mod', followersOnly);
     await ada.act('editPost', `id: "${id}" text: "secret"`);
@@ -98,7 +100,7 @@ describe('text that nobody reported', () => {
 });
 
 describe('a case', () => {
-  test('shows every reported avatar, and a decision removes profile pictures', async () => {
+  test('shows every reported avatar, and a decision removes the avatar and header image', async () => {
     const [ada, ben] = [await join(), await join()];
     const ids: string[] = [];
     for (const reports of [0, 2, 1]) {
@@ -121,7 +123,7 @@ describe('a case', () => {
     expect(await lastEntry(site.mod, 'appealable')).toEqual({ appealable: true });
   });
 
-  test('shows the quoted post as it was, a link, and the pictures of later reports', async () => {
+  test('shows the quoted post as it was, a link, and the images of later reports', async () => {
     const [ada, ben] = [await join(), await join()];
     const quoted = await ada.post('original');
     const { id, url } = await ben.post('look at this', { quote: quoted.id });
@@ -175,7 +177,7 @@ describe('staff', () => {
     expect([await decide(mod, ben, 'SUSPEND'), await decide(site.mod2, ben, 'RESTORE')]).toEqual(['ok', 'ok']);
   });
 
-  test('a request to join counts as waiting', async () => {
+  test('a pending application counts toward the moderation queue', async () => {
     const before = await waitingFor(site.mod);
     await site.root.ask('mutation { setJoining(way: APPROVAL) { userErrors { code } } }');
     await visitor().act('register', `handle: "applicant" password: "${password}" reason: "I like birds"`);
@@ -183,7 +185,7 @@ describe('staff', () => {
   });
 });
 
-test('a replay gives the same rows', async () => {
+test('verify finds that the rows match the log', async () => {
   const { log, readSide } = site.system.node;
   await site.system.caughtUp();
   const { faults } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 1, seed: 1 } }, quietJob);

@@ -12,7 +12,7 @@ import type { System } from '../../../integration/gateway/system.ts';
 import { closeReportJob, listReportsJob, deletePostJob } from '../../../../src/operations/admin/moderation.ts';
 import { createUserJob, deleteUserJob, listUsersJob, passwordJob, restoreJob, suspendJob } from '../../../../src/operations/admin/users.ts';
 
-// What users tell the operators, and what operators do about it.
+// Filing reports, and the command-line jobs that operators use to act on them.
 
 let system: System;
 let node: Node;
@@ -21,15 +21,15 @@ beforeAll(async () => {
   system = await startSystem();
   const { log, database, services } = system;
   const readSide = { database, positions: services.readModel, caughtUp: services.caughtUp, projections, running: [] };
-  // As much of a node as these jobs use.
+  // A partial node, with only the parts that these jobs use.
   node = { log, commands: services.commands, readSide } as Partial<Node> as Node;
 });
 afterAll(() => system?.stop());
 
-const reporting = 'mutation ($input: ReportInput!) { report(input: $input) { commandId userErrors { code field } } }';
-const report = async (token: string, input: object) => (await system.gql(reporting, { input }, token)).report.userErrors;
-const refusal = async (token: string | undefined, input: object) =>
-  (await system.ask(reporting, { input }, token)).errors.map(({ extensions }) => extensions?.code);
+const reportMutation = 'mutation ($input: ReportInput!) { report(input: $input) { commandId userErrors { code field } } }';
+const report = async (token: string, input: object) => (await system.gql(reportMutation, { input }, token)).report.userErrors;
+const errorCodesOf = async (token: string | undefined, input: object) =>
+  (await system.ask(reportMutation, { input }, token)).errors.map(({ extensions }) => extensions?.code);
 
 describe('a report', () => {
   test('of a post or a user reaches the operators, with the text and the reason', async () => {
@@ -44,25 +44,25 @@ describe('a report', () => {
     ]);
   });
 
-  test('names exactly one thing that the viewer can see, and a reason', async () => {
+  test('requires a reason and exactly one target that the viewer can see', async () => {
     const [ada, eve] = [await system.register('ada2'), await system.register('eve2')];
     const post = await system.createPost(eve.token, 'hello');
     const reason = 'spam';
-    expect(await refusal(undefined, { postId: post.id, reason })).toEqual(['UNAUTHENTICATED']);
-    expect(await refusal(ada.token, { reason })).toEqual(['BAD_USER_INPUT']);
-    expect(await refusal(ada.token, { postId: post.id, handle: 'eve2', reason })).toEqual(['BAD_USER_INPUT']);
+    expect(await errorCodesOf(undefined, { postId: post.id, reason })).toEqual(['UNAUTHENTICATED']);
+    expect(await errorCodesOf(ada.token, { reason })).toEqual(['BAD_USER_INPUT']);
+    expect(await errorCodesOf(ada.token, { postId: post.id, handle: 'eve2', reason })).toEqual(['BAD_USER_INPUT']);
     for (const wrong of ['', ' \n', 'x'.repeat(limits.reportReasonGraphemesMax + 1), 'a\0b'])
-      expect(await refusal(ada.token, { postId: post.id, reason: wrong })).toEqual(['BAD_USER_INPUT']);
+      expect(await errorCodesOf(ada.token, { postId: post.id, reason: wrong })).toEqual(['BAD_USER_INPUT']);
     expect(await report(ada.token, { handle: 'nobody2', reason })).toEqual([{ code: 'user-not-found', field: ['input', 'handle'] }]);
-    const gone = [{ code: 'post-not-found', field: ['input', 'postId'] }];
-    expect(await report(ada.token, { postId: 'what?', reason })).toEqual(gone);
+    const notFound = [{ code: 'post-not-found', field: ['input', 'postId'] }];
+    expect(await report(ada.token, { postId: 'what?', reason })).toEqual(notFound);
     await system.gql('mutation { block(input: { handle: "ada2" }) { position user { id } } }', {}, eve.token);
-    expect(await report(ada.token, { postId: post.id, reason })).toEqual(gone);
-    // The bare profile stays visible.
+    expect(await report(ada.token, { postId: post.id, reason })).toEqual(notFound);
+    // The profile stays visible despite the block, so it can be reported.
     expect(await report(ada.token, { handle: 'eve2', reason })).toEqual([]);
   });
 
-  test('that is repeated with its commandId is one report', async () => {
+  test('is filed once when retried with the same commandId', async () => {
     const { token } = await system.register('ada3');
     await system.register('eve3');
     const before = await listReportsJob.run(node, {}, job);
@@ -72,15 +72,15 @@ describe('a report', () => {
     expect((await listReportsJob.run(node, {}, job)).open).toBe(before.open + 1);
   });
 
-  test('comes only so often from one user', async () => {
+  test('is rate limited per user', async () => {
     const [ada, ben] = [await system.register('ada4'), await system.register('ben4')];
     const input = { handle: 'ben4', reason: 'again' };
     for (let time = 0; time < limits.reportsPerUserMax; time++) expect(await report(ada.token, input)).toEqual([]);
-    expect(await refusal(ada.token, input)).toEqual(['RATE_LIMITED']);
+    expect(await errorCodesOf(ada.token, input)).toEqual(['RATE_LIMITED']);
     expect(await report(ben.token, { handle: 'ada4', reason: 'reports me' })).toEqual([]);
   });
 
-  test('is closed once, whoever closes it, and pages go through all of them, open ones first', async () => {
+  test('is closed only once, even concurrently, and is listed after the open reports', async () => {
     const { token } = await system.register('ada5');
     await system.register('eve5');
     for (const reason of ['first', 'second', 'third']) await report(token, { handle: 'eve5', reason });
@@ -109,7 +109,7 @@ describe('an operator', () => {
   const logIn = async (handle: string, password: string) =>
     (await system.gql('mutation ($input: LoginInput!) { login(input: $input) { token } }', { input: { handle, password } })).login.token;
 
-  test('opens accounts, whose handles are taken then', async () => {
+  test('creates accounts, with validation of the handle and name', async () => {
     expect(await createUserJob.run(node, { handle: 'New_One', name: 'New  One', password: 'correct horse' }, job)).toMatchObject({
       handle: 'new_one',
     });
@@ -121,7 +121,7 @@ describe('an operator', () => {
     await expect(createUserJob.run(node, { bio: 'x' }, job)).rejects.toThrow('argument "bio" is not known: handle, name, password are');
   });
 
-  test('gives a password, which ends all sessions', async () => {
+  test('sets a password, which ends all sessions', async () => {
     const { token } = await system.register('forgetful');
     await passwordJob.run(node, { handle: 'forgetful', password: 'another horse' }, job);
     expect((await system.ask('{ viewer { id } }', {}, token)).errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
@@ -132,7 +132,7 @@ describe('an operator', () => {
     );
   });
 
-  test('suspends and restores, once each', async () => {
+  test('suspends and restores an account, and gets an error for repeating either', async () => {
     const { token } = await system.register('loud');
     const post = await system.createPost(token, 'LOUD');
     const seen = async () => {
@@ -191,7 +191,7 @@ describe('an operator', () => {
     expect((await listUsersJob.run(node, { prefix: 'troll' }, job)).users).toEqual([]);
   });
 
-  test('pages through users by handle, by prefix and from the newest on', async () => {
+  test('paginates users by handle or newest first, filtered by prefix', async () => {
     for (const handle of ['list_b', 'list_c', 'list_a']) await system.register(handle);
     const handles = async (given: object) => {
       const { users, total, next } = await listUsersJob.run(node, { prefix: 'List_', ...given }, job);

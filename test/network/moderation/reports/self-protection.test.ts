@@ -88,7 +88,7 @@ describe('a suspended account', () => {
   }
   const ended = { followsViewer: false, viewerFollows: false, viewerMutes: true };
 
-  test('can be kept away through GraphQL, which lasts beyond the suspension', async () => {
+  test('can be unfollowed, muted and blocked through GraphQL, which lasts beyond the suspension', async () => {
     const { ada, ben, relation } = await suspendFriend();
     const listed = async () => (await ada.ask('{ suspendedAccounts(among: FOLLOWERS) { handle } }')).suspendedAccounts;
     for (const mutation of ['unfollow', 'mute']) expect(await ada.act(mutation, named(ben))).toBe('ok');
@@ -105,7 +105,7 @@ describe('a suspended account', () => {
     });
   });
 
-  test('can be kept away through the Mastodon API', async () => {
+  test('can be unfollowed, muted and blocked through the Mastodon API', async () => {
     const { ada, number, relation } = await suspendFriend();
     for (const action of ['remove_from_followers', 'unfollow', 'mute']) await ada.app.post(`accounts/${number}/${action}`);
     expect(await relation()).toEqual(ended);
@@ -113,7 +113,7 @@ describe('a suspended account', () => {
     expect((await ada.app.post('reports', { account_id: number })).target_account).toMatchObject({ display_name: '', note: '' });
   });
 
-  test('can be kept away through REST', async () => {
+  test('can be unfollowed, muted and removed as a follower through REST', async () => {
     const { ada, ben, id, relation } = await suspendFriend();
     const headers = { authorization: `Bearer ${ada.token}`, 'content-type': 'application/json' };
     const send = async (method: string, path: string, body: object) =>

@@ -22,13 +22,13 @@ beforeAll(async () => {
 });
 afterAll(() => system?.stop());
 
-const look = async (fields: string) => (await gql(url, `{ machineRoom { ${fields} } }`, {}, tokens.olga)).machineRoom;
+const readDashboard = async (fields: string) => (await gql(url, `{ machineRoom { ${fields} } }`, {}, tokens.olga)).machineRoom;
 
-test('nobody becomes an operator by registering the handle of one', () => {
+test('an operator’s handle cannot be claimed by signing up', () => {
   expect(registered).toEqual({ register: { token: null, userErrors: [{ code: 'handle-taken' }] } });
 });
 
-test('only operators see the machine room', async () => {
+test('only operators can see the operations dashboard', async () => {
   const query = '{ machineRoom { at } }';
   for (const token of [undefined, tokens.ada]) {
     const { errors } = await gqlAnswer(url, query, {}, token);
@@ -37,27 +37,29 @@ test('only operators see the machine room', async () => {
   expect((await gqlAnswer(url, query, {}, tokens.olga)).errors).toEqual([]);
 });
 
-test('it names the node with its process, its shards and the state of the read models', async () => {
-  const { nodes, projections, replay } = await look('nodes { name pid phase shards } projections { name stoppedBy } replay { done }');
+test('the dashboard shows the node’s process and shards, and the state of the projections', async () => {
+  const { nodes, projections, replay } = await readDashboard(
+    'nodes { name pid phase shards } projections { name stoppedBy } replay { done }',
+  );
   expect(nodes).toEqual([{ name: expect.any(String), pid: process.pid, phase: 'serving', shards: expect.any(Array) }]);
   expect(nodes[0].shards).toHaveLength(256);
   expect([projections, replay]).toEqual([['network', 'statistics'].map((name) => ({ name, stoppedBy: null })), null]);
 });
 
-test('it shows the way of a new post, what is done, and how long each stage takes', async () => {
+test('the dashboard traces a new post, and shows command rates and the latency of each stage', async () => {
   const create = 'mutation { createPost(input: { text: "Watch me" }) { post { id } } }';
   const { createPost } = await gql(url, create, {}, tokens.ada);
   const trace = await eventually(async () => {
-    const { posts } = await look('posts { createdAt committedAt projectedAt pushedAt post { id } }');
+    const { posts } = await readDashboard('posts { createdAt committedAt projectedAt pushedAt post { id } }');
     return posts.find(({ post }: { post: { id: string } }) => post.id === createPost.post.id);
-  }, 'the post has passed');
+  }, 'the post appears in the trace');
   const times = ['createdAt', 'committedAt', 'projectedAt', 'pushedAt'].map((name) => Date.parse(trace[name]));
   expect(times).toEqual(times.toSorted((a, b) => a - b));
 
   await eventually(async () => {
     await gql(url, create, {}, tokens.ada);
-    const { rates, stages } = await look('rates { kind type perSecond } stages { stage medianMs slowMs }');
+    const { rates, stages } = await readDashboard('rates { kind type perSecond } stages { stage medianMs slowMs }');
     const isShown = rates.some(({ kind, type }: Record<string, string>) => kind === 'commands' && type === 'CreatePost');
     return isShown && stages.every(({ medianMs, slowMs }: Record<string, number>) => medianMs! > 0 && slowMs! >= medianMs!);
-  }, 'all stages have a time');
+  }, 'every stage has a latency');
 });

@@ -3,7 +3,7 @@ import { NodeEvents } from '../../../../src/network/reporting/dashboard/node-eve
 import type { WatchedNode } from '../../../../src/network/reporting/dashboard/node-events.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';
 
-test('tells who came, who stopped, and who does not answer any more', async () => {
+test('reports nodes that join, stop or become unresponsive', async () => {
   const clock = createManualClock();
   const node = (name: string, pid: number, shards: number): WatchedNode => ({
     id: `${name} ${pid}`,
@@ -13,22 +13,22 @@ test('tells who came, who stopped, and who does not answer any more', async () =
     shards: { length: shards },
   });
   let nodes = [node('actors-1', 1, 128), node('actors-2', 2, 128), node('gateway-1', 3, 0)];
-  const happenings = new NodeEvents(clock, () => nodes);
-  const told = () => {
-    happenings.poll();
-    return happenings.latest.splice(0).map(({ text }) => text);
+  const nodeEvents = new NodeEvents(clock, () => nodes);
+  const poll = () => {
+    nodeEvents.poll();
+    return nodeEvents.latest.splice(0).map(({ text }) => text);
   };
-  expect(told()).toEqual([]);
+  expect(poll()).toEqual([]);
 
   nodes = nodes.slice(0, 2);
-  expect(told()).toEqual(['gateway-1 (pid 3) stopped']);
+  expect(poll()).toEqual(['gateway-1 (pid 3) stopped']);
 
   await clock.advance(2_000);
   nodes = [node('actors-1', 1, 256)];
-  expect(told()).toEqual(['actors-2 (pid 2) stopped responding: its 128 shards are moving to other nodes']);
+  expect(poll()).toEqual(['actors-2 (pid 2) stopped responding: its 128 shards are moving to other nodes']);
 
   nodes = [node('actors-1', 1, 128), node('actors-2', 4, 0)];
-  expect(told()).toEqual(['actors-2 (pid 4) joined']);
+  expect(poll()).toEqual(['actors-2 (pid 4) joined']);
   nodes = [node('actors-1', 1, 128), node('actors-2', 4, 128)];
-  expect(told()).toEqual(['actors-2 (pid 4) is serving 128 shards']);
+  expect(poll()).toEqual(['actors-2 (pid 4) is serving 128 shards']);
 });

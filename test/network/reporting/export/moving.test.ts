@@ -12,30 +12,30 @@ import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { extractZip } from '../../../support/zip.ts';
 
-let there: WholeSystem;
-let here: WholeSystem;
-let pushes: PushService;
+let source: WholeSystem;
+let target: WholeSystem;
+let pushService: PushService;
 
 beforeAll(async () => {
-  pushes = await startPushService();
-  [there, here] = await Promise.all([startWholeSystem(), startWholeSystem({ pushServices: pushes.url })]);
+  pushService = await startPushService();
+  [source, target] = await Promise.all([startWholeSystem(), startWholeSystem({ pushServices: pushService.url })]);
 });
-afterAll(() => Promise.all([there?.stop(), here?.stop(), pushes?.close()]));
+afterAll(() => Promise.all([source?.stop(), target?.stop(), pushService?.close()]));
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
-const run = (files: Record<string, string>) => here.runJob({ job: 'import', arguments: files }, quiet) as Promise<ImportSummary>;
+const run = (files: Record<string, string>) => target.runJob({ job: 'import', arguments: files }, quiet) as Promise<ImportSummary>;
 const filesIn = (folder: string) => ({ posts: join(folder, 'outbox.json'), follows: join(folder, 'follows.csv') });
 const leftOut = (what: string, count: number) => ({ what: expect.stringContaining(what), count });
-const does = async (who: Online, mutation: string, input = '') => expect(await who.act(mutation, input)).toBeUndefined();
+const mutate = async (user: Online, mutation: string, input = '') => expect(await user.act(mutation, input)).toBeUndefined();
 const nodes = (fields: string) => `{ edges { node { ${fields} } } }`;
-const listsOf = (who: Online) => who.ask(`{ followedTags lists { title members ${nodes('handle')} } }`);
+const listsOf = (user: Online) => user.ask(`{ followedTags lists { title members ${nodes('handle')} } }`);
 
-async function talk(who: Online, other: string, fields = 'text sender { handle } media { description }') {
-  const { conversation } = await who.ask(`{ conversation(with: ["${other}"]) { messages ${nodes(fields)} } }`);
+async function messagesWith(user: Online, other: string, fields = 'text sender { handle } media { description }') {
+  const { conversation } = await user.ask(`{ conversation(with: ["${other}"]) { messages ${nodes(fields)} } }`);
   return conversation.messages.edges.map(({ node }: { node: object }) => node);
 }
 
-async function exportOf(handle: string, into?: string, system = there): Promise<string> {
+async function exportOf(handle: string, into?: string, system = source): Promise<string> {
   const folder = join(into ?? (await tempDir('moving')), handle);
   await system.caughtUp();
   await system.runJob({ job: 'export-user', arguments: { handle, file: `${folder}.zip` } }, quiet);
@@ -56,68 +56,68 @@ const longAgo = '2021-03-04T05:06:07.000Z';
 const line = (from: string, to: string[], text: string, more = {}) =>
   `${JSON.stringify({ conversation: to.join(), at: longAgo, from, to, text, ...more })}\n`;
 
-test('two friends move with lists, hashtags, a private account and their conversation, once', async () => {
-  const [ada, ben] = await signUp(there.urls[0], 'ada', 'ben');
-  await does(ada, 'follow', 'handle: "ben"');
-  await does(ada, 'like', `id: "${(await ada.post('for all')).id}"`);
-  await does(ada, 'lockAccount');
-  await does(ada, 'followTag', 'tag: "Vögel"');
-  for (const title of ['Near, "dear"; few', 'Empty']) await does(ada, 'createList', `title: ${JSON.stringify(title)}`);
-  await there.caughtUp();
-  await does(ada, 'addToList', `id: "${(await ada.ask('{ lists { id } }')).lists[0].id}", handle: "ben"`);
-  await does(ada, 'sendMessage', 'to: ["ben"], text: "tea?"');
-  await does(ben, 'sendMessage', 'to: ["ada"], text: "where?"');
-  const picture = await upload(there.urls[0], ada.token!);
-  await does(ada, 'sendMessage', `to: ["ben"], text: "", media: [{ id: "${picture.id}", description: "the pier" }]`);
+test('imports two users’ lists, hashtags, private account and conversation, and changes nothing in a second run', async () => {
+  const [ada, ben] = await signUp(source.urls[0], 'ada', 'ben');
+  await mutate(ada, 'follow', 'handle: "ben"');
+  await mutate(ada, 'like', `id: "${(await ada.post('for all')).id}"`);
+  await mutate(ada, 'lockAccount');
+  await mutate(ada, 'followTag', 'tag: "Vögel"');
+  for (const title of ['Near, "dear"; few', 'Empty']) await mutate(ada, 'createList', `title: ${JSON.stringify(title)}`);
+  await source.caughtUp();
+  await mutate(ada, 'addToList', `id: "${(await ada.ask('{ lists { id } }')).lists[0].id}", handle: "ben"`);
+  await mutate(ada, 'sendMessage', 'to: ["ben"], text: "tea?"');
+  await mutate(ben, 'sendMessage', 'to: ["ada"], text: "where?"');
+  const image = await upload(source.urls[0], ada.token!);
+  await mutate(ada, 'sendMessage', `to: ["ben"], text: "", media: [{ id: "${image.id}", description: "the pier" }]`);
   const messages = await tempDir('moving');
   const files = filesIn(await exportOf('ada', messages));
   await exportOf('ben', messages);
 
-  const [adaHere, benHere] = await signUp(here.urls[0], 'ada', 'ben');
+  const [adaHere, benHere] = await signUp(target.urls[0], 'ada', 'ben');
   expect(await run(files)).toMatchObject({
     added: { list: 2, 'list member': 1, 'followed hashtag': 1 },
     leftOut: [leftOut('likes', 1), leftOut('--messages', 3)],
   });
   expect(await run({ messages })).toMatchObject({ added: { message: 3 }, leftOut: [] });
   expect(await listsOf(adaHere)).toEqual(await listsOf(ada));
-  expect(await talk(benHere, 'ada')).toEqual(await talk(ben, 'ada'));
+  expect(await messagesWith(benHere, 'ada')).toEqual(await messagesWith(ben, 'ada'));
   const profile = `{ user(handle: "ada") { locked postCount posts ${nodes('text visibility')} } }`;
   expect(await benHere.ask(profile)).toEqual(await ben.ask(profile));
 
-  await does(adaHere, 'deleteMessage', `id: "${(await talk(adaHere, 'ben', 'id')).at(-1).id}"`);
-  const tail = await here.node.log.tail();
+  await mutate(adaHere, 'deleteMessage', `id: "${(await messagesWith(adaHere, 'ben', 'id')).at(-1).id}"`);
+  const tail = await target.node.log.tail();
   expect(await run({ ...files, messages })).not.toHaveProperty('added');
-  expect(await here.node.log.tail()).toEqual(tail);
+  expect(await target.node.log.tail()).toEqual(tail);
 });
 
-test('a newer archive edits a post, which stays closed; an older one takes nothing back', async () => {
-  const [[eva], [evaHere]] = await Promise.all([signUp(there.urls[0], 'eva'), signUp(here.urls[0], 'eva')]);
+test('a newer archive edits a post and keeps it followers-only, and an older archive does not revert the edit', async () => {
+  const [[eva], [evaHere]] = await Promise.all([signUp(source.urls[0], 'eva'), signUp(target.urls[0], 'eva')]);
   const { id } = await eva.post('one', { visibility: 'FOLLOWERS' });
-  await does(eva, 'editPost', `id: "${id}", text: "two"`);
+  await mutate(eva, 'editPost', `id: "${id}", text: "two"`);
   const older = filesIn(await exportOf('eva'));
   expect((await run(older)).leftOut).toEqual([leftOut('histories', 1)]);
-  await does(eva, 'editPost', `id: "${id}", text: "three"`);
+  await mutate(eva, 'editPost', `id: "${id}", text: "three"`);
   expect((await run(filesIn(await exportOf('eva')))).added).toEqual({ edit: 1 });
   expect((await run(older)).leftOut).toContainEqual(leftOut('edits from before', 1));
   const { user } = await evaHere.ask(`{ user(handle: "eva") { posts ${nodes('text visibility')} } }`);
   expect(user.posts.edges).toEqual([{ node: { text: 'three', visibility: 'FOLLOWERS' } }]);
 });
 
-test('apps are told the day of an open post, and not that of a closed one', async () => {
-  const [ida] = await signUp(here.urls[0], 'ida');
+test('last_status_at counts public posts, but not followers-only posts', async () => {
+  const [ida] = await signUp(target.urls[0], 'ida');
   for (const [visibility, day] of Object.entries({ FOLLOWERS: null, PUBLIC: expect.any(String) })) {
     await ida.post('hello', { visibility });
-    await here.caughtUp();
-    const { bytes } = await download(`${here.urls[0]}/api/v1/accounts/lookup?acct=ida`);
+    await target.caughtUp();
+    const { bytes } = await download(`${target.urls[0]}/api/v1/accounts/lookup?acct=ida`);
     expect(JSON.parse(bytes.toString())).toMatchObject({ last_status_at: day });
   }
 });
 
-test('an export speaks for its owner alone, keeps its dates and rings no phone', async () => {
-  const [cem, dee, foe] = await signUp(here.urls[0], 'cem', 'dee', 'foe');
-  await does(dee, 'follow', 'handle: "cem"');
-  await does(foe, 'block', 'handle: "cem"');
-  const device = pushes.newDevice((await dee.ask('{ webPushKey }')).webPushKey);
+test('an import takes only the owner’s own messages, keeps their dates, and sends no Web Push notifications', async () => {
+  const [cem, dee, foe] = await signUp(target.urls[0], 'cem', 'dee', 'foe');
+  await mutate(dee, 'follow', 'handle: "cem"');
+  await mutate(foe, 'block', 'handle: "cem"');
+  const device = pushService.newDevice((await dee.ask('{ webPushKey }')).webPushKey);
   await dee.ask('mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { userErrors { code } } }', {
     input: { ...device.subscription, mentions: true, answers: true, messages: true },
   });
@@ -132,16 +132,16 @@ test('an export speaks for its owner alone, keeps its dates and rings no phone',
   });
   const reasons = ['received messages', 'a block', 'no account here', 'are missing'];
   expect((await run({ ...files, author: 'cem' })).leftOut).toEqual(reasons.map((reason) => leftOut(reason, 1)));
-  expect(await talk(dee, 'cem', 'text createdAt')).toEqual([{ text: 'hello', createdAt: longAgo }]);
-  expect(await readFile(join(await exportOf('cem', undefined, here), 'messages.ndjson'), 'utf8')).toContain(longAgo);
+  expect(await messagesWith(dee, 'cem', 'text createdAt')).toEqual([{ text: 'hello', createdAt: longAgo }]);
+  expect(await readFile(join(await exportOf('cem', undefined, target), 'messages.ndjson'), 'utf8')).toContain(longAgo);
   await cem.post('new @dee');
-  await eventually(async () => device.got.some(({ body }) => body === 'new @dee'), 'the new post is pushed');
+  await eventually(async () => device.got.some(({ body }) => body === 'new @dee'), 'the notification about the new post arrives');
   expect(device.got).toHaveLength(1);
 });
 
-test('lists of Mastodon, saved by a spreadsheet, fill those that are here with whom one follows', async () => {
-  const [gus] = await signUp(here.urls[0], 'gus');
-  await does(gus, 'createList', 'title: "#1"');
+test('imports Mastodon lists saved by a spreadsheet into existing lists, adding only followed users', async () => {
+  const [gus] = await signUp(target.urls[0], 'gus');
+  await mutate(gus, 'createList', 'title: "#1"');
   const { posts, messages: folder } = await archiveOf('gus', {
     'lists.csv': '\uFEFFList name;Account address\r\n#1; @Hal@old.example\r\n\r\n#1;ivy@third.example\r\n',
     'private.json': JSON.stringify({ followedTags: Array.from({ length: limits.followedTagsMax + 1 }, (_, at) => `tag${at}`) }),
@@ -160,13 +160,13 @@ test.each([
   ['messages.ndjson', line('joe', ['ada'], 'hi', { at: '01/02/2024' }), ':1: "at" must be a timestamp'],
   ['messages.ndjson', line('joe', ['a b'], 'hi'), ':1: "to" must be a list'],
   ['messages.ndjson', `${line('joe', ['ada'], 'hi')}{"at":`, ':2: the JSON is damaged'],
-])('a wrong %s is named, and nothing is imported: %j', async (name, content, error) => {
-  const tail = await here.node.log.tail();
+])('reports an invalid %s and imports nothing: %j', async (name, content, error) => {
+  const tail = await target.node.log.tail();
   await expect(run(await archiveOf('joe', { [name]: content }))).rejects.toThrow(name + error);
-  expect(await here.node.log.tail()).toEqual(tail);
+  expect(await target.node.log.tail()).toEqual(tail);
 });
 
-test('messages are refused as posts, and from a folder of another name than their owner', async () => {
+test('rejects messages that are passed as posts, or are in a folder that is not named after their owner', async () => {
   const { messages } = await archiveOf('joe', { 'messages.ndjson': line('joe', ['ada'], 'secret') });
   const asPosts = { posts: join(messages, 'messages.ndjson'), author: 'joe' };
   await expect(run(asPosts)).rejects.toThrow('never imported as posts');
@@ -176,9 +176,9 @@ test('messages are refused as posts, and from a folder of another name than thei
   await expect(run({ messages: `${messages}.zip` })).rejects.toThrow('neither a Starling export');
 });
 
-test('verify finds no fault after all that', async () => {
-  const { log, readSide, media } = here.node;
-  await here.caughtUp();
+test('verify finds no errors after these imports', async () => {
+  const { log, readSide, media } = target.node;
+  await target.caughtUp();
   const { faults } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 20, seed: 1 }, media }, quiet);
   expect(faults.filter(({ count }) => count > 0)).toEqual([]);
 });

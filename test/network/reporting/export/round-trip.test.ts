@@ -17,7 +17,7 @@ afterAll(() => Promise.all([source?.stop(), target?.stop()]));
 
 type Users<Handles> = { [At in keyof Handles]: Online };
 
-const does = async (who: Online, mutation: string, input = '') => expect(await who.act(mutation, input)).toBeUndefined();
+const mutate = async (caller: Online, mutation: string, input = '') => expect(await caller.act(mutation, input)).toBeUndefined();
 const onBoth = <const Handles extends readonly string[]>(...handles: Handles): Promise<[Users<Handles>, Users<Handles>]> =>
   Promise.all([signUp(source.urls[0], ...handles), signUp(target.urls[0], ...handles)]);
 
@@ -44,7 +44,7 @@ test('exports that are imported together keep threads, quotes and hidden replies
   const reply = await ben.post('Yes', { inReplyTo: first.id });
   await ada.post('Good', { inReplyTo: reply.id, visibility: 'FOLLOWERS' });
   await ada.post('He said', { quote: reply.id });
-  await does(ada, 'hideAnswer', `id: "${(await ben.post('Rude', { inReplyTo: first.id })).id}"`);
+  await mutate(ada, 'hideAnswer', `id: "${(await ben.post('Rude', { inReplyTo: first.id })).id}"`);
   const posts = await exportsOf('ada', 'ben');
   expect(await runImport(target, { posts })).toMatchObject({ posts: 5, added: { 'hidden post': 1 }, leftOut: [] });
   const fields = 'text createdAt visibility inReplyTo { text inReplyTo { text } } quote { post { text } }';
@@ -55,16 +55,16 @@ test('exports that are imported together keep threads, quotes and hidden replies
   expect(await target.node.log.tail()).toEqual(tail);
 });
 
-test('follows and messages are kept, even if the account is already private here', async () => {
+test('follows and messages are kept, even if the account is already private on the target site', async () => {
   const [[cem, dee], [cemHere]] = await onBoth('cem', 'dee');
-  await does(dee, 'follow', 'handle: "cem"');
-  await does(cem, 'sendMessage', 'to: ["dee"], text: "hello"');
-  for (const user of [cem, cemHere]) await does(user, 'lockAccount');
+  await mutate(dee, 'follow', 'handle: "cem"');
+  await mutate(cem, 'sendMessage', 'to: ["dee"], text: "hello"');
+  for (const user of [cem, cemHere]) await mutate(user, 'lockAccount');
   const posts = await exportsOf('cem', 'dee');
   expect(await runImport(target, { posts, messages: posts })).toMatchObject({ follows: 1, added: { message: 1 } });
   const followers = async () => (await cemHere.ask('{ user(handle: "cem") { followerCount } }')).user.followerCount;
   expect(await followers()).toBe(1);
-  await does(cemHere, 'removeFollower', 'handle: "dee"');
+  await mutate(cemHere, 'removeFollower', 'handle: "dee"');
   await runImport(target, { posts });
   expect(await followers()).toBe(0);
 });
@@ -85,15 +85,15 @@ test('a follow that the private account does not confirm is left out', async () 
   });
 });
 
-test('an open account stays open, with its profile, pins, blocks and mutes', async () => {
+test('a public account stays public, with its profile, pins, blocks and mutes', async () => {
   const [[eva], [evaHere, , namesake]] = await onBoth('eva', 'foe', 'loud');
   await eva.post('psst @loud', { visibility: 'FOLLOWERS' });
-  await does(eva, 'pin', `id: "${(await eva.post('pinned')).id}"`);
-  await does(eva, 'updateProfile', 'name: "Eva", bio: "Birds & tea"');
-  await does(eva, 'block', 'handle: "foe"');
-  await does(eva, 'mute', 'handle: "loud", seconds: 3600');
-  await does(eva, 'muteWord', 'word: "rain", seconds: 3600');
-  await does(eva, 'createFilter', 'title: "Sport", action: WARN, contexts: [HOME], keywords: [{ keyword: "golf" }]');
+  await mutate(eva, 'pin', `id: "${(await eva.post('pinned')).id}"`);
+  await mutate(eva, 'updateProfile', 'name: "Eva", bio: "Birds & tea"');
+  await mutate(eva, 'block', 'handle: "foe"');
+  await mutate(eva, 'mute', 'handle: "loud", seconds: 3600');
+  await mutate(eva, 'muteWord', 'word: "rain", seconds: 3600');
+  await mutate(eva, 'createFilter', 'title: "Sport", action: WARN, contexts: [HOME], keywords: [{ keyword: "golf" }]');
   const zip = await moveAlone('eva');
   const query = `{ user(handle: "eva") { locked name bio pinnedPosts { text } } mutedWords { word until }
     filters { title action keywords { keyword } }
@@ -103,14 +103,14 @@ test('an open account stays open, with its profile, pins, blocks and mutes', asy
   expect(await runImport(target, { posts: zip })).not.toHaveProperty('added');
 });
 
-test('posts keep reply controls, edit times and hidden totals; replies and quotes keep what they can', async () => {
+test('posts keep reply controls, edit times and hidden totals; an orphaned reply stays a reply, and a quote becomes a link', async () => {
   const [[gus, hal], [gusHere]] = await onBoth('gus', 'hal');
   const [other, deleted] = [await hal.post('stays behind'), await hal.post('gone')];
-  await does(gus, 'editPost', `id: "${(await gus.post('one', { whoMayAnswer: 'FOLLOWED' })).id}", text: "two"`);
+  await mutate(gus, 'editPost', `id: "${(await gus.post('one', { whoMayAnswer: 'FOLLOWED' })).id}", text: "two"`);
   await gus.post('Which?', { poll: { options: ['a', 'b'], seconds: 3600, hidesTotals: true } });
   await gus.post('Yes', { inReplyTo: deleted.id });
   await gus.post('Look', { quote: other.id });
-  await does(hal, 'deletePost', `id: "${deleted.id}"`);
+  await mutate(hal, 'deletePost', `id: "${deleted.id}"`);
   await moveAlone('gus');
   const fields = 'whoMayAnswer editedAt isReply poll { options { voteCount } }';
   expect(await postsOn(gusHere, 'gus', fields)).toEqual(await postsOn(gus, 'gus', fields));
@@ -119,17 +119,17 @@ test('posts keep reply controls, edit times and hidden totals; replies and quote
 
 test('list titles are not formulas in the export, and are imported unchanged', async () => {
   const [[ida], [idaHere]] = await onBoth('ida', 'joe');
-  await does(ida, 'follow', 'handle: "joe"');
-  for (const title of ['=1+1', "'=1+1", 'a;@b']) await does(ida, 'createList', `title: "${title}", replyPolicy: NONE`);
+  await mutate(ida, 'follow', 'handle: "joe"');
+  for (const title of ['=1+1', "'=1+1", 'a;@b']) await mutate(ida, 'createList', `title: "${title}", replyPolicy: NONE`);
   await source.caughtUp();
-  for (const { id } of (await ida.ask('{ lists { id } }')).lists) await does(ida, 'addToList', `id: "${id}", handle: "joe"`);
+  for (const { id } of (await ida.ask('{ lists { id } }')).lists) await mutate(ida, 'addToList', `id: "${id}", handle: "joe"`);
   const csv = readZip(await moveAlone('ida'), 'lists.csv');
   expect(csv.match(/".*"/g)!.toSorted()).toEqual([`"''=1+1"`, `"'=1+1"`, `"a;'@b"`]);
   const query = '{ lists { title replyPolicy members { edges { node { handle } } } } }';
   expect(await idaHere.ask(query)).toEqual(await ida.ask(query));
 });
 
-test('verify finds no fault afterwards', async () => {
+test('verify finds no errors after these imports', async () => {
   const { log, readSide, media } = target.node;
   await target.caughtUp();
   const { faults } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 20, seed: 1 }, media }, quiet);

@@ -8,25 +8,25 @@ async function* oneFile(content: AsyncIterable<string | Buffer>) {
   yield { name: 'a.jpg', content };
 }
 
-async function* breaking() {
+async function* failing() {
   yield 'half';
-  throw new Error('the store is away');
+  throw new Error('the store is unavailable');
 }
 
-test('a file that breaks off fails the whole ZIP', async () => {
-  await expect(buffer(zipOf(oneFile(breaking())))).rejects.toThrow('the store is away');
+test('a file whose stream fails makes the whole ZIP fail', async () => {
+  await expect(buffer(zipOf(oneFile(failing())))).rejects.toThrow('the store is unavailable');
 });
 
-test('a ZIP is made as it is read, and no further once its reader has left', async () => {
-  let [made, read, hasEnded] = [0, 0, false];
+test('a ZIP is generated on demand, and generation stops when the reader closes it', async () => {
+  let [generated, read, hasEnded] = [0, 0, false];
   async function* endless() {
     try {
-      for (; ; made += 65_536) yield randomBytes(65_536);
+      for (; ; generated += 65_536) yield randomBytes(65_536);
     } finally {
       hasEnded = true;
     }
   }
   for await (const chunk of zipOf(oneFile(endless()))) if ((read += (chunk as Buffer).length) > 1e6) break;
-  await eventually(() => hasEnded, 'the file is given up');
-  expect(made).toBeLessThan(5e6);
+  await eventually(() => hasEnded, 'the file’s stream is closed');
+  expect(generated).toBeLessThan(5e6);
 });

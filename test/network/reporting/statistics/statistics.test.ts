@@ -11,21 +11,21 @@ const postgres = usePostgres();
 
 /** Two runs: three seconds long with five events, and an open one with two. */
 async function writeTwoRuns(writer: Writer) {
-  await writer.register(99, startTime - 5_000); // before any run: belongs to none
+  await writer.register(99, startTime - 5_000); // before the first run, so not counted
   await writer.startRun(1, startTime);
   await writer.register(1, startTime + 100);
   await writer.register(2, startTime + 200);
   await writer.post(1, 1, 'x', startTime + 300);
   await writer.register(3, startTime + 1_500);
   await writer.endRun(1, startTime + 3_000);
-  await writer.post(2, 2, 'late', startTime + 3_100); // after its end, before the next: still of run 1
+  await writer.post(2, 2, 'late', startTime + 3_100); // between two runs, so counted in run 1
   await writer.startRun(2, startTime + 10_000);
   await writer.post(2, 3, 'x', startTime + 10_500);
   return writer.post(2, 4, 'x', startTime + 12_000);
 }
 
 describe('statistics', () => {
-  it('count events by the run, by their type and by their own second', async () => {
+  it('count events by run, by type and by the second of their timestamp', async () => {
     const writer = createWriter();
     const { readModel, reach } = await postgres.project(writer.log, [statisticsProjection]);
     const last = await writeTwoRuns(writer);
@@ -58,7 +58,7 @@ describe('statistics', () => {
     expect(oldest).toMatchObject({ hasNextPage: false, hasPreviousPage: true, rows: [{ id: runIdOf(1) }] });
   });
 
-  it('last no less than nothing when the clock was set back after the run began', async () => {
+  it('never report a negative duration when the clock was set back during a run', async () => {
     const writer = createWriter();
     const { readModel, reach } = await postgres.project(writer.log, [statisticsProjection]);
     await writer.startRun(1, startTime);
@@ -72,7 +72,7 @@ describe('statistics', () => {
     expect(rows).toMatchObject([{ id: runIdOf(2), amount: 1, elapsedSeconds: 0, byType: [{ perSecond: 0 }] }]);
   });
 
-  it('are right again after a clock that ran ahead, for a run that began under it and for one that went on', async () => {
+  it('recover from a clock that was ahead at the start of a run or during it', async () => {
     const hours = 3_600_000;
     const now = Date.now();
     const writer = createWriter();
@@ -85,11 +85,11 @@ describe('statistics', () => {
     await writer.register(3, now + 8 * hours);
     await reach(await writer.register(4, now - hours));
     const { rows } = await readModel.runs({ take: 'first', count: 2 });
-    // An open run lasts until now at the longest.
+    // The duration of an open run is capped at the current time.
     expect(rows.map(({ elapsedSeconds }) => Math.round(elapsedSeconds / 60))).toEqual([120, 60]);
   });
 
-  it('count once whatever is applied twice, also in batches cut elsewhere', async () => {
+  it('are idempotent, even if the batch boundaries differ', async () => {
     const writer = createWriter();
     const last = await writeTwoRuns(writer);
     const commits: RecordedCommit[] = [];

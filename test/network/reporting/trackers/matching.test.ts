@@ -28,7 +28,7 @@ describe('keywords', () => {
     expect([...matcher.match({ text })]).toEqual(isFound ? ['one'] : []);
   });
 
-  test('find each tracker once, and all of them', () => {
+  test('match every applicable tracker exactly once', () => {
     const matcher = new Matcher([
       { id: 'one', track: ['a b', 'a', '#tag'] },
       { id: 'two', track: ['a b'] },
@@ -37,14 +37,14 @@ describe('keywords', () => {
     expect([...matcher.match({ text: 'a b a b #tag' })].toSorted()).toEqual(['one', 'two']);
   });
 
-  test('are refused without a letter, when they are too long, none or too many', () => {
+  test('are rejected if they have no letter, are too long, or number zero or too many', () => {
     expect(parseKeywords(['  two   words ', 'two words', '#Tag'])).toEqual(['two words', '#Tag']);
     for (const bad of [[], ['!?'], [''], ['#'], ['x'.repeat(101)], Array.from({ length: 101 }, (_, index) => `w${index}`)])
       expect(parseKeywords(bad)).toBeUndefined();
   });
 });
 
-test('sources are named by the operator, with the type that follows from the address', () => {
+test('parses named sources, and infers each type from its URL or path', () => {
   expect(
     parseExternalSources('sky=wss://a.example/subscribe|wss://b.example/subscribe, toot=https://token@m.example, log=/var/log/x.ndjson'),
   ).toEqual([
@@ -55,7 +55,7 @@ test('sources are named by the operator, with the type that follows from the add
   expect(() => parseExternalSources('wss://a.example')).toThrow('must have the form NAME=ADDRESS');
 });
 
-test('the HTML of Mastodon becomes text, and nothing else', () => {
+test('converts Mastodon HTML to plain text', () => {
   const html = '<p>One &amp; <a href="https://x.example">two</a><br />three</p><p>&lt;script&gt; &#39;</p>';
   expect(textOfHtml(html)).toBe("One & two (https://x.example)\nthree\n\n<script> '");
 });
@@ -67,11 +67,11 @@ test.each([
   ['wss://m.example', 'wss://them.example', false],
   ['wss://m.example', 'wss://m.example.org', false],
   ['wss://m.example', 'wss://m.example:8443', false],
-])('the token of %s may go to %s: %s', (from, to, may) => {
-  expect(canForwardToken(new URL(from), new URL(to))).toBe(may);
+])('a token for %s can be forwarded to %s: %s', (from, to, isAllowed) => {
+  expect(canForwardToken(new URL(from), new URL(to))).toBe(isAllowed);
 });
 
-describe('a file with what was kept', () => {
+describe('the output file of tracked messages', () => {
   test.each([
     ['=3*7', "'=3*7"],
     ['a price\n=3*7;a', "a price\n'=3*7;a"],
@@ -80,13 +80,13 @@ describe('a file with what was kept', () => {
     [' -1\r\n@b', "' -1\r\n'@b"],
     ['a;"=3*7&"', `a;'""=3*7&""`],
     ['1 = 1, see you ;-)', '1 = 1, see you ;-)'],
-  ])('a spreadsheet calculates nothing of %j', (text, cell) => {
+  ])('escapes spreadsheet formulas in %j', (text, cell) => {
     expect(csvLine([text])).toBe(`"${cell}"\r\n`);
   });
 
   const message = (text: string) => ({ id: '1', authorId: 'eve', authorName: 'eve', text, createdAt: 0 });
 
-  test.each(['kept.csv', 'kept.ndjson'])('%s goes on behind what an earlier run has kept', async (name) => {
+  test.each(['kept.csv', 'kept.ndjson'])('%s is appended to by a later run', async (name) => {
     const path = join(await tempDir(), name);
     for (const text of ['one', 'two \u202e']) {
       const file = await openTrackFile(path);
@@ -101,7 +101,7 @@ describe('a file with what was kept', () => {
     );
   });
 
-  test('is not written behind something else', async () => {
+  test('is rejected if it has unrelated content or an invalid path', async () => {
     const path = join(await tempDir(), 'kept.csv');
     await writeFile(path, 'time;author;text;id\n');
     await expect(openTrackFile(path)).rejects.toThrow('was not written by this command');

@@ -40,45 +40,45 @@ afterAll(() => postgres?.stop());
 
 const ports = { clock: systemClock, logger: silentLogger, keepDays: 30 };
 
-function work(source: Source, node = 'one'): TrackerWorker {
+function startWorker(source: Source, node = 'one'): TrackerWorker {
   return startTrackerWorker({ ...ports, node, database, sourceOf: () => source });
 }
 
 const launch = async (source: Source, name: SourceName, ...track: string[]) =>
   (await store.launch(owner, { commandId: track.join(), track, source: name, now: () => source.now() }))!;
 
-test('every message of a stream that is cut twice is kept or passed over, once', async () => {
+test('processes every message exactly once across two disconnects', async () => {
   const server = await startJetstreamDouble();
   server.post('a moth before the launch');
-  // Within the same millisecond it would not be before.
+  // The post must have an earlier timestamp than the launch.
   const postedAt = Date.now();
   await eventually(() => Date.now() > postedAt, 'the clock has moved');
   const source = jetstream([server.url], systemClock);
   const { id } = await launch(source, { type: 'BLUESKY_JETSTREAM', name: 'sky' }, 'moth');
-  const worker = work(source);
-  await eventually(() => server.connections() === 1, 'it listens');
+  const worker = startWorker(source);
+  await eventually(() => server.connections() === 1, 'the worker has connected');
   const sent = 10_000;
   for (let number = 0; number < sent; number++) {
     server.post(number % 10 === 0 ? `moth ${number}` : `number ${number}`);
     if (number === 3_000 || number === 7_000) {
       server.cut();
-      await eventually(() => server.connections() === (number === 3_000 ? 2 : 3), 'it listens again', 20_000);
+      await eventually(() => server.connections() === (number === 3_000 ? 2 : 3), 'the worker has reconnected', 20_000);
     }
   }
   server.send('{"broken');
   server.delete(2);
   const tracker = () => store.find(owner, id);
-  await eventually(async () => (await tracker())?.seen === sent && (await tracker())?.dropped === 1, 'all were seen', 20_000);
+  await eventually(async () => (await tracker())?.seen === sent && (await tracker())?.dropped === 1, 'all messages are processed', 20_000);
   expect(await tracker()).toMatchObject({ seen: sent, amount: sent / 10, dropped: 1 });
-  const kept = await store.messages(id, { take: 'last', count: sent });
-  expect(kept.map(({ text }) => text)).toEqual(
+  const stored = await store.messages(id, { take: 'last', count: sent });
+  expect(stored.map(({ text }) => text)).toEqual(
     Array.from({ length: sent / 10 - 1 }, (_, index) => `moth ${10 * (index + 1)}`).toReversed(),
   );
   await worker.stop();
   await server.close();
 });
 
-test('a file is followed from its end on, also by the next node', async () => {
+test('tails a file from its end, and another node resumes where the first stopped', async () => {
   const directory = await makeTempDir('tracked');
   const path = join(directory.path, 'messages.ndjson');
   await writeFile(path, '{"text": "an old moth"}\n');
@@ -86,27 +86,27 @@ test('a file is followed from its end on, also by the next node', async () => {
   const { id } = await launch(source, { type: 'NDJSON_FILE', name: 'log' }, 'moth');
   const textsOf = async () => (await store.messages(id, { take: 'last', count: 10 })).map(({ text }) => text).toReversed();
 
-  const first = work(source);
+  const first = startWorker(source);
   await appendFile(path, '{"text": "one moth", "author": "grace"}\r\n\n{"text": "no"}\nnot JSON\n{"text": "half a mo');
-  await eventually(async () => (await textsOf()).length === 1, 'the first is kept');
+  await eventually(async () => (await textsOf()).length === 1, 'the first message is stored');
   await first.stop();
-  const second = work(source, 'two');
+  const second = startWorker(source, 'two');
   await appendFile(path, 'th"}\n');
-  await eventually(async () => (await textsOf()).length === 2, 'the second is kept');
+  await eventually(async () => (await textsOf()).length === 2, 'the second message is stored');
   expect(await textsOf()).toEqual(['one moth', 'half a moth']);
   expect(await store.find(owner, id)).toMatchObject({ seen: 3, amount: 2, dropped: 1 });
   await second.stop();
   await directory.remove();
 });
 
-test('a message that the database cannot hold stops no other', async () => {
+test('a message that the database rejects does not block the others', async () => {
   const path = join(await tempDir('tracked'), 'messages.ndjson');
   await writeFile(path, '');
   const source = ndjsonFile(path, systemClock);
   const { id } = await launch(source, { type: 'NDJSON_FILE', name: 'log' }, 'moth');
-  // Stands for what nobody has thought of.
+  // Simulate an unforeseen database error for one message.
   await database.query({ text: `alter table trackers.messages add check (text not like '%unthinkable%')` });
-  const worker = work(source);
+  const worker = startWorker(source);
   const lines = [
     { text: 'moth \0 zero', author: 'a\0' },
     { text: 'moth \ud83d half', id: 'x'.repeat(10_000) },
@@ -115,15 +115,15 @@ test('a message that the database cannot hold stops no other', async () => {
     { text: 'an ordinary moth' },
   ];
   await appendFile(path, lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
-  await eventually(async () => (await store.find(owner, id))?.amount === 4, 'the others are kept');
-  const kept = await store.messages(id, { take: 'first', count: 10 });
-  expect(kept.map(({ text }) => text)).toEqual(['an ordinary moth', 'a moth long ago', 'moth \uFFFD half', 'moth \uFFFD zero']);
-  for (const { createdAt } of kept) expect(Date.now() - createdAt).toBeLessThan(60_000);
+  await eventually(async () => (await store.find(owner, id))?.amount === 4, 'the other messages are stored');
+  const stored = await store.messages(id, { take: 'first', count: 10 });
+  expect(stored.map(({ text }) => text)).toEqual(['an ordinary moth', 'a moth long ago', 'moth \uFFFD half', 'moth \uFFFD zero']);
+  for (const { createdAt } of stored) expect(Date.now() - createdAt).toBeLessThan(60_000);
   expect(await store.find(owner, id)).toMatchObject({ seen: 5, dropped: 1 });
   await worker.stop();
 });
 
-test('nothing is lost when PostgreSQL is killed, and what authors take back goes', async () => {
+test('loses nothing when PostgreSQL is killed, and applies edits and deletions from the source', async () => {
   const [sky, social] = [await startJetstreamDouble(), await startMastodonDouble()];
   const sources: Record<string, Source> = { sky: jetstream([sky.url], systemClock), social: mastodon(social.url, systemClock) };
   const trackers = [
@@ -132,57 +132,59 @@ test('nothing is lost when PostgreSQL is killed, and what authors take back goes
   ];
   const textsOf = async ({ id }: { id: string }) => (await store.messages(id, { take: 'last', count: 100 })).map(({ text }) => text);
   const worker = startTrackerWorker({ ...ports, node: 'one', database, sourceOf: ({ name }) => sources[name!] });
-  await eventually(() => sky.connections() === 1 && social.listeners() === 1, 'it listens');
+  await eventually(() => sky.connections() === 1 && social.listeners() === 1, 'the worker has connected');
   const send = (number: number) => {
     sky.post(`moth ${number}`);
     social.post(`${number}`, `<p>moth ${number}</p>`);
   };
   send(1);
-  await eventually(async () => (await Promise.all(trackers.map(textsOf))).flat().length === 2, 'the first are kept');
+  await eventually(async () => (await Promise.all(trackers.map(textsOf))).flat().length === 2, 'the first messages are stored');
 
   process.kill(postgres.server.pid()!, 'SIGKILL');
   for (let number = 2; number <= 20; number++) send(number);
   sky.delete(1);
   social.delete('1');
   const expected = Array.from({ length: 19 }, (_, index) => `moth ${20 - index}`);
-  for (const tracker of trackers) await eventually(async () => (await textsOf(tracker)).join() === expected.join(), 'all are kept', 30_000);
+  for (const tracker of trackers)
+    await eventually(async () => (await textsOf(tracker)).join() === expected.join(), 'all messages are stored', 30_000);
 
   social.edit('2', '<p>Only a bat</p>');
   social.edit('3', '<p>Nothing any more</p>');
   sky.deleteAccount();
   sky.post('moth again');
   await eventually(async () => (await textsOf(trackers[0]!)).join() === 'moth again', 'the posts of the account are gone');
-  await eventually(async () => (await textsOf(trackers[1]!))[0] === 'Only a bat', 'the new text is there');
+  await eventually(async () => (await textsOf(trackers[1]!))[0] === 'Only a bat', 'the edit is stored');
   expect(await textsOf(trackers[1]!)).toEqual(['Only a bat', ...expected.slice(0, -2)]);
   expect(await store.find(owner, trackers[1]!.id)).toMatchObject({ amount: 20, dropped: 0 });
   await worker.stop();
   await Promise.all([sky.close(), social.close()]);
 });
 
-test('a gap counts as one message that was lost, also for the next node', async () => {
+test('counts a gap in the stream as one dropped message, including a gap between two nodes', async () => {
   const server = await startMastodonDouble();
   const { id } = await launch(mastodon(server.url, systemClock), { type: 'MASTODON_STREAMING', name: 'social' }, 'moth');
-  const amount = async (wanted: number) => eventually(async () => (await store.find(owner, id))?.amount === wanted, `${wanted} are kept`);
+  const amount = async (wanted: number) =>
+    eventually(async () => (await store.find(owner, id))?.amount === wanted, `${wanted} messages are stored`);
   for (const node of [1, 2]) {
-    const worker = work(mastodon(server.url, systemClock), `node ${node}`);
-    await eventually(() => server.listeners() === 1, 'it listens');
+    const worker = startWorker(mastodon(server.url, systemClock), `node ${node}`);
+    await eventually(() => server.listeners() === 1, 'the worker has connected');
     server.post(`${node}`, 'moth');
     await amount(node);
     await worker.stop();
-    await eventually(() => server.listeners() === 0, 'it has gone');
+    await eventually(() => server.listeners() === 0, 'the worker has disconnected');
     server.post(`missed by ${node}`, 'moth');
   }
   expect(await store.find(owner, id)).toMatchObject({ seen: 2, amount: 2, dropped: 1 });
   await server.close();
 });
 
-test('a Mastodon server may have its stream elsewhere, and only its own hosts get the token', async () => {
+test('follows a Mastodon server to its streaming host, without sending the token to an unrelated host', async () => {
   const stream = await startMastodonDouble();
   const front = await startMastodonDouble({ streamsFrom: stream.url });
   const ending = new AbortController();
   const batches = mastodon(front.url.replace('//', '//secret@'), systemClock).read('', ending.signal)[Symbol.asyncIterator]();
   const first = batches.next();
-  await eventually(() => stream.listeners() === 1, 'it listens');
+  await eventually(() => stream.listeners() === 1, 'the worker has connected');
   stream.post('1', 'moth');
   expect((await first).value.messages).toMatchObject([{ text: 'moth' }]);
   expect([front.asked, stream.asked]).toEqual([['Bearer secret'], [undefined]]);
@@ -192,19 +194,19 @@ test('a Mastodon server may have its stream elsewhere, and only its own hosts ge
 });
 
 test.each([
-  ['at the door', { token: 'right' }, /^127\.0\.0\.1:\d+ responded with 401: Invalid access token$/],
+  ['during the handshake', { token: 'right' }, /^127\.0\.0\.1:\d+ responded with 401: Invalid access token$/],
   ['over the open socket', { lacksScope: true }, /^127\.0\.0\.1:\d+: Access token does not have the required scopes$/],
-])('a token that a Mastodon server refuses %s ends the stream with its sentence', async (_, options, sentence) => {
+])('a token that a Mastodon server rejects %s ends the stream with the server’s message', async (_, options, message) => {
   const server = await startMastodonDouble(options);
   const source = mastodon(server.url.replace('//', '//wrong@'), systemClock);
   const batches = source.read('', new AbortController().signal)[Symbol.asyncIterator]();
-  const refused: unknown = await batches.next().catch((error: unknown) => error);
-  expect(refused).toBeInstanceOf(StreamRefused);
-  expect((refused as Error).message).toMatch(sentence);
+  const failure: unknown = await batches.next().catch((error: unknown) => error);
+  expect(failure).toBeInstanceOf(StreamRefused);
+  expect((failure as Error).message).toMatch(message);
   await server.close();
 });
 
-test('one user has at most 100 trackers that run', async () => {
+test('a user can have at most 100 running trackers', async () => {
   const source: Source = { now: async () => '', read: async function* () {} };
   for (let count = 0; count < 100; count++) expect(await launch(source, { type: 'STARLING', name: null }, `word${count}`)).not.toBeNull();
   expect(await launch(source, { type: 'STARLING', name: null }, 'one more')).toBeNull();

@@ -21,7 +21,7 @@ async function textsOf(id: string, token: string): Promise<string[]> {
   return tracker.messages.edges.map(({ node }: { node: { text: string } }) => node.text);
 }
 
-test('a tracker keeps each message with a keyword, until it is stopped', async () => {
+test('a tracker stores each message that matches a keyword, until it is stopped', async () => {
   const [ada, bob] = [await system.register('ada'), await system.register('bob')];
   await system.gql(post, { text: 'An early moth' }, bob.token);
   const input = { track: ['moth', 'red admiral'], commandId: 'once' };
@@ -36,7 +36,7 @@ test('a tracker keeps each message with a keyword, until it is stopped', async (
   await system.gql(post, { text: 'Nothing' }, bob.token);
   await system.gql(post, { text: 'Hidden moth', visibility: 'UNLISTED' }, bob.token);
   await system.gql(post, { text: 'A Red  Admiral' }, ada.token);
-  await eventually(async () => (await textsOf(id, ada.token)).length === 2, 'both are kept');
+  await eventually(async () => (await textsOf(id, ada.token)).length === 2, 'both messages are stored');
   const { tracker } = await system.gql(read, { id }, ada.token);
   expect(tracker).toMatchObject({
     stoppedAt: null,
@@ -56,14 +56,14 @@ test('a tracker keeps each message with a keyword, until it is stopped', async (
     (await system.gql('query ($id: ID!) { node(id: $id) { ... on TrackedMessage { text } } }', { id: node.id }, ada.token)).node,
   ).toEqual({ text: node.text });
 
-  // Nobody else sees it, and what is deleted or blocked is gone.
+  // The tracker is private to its owner, and omits deleted posts and blocked authors.
   expect((await system.gql(read, { id }, bob.token)).tracker).toBeNull();
   expect((await system.gql('query ($id: ID!) { node(id: $id) { id } }', { id }, bob.token)).node).toBeNull();
   await system.gql('mutation { block(input: { handle: "bob" }) { position viewer { id } } }', {}, ada.token);
   expect(await textsOf(id, ada.token)).toEqual(['A Red  Admiral']);
   await system.gql('mutation { unblock(input: { handle: "bob" }) { position viewer { id } } }', {}, ada.token);
   await system.gql('mutation ($id: ID!) { deletePost(input: { id: $id }) { position } }', { id: first.post.id }, bob.token);
-  await eventually(async () => (await textsOf(id, ada.token)).length === 1, 'the deleted one is gone');
+  await eventually(async () => (await textsOf(id, ada.token)).length === 1, 'the deleted post is removed');
 
   const { stopTracker } = await system.gql(
     'mutation ($id: ID!) { stopTracker(input: { id: $id }) { tracker { stoppedAt amount } } }',
@@ -76,22 +76,22 @@ test('a tracker keeps each message with a keyword, until it is stopped', async (
   expect(trackers.edges).toEqual([{ node: { id, amount: 2 } }]);
 });
 
-test('the trackers of a deleted account end, and all that they kept goes; others lose its posts', async () => {
+test('deleting an account deletes its trackers and their messages, and removes its posts from other trackers', async () => {
   const [gone, stays] = [await system.register('gone'), await system.register('stays')];
   const track = async ({ token }: { token: string }) =>
     (await system.gql(launch, { input: { track: ['heron'] } }, token)).launchTracker.tracker.id as string;
   const trackers = [await track(gone), await track(stays)];
   for (const { token } of [gone, stays]) await system.gql(post, { text: 'A heron' }, token);
-  const kept = () => system.database.query({ text: 'select tracker from trackers.messages where tracker = any($1)', values: [trackers] });
-  await eventually(async () => (await kept()).length === 4, 'both keep both');
+  const stored = () => system.database.query({ text: 'select tracker from trackers.messages where tracker = any($1)', values: [trackers] });
+  await eventually(async () => (await stored()).length === 4, 'both trackers have stored both posts');
   await system.gql('mutation { deleteAccount(input: { password: "correct horse" }) { position } }', {}, gone.token);
   const rows = { text: 'select id from trackers.trackers where id = any($1)', values: [trackers] };
   await eventually(async () => (await system.database.query(rows)).length === 1, 'the tracker is gone');
-  await eventually(async () => (await kept()).length === 1, 'one message is left');
-  expect(await kept()).toEqual([{ tracker: trackers[1] }]);
+  await eventually(async () => (await stored()).length === 1, 'one message is left');
+  expect(await stored()).toEqual([{ tracker: trackers[1] }]);
 });
 
-test('what cannot be tracked is refused', async () => {
+test('rejects invalid keywords, disallowed sources, unknown trackers and anonymous callers', async () => {
   const { token } = await system.register('eve');
   const errorOf = async (input: object) => (await system.gql(launch, { input }, token)).launchTracker.userErrors;
   expect(await errorOf({ track: [] })).toEqual([{ code: 'track-invalid' }]);
