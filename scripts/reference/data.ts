@@ -79,7 +79,7 @@ const memory = [
   ['Actor state, including recent `commandId` values', 'Loaded from a snapshot and the log when the user next sends a command'],
   ['Timelines, and caches of posts, users and sessions', 'Reloaded from PostgreSQL, which serves the queries in the meantime'],
   ['Open subscriptions', 'Closed. Clients reconnect and resume from their last cursor.'],
-  ['Counters for the hourly rate limits', 'Reset on a single server'],
+  ['Counters for the hourly rate limits', 'Reset'],
   ["Metrics, and the operations dashboard's recent events", 'Reset'],
 ];
 
@@ -95,7 +95,7 @@ export function dataPage(): string {
     'Where data is stored',
     'Use this page to find out where each kind of data is stored, and what you need in order to recover it. Paths are relative to the [data directory](#data-directory).',
     table(['Store', 'Contents', 'On a single server', 'In a cluster', 'In a backup', 'If you lose it'], stores),
-    '"In a backup" refers to [`starling backup`](commands.md#backup), which requires the embedded event log. In a cluster, back up the event log, PostgreSQL and the media store with their own tools, and keep a copy of the site key.',
+    '"In a backup" refers to [`starling backup`](commands.md#backup), which requires the embedded event log. In a cluster, back up the event log, PostgreSQL and the media store with their own tools, and keep a copy of the site key. See [Backups](../running/backups.md).',
     '## Event log',
     'The event log is the source of truth for:',
     [

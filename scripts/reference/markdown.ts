@@ -26,7 +26,8 @@ export function splitFirstSentence(text: string): [first: string, rest: string] 
 }
 
 /** Quoted commands, URLs, flags, environment variables, `NAME=VALUE` pairs and the wildcard. */
-const literals = /"((?:starling|npm) [^"]+)"|(?:\w+:\/\/|[\w&]+=)[^\s)]*[^\s.,;)]|--[a-z][a-z-]*|\b[A-Z]+_[A-Z_]+\b|\*/g;
+const literals =
+  /"((?:starling|npm) [^"]+)"|(?:\w+:\/\/|[\w&]+=)[^\s)]*[^\s.,;)]|--[a-z][a-z-]*(?: (?:jetstream|eventstoredb|off)\b)?|\b[A-Z]+_[A-Z_]+\b|\*/g;
 
 /** Converts the plain text of `--help` to Markdown, for a page in docs/reference. */
 export function fromHelpText(text: string): string {

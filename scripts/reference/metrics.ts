@@ -17,11 +17,12 @@ export async function metricsPage(): Promise<string> {
     'Metrics',
     'This page lists the Prometheus metrics that Starling exposes at `/metrics`:',
     codeBlock('console', '$ curl -s http://localhost:8080/metrics | grep ^starling_ready', 'starling_ready 1'),
-    'In a cluster, scrape every node. Nodes without the gateway role need [`--metrics-port`](settings.md#monitoring). A node that runs several processes (`--cores`) combines their values. A metric with labels has no samples until it is first used, so you will not see `starling_mails_total` on a site that sends no email.',
+    'In a cluster, scrape every node. Nodes without the gateway role need [`--metrics-port`](settings.md#monitoring). A node that runs several processes (`--cores`) combines their values. Most metrics with labels have no samples until the first time that they are recorded.',
     table(
       ['Metric', 'Type', 'Labels', 'Description'],
       definitions.map(({ name, type, labelNames, help }) => [code(name), type, labelNames.map(code).join(', '), fromHelpText(help)]),
     ),
+    'The label `field` is the name of a GraphQL subscription. `dependency` is `mail`, `push`, `storage` or `identity-provider`. `are` is `done` or `total`.',
     'Histograms are in seconds, with buckets from 0.5 milliseconds to 10 seconds. The two delay histograms ignore delays of a minute or more, which come from catching up after an outage.',
     'Starling also exposes the standard `process_*` and `nodejs_*` metrics of prom-client, which cover CPU time, memory, garbage collection and event loop lag.',
   );

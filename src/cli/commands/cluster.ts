@@ -46,7 +46,10 @@ export const spec: CommandSpec = {
   },
   settings,
   environment: ['siteKey'],
-  settingDescriptions: { data: 'data directory (default ./data-cluster)' },
+  settingDescriptions: {
+    data: 'data directory (default ./data-cluster)',
+    siteKey: 'key that encrypts stored secrets: 64 hexadecimal digits (default: site.key in the data directory)',
+  },
   notes: [
     'The command starts its own NATS and PostgreSQL servers, and ignores settings that are not listed here. It needs nats-server on PATH, or its path in STARLING_NATS_SERVER.',
     'The output shows the pid of each process. To see a failover, kill one of them: the others take over, and it is restarted a few seconds later.',

@@ -23,7 +23,7 @@ export const spec: CommandSpec = {
   name: 'log',
   summary: 'Copy an event log to another location or engine, together with the state tables, images and site key.',
   positionals: [
-    { name: 'copy', description: 'the subcommand; copy is the only one' },
+    { name: 'copy', description: 'the subcommand, as in "starling log copy FROM TO"' },
     { name: 'FROM', description: `the source, which can be in use: ${addressForms}` },
     { name: 'TO', description: 'the target, in the same format; it must be empty or contain an earlier copy of FROM' },
   ],

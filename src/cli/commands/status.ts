@@ -1,3 +1,4 @@
+import { counted } from '../../text/counted.ts';
 import { readConfig } from '../../config/config.ts';
 import { controlSocketOf } from '../../platform/disk/data-directory.ts';
 import { holderOf } from '../../platform/disk/directory-lock.ts';
@@ -115,7 +116,7 @@ function clusterTable(report: ClusterReport): string[] {
 
 function describeLog({ commits, position, copies }: LogStatus): string {
   const replicas = copies === null ? '' : `, ${copies.all - copies.silent.length} of ${copies.all} replicas reachable`;
-  return `${count(commits)} commits${position ? `, at ${position}` : ''}${replicas}`;
+  return `${counted(commits, 'commit')}${position ? `, at ${position}` : ''}${replicas}`;
 }
 
 function describeImages({ stored, store, away }: MediaStatus): string {
