@@ -23,10 +23,10 @@ export const spec: CommandSpec = {
     follows: { placeholder: 'FILE', description: 'follows for the replay scenario, in a format that "starling import" accepts' },
     posts: { placeholder: 'FILE', description: 'posts for the replay scenario' },
     users: { placeholder: 'NUMBER', description: 'number of simulated users (default 100)' },
-    rate: { placeholder: 'NUMBER', description: 'total turns per second; a turn is one action by one user (default: one per user)' },
+    rate: { placeholder: 'NUMBER', description: 'total actions per second (default: one per user)' },
     duration: { placeholder: 'SECONDS', description: 'length of the test, starting when all users have signed up (default 30)' },
     ramp: { placeholder: 'SECONDS', description: 'time to ramp up to the full rate (default: a fifth of the duration)' },
-    seed: { placeholder: 'NUMBER', description: 'random seed; the same seed produces the same users and turns (default 1)' },
+    seed: { placeholder: 'NUMBER', description: 'random seed; the same seed produces the same users and actions (default 1)' },
     out: { placeholder: 'FILE', description: 'write the results to this JSON file' },
     records: {
       placeholder: 'FOLDER',
@@ -43,7 +43,7 @@ export const spec: CommandSpec = {
     ...Object.entries(scenarios).map(([name, { says }]) => `Scenario ${name}: ${says}.`),
     'Scenario replay: uses the follows and posts from your own files.',
     'If the gateway is on another machine or has --public-url, start it with --rates off. Otherwise the simulated users hit its rate limits.',
-    'Turns start on a fixed schedule, and latency is measured from the scheduled time. The exit code is 0 if the test ran, even if the server returned errors, and 1 if the scenario failed or the server was unreachable.',
+    'Actions start on a fixed schedule, and latency is measured from the scheduled time. The exit code is 0 if the test ran, even if the server returned errors, and 1 if the scenario failed or the server was unreachable.',
   ],
 };
 

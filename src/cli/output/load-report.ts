@@ -27,7 +27,7 @@ export function summaryLines(result: LoadResult, terminal: Terminal): string[] {
     '',
     `Server errors: ${listOf(whole.errors)}. Rejected commands: ${listOf(whole.refusals)}.`,
     ...(sum(result.beginning.errors) > 0 ? [`Errors during sign-up: ${listOf(result.beginning.errors)}.`] : []),
-    ...(result.leftOut > 0 ? [`${result.leftOut} turns were skipped because too many requests were in flight.`] : []),
+    ...(result.leftOut > 0 ? [`${result.leftOut} actions were skipped because too many requests were in flight.`] : []),
     ...(result.pushesMissing > 0 ? [`${result.pushesMissing} subscribers did not get their last post in time.`] : []),
     ...(result.clientLateP99 > clientLateMsMax
       ? [
