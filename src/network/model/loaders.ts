@@ -70,7 +70,7 @@ export class Loaders {
 
   /** The viewer's reactions to a post. Requires a logged-in viewer. */
   get reactions(): FlagLoader<PostId, ViewerReactions> {
-    return this.once('marks', () => new FlagLoader((posts) => this.#readModel.reactions(this.#viewer(), posts)));
+    return this.once('reactions', () => new FlagLoader((posts) => this.#readModel.reactions(this.#viewer(), posts)));
   }
 
   /** Call this after waiting for the read model to reach `position`. It discards results loaded earlier, which may be stale. */

@@ -57,7 +57,7 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
   yield collectionOf('outbox.json', activities(), (entry) => activityOf(source, entry));
 }
 
-export async function* pictures(source: ExportSource): AsyncGenerator<Image> {
+export async function* images(source: ExportSource): AsyncGenerator<Image> {
   const withMedia = `select place, media::json from ${live}.posts where author_id = $1 and media is not null`;
   for await (const rows of batchesOf<{ media: Image[] }>(source, withMedia)) yield* rows.flatMap(({ media }) => media);
 }

@@ -37,8 +37,8 @@ export async function findReposts(session: Session, logId: LogId, reposts: reado
         (select string_agg(place::text, ',') from ${live}.reposts where place = any($1::bigint[])) as places`,
     values: [plainArray(places)],
   });
-  const inForce = new Set(found?.places?.split(','));
-  return { position: positionOrNull(logId, found?.read_at ?? null), inForce: places.map((place) => inForce.has(place)) };
+  const existing = new Set(found?.places?.split(','));
+  return { position: positionOrNull(logId, found?.read_at ?? null), existing: places.map((place) => existing.has(place)) };
 }
 
 /** The posts that the user `$3` has liked or bookmarked. */

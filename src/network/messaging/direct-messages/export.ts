@@ -68,7 +68,7 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
   yield { name: 'messages.ndjson', content: linesOf(all(), lineOf) };
 }
 
-export async function* pictures(source: ExportSource): AsyncGenerator<Image> {
+export async function* images(source: ExportSource): AsyncGenerator<Image> {
   const withMedia = `select place, media::json from ${live}.messages where sender = $1 and media <> '[]'`;
   for await (const rows of batchesOf<{ media: Image[] }>(source, withMedia)) yield* rows.flatMap(({ media }) => media);
 }

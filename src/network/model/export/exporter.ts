@@ -12,7 +12,7 @@ export interface Exporter {
   /** Properties of `private.json`. They are held in memory, so use `files` for anything that can be large. */
   privateData?(source: ExportSource): Promise<object>;
   /** The images that `files` refers to. */
-  pictures?(source: ExportSource): AsyncIterable<Image>;
+  images?(source: ExportSource): AsyncIterable<Image>;
 }
 
 export interface ExportedFile {
@@ -35,5 +35,5 @@ export interface ExportSource {
   readonly language: Language;
   readonly t: ReturnType<typeof translatorOf>;
   /** The images in the archive, by id. They are written before all other files. */
-  readonly pictures: Map<string, { readonly path: string; readonly type: string }>;
+  readonly images: Map<string, { readonly path: string; readonly type: string }>;
 }

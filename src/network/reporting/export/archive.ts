@@ -8,8 +8,8 @@ import { imageFiles } from './images.ts';
 import { zipOf } from './zip.ts';
 
 /** One user's data as a ZIP, laid out like a Mastodon archive. */
-export function archiveOf(source: Omit<ExportSource, 't' | 'pictures'>, exporters: readonly Exporter[]): Readable {
-  return zipOf(filesOf({ ...source, t: translatorOf(source.language), pictures: new Map() }, exporters));
+export function archiveOf(source: Omit<ExportSource, 't' | 'images'>, exporters: readonly Exporter[]): Readable {
+  return zipOf(filesOf({ ...source, t: translatorOf(source.language), images: new Map() }, exporters));
 }
 
 async function* filesOf(source: ExportSource, exporters: readonly Exporter[]): AsyncGenerator<ExportedFile> {

@@ -4,15 +4,15 @@ import type { ExportedFile, Exporter, ExportSource } from '../../model/export/ex
 /** Skips images whose file is missing. @throws {MediaStoreUnavailable} */
 export async function* imageFiles(source: ExportSource, exporters: readonly Exporter[]): AsyncGenerator<ExportedFile> {
   for await (const { id } of usedImages(source, exporters)) {
-    const file = source.pictures.has(id) ? undefined : await source.store?.get(`${id}.original`);
+    const file = source.images.has(id) ? undefined : await source.store?.get(`${id}.original`);
     if (file === undefined) continue;
     const path = `media_attachments/${id}.${file.type === 'image/webp' ? 'webp' : 'jpg'}`;
-    source.pictures.set(id, { path, type: file.type });
+    source.images.set(id, { path, type: file.type });
     yield { name: path, content: file.read() };
   }
 }
 
 async function* usedImages(source: ExportSource, exporters: readonly Exporter[]): AsyncGenerator<Image> {
   for (const image of [source.user.avatar, source.user.header]) if (image) yield image;
-  for (const exporter of exporters) yield* exporter.pictures?.(source) ?? [];
+  for (const exporter of exporters) yield* exporter.images?.(source) ?? [];
 }

@@ -54,7 +54,7 @@ export class RetryingReader {
         if (post) rows.set(posted, repost ? { ...post, row: asEntry(post.row, position, repost.by) } : post);
       }
       // A repeated repost adds no entry.
-      for (const [at, posted] of reposts.entries()) if (!repostStates?.inForce[at]) rows.delete(posted);
+      for (const [at, posted] of reposts.entries()) if (!repostStates?.existing[at]) rows.delete(posted);
     });
     return rows;
   }
