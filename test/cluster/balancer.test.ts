@@ -25,65 +25,65 @@ async function startTarget(name: string): Promise<number> {
   return (server.address() as { port: number }).port;
 }
 
-async function ask(count: number): Promise<string[]> {
-  const answers: string[] = [];
+async function sendRequests(count: number): Promise<string[]> {
+  const responses: string[] = [];
   for (let n = 0; n < count; n++) {
     const response = await fetch(`http://127.0.0.1:${open.balancer!.port}/`, { headers: { connection: 'close' } });
-    answers.push(await response.text());
+    responses.push(await response.text());
   }
-  return answers;
+  return responses;
 }
 
-test('connections go to the targets in turn', async () => {
+test('distributes connections round-robin', async () => {
   const targets = [await startTarget('a'), await startTarget('b')];
   open.balancer = await startBalancer({ host: '127.0.0.1', port: 0 }, targets);
-  expect(await ask(4)).toEqual(['a', 'b', 'a', 'b']);
+  expect(await sendRequests(4)).toEqual(['a', 'b', 'a', 'b']);
 });
 
-test('a target that does not listen is passed over; with none left the connection is closed', async () => {
-  const [nobody] = await freePorts(1);
-  open.balancer = await startBalancer({ host: '127.0.0.1', port: 0 }, [nobody!, await startTarget('b')]);
-  expect(await ask(4)).toEqual(['b', 'b', 'b', 'b']);
+test('skips a target that is not listening, and closes the connection if none is left', async () => {
+  const [unusedPort] = await freePorts(1);
+  open.balancer = await startBalancer({ host: '127.0.0.1', port: 0 }, [unusedPort!, await startTarget('b')]);
+  expect(await sendRequests(4)).toEqual(['b', 'b', 'b', 'b']);
   const server = open.servers.pop()!;
   await new Promise((resolve) => server.close(resolve));
-  await expect(ask(1)).rejects.toThrow();
+  await expect(sendRequests(1)).rejects.toThrow();
 });
 
-test('a client that is slow gets the last words of a target that has closed', async () => {
-  const own = (process as unknown as { _getActiveHandles(): unknown[] })._getActiveHandles.bind(process);
+test('delivers the final bytes of a closed target to a slow client', async () => {
+  const activeHandles = (process as unknown as { _getActiveHandles(): unknown[] })._getActiveHandles.bind(process);
   const waitsInBalancer = () =>
-    own().some((handle) => handle instanceof Socket && handle.localPort === open.balancer!.port && handle.writableLength > 0);
+    activeHandles().some((handle) => handle instanceof Socket && handle.localPort === open.balancer!.port && handle.writableLength > 0);
   let sent = 0;
-  // Speaks until the way to the client is full, so that what comes next has to wait in the balancer.
+  // Writes until the client's socket buffers are full, so that the next bytes are queued in the balancer.
   const target = createTcpServer((socket) => {
-    const speak = (): void => {
+    const write = (): void => {
       if (waitsInBalancer()) return void socket.end('adieu');
       sent += 1_000;
-      socket.write(Buffer.alloc(1_000), () => setImmediate(speak));
+      socket.write(Buffer.alloc(1_000), () => setImmediate(write));
     };
-    socket.once('close', () => gone());
-    speak();
+    socket.once('close', () => onClose());
+    write();
   });
-  let gone = (): void => undefined;
-  const closed = new Promise<void>((resolve) => (gone = resolve));
+  let onClose = (): void => undefined;
+  const closed = new Promise<void>((resolve) => (onClose = resolve));
   await new Promise<void>((resolve) => void target.listen(0, '127.0.0.1', resolve));
   open.balancer = await startBalancer({ host: '127.0.0.1', port: 0 }, [(target.address() as { port: number }).port]);
   const client = connect(open.balancer.port, '127.0.0.1').pause();
   await closed;
   target.close();
-  const got: Buffer[] = [];
-  for await (const bytes of client) got.push(bytes as Buffer);
-  const all = Buffer.concat(got);
+  const chunks: Buffer[] = [];
+  for await (const bytes of client) chunks.push(bytes as Buffer);
+  const all = Buffer.concat(chunks);
   expect(all.length).toBe(sent + 'adieu'.length);
   expect(all.subarray(-5).toString()).toBe('adieu');
 });
 
-test('a port that is taken is an error', async () => {
+test('fails to start on a port that is in use', async () => {
   const taken = await startTarget('a');
   await expect(startBalancer({ host: '127.0.0.1', port: taken }, [])).rejects.toThrow(/EADDRINUSE/);
 });
 
-test('a port that somebody listens on is refused with the cure, and the ones before it are free again', async () => {
+test('assertFree rejects a port that is in use with advice, and releases the ports that it checked', async () => {
   const [free] = await freePorts(1);
   const taken = await startTarget('a');
   for (const host of ['127.0.0.1', '0.0.0.0'])
@@ -93,22 +93,22 @@ test('a port that somebody listens on is refused with the cure, and the ones bef
   await assertFree([free!], 'choose another');
 });
 
-test('free ports are all different, and none that an outgoing connection could be given meanwhile', async () => {
+test('freePorts returns distinct ports below the ephemeral range', async () => {
   const ports = (await Promise.all([freePorts(100), freePorts(100)])).flat();
   expect(new Set(ports).size).toBe(200);
   const outgoing = await readFile('/proc/sys/net/ipv4/ip_local_port_range', 'utf8').catch(() => '32768');
   expect(Math.max(...ports)).toBeLessThan(Number.parseInt(outgoing));
 });
 
-test('waiting for a gateway that stands still ends with the signal', async () => {
-  let wasAsked = (): void => undefined;
-  const asked = new Promise<void>((resolve) => (wasAsked = resolve));
-  const still = createServer(() => wasAsked());
-  await new Promise<void>((resolve) => void still.listen(0, '127.0.0.1', resolve));
-  open.servers.push(still);
+test('waiting for an unresponsive gateway stops when the signal aborts', async () => {
+  let onRequest = (): void => undefined;
+  const requested = new Promise<void>((resolve) => (onRequest = resolve));
+  const unresponsive = createServer(() => onRequest());
+  await new Promise<void>((resolve) => void unresponsive.listen(0, '127.0.0.1', resolve));
+  open.servers.push(unresponsive);
   const stop = new AbortController();
-  const waiting = waitUntilReady([(still.address() as { port: number }).port], systemClock, stop.signal);
-  await asked;
+  const waiting = waitUntilReady([(unresponsive.address() as { port: number }).port], systemClock, stop.signal);
+  await requested;
   stop.abort();
   expect(await waiting).toBe(false);
 });

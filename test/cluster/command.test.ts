@@ -21,7 +21,7 @@ async function startCluster(directory: string) {
       try {
         process.kill(pid, 'SIGKILL');
       } catch {
-        // It has ended, as it should.
+        // The process has already exited.
       }
     }
   });
@@ -38,7 +38,7 @@ async function runningOf(pids: Readonly<Record<string, number>>): Promise<string
 }
 
 test(
-  'Ctrl-C ends all that a cluster has started, a second one at once, and after kill -9 the next start does',
+  'stops all child processes on Ctrl-C, immediately on a second Ctrl-C, and at the next start after kill -9',
   { timeout: 180_000 },
   async () => {
     const directory = await tempDir('cluster');
@@ -52,12 +52,12 @@ test(
         first.child.kill('SIGINT');
         return first.output().includes('forced to stop');
       },
-      'it is told again',
+      'the second signal forces an exit',
       10_000,
       200,
     );
     expect(await first.ended).toBe(130);
-    // PostgreSQL goes on where it was: the next start takes it over.
+    // PostgreSQL keeps running, and the next start adopts it.
     await eventually(async () => (await runningOf(first.pids)).every((name) => name === 'postgresql'), 'the processes are gone');
 
     const second = await startCluster(directory);
@@ -72,21 +72,25 @@ test(
   },
 );
 
-test('one NATS server is enough for a cluster, and stays alone; its gateways share their pictures', { timeout: 120_000 }, async () => {
-  const directory = await tempDir('cluster');
-  const { child, output, ended } = launchStarling(['cluster', '--data', directory, '--nats-servers', '1', ...small.with(1, '2')]);
-  onTestFinished(() => endOrphans(directory));
-  onTestFinished(async () => void (child.kill('SIGINT') && (await ended)));
-  await eventually(() => output().includes('Ctrl-C stops it.'), 'the cluster is ready', 60_000);
-  expect(output()).not.toContain('nats-2');
-  const [, one = '', other = ''] = /Gateways +(\S+) +(\S+)/.exec(output())!;
-  const { token } = await register(one, 'ada');
-  const { post } = await postPictures(other, token, [{ id: (await upload(one, token)).id }]);
-  expect((await download(post.media[0].url)).status).toBe(200);
-  child.kill('SIGINT');
-  expect(await ended, output()).toBe(0);
+test(
+  'runs with a single NATS server, shares images between gateways, and rejects a change to three servers',
+  { timeout: 120_000 },
+  async () => {
+    const directory = await tempDir('cluster');
+    const { child, output, ended } = launchStarling(['cluster', '--data', directory, '--nats-servers', '1', ...small.with(1, '2')]);
+    onTestFinished(() => endOrphans(directory));
+    onTestFinished(async () => void (child.kill('SIGINT') && (await ended)));
+    await eventually(() => output().includes('Ctrl-C stops it.'), 'the cluster is ready', 60_000);
+    expect(output()).not.toContain('nats-2');
+    const [, one = '', other = ''] = /Gateways +(\S+) +(\S+)/.exec(output())!;
+    const { token } = await register(one, 'ada');
+    const { post } = await postPictures(other, token, [{ id: (await upload(one, token)).id }]);
+    expect((await download(post.media[0].url)).status).toBe(200);
+    child.kill('SIGINT');
+    expect(await ended, output()).toBe(0);
 
-  const three = await runStarling(['cluster', '--data', directory, '--nats-servers', '3', ...small]);
-  expect(three.exitCode).toBe(2);
-  expect(three.output).toContain(`--nats-servers: the cluster in ${directory} was created with 1, which cannot be changed`);
-});
+    const three = await runStarling(['cluster', '--data', directory, '--nats-servers', '3', ...small]);
+    expect(three.exitCode).toBe(2);
+    expect(three.output).toContain(`--nats-servers: the cluster in ${directory} was created with 1, which cannot be changed`);
+  },
+);

@@ -8,7 +8,7 @@ import { eventLogContract } from '../contracts/event-log-contract.ts';
 import type { LogUnderTest } from '../contracts/event-log-contract.ts';
 import { eventTypes } from '../../src/network/events.ts';
 
-// Client and server share this process, and each event crosses a socket: on a busy machine that takes its time.
+// The client and server share this process, and each event crosses a socket, which is slow on a busy machine.
 vi.setConfig({ testTimeout: 120_000 });
 
 const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
@@ -41,7 +41,7 @@ eventLogContract(
 );
 
 const url = process.env['EVENTSTOREDB_URL'];
-// A server cannot be emptied: each case has a name space of its own.
+// A real server cannot be emptied, so each test uses its own space.
 const onServer = () => logAt(url ?? '', `test_${Buffer.from(systemRandom.bytes(12)).toString('hex')}`, async () => {});
 describe.skipIf(url === undefined)('with EVENTSTOREDB_URL, which names a real server (see docs/running/eventstoredb.md)', () => {
   eventLogContract('EventStoreDbLog', onServer, { raceAppends: 10_000, longStream: 1_000, manyStreams: 2_000 });

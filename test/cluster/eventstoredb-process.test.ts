@@ -4,7 +4,7 @@ import { freshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 
-test('a whole system keeps its log in EventStoreDB (a double of its protocol), and finds everything there when it starts again', async () => {
+test('a server stores its log in an EventStoreDB test double, and still has all data after a restart', async () => {
   const double = await startEsdbDouble();
   onTestFinished(() => double.close());
   const data = await freshData('esdb');
@@ -18,21 +18,21 @@ test('a whole system keeps its log in EventStoreDB (a double of its protocol), a
   const first = await start();
   const { token } = await register(first.url, 'ada');
   await gql(first.url, 'mutation { createPost(input: { text: "Hello from elsewhere" }) { position } }', {}, token);
-  const shown =
+  const query =
     'query ($atLeast: Position) { cluster { eventLog } homeTimeline(atLeast: $atLeast) { edges { node { text author { handle postCount } } } } }';
   const expected = {
     cluster: { eventLog: 'eventstoredb' },
     homeTimeline: { edges: [{ node: { text: 'Hello from elsewhere', author: { handle: 'ada', postCount: 1 } } }] },
   };
   const { createPost } = await gql(first.url, 'mutation { createPost(input: { text: "And more" }) { post { id } position } }', {}, token);
-  const deleting = 'mutation ($id: ID!) { deletePost(input: { id: $id }) { position } }';
-  const { deletePost } = await gql(first.url, deleting, { id: createPost.post.id }, token);
+  const deleteMutation = 'mutation ($id: ID!) { deletePost(input: { id: $id }) { position } }';
+  const { deletePost } = await gql(first.url, deleteMutation, { id: createPost.post.id }, token);
   const atLeast = deletePost.position as string;
-  expect(await gql(first.url, shown, { atLeast }, token)).toEqual(expected);
+  expect(await gql(first.url, query, { atLeast }, token)).toEqual(expected);
   expect(await first.stop()).toBe(0);
 
   const second = await start();
-  expect(await gql(second.url, shown, { atLeast }, token)).toEqual(expected);
+  expect(await gql(second.url, query, { atLeast }, token)).toEqual(expected);
   const verified = await runStarling(['verify', '--data', data], { env });
   expect(verified.exitCode, verified.output).toBe(0);
 });

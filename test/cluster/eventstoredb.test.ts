@@ -26,18 +26,18 @@ const stream = 'user-0a0a0a0a-0000-5000-8000-00000000000a' as StreamName;
 const other = 'user-0b0b0b0b-0000-5000-8000-00000000000b' as StreamName;
 
 let double: EsdbDouble;
-let ending: AbortController;
+let controller: AbortController;
 let opened: EventLog[];
 let doubles: EsdbDouble[];
 
 beforeEach(async () => {
   opened = [];
   doubles = [];
-  ending = new AbortController();
+  controller = new AbortController();
   double = await start();
 });
 afterEach(async () => {
-  ending.abort();
+  controller.abort();
   await Promise.all(opened.map((log) => log.close()));
   await Promise.all(doubles.map((each) => each.close()));
 });
@@ -59,14 +59,14 @@ describe('an append to EventStoreDB', () => {
   it.each<[AppendFault, 'there' | 'not there']>([
     ['unanswered', 'there'],
     ['lost', 'not there'],
-  ])('that is %s is of unknown outcome in bounded time, and the log goes on with what is there', async (fault, found) => {
+  ])('that is %s times out with an unknown outcome, and later appends continue from the actual head', async (fault, found) => {
     const clock = createManualClock();
     const log = await open({ clock });
     double.appendFaults.push(fault);
     const taken = double.calls.appends + 1;
     const append = log.append(stream, 'no-stream', commitOf(2));
     const outcome = expect(append).rejects.toThrow(AppendOutcomeUnknown);
-    await eventually(() => double.calls.appends === taken && double.appendFaults.length === 0, 'the server has taken it');
+    await eventually(() => double.calls.appends === taken && double.appendFaults.length === 0, 'the server has received the append');
     await clock.advance(responseTimeoutMs);
     await outcome;
     const head = await log.head(stream);
@@ -75,7 +75,7 @@ describe('an append to EventStoreDB', () => {
     expect(versionsOf(await readAll(log))).toEqual(found === 'there' ? [0, 1, 2] : [0]);
   });
 
-  it('that waited for its turn while the server said nothing is certainly not there', async () => {
+  it('that is still queued when the server times out fails without being written', async () => {
     const clock = createManualClock();
     const log = await open({ clock });
     const before = double.calls.appends;
@@ -92,7 +92,7 @@ describe('an append to EventStoreDB', () => {
     double.always = undefined;
   });
 
-  it('goes to the new leader within seconds when the machine of the old one has vanished', { timeout: 60_000 }, async () => {
+  it("goes to the new leader within seconds after the old leader's machine becomes unreachable", { timeout: 60_000 }, async () => {
     const next = await start(double.store);
     const wire = await startCuttableProxy({ host: '127.0.0.1', port: double.port });
     onTestFinished(() => wire.close());
@@ -108,7 +108,7 @@ describe('an append to EventStoreDB', () => {
         head = await log.append(stream, head, commitOf(1));
         return true;
       },
-      'the new leader takes an append',
+      'the new leader accepts an append',
       40_000,
       100,
     );
@@ -116,12 +116,12 @@ describe('an append to EventStoreDB', () => {
     expectTiming(systemClock.monotonicMs() - vanishedAt).toBeLessThan(12_000);
   });
 
-  it('whose answer comes late does no harm, and neither does it when the next one was faster', async () => {
+  it('that completes late has no effect if a later append was written first', async () => {
     const clock = createManualClock();
     const log = await open({ clock });
     double.appendFaults.push('late');
     const outcome = expect(log.append(stream, 'no-stream', commitOf(1))).rejects.toThrow(AppendOutcomeUnknown);
-    await eventually(() => double.appendFaults.length === 0, 'the server has taken it');
+    await eventually(() => double.appendFaults.length === 0, 'the server has received the append');
     await clock.advance(responseTimeoutMs);
     await outcome;
     const head = await log.append(stream, 'no-stream', commitOf(3));
@@ -131,25 +131,25 @@ describe('an append to EventStoreDB', () => {
     expect(await readAll(log)).toHaveLength(1);
   });
 
-  it('for which no leader can be found is given up in bounded time', async () => {
+  it('times out if no leader can be found', async () => {
     const clock = createManualClock();
     const log = await open({ clock, url: `esdb://127.0.0.1:${double.port},127.0.0.1:${double.port}?tls=false` });
     await log.append(stream, 'no-stream', commitOf(1));
     double.silentGossip = true;
-    // After this answer the client looks for another node.
+    // This response makes the client look for another node.
     double.appendFaults.push(refusals.notReady());
     await expect(log.append(other, 'no-stream', commitOf(1))).rejects.toThrow(LogUnavailable);
-    // The client asks each node several times, for a good minute.
+    // The client would retry each node for over a minute.
     const asked = expect(log.append(other, 'no-stream', commitOf(1))).rejects.toThrow(AppendOutcomeUnknown);
     await clock.advance(responseTimeoutMs);
     await asked;
   });
 
   it.each<[string, AppendFault]>([
-    ['breaks off after it was written', 'broken-off'],
-    ['takes longer than the server allows itself', refusals.timedOut()],
-    ['does not say where it was written', 'no-position'],
-  ])('that %s is of unknown outcome', async (_, fault) => {
+    ['loses its connection after it was written', 'broken-off'],
+    ['times out on the server', refusals.timedOut()],
+    ['is acknowledged without a position', 'no-position'],
+  ])('that %s has an unknown outcome', async (_, fault) => {
     const log = await open();
     double.appendFaults.push(fault);
     await expect(log.append(stream, 'no-stream', commitOf(1))).rejects.toThrow(AppendOutcomeUnknown);
@@ -159,27 +159,27 @@ describe('an append to EventStoreDB', () => {
 
   it.each<[string, AppendFault, RegExp]>([
     ['is not the leader', refusals.notLeader('10.0.0.7', 2113), /not the leader \(the leader is 10\.0\.0\.7:2113\): list all nodes/],
-    ['is read-only and knows no leader', refusals.noLeader(), /read-only and has no leader: start the other nodes/],
-    ['lets this user not write', refusals.accessDenied(), /denied access: allow this user to read \$all, and to read and write/],
-    ['takes less at a time', refusals.tooLarge(1000), /appends to 1000 bytes: set its MaxAppendSize to 1048576/],
-    ['takes smaller events only', refusals.eventTooLarge(1000), /events to 1000 bytes: set its MaxAppendEventSize to 524288/],
+    ['is read-only and has no leader', refusals.noLeader(), /read-only and has no leader: start the other nodes/],
+    ['denies write access', refusals.accessDenied(), /denied access: allow this user to read \$all, and to read and write/],
+    ['has a lower append size limit', refusals.tooLarge(1000), /appends to 1000 bytes: set its MaxAppendSize to 1048576/],
+    ['has a lower event size limit', refusals.eventTooLarge(1000), /events to 1000 bytes: set its MaxAppendEventSize to 524288/],
     ['is not ready', refusals.notReady(), /not ready yet, or too busy/],
     ['is too busy', refusals.tooBusy(), /not ready yet, or too busy/],
-  ])('to a server that %s is certainly not there, and the error names the cure', async (_, fault, cure) => {
+  ])('to a server that %s is not written, and the error explains the fix', async (_, fault, advice) => {
     const log = await open();
     double.appendFaults.push(fault);
-    const refused = log.append(stream, 'no-stream', commitOf(1));
-    await expect(refused).rejects.toThrow(LogUnavailable);
-    await expect(refused).rejects.toThrow(cure);
+    const rejected = log.append(stream, 'no-stream', commitOf(1));
+    await expect(rejected).rejects.toThrow(LogUnavailable);
+    await expect(rejected).rejects.toThrow(advice);
     expect(double.store.streams.has(`starling.${stream}`)).toBe(false);
   });
 
-  it('with nobody listening is certainly not there, and works again when the server is back', async () => {
+  it('fails while the server is down, and succeeds after it restarts', async () => {
     const log = await open();
     const head = await log.append(stream, 'no-stream', commitOf(1));
     await double.stop();
     await expect(log.append(stream, head, commitOf(1))).rejects.toThrow(/EventStoreDB/);
-    // The first one may notice the break while it is under way; from then on nothing is sent.
+    // The first append may detect the disconnect in flight. Later appends are not sent at all.
     await expect(log.append(stream, head, commitOf(1))).rejects.toThrow(/cannot be reached: check that it is running/);
     await expect(log.head(stream)).rejects.toThrow(LogUnavailable);
     await double.restart();
@@ -187,12 +187,12 @@ describe('an append to EventStoreDB', () => {
     expect(next.version).toBe(1);
   });
 
-  it('goes to the leader once the server has said where that is', async () => {
+  it('follows a redirect to the leader', async () => {
     const leader = await start(double.store);
     const log = await open();
     double.refusesLeaderCalls = refusals.notLeader('127.0.0.1', leader.port);
     await expect(log.append(stream, 'no-stream', commitOf(1))).rejects.toThrow(`the leader is 127.0.0.1:${leader.port}`);
-    expect(await eventually(() => log.append(stream, 'no-stream', commitOf(1)), 'the leader answers')).toMatchObject({ version: 0 });
+    expect(await eventually(() => log.append(stream, 'no-stream', commitOf(1)), 'the leader responds')).toMatchObject({ version: 0 });
     expect(leader.calls.appends).toBe(1);
     expect(await log.head(stream)).toMatchObject({ version: 0 });
   });
@@ -206,13 +206,13 @@ describe('an append to EventStoreDB', () => {
     expect([double.calls.appends, leader.calls.appends]).toEqual([0, 2]);
   });
 
-  it('is refused for a wrong version however the server words it', async () => {
+  it('recognizes the wrong-version error of older servers', async () => {
     const log = await open();
     double.appendFaults.push('older-refusal');
     await expect(log.append(stream, 'no-stream', commitOf(1))).rejects.toThrow(WrongExpectedVersion);
   });
 
-  it('never goes through BatchAppend, offered or not, and gives every event an id of its own', async () => {
+  it('never uses BatchAppend, and gives every event a unique id', async () => {
     const log = await open();
     await log.append(stream, 'no-stream', commitOf(2));
     double.offersBatchAppend = false;
@@ -221,21 +221,21 @@ describe('an append to EventStoreDB', () => {
     expect(new Set(double.store.all.map(({ id }) => id)).size).toBe(double.store.all.length);
   });
 
-  it('is not touched by the broken connection of another log in the process', async () => {
+  it('is not affected by the broken connection of another log in the same process', async () => {
     const elsewhere = await start();
     const [log, broken] = [await open(), await open({ url: elsewhere.url })];
     double.appendFaults.push('late');
     elsewhere.appendFaults.push('late');
     const append = log.append(stream, 'no-stream', commitOf(1));
     const lost = expect(broken.append(stream, 'no-stream', commitOf(1))).rejects.toThrow(AppendOutcomeUnknown);
-    await eventually(() => double.appendFaults.length + elsewhere.appendFaults.length === 0, 'both are under way');
+    await eventually(() => double.appendFaults.length + elsewhere.appendFaults.length === 0, 'both appends are in flight');
     await elsewhere.stop();
     await lost;
     double.release();
     expect(await append).toMatchObject({ version: 0 });
   });
 
-  it('to a stream that was deleted in the server, and begun anew, stops', async () => {
+  it('fails if the stream was deleted or recreated on the server', async () => {
     const log = await open();
     double.appendFaults.push('begun-anew');
     await expect(log.append(stream, 'no-stream', commitOf(1))).rejects.toThrow(LogCorrupt);
@@ -245,92 +245,92 @@ describe('an append to EventStoreDB', () => {
 });
 
 describe('a subscription to EventStoreDB', () => {
-  it('goes on after each break where it was, without a gap or a repeat', { timeout: 120_000 }, async () => {
+  it('resumes after each disconnect without gaps or duplicates', { timeout: 120_000 }, async () => {
     const log = await open();
-    const { seen, following } = follow(log);
+    const { seen, following } = subscribe(log);
     let head: ExpectedVersion = 'no-stream';
     for (let round = 0; round < 6; round += 1) {
       for (let n = 0; n < 20; n += 1) head = await eventually(() => log.append(stream, head, commitOf(1 + (n % 3))), 'appended');
-      await eventually(() => versionsOf(seen).at(-1) === (head as StreamHead).version, 'all is seen', 30_000);
+      await eventually(() => versionsOf(seen).at(-1) === (head as StreamHead).version, 'all commits are received', 30_000);
       if (round % 2 === 0) double.endSubscriptions();
       else await double.restart();
     }
     expect(versionsOf(seen)).toEqual(Array.from({ length: (head as StreamHead).version + 1 }, (_, version) => version));
     const read = await eventually(() => readAll(log), 'it can be read again');
     expect(seen).toEqual(read);
-    ending.abort();
+    controller.abort();
     await following;
   });
 
-  it('waits for a server that is away when it begins', async () => {
+  it('waits for a server that is unavailable at the start', async () => {
     const log = await open();
     const head = await log.append(stream, 'no-stream', commitOf(1));
     await double.stop();
-    const { seen } = follow(log, head.position);
+    const { seen } = subscribe(log, head.position);
     await expect(log.head(stream)).rejects.toThrow(LogUnavailable);
     await double.restart();
     await eventually(() => log.append(stream, head, commitOf(1)), 'it can append again');
-    await eventually(() => seen.length === 1, 'it has what came after');
+    await eventually(() => seen.length === 1, 'the new commit is received');
   });
 
-  it('that has fallen silent is made anew, and one that has nothing to say is left alone', async () => {
+  it('is recreated if it stalls, but not if it is merely idle', async () => {
     const clock = createManualClock();
     const log = await open({ clock });
     const first = await log.append(stream, 'no-stream', commitOf(1));
-    const { seen } = follow(log);
+    const { seen } = subscribe(log);
     await eventually(() => seen.length === 1, 'it is live');
     const subscriptions = () => double.calls.subscriptions;
-    for (let n = 0; n < 3; n += 1) await silence(clock);
+    for (let n = 0; n < 3; n += 1) await triggerWatchdog(clock);
     expect(subscriptions()).toBe(1);
     double.silentSubscriptions = true;
     await log.append(stream, first, commitOf(1));
-    await silence(clock);
-    await eventually(() => double.openReads === 0, 'it has given up the silent one');
+    await triggerWatchdog(clock);
+    await eventually(() => double.openReads === 0, 'the stalled subscription is closed');
     double.silentSubscriptions = false;
     await clock.advance(backOffMinMs);
-    await eventually(() => seen.length === 2, 'the second one brings it');
+    await eventually(() => seen.length === 2, 'the new subscription delivers the commit');
     expect(subscriptions()).toBe(2);
   });
 
-  it('and a read are ended on the server by whoever leaves their loop', async () => {
+  it('is canceled on the server when the caller stops iterating, as is a read', async () => {
     const log = await open();
     await appendMany(log, 300);
-    for await (const _ of log.subscribe('start', ending.signal)) break;
+    for await (const _ of log.subscribe('start', controller.signal)) break;
     for await (const _ of log.read(stream)) break;
     await log.tail();
     await eventually(() => double.openReads === 0, 'nothing is open on the server');
   });
 
-  it('that nobody takes from holds up neither appends nor other subscriptions', { timeout: 120_000 }, async () => {
+  it('that is not consumed blocks neither appends nor other subscriptions', { timeout: 120_000 }, async () => {
     const log = await open();
     const big = 'x'.repeat(limits.postBytesMax);
-    const slow = log.subscribe('start', ending.signal)[Symbol.asyncIterator]();
+    const slow = log.subscribe('start', controller.signal)[Symbol.asyncIterator]();
     let head: ExpectedVersion = 'no-stream';
     head = await log.append(stream, head, commitOf(1));
     await slow.next();
     for (let n = 0; n < 60; n += 1) head = await log.append(stream, head, commitOf(50, big));
-    const { seen } = follow(log);
-    await eventually(() => seen.length === 61, 'the fast one has it all', 30_000);
+    const { seen } = subscribe(log);
+    await eventually(() => seen.length === 61, 'the fast subscriber has received all commits', 30_000);
     expect(await log.head(stream)).toEqual(head);
     await slow.return?.();
   });
 
-  it('stops at what it cannot put together, by its place', async () => {
+  it('fails at a malformed commit, and reports its location', async () => {
     const log = await open();
     const head = await log.append(stream, 'no-stream', commitOf(1));
-    const strange = { id: '1', type: 'Strange', contentType: 'application/json', data: Buffer.from('{}'), metadata: Buffer.from('{}') };
-    double.store.append(`starling.${stream}`, 0, [strange]);
-    await expect(follow(log).following).rejects.toThrow(/revision 1 of starling\.user-.*has no valid index within its commit/);
+    const malformed = { id: '1', type: 'Strange', contentType: 'application/json', data: Buffer.from('{}'), metadata: Buffer.from('{}') };
+    double.store.append(`starling.${stream}`, 0, [malformed]);
+    await expect(subscribe(log).following).rejects.toThrow(/revision 1 of starling\.user-.*has no valid index within its commit/);
     await expect(readAll(log)).rejects.toThrow(LogCorrupt);
     await expect(log.append(stream, head, commitOf(1))).rejects.toThrow(WrongExpectedVersion);
   });
 
-  it('hands out what stands before the place where it stops, and the log tells that it goes on behind it', async () => {
+  it('delivers the commits before a malformed commit, which still counts as the tail of the log', async () => {
     const log = await open();
     await appendMany(log, 3);
-    const strange = { id: '1', type: 'Strange', contentType: 'application/json', data: Buffer.from('{}'), metadata: Buffer.from('{}') };
-    double.store.append(`starling.${other}`, 'no-stream', [strange]);
-    const { seen, following } = follow(log);
+    const malformed = { id: '1', type: 'Strange', contentType: 'application/json', data: Buffer.from('{}'), metadata: Buffer.from('{}') };
+    double.store.append(`starling.${other}`, 'no-stream', [malformed]);
+    const { seen, following } = subscribe(log);
     await expect(following).rejects.toThrow(LogCorrupt);
     expect(versionsOf(seen)).toEqual([0, 1, 2]);
     const place = double.store.all.at(-1)?.position;
@@ -338,7 +338,7 @@ describe('a subscription to EventStoreDB', () => {
       expect(await each.tail()).toEqual({ position: { logId: log.id, commit: place, index: 0 }, time: expect.any(Number) });
   });
 
-  it('stops at a commit of which a part is missing', async () => {
+  it('fails at an incomplete commit', async () => {
     const log = await open();
     await log.append(stream, 'no-stream', commitOf(3));
     const [first, , last] = double.store.streams.get(`starling.${stream}`) ?? [];
@@ -351,7 +351,7 @@ describe('a subscription to EventStoreDB', () => {
 });
 
 describe('a read from EventStoreDB', () => {
-  it('that is never answered ends in bounded time', async () => {
+  it('times out if the server never responds', async () => {
     const clock = createManualClock();
     const log = await open({ clock });
     double.readFault = 'unanswered';
@@ -361,10 +361,10 @@ describe('a read from EventStoreDB', () => {
     await eventually(() => double.openReads === 3, 'the server has all three');
     await clock.advance(2 * responseTimeoutMs);
     await ended;
-    await eventually(() => double.openReads === 0, 'they are ended there as well');
+    await eventually(() => double.openReads === 0, 'the reads are canceled on the server');
   });
 
-  it('asks the leader', async () => {
+  it('goes to the leader', async () => {
     const log = await open();
     double.refusesLeaderCalls = refusals.notReady();
     for (const asked of [log.head(stream), readAll(log), log.tail()]) await expect(asked).rejects.toThrow(/not ready/);
@@ -372,53 +372,53 @@ describe('a read from EventStoreDB', () => {
 });
 
 describe('a log in EventStoreDB', () => {
-  it('is made once, by however many at a time, and also when the answer is lost', async () => {
+  it('is created only once, despite concurrent opens or a lost response', async () => {
     const logs = await Promise.all(Array.from({ length: 8 }, () => open()));
     expect(new Set(logs.map(({ id, namespace }) => `${id} ${namespace}`)).size).toBe(1);
     double.appendFaults.push('no-position');
-    const [made, again] = [await open({ space: 'second' }), await open({ space: 'second' })];
-    expect(again.id).toBe(made.id);
+    const [created, again] = [await open({ space: 'second' }), await open({ space: 'second' })];
+    expect(again.id).toBe(created.id);
   });
 
-  it('sees nothing of another one on the same server', async () => {
-    const [log, neighbour] = [await open({ space: 'a' }), await open({ space: 'ab' })];
+  it('is isolated from another log on the same server', async () => {
+    const [log, neighbor] = [await open({ space: 'a' }), await open({ space: 'ab' })];
     expect(await log.tail()).toBeUndefined();
     const own = await log.append(stream, 'no-stream', commitOf(2));
-    await appendMany(neighbour, 100);
+    await appendMany(neighbor, 100);
     expect(await log.tail()).toMatchObject({ position: own.position });
     const next = await log.append(other, 'no-stream', commitOf(1));
-    await appendMany(neighbour, 100, other);
+    await appendMany(neighbor, 100, other);
     expect((await log.tail())?.position).toEqual(next.position);
-    const { seen } = follow(log);
-    await eventually(() => seen.length === 2, 'it has its own');
+    const { seen } = subscribe(log);
+    await eventually(() => seen.length === 2, 'the log has received its own commits');
     expect(await log.head(stream)).toEqual(own);
     const theirs = double.store.streams.get(`ab.${stream}`)?.[5]?.position ?? 0;
     expect(await log.commitAt({ ...own.position, commit: theirs })).toBeUndefined();
-    // Not dense: what others write lies between.
+    // Positions have gaps where other logs have written.
     expect(next.position.commit - own.position.commit).toBeGreaterThan(1_000);
   });
 
   it.each<[string, () => Parameters<typeof open>[0], RegExp]>([
     [
-      'a URL that is none',
+      'an invalid URL',
       () => ({ url: 'http://admin:secret@127.0.0.1' }),
       /the EventStoreDB URL is invalid: use esdb:\/\/user:password@host/,
     ],
-    ['a URL that hides refusals', () => ({ url: `${double.url}&throwOnAppendFailure=false` }), /leave it out/],
+    ['a URL that suppresses append errors', () => ({ url: `${double.url}&throwOnAppendFailure=false` }), /leave it out/],
     [
-      'nobody at the address',
+      'an unreachable server',
       () => ({ url: 'esdb://127.0.0.1:1?tls=false' }),
       /cannot be reached: check that it is running and that the URL is correct/,
     ],
-    ['a name space with other characters', () => ({ space: 'Our.Space' }), /1 to 32 characters from a-z, 0-9 and _/],
-  ])('refuses %s with the cure and without the password', async (_, options, cure) => {
-    const refused = open(options());
-    await expect(refused).rejects.toThrow(LogUnavailable);
-    await expect(refused).rejects.toThrow(cure);
-    await expect(refused).rejects.not.toThrow('secret');
+    ['an invalid space name', () => ({ space: 'Our.Space' }), /1 to 32 characters from a-z, 0-9 and _/],
+  ])('rejects %s with an error that explains the fix and omits the password', async (_, options, advice) => {
+    const rejected = open(options());
+    await expect(rejected).rejects.toThrow(LogUnavailable);
+    await expect(rejected).rejects.toThrow(advice);
+    await expect(rejected).rejects.not.toThrow('secret');
   });
 
-  it('refuses a server that is too old, and a user who may not read everything', async () => {
+  it('rejects a server that is too old, and a user who cannot read $all', async () => {
     double.positionsInStreams = false;
     await expect(open()).rejects.toThrow(/use version 22\.6 or later/);
     double.positionsInStreams = true;
@@ -426,22 +426,22 @@ describe('a log in EventStoreDB', () => {
     await expect(open()).rejects.toThrow(/allow this user to read \$all/);
   });
 
-  it('leaves nothing open when it is closed, whatever was under way', async () => {
+  it('leaks nothing when it is closed with operations in flight', async () => {
     const leaks = watchLeaks();
     const log = await open();
-    const { following } = follow(log);
+    const { following } = subscribe(log);
     double.appendFaults.push('late');
     const append = log.append(stream, 'no-stream', commitOf(1));
-    await eventually(() => double.appendFaults.length === 0, 'it is under way');
+    await eventually(() => double.appendFaults.length === 0, 'the append is in flight');
     const closed = log.close();
     double.release();
     await Promise.all([closed, append, following]);
     await leaks.expectNone();
   });
 
-  it('loses and doubles nothing while the server restarts under load', { timeout: 120_000 }, async () => {
+  it('neither loses nor duplicates commits when the server restarts under load', { timeout: 120_000 }, async () => {
     const log = await open();
-    const { seen } = follow(log);
+    const { seen } = subscribe(log);
     const acknowledged: StreamHead[] = [];
     let running = true;
     const writer = async (own: StreamName) => {
@@ -461,13 +461,13 @@ describe('a log in EventStoreDB', () => {
     const writers = Array.from({ length: 16 }, (_, n) => writer(`user-${n}` as StreamName));
     for (let round = 1; round <= 5; round += 1) {
       const before = acknowledged.length;
-      await eventually(() => acknowledged.length > before + 50, 'appends are answered', 30_000);
+      await eventually(() => acknowledged.length > before + 50, 'appends are acknowledged', 30_000);
       await double.restart();
     }
     running = false;
     await Promise.all(writers);
     const end = (await log.tail())?.position.commit;
-    await eventually(() => seen.at(-1)?.commit === end, 'all is seen', 30_000);
+    await eventually(() => seen.at(-1)?.commit === end, 'all commits are received', 30_000);
     const commits = seen.map(({ commit }) => commit);
     expect(new Set(commits).size).toBe(commits.length);
     for (const { position } of acknowledged) expect(commits).toContain(position.commit);
@@ -475,9 +475,9 @@ describe('a log in EventStoreDB', () => {
   });
 });
 
-/** Lets time pass until the watchdog of the one subscription has looked for the end of the log. */
-async function silence(clock: ReturnType<typeof createManualClock>): Promise<void> {
-  // What it asked before must not count as this time's look.
+/** Advances the clock until the subscription's watchdog has read the tail of the log. */
+async function triggerWatchdog(clock: ReturnType<typeof createManualClock>): Promise<void> {
+  // An earlier read must not be mistaken for this check.
   await eventually(() => double.openReads === 1, 'only the subscription is open');
   const asked = double.calls.reads;
   await eventually(async () => {
@@ -486,13 +486,13 @@ async function silence(clock: ReturnType<typeof createManualClock>): Promise<voi
   }, 'the watchdog has asked for the end of the log');
 }
 
-function follow(
+function subscribe(
   log: EventLog,
   after: Position | 'start' = 'start',
 ): { readonly seen: RecordedCommit[]; readonly following: Promise<void> } {
   const seen: RecordedCommit[] = [];
   const following = (async () => {
-    for await (const batch of log.subscribe(after, ending.signal)) seen.push(...batch);
+    for await (const batch of log.subscribe(after, controller.signal)) seen.push(...batch);
   })();
   following.catch(() => {});
   return { seen, following };

@@ -18,69 +18,75 @@ import { sized, soakMinutes } from '../support/soak.ts';
 import { seed } from '../support/seeds.ts';
 import { expectTiming } from '../support/timing.ts';
 
-// A whole cluster of real processes, clients that write down every answer and every push, and one fault after the other. What the clients saw is compared with the
-// log and the read models at the end. STARLING_SEED=n repeats the random parts; STARLING_SOAK_MINUTES makes the faults longer, and adds the storms.
-// A server that is too old for replicas has the log alone: so its oldest version can be tried, too.
+// Injects one fault after another into a cluster of real processes, while clients record every response and subscription event. At the end,
+// the records are compared with the log and the read models. STARLING_SEED=n reproduces the random choices. STARLING_SOAK_MINUTES makes the
+// faults longer and adds the "storms" tests.
+//
+// A NATS version that is too old for replicas runs as a single server, so that the oldest supported version can be tested too.
 const natsServers = 'path' in findNatsServer(process.env) ? 3 : 1;
 
 interface Running {
   readonly cluster: ClusterProcess;
   readonly load: Load;
-  /** Clients whose connections break at random moments, and who then repeat the command. */
+  /** Clients that lose their connections at random moments and then retry their commands. */
   readonly cut: Load;
   readonly bare: BareAsker;
 }
 let running: Running;
-const closing: (() => Promise<unknown>)[] = [];
-const away: string[] = [];
-/** Loads of single tests, whose records are compared with those of the others. */
+const cleanups: (() => Promise<unknown>)[] = [];
+const waitReport: string[] = [];
+/** The loads of individual tests, whose records are included in the final check. */
 const finished: Load[] = [];
 
 beforeAll(async () => {
   const cluster = await startCluster({ 'nats-servers': natsServers });
-  closing.push(() => cluster.stop());
+  cleanups.push(() => cluster.stop());
   const load = startLoad({ url: cluster.url, seed, clients: 16, subscribers: 6, commandsPerSecond: 40 });
   const cut = startLoad({ url: cluster.url, seed: seed + 1, clients: 4, subscribers: 0, commandsPerSecond: 8, cuts: true });
-  closing.push(
+  cleanups.push(
     () => load.close(),
     () => cut.close(),
   );
   running = { cluster, load, cut, bare: await startBareAsker(cluster.natsUrls, 'starling') };
-  closing.push(() => running.bare.stop());
+  cleanups.push(() => running.bare.stop());
   await eventually(() => load.answered() > 100, 'the load runs', 60_000);
 }, 180_000);
 
 afterAll(async () => {
-  // All of them, whatever goes wrong with one: a cluster that is left behind would go on for ever.
+  // Run every cleanup even if one fails, because a leftover cluster would run forever.
   const failures: unknown[] = [];
-  for (const close of closing.toReversed()) await close().catch((cause: unknown) => failures.push(cause));
-  console.log(`STARLING_SEED=${seed}; the longest that a client waited for an answer:\n${away.join('\n')}`);
+  for (const close of cleanups.toReversed()) await close().catch((cause: unknown) => failures.push(cause));
+  console.log(`STARLING_SEED=${seed}; longest waits for a response:\n${waitReport.join('\n')}`);
   if (failures.length > 0) throw new AggregateError(failures, 'not everything could be stopped');
 }, 120_000);
 
-/** Does the harm, lets the load go on for a while and until nobody waits any more, and notes how long clients waited. */
-async function survive(name: string, harm: () => Promise<unknown>, forMs = aftermathMs): Promise<{ waitedMs: number; bareMs: number }> {
+/** Injects a fault, keeps the load running until latency is back to normal, and records how long clients waited. */
+async function survive(
+  name: string,
+  injectFault: () => Promise<unknown>,
+  forMs = aftermathMs,
+): Promise<{ waitedMs: number; bareMs: number }> {
   const { load, bare } = running;
-  // Three servers survive the death of one, not of two at a time.
+  // Three servers tolerate only one failure at a time, so the previous one must be over.
   await bare.inSync();
-  await untilAtEase();
+  await waitForNormalLatency();
   load.longestWaitMs();
   bare.longestWaitMs();
-  await harm();
+  await injectFault();
   const before = load.answered();
   const over = performance.now() + forMs;
-  await eventually(() => performance.now() > over && load.answered() > before + 20, `the load goes on after: ${name}`, 60_000).catch(
+  await eventually(() => performance.now() > over && load.answered() > before + 20, `the load continues after: ${name}`, 60_000).catch(
     (cause: unknown) => {
-      // What cannot be seen any more when the cluster is gone: does the log stand still for everybody, and what do the nodes say?
+      // Print diagnostics while the cluster still exists: whether the log also stalled for a plain NATS client, and the nodes' output.
       console.log(`a bare publisher waited ${Math.round(bare.longestWaitMs())} ms\n${running.cluster.output().slice(-20_000)}`);
       throw cause;
     },
   );
-  return noteWaits(name, await untilAtEase());
+  return recordWaits(name, await waitForNormalLatency());
 }
 
-/** Waits until all are answered within the usual time. Returns the longest wait until then. */
-async function untilAtEase(): Promise<number> {
+/** Waits until latency is back to normal, and returns the longest wait until then. */
+async function waitForNormalLatency(): Promise<number> {
   const { load } = running;
   const waitsMs: number[] = [];
   await eventually(
@@ -89,47 +95,46 @@ async function untilAtEase(): Promise<number> {
       const before = load.answered();
       await eventually(() => load.answered() > before + 20, 'answers', 30_000);
       waitsMs.push(load.longestWaitMs());
-      return waitsMs.at(-1)! < atEaseMsMax;
+      return waitsMs.at(-1)! < normalLatencyMsMax;
     },
-    'the cluster is at ease',
+    'latency is back to normal',
     60_000,
     100,
   );
   return Math.max(...waitsMs);
 }
 
-// A node that is away is noticed and replaced within 3 s, and the death of the leader costs at most one above what a bare client waits; what is more than that
-// here is the machine, which runs all of the cluster and the load on few cores.
-const nodeAwayMsMax = 6_000;
-const leaderAwayMsMax = 4_000;
-const atEaseMsMax = 1_000;
-/** Longer than anybody may wait: the end of a fault must not hide that nobody took over. */
-const faultMs = sized(nodeAwayMsMax + 1_000, { soak: 15_000 });
+// A failed node is replaced within 3 s, and losing the leader costs at most 1 s more than it costs a plain NATS client. The rest is
+// headroom for running the whole cluster and the load on a few cores.
+const nodeFailoverMsMax = 6_000;
+const leaderFailoverMsMax = 4_000;
+const normalLatencyMsMax = 1_000;
+/** Longer than the allowed wait, so that the end of a fault cannot hide a missing failover. */
+const faultMs = sized(nodeFailoverMsMax + 1_000, { soak: 15_000 });
 /** Long enough for a client that is stuck to stand out. */
-const aftermathMs = sized(2 * atEaseMsMax, { soak: 12_000 });
+const aftermathMs = sized(2 * normalLatencyMsMax, { soak: 12_000 });
 
-/** Lets the load run for so long. */
-async function goOn(forMs: number): Promise<void> {
+async function runLoadFor(forMs: number): Promise<void> {
   const until = performance.now() + forMs;
   await eventually(() => performance.now() > until, `${forMs} ms have passed`, 2 * forMs);
 }
 
-/** The process answers nothing and closes nothing for so long. */
-async function silence(name: string, forMs: number): Promise<void> {
+/** Freezes a process, which then neither responds nor closes its connections. */
+async function freeze(name: string, forMs: number): Promise<void> {
   running.cluster.signal(name, 'SIGSTOP');
-  await goOn(forMs).finally(() => running.cluster.signal(name, 'SIGCONT'));
+  await runLoadFor(forMs).finally(() => running.cluster.signal(name, 'SIGCONT'));
 }
 
-/** Notes the longest waits since they were last asked for. Those who still wait count too. */
-function noteWaits(name: string, earlierMs = 0): { waitedMs: number; bareMs: number } {
+/** Records the longest waits since the last call, including requests that are still in flight. */
+function recordWaits(name: string, earlierMs = 0): { waitedMs: number; bareMs: number } {
   const waitedMs = Math.max(earlierMs, running.load.longestWaitMs());
   const bareMs = running.bare.longestWaitMs();
-  away.push(`  ${name}: ${Math.round(waitedMs)} ms (a bare client of NATS: ${Math.round(bareMs)} ms)`);
+  waitReport.push(`  ${name}: ${Math.round(waitedMs)} ms (a bare client of NATS: ${Math.round(bareMs)} ms)`);
   return { waitedMs, bareMs };
 }
 
-/** Starts a node whose way to NATS leads through a proxy, and cuts it there for a while, under load; `prepare` comes before the cut. */
-async function surviveCut(
+/** Starts a node that reaches NATS through a proxy, and partitions it for a while under load. `prepare` runs before the partition. */
+async function survivePartition(
   name: string,
   args: readonly string[],
   direction: 'to-server' | 'to-client' | 'both',
@@ -158,7 +163,7 @@ async function surviveCut(
 }
 
 describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
-  test('shows its nodes, whose share each part of the users is, and how far the read models are', async () => {
+  test('reports its nodes, shard assignments and projection status', async () => {
     const { cluster } = await gql(
       running.cluster.url,
       `{ cluster { nodes { id roles shards activeActors commandsPerSecond startedAt lastSeenAt } shardCount transport eventLog
@@ -182,7 +187,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     });
   });
 
-  test('shows the same to a command that is no node of it, wherever that runs', async () => {
+  test('reports its status to a command that runs outside the cluster', async () => {
     const { env } = running.cluster;
     const { NATS_URL, DATABASE_URL } = env;
     const [status, json] = await Promise.all([
@@ -205,7 +210,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     const { cluster } = running;
     const before = cluster.pidOf(name);
     const { waitedMs } = await survive(`kill -9 of ${name}`, () => cluster.kill(name), 4_000);
-    expectTiming(waitedMs).toBeLessThan(nodeAwayMsMax);
+    expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);
     await cluster.restarted(name, before);
   });
 
@@ -214,7 +219,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     const leader = await bare.leader();
     const before = cluster.pidOf(leader);
     const { waitedMs, bareMs } = await survive(`kill -9 of ${leader}, the leader`, () => cluster.kill(leader));
-    expectTiming(waitedMs - bareMs).toBeLessThan(leaderAwayMsMax);
+    expectTiming(waitedMs - bareMs).toBeLessThan(leaderFailoverMsMax);
     await cluster.restarted(leader, before);
   });
 
@@ -227,54 +232,50 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
       const follower = ['nats-1', 'nats-2', 'nats-3'].find((name) => name !== leader)!;
       const before = cluster.pidOf(follower);
       const { waitedMs } = await survive(`kill -9 of ${follower}, which does not lead`, () => cluster.kill(follower));
-      expectTiming(waitedMs).toBeLessThan(nodeAwayMsMax);
+      expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);
       await cluster.restarted(follower, before);
     },
   );
 
-  test.runIf(natsServers > 1)(
-    'the NATS server that leads the log stands still, as one whose machine has vanished, until status names it',
-    { timeout: 180_000 },
-    async () => {
-      const { cluster, bare } = running;
-      const leader = await bare.leader();
-      const { waitedMs, bareMs } = await survive(`SIGSTOP of ${leader}, the leader`, async () => {
-        cluster.signal(leader, 'SIGSTOP');
-        try {
-          const status = async () => (await runStarling(['status'], { env: cluster.env })).output;
-          const named = new RegExp(`2 of 3 replicas reachable[\\s\\S]*working, with warnings\\n.*start or restart ${leader}`);
-          await eventually(async () => named.test(await status()), 'status names the server', 60_000, 500);
-        } finally {
-          cluster.signal(leader, 'SIGCONT');
-        }
-      });
-      expectTiming(waitedMs - bareMs).toBeLessThan(leaderAwayMsMax);
-    },
-  );
+  test.runIf(natsServers > 1)('the NATS leader freezes, and status reports it', { timeout: 180_000 }, async () => {
+    const { cluster, bare } = running;
+    const leader = await bare.leader();
+    const { waitedMs, bareMs } = await survive(`SIGSTOP of ${leader}, the leader`, async () => {
+      cluster.signal(leader, 'SIGSTOP');
+      try {
+        const status = async () => (await runStarling(['status'], { env: cluster.env })).output;
+        const named = new RegExp(`2 of 3 replicas reachable[\\s\\S]*working, with warnings\\n.*start or restart ${leader}`);
+        await eventually(async () => named.test(await status()), 'status names the server', 60_000, 500);
+      } finally {
+        cluster.signal(leader, 'SIGCONT');
+      }
+    });
+    expectTiming(waitedMs - bareMs).toBeLessThan(leaderFailoverMsMax);
+  });
 
   test.runIf(natsServers > 1)(
-    'two of three NATS servers stand still: commands are answered before clients give up, and soon refused',
+    'two of three NATS servers freeze: commands get a response before clients time out, and soon fail fast',
     { timeout: 180_000 },
     async () => {
       const { cluster, bare } = running;
       const { token } = await register(cluster.url, `hurried_${seed}`);
       const leader = await bare.leader();
       const two = [leader, ...['nats-1', 'nats-2', 'nats-3'].filter((name) => name !== leader).slice(1)];
-      const answeredMs: number[] = [];
-      const isRefusedSoon = async () => {
-        const begunAt = performance.now();
+      const latenciesMs: number[] = [];
+      const failsFast = async () => {
+        const startedAt = performance.now();
         const document = 'mutation { createPost(input: { text: "hurry" }) { position } }';
         const { errors } = await gqlAnswer(cluster.url, document, {}, token);
-        answeredMs.push(performance.now() - begunAt);
-        return errors[0]?.extensions?.code === 'OVERLOADED' && answeredMs.at(-1)! < nodeAwayMsMax;
+        latenciesMs.push(performance.now() - startedAt);
+        return errors[0]?.extensions?.code === 'OVERLOADED' && latenciesMs.at(-1)! < nodeFailoverMsMax;
       };
       await survive(`SIGSTOP of ${two.join(' and ')}`, async () => {
         for (const name of two) cluster.signal(name, 'SIGSTOP');
-        await eventually(isRefusedSoon, 'commands are refused soon', 60_000).finally(() => {
+        await eventually(failsFast, 'commands fail fast', 60_000).finally(() => {
           for (const name of two) cluster.signal(name, 'SIGCONT');
         });
       });
-      expectTiming(Math.max(...answeredMs)).toBeLessThan(10_000);
+      expectTiming(Math.max(...latenciesMs)).toBeLessThan(10_000);
     },
   );
 
@@ -283,7 +284,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     await survive('kill -9 of PostgreSQL', () => cluster.kill('postgresql'));
   });
 
-  test('an actor node that stands still while its shards move, and then goes on', { timeout: 120_000 }, async () => {
+  test('an actor node freezes while its shards move, and then resumes', { timeout: 120_000 }, async () => {
     const { cluster, load } = running;
     const { waitedMs } = await survive('SIGSTOP of actors-2', async () => {
       cluster.signal('actors-2', 'SIGSTOP');
@@ -292,31 +293,31 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
       await eventually(() => performance.now() > until && load.answered() > before + 60, 'others serve its users', 60_000);
       cluster.signal('actors-2', 'SIGCONT');
     });
-    expectTiming(waitedMs).toBeLessThan(nodeAwayMsMax);
+    expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);
   });
 
   test.each(['to-server', 'to-client', 'both'] as const)(
-    'a network cut between an actor node and NATS: %s',
+    'a network partition between an actor node and NATS: %s',
     { timeout: 120_000 },
     async (direction) => {
-      const { waitedMs } = await surviveCut(`network cut ${direction}`, ['actors'], direction);
-      expectTiming(waitedMs).toBeLessThan(nodeAwayMsMax);
+      const { waitedMs } = await survivePartition(`network cut ${direction}`, ['actors'], direction);
+      expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);
     },
   );
 
-  test('a network cut between the projection node that is active and NATS', { timeout: 180_000 }, async () => {
+  test('a network partition between the active projection node and NATS', { timeout: 180_000 }, async () => {
     const { cluster } = running;
     const name = 'network cut of the active projection node';
-    const { waitedMs } = await surviveCut(name, ['start', '--roles', 'projections'], 'both', async (node) => {
+    const { waitedMs } = await survivePartition(name, ['start', '--roles', 'projections'], 'both', async (node) => {
       const others = ['projections-1', 'projections-2'].map((other) => ({ other, before: cluster.pidOf(other) }));
       for (const { other } of others) await cluster.kill(other);
       await eventually(() => node.output().split('took the projection over').length > 2, 'it has taken both projections', 30_000);
       for (const { other, before } of others) await cluster.restarted(other, before);
     });
-    expectTiming(waitedMs).toBeLessThan(nodeAwayMsMax);
+    expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);
   });
 
-  test('a network cut between a gateway and NATS', { timeout: 180_000 }, async () => {
+  test('a network partition between a gateway and NATS', { timeout: 180_000 }, async () => {
     const { cluster } = running;
     const { hostname: host, port } = new URL(cluster.natsUrls[0]!);
     const proxy = await startCuttableProxy({ host, port: Number(port) });
@@ -328,26 +329,26 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     const isReady = async () => (await fetch(`${gateway.url}/readyz`)).ok;
     try {
       const own = startLoad({ url: gateway.url, seed: seed + 2, clients: 4, subscribers: 2, commandsPerSecond: 8 });
-      closing.push(() => own.close());
+      cleanups.push(() => own.close());
       await eventually(() => own.answered() > 20, 'clients are served through the gateway', 60_000);
       const { waitedMs } = await survive('network cut of a gateway for 8 s (clients of the others)', async () => {
         proxy.cut('both');
         const healAt = performance.now() + 8_000;
-        await eventually(async () => !(await isReady()), 'a load balancer can see it', 8_000);
+        await eventually(async () => !(await isReady()), 'the gateway reports that it is not ready', 8_000);
         const { token } = await register(cluster.url, `leaves_${seed}`);
         const isKnown = async () =>
           (await gqlAnswer(gateway.url, '{ viewer { handle } }', {}, token)).data?.viewer?.handle === `leaves_${seed}`;
-        await eventually(isKnown, 'it goes on reading', 5_000);
+        await eventually(isKnown, 'the gateway still serves reads', 5_000);
         await gql(cluster.url, 'mutation { logout { userErrors { code } } }', {}, token);
         await eventually(async () => !(await isKnown()), 'a session that was ended elsewhere is refused', 1_000);
         await eventually(() => performance.now() > healAt, 'the cut is over', 10_000);
         proxy.heal();
       });
-      expectTiming(waitedMs).toBeLessThan(nodeAwayMsMax);
+      expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);
       await eventually(isReady, 'it serves again', 10_000);
       const before = own.answered();
-      await eventually(() => own.answered() > before + 20, 'its clients go on', 30_000);
-      away.push(`  the same, clients of that gateway: ${Math.round(own.longestWaitMs())} ms, the cut included`);
+      await eventually(() => own.answered() > before + 20, 'its clients continue', 30_000);
+      waitReport.push(`  the same, clients of that gateway: ${Math.round(own.longestWaitMs())} ms, the cut included`);
       await own.finish();
       finished.push(own);
       await own.close();
@@ -358,7 +359,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     }
   });
 
-  test('a node joins and one leaves, again and again', { timeout: 240_000 }, async () => {
+  test('nodes repeatedly join and leave', { timeout: 240_000 }, async () => {
     const { cluster } = running;
     const { waitedMs } = await survive('nodes join and leave', async () => {
       const nodes: ReturnType<typeof launchStarling>[] = [];
@@ -378,32 +379,32 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
         while (nodes.length > 0) await leave();
       }
     });
-    expectTiming(waitedMs).toBeLessThan(nodeAwayMsMax);
+    expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);
   });
 
   describe.runIf(soakMinutes > 0)('storms', { timeout: 300_000 }, () => {
     test.runIf(natsServers > 1)('two leaders of the log fall silent in a row: all authors post again within 10 s', async () => {
       const { bare } = running;
-      const harm = async () => {
+      const injectFault = async () => {
         const first = await bare.leader();
-        await silence(first, 5_000);
-        await goOn(20_000);
-        expectTiming(noteWaits(`${first}, the leader, silent for 5 s`).waitedMs).toBeLessThan(10_000);
+        await freeze(first, 5_000);
+        await runLoadFor(20_000);
+        expectTiming(recordWaits(`${first}, the leader, silent for 5 s`).waitedMs).toBeLessThan(10_000);
         const next = await bare.leader();
-        await silence(next, 30_000);
-        expectTiming(noteWaits(`20 s later ${next}, the leader, silent for 30 s`).waitedMs).toBeLessThan(10_000);
+        await freeze(next, 30_000);
+        expectTiming(recordWaits(`20 s later ${next}, the leader, silent for 30 s`).waitedMs).toBeLessThan(10_000);
       };
-      const { waitedMs } = await survive('after the return of that server', harm, 15_000);
+      const { waitedMs } = await survive('after the return of that server', injectFault, 15_000);
       expectTiming(waitedMs).toBeLessThan(10_000);
     });
 
     test('an actor node is silent for 30 s: it is replaced within 3 s, and nobody waits after its return', async () => {
-      const harm = async () => {
-        await silence('actors-2', 30_000);
-        expectTiming(noteWaits('actors-2 silent for 30 s').waitedMs).toBeLessThan(3_000);
+      const injectFault = async () => {
+        await freeze('actors-2', 30_000);
+        expectTiming(recordWaits('actors-2 silent for 30 s').waitedMs).toBeLessThan(3_000);
       };
-      const { waitedMs } = await survive('after the return of actors-2', harm, 15_000);
-      expectTiming(waitedMs).toBeLessThan(atEaseMsMax);
+      const { waitedMs } = await survive('after the return of actors-2', injectFault, 15_000);
+      expectTiming(waitedMs).toBeLessThan(normalLatencyMsMax);
     });
   });
 
@@ -430,41 +431,41 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     }
   });
 
-  test('afterwards nothing is missing, doubled or out of order', { timeout: 180_000 }, async () => {
+  test('after all faults, nothing is missing, duplicated or out of order', { timeout: 180_000 }, async () => {
     const { cluster, load, cut } = running;
     for (const each of [load, cut]) {
       await each.finish().catch((cause: unknown) => {
-        throw new Error(`a client met what repeating could not help; the nodes said:\n${cluster.errors().join('\n')}`, { cause });
+        throw new Error(`a client got an error that retrying could not fix. Node errors:\n${cluster.errors().join('\n')}`, { cause });
       });
     }
     const loads = [load, cut, ...finished];
-    const answers = loads.flatMap((each) => each.commandRecords());
-    expect(answers.length).toBeGreaterThan(1_000);
+    const responses = loads.flatMap((each) => each.commandRecords());
+    expect(responses.length).toBeGreaterThan(1_000);
     expect(load.pushRecords().length).toBeGreaterThan(100);
-    expect(cluster.output()).not.toContain('starling: a bug:');
+    expect(cluster.output()).not.toContain('starling: internal error:');
     const { acknowledged, pushes } = await writeClientRecords(loads, cluster.directory);
     const { output, exitCode } = await runStarling(['verify', '--acknowledged', acknowledged, '--pushes', pushes], {
       env: cluster.env,
       timeoutMs: 120_000,
     });
     expect(exitCode, output).toBe(0);
-    console.log(`${answers.length} answers of clients, ${loads.flatMap((each) => each.pushRecords()).length} records of pushes\n${output}`);
+    console.log(`${responses.length} responses, ${loads.flatMap((each) => each.pushRecords()).length} subscription records\n${output}`);
   });
 
-  test('and gateways remember the home timelines that PostgreSQL has', { timeout: 120_000 }, async () => {
+  test("after all faults, the gateways' in-memory home timelines match PostgreSQL", { timeout: 120_000 }, async () => {
     const { cluster } = running;
-    const forgetful = await startStarling({
+    const uncached = await startStarling({
       dataDirectory: await tempDir('gateway'),
       args: ['--roles', 'gateway', '--timeline-memory', '0'],
       env: { ...cluster.env },
     });
-    closing.push(() => forgetful.stop());
+    cleanups.push(() => uncached.stop());
     const home = '{ homeTimeline(first: 100) { edges { cursor node { id text author { handle } } } pageInfo { hasNextPage } } }';
     let entries = 0;
     for (let client = 0; client < 16; client += 1) {
       const account = { handle: `load_${seed}_${client}`, password: 'correct horse battery' };
-      const { login } = await gql(forgetful.url, 'mutation ($input: LoginInput!) { login(input: $input) { token } }', { input: account });
-      const { homeTimeline: expected } = await gql(forgetful.url, home, {}, login.token);
+      const { login } = await gql(uncached.url, 'mutation ($input: LoginInput!) { login(input: $input) { token } }', { input: account });
+      const { homeTimeline: expected } = await gql(uncached.url, home, {}, login.token);
       for (const url of cluster.gatewayUrls) expect((await gql(url, home, {}, login.token)).homeTimeline).toEqual(expected);
       entries += expected.edges.length;
     }

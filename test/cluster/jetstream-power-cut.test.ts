@@ -25,8 +25,8 @@ async function open(nats: NatsCluster) {
   return log;
 }
 
-/** What the opening is refused with. A log that opens is closed again. */
-async function refusalOf(nats: NatsCluster): Promise<string | undefined> {
+/** Returns the error message with which opening the log fails, or undefined if it opens. */
+async function openError(nats: NatsCluster): Promise<string | undefined> {
   return open(nats).then(
     () => undefined,
     (error: unknown) => {
@@ -36,8 +36,8 @@ async function refusalOf(nats: NatsCluster): Promise<string | undefined> {
   );
 }
 
-/** Copies the log again from its leader, as the refusal says. */
-async function copyAgain(nats: NatsCluster): Promise<void> {
+/** Recreates the replicas from the leader, as the error message advises. */
+async function recreateReplicas(nats: NatsCluster): Promise<void> {
   const manager = await (await nats.client()).jetstreamManager();
   for (const num_replicas of [1, 3]) {
     const { config } = await manager.streams.info(natsStream);
@@ -47,7 +47,7 @@ async function copyAgain(nats: NatsCluster): Promise<void> {
         const { cluster } = await manager.streams.info(natsStream);
         return cluster?.replicas?.length === num_replicas - 1 || (num_replicas === 1 && cluster?.replicas === undefined);
       },
-      'the servers have taken it up',
+      'the servers have applied the change',
       30_000,
       100,
     );
@@ -55,8 +55,8 @@ async function copyAgain(nats: NatsCluster): Promise<void> {
 }
 
 it(
-  'refuses a log that a power cut has left with different replicas, until it is copied again from its leader',
-  // Now and then the two servers find no leader after the staged cut, and there is nothing to refuse.
+  'rejects a log whose replicas diverged in a power failure, until they are recreated from the leader',
+  // Occasionally the two servers elect no leader after the simulated failure, so the replicas cannot diverge.
   { timeout: 180_000, retry: { count: 1, condition: /the two others go on/ } },
   async () => {
     const nats = await startNatsCluster();
@@ -64,35 +64,39 @@ it(
     const log = await open(nats);
     const first = await log.append(stream, 'no-stream', commitOf('synced'));
     const leader = await nats.leaderOf(natsStream);
-    const [old, away, cut] = [0, 1, 2].map((n) => nats.servers[(leader + n) % 3]!) as [
+    const [old, down, cut] = [0, 1, 2].map((n) => nats.servers[(leader + n) % 3]!) as [
       NatsCluster['servers'][0],
       NatsCluster['servers'][0],
       NatsCluster['servers'][0],
     ];
     const disk = await tempDir('disk');
 
-    // One server is away for a moment, and another one loses power just after it has acknowledged a commit.
-    await eventually(async () => (await refusalOf(nats)) === undefined, 'all have the first commit');
-    await away.kill();
+    // One server is briefly down, and another loses power just after it has acknowledged a commit.
+    await eventually(async () => (await openError(nats)) === undefined, 'all have the first commit');
+    await down.kill();
     await cp(cut.store, disk, { recursive: true });
     await eventually(() => log.append(stream, first, commitOf('acknowledged')).then(Boolean, () => false), 'it is acknowledged', 30_000);
     await cut.kill();
     await rm(cut.store, { recursive: true });
     await cp(disk, cut.store, { recursive: true });
     await old.kill();
-    await Promise.all([cut.restart(), away.restart()]);
+    await Promise.all([cut.restart(), down.restart()]);
     const head = await eventually(() => log.head(stream), 'the two others go on', 60_000, 100);
     expect(head, 'they have lost the second commit').toEqual(first);
     await old.restart();
 
-    const refusal = await eventually(() => refusalOf(nats), 'one server has more than the leader', 60_000, 100);
-    expect(refusal).toContain('commit 2 is not the same on all servers');
-    expect(refusal).toContain('nats stream edit STARLING_test --replicas 1');
-    await eventually(() => log.append(stream, first, commitOf('another')).then(Boolean, () => false), 'the number is given again', 30_000);
-    expect(await refusalOf(nats)).toContain('commit 2 is not the same on all servers');
+    const message = await eventually(() => openError(nats), 'one server has more than the leader', 60_000, 100);
+    expect(message).toContain('commit 2 is not the same on all servers');
+    expect(message).toContain('nats stream edit STARLING_test --replicas 1');
+    await eventually(
+      () => log.append(stream, first, commitOf('another')).then(Boolean, () => false),
+      'the commit number is reused',
+      30_000,
+    );
+    expect(await openError(nats)).toContain('commit 2 is not the same on all servers');
 
-    await copyAgain(nats);
-    const again = await eventually(() => open(nats).catch(() => undefined), 'it opens', 60_000, 500);
-    expect(await again.head(stream)).toMatchObject({ version: 1 });
+    await recreateReplicas(nats);
+    const reopened = await eventually(() => open(nats).catch(() => undefined), 'it opens', 60_000, 500);
+    expect(await reopened.head(stream)).toMatchObject({ version: 1 });
   },
 );

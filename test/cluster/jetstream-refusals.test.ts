@@ -29,7 +29,7 @@ async function open(url: string, more: Partial<JetStreamLogOptions> = {}): Promi
   return log;
 }
 
-async function refusalOf(opening: Promise<EventLog>): Promise<string> {
+async function errorMessageOf(opening: Promise<EventLog>): Promise<string> {
   const error: unknown = await opening.then(
     () => 'opened',
     (cause: unknown) => cause,
@@ -45,7 +45,7 @@ async function infoOf(url: string) {
   return info;
 }
 
-/** Changes the NATS stream behind our back. */
+/** Changes the stream's configuration directly in NATS. */
 async function edit(url: string, change: object): Promise<void> {
   const connection = await connect({ servers: url });
   const manager = await connection.jetstreamManager();
@@ -54,52 +54,52 @@ async function edit(url: string, change: object): Promise<void> {
   await connection.close();
 }
 
-it('refuses a NATS without JetStream', async () => {
+it('rejects a NATS server without JetStream', async () => {
   const { url } = await server({});
-  expect(await refusalOf(open(url))).toBe(
+  expect(await errorMessageOf(open(url))).toBe(
     'JetStream is not enabled on this NATS server: start nats-server with "-js", or with a jetstream block in its configuration',
   );
 });
 
-it('refuses a user for whom JetStream is not enabled', async () => {
+it('rejects a user for whom JetStream is not enabled', async () => {
   const { url } = await server({ jetStream: true, config: 'accounts { A { users: [{ user: a, password: b }] } }' });
-  expect(await refusalOf(open(url.replace('nats://', 'nats://a:b@')))).toContain('not enabled for this user’s account');
+  expect(await errorMessageOf(open(url.replace('nats://', 'nats://a:b@')))).toContain('not enabled for this user’s account');
 });
 
-it('refuses more replicas than there are servers', async () => {
+it('rejects more replicas than there are servers', async () => {
   const { url } = await server();
-  expect(await refusalOf(open(url, { replicas: 3 }))).toContain('too few servers with JetStream for 3 replicas');
+  expect(await errorMessageOf(open(url, { replicas: 3 }))).toContain('too few servers with JetStream for 3 replicas');
   const cluster = await startNatsCluster(2);
   onTestFinished(() => cluster.remove());
-  expect(await refusalOf(open(cluster.urls[0] ?? '', { replicas: 3 }))).toContain('too few servers');
+  expect(await errorMessageOf(open(cluster.urls[0] ?? '', { replicas: 3 }))).toContain('too few servers');
 });
 
-it('refuses a user who may not use JetStream, and says what it takes', async () => {
+it('rejects a user without JetStream permissions, and lists the required permissions', async () => {
   const { url } = await server({
     jetStream: true,
     config: 'authorization { users: [{ user: a, password: b, permissions: { publish: "other.>", subscribe: "_INBOX.>" } }] }',
   });
-  const refusal = await refusalOf(open(url.replace('nats://', 'nats://a:b@')));
-  expect(refusal).toContain('the user needs to publish to $JS.API.> and starling.test.>');
+  const message = await errorMessageOf(open(url.replace('nats://', 'nats://a:b@')));
+  expect(message).toContain('the user needs to publish to $JS.API.> and starling.test.>');
 });
 
-it('refuses a stream of a newer format, and one that is not ours', async () => {
+it('rejects a stream with a newer format, and a stream that is not a Starling log', async () => {
   const { url } = await server();
   await (await open(url)).close();
   await edit(url, { metadata: { starling_format: '2' } });
-  expect(await refusalOf(open(url))).toContain('has format 2, but this version of Starling supports format 1: use a newer version');
+  expect(await errorMessageOf(open(url))).toContain('has format 2, but this version of Starling supports format 1: use a newer version');
   await edit(url, { metadata: {} });
-  expect(await refusalOf(open(url))).toContain('is not a Starling event log');
+  expect(await errorMessageOf(open(url))).toContain('is not a Starling event log');
 });
 
-it('refuses a stream that is configured to drop old messages', async () => {
+it('rejects a stream that is configured to drop old messages', async () => {
   const { url } = await server();
   await (await open(url)).close();
   await edit(url, { max_msgs: 1_000 });
-  expect(await refusalOf(open(url))).toContain('remove its limits');
+  expect(await errorMessageOf(open(url))).toContain('remove its limits');
 });
 
-it('refuses a stream that has lost all its messages, instead of beginning another log in it', async () => {
+it('rejects a stream that has lost all its messages, instead of starting a new log in it', async () => {
   const { url } = await server();
   await (await open(url)).close();
   const second = 1e9;
@@ -109,33 +109,33 @@ it('refuses a stream that has lost all its messages, instead of beginning anothe
   await expect(open(url)).rejects.toMatchObject({ code: 'LOG_CORRUPT', message: expect.stringContaining('has lost messages: it holds 0') });
 });
 
-it('refuses a stream whose messages cannot be read one by one', async () => {
+it('rejects a stream that does not allow direct reads', async () => {
   const { url } = await server();
   await (await open(url)).close();
   await edit(url, { allow_direct: false });
-  expect(await refusalOf(open(url))).toContain('nats stream edit STARLING_test --allow-direct');
+  expect(await errorMessageOf(open(url))).toContain('nats stream edit STARLING_test --allow-direct');
 });
 
-it('refuses a stream with fewer replicas than asked for, and takes one with more', async () => {
+it('rejects a stream with fewer replicas than configured, and accepts one with more', async () => {
   const cluster = await startNatsCluster();
   onTestFinished(() => cluster.remove());
   const url = cluster.urls[0] ?? '';
   const first = await open(url);
-  expect(await refusalOf(open(url, { replicas: 3 }))).toContain('nats stream edit STARLING_test --replicas 3');
+  expect(await errorMessageOf(open(url, { replicas: 3 }))).toContain('nats stream edit STARLING_test --replicas 3');
   await edit(url, { num_replicas: 3 });
   const second = await open(url, { replicas: 3, timeoutMs: 10_000 });
   const third = await open(url, { replicas: 1, timeoutMs: 10_000 });
   expect([second.id, third.id]).toEqual([first.id, first.id]);
 });
 
-it('refuses a server whose messages are too small for the largest commit', async () => {
+it('rejects a server whose max_payload is too small for the largest commit', async () => {
   const { url } = await server({ jetStream: true, maxPayloadBytes: 100_000 });
-  expect(await refusalOf(open(url))).toMatch(/100000 bytes, but the log needs \d+: raise max_payload/);
+  expect(await errorMessageOf(open(url))).toMatch(/100000 bytes, but the log needs \d+: raise max_payload/);
 });
 
-it('refuses servers that are too old: for replicas older than 2.11.0, otherwise than 2.10.0', async () => {
-  const old = async (version: string) => {
-    // Says who it is and how it lives, as every nats-server does before anything else.
+it('requires NATS 2.11.0 for replicas, and 2.10.0 otherwise', async () => {
+  const startFakeServer = async (version: string) => {
+    // Implements only the INFO greeting and PING.
     const fake = createServer((socket) => {
       socket.on('error', () => {});
       socket.write(
@@ -147,15 +147,15 @@ it('refuses servers that are too old: for replicas older than 2.11.0, otherwise 
     onTestFinished(() => void fake.close());
     return `nats://127.0.0.1:${(fake.address() as AddressInfo).port}`;
   };
-  expect(await refusalOf(open(await old('2.9.10')))).toBe(
+  expect(await errorMessageOf(open(await startFakeServer('2.9.10')))).toBe(
     'this nats-server is version 2.9.10, and an event log with 1 replica needs 2.10.0 or later: ' +
       'upgrade all NATS servers first, one at a time, and then Starling',
   );
-  expect(await refusalOf(open(await old('2.10.29'), { replicas: 3 }))).toContain('with 3 replicas needs 2.11.0 or later');
-  expect(await refusalOf(open(await old('2.11.0'), { replicas: 3, timeoutMs: 0 }))).not.toContain('upgrade');
+  expect(await errorMessageOf(open(await startFakeServer('2.10.29'), { replicas: 3 }))).toContain('with 3 replicas needs 2.11.0 or later');
+  expect(await errorMessageOf(open(await startFakeServer('2.11.0'), { replicas: 3, timeoutMs: 0 }))).not.toContain('upgrade');
 });
 
-it('keeps two spaces on one NATS apart', async () => {
+it('isolates two spaces on one NATS server', async () => {
   const { url } = await server();
   const [one, two] = [await open(url, { space: 'one' }), await open(url, { space: 'two' })];
   expect(one.id).not.toBe(two.id);
@@ -166,7 +166,7 @@ it('keeps two spaces on one NATS apart', async () => {
   await expect(two.append('runs' as StreamName, head, commit)).rejects.toMatchObject({ code: 'WRONG_EXPECTED_VERSION' });
 });
 
-it('is made once when many make it at the same moment', async () => {
+it('creates the log only once when many nodes open it concurrently', async () => {
   const cluster = await startNatsCluster();
   onTestFinished(() => cluster.remove());
   const opening = Array.from({ length: 12 }, (_, n) => open(cluster.urls[n % 3] ?? '', { replicas: 3, timeoutMs: 20_000 }));

@@ -47,7 +47,7 @@ async function edit(url: string, change: Partial<StreamConfig>): Promise<void> {
   await manager.streams.update(natsStream, { ...config, ...change });
 }
 
-/** Appends until that is refused. */
+/** Appends until an append fails. */
 async function fill(log: EventLog, commit = large): Promise<{ readonly head: ExpectedVersion; readonly error: unknown }> {
   let head = await log.head(stream);
   for (;;) {
@@ -59,7 +59,7 @@ async function fill(log: EventLog, commit = large): Promise<{ readonly head: Exp
   }
 }
 
-it('takes a log with max_bytes, warns before it is full, and refuses appends then while reads go on', { timeout: 60_000 }, async () => {
+it('warns before a log reaches max_bytes, and then rejects appends but still serves reads', { timeout: 60_000 }, async () => {
   const { nats, warnings, open } = await setUp('', true);
   await (await open()).close();
   await edit(nats.url, { max_bytes: 2_000_000 });
@@ -77,7 +77,7 @@ it('takes a log with max_bytes, warns before it is full, and refuses appends the
   expect(await log.append(stream, head, large)).toMatchObject({ version: (head as { version: number }).version + 1 });
 });
 
-it('refuses a log that drops old messages when it has reached max_bytes', async () => {
+it('rejects a log that drops old messages when it reaches max_bytes', async () => {
   const { nats, open } = await setUp('', true);
   await (await open()).close();
   await edit(nats.url, { max_bytes: 2_000_000, discard: 'old' as StreamConfig['discard'] });
@@ -97,16 +97,16 @@ it('names max_store when the account is full', { timeout: 60_000 }, async () => 
   expect(error).toMatchObject({ code: 'LOG_UNAVAILABLE', message: expect.stringContaining('max_store of the NATS account') });
 });
 
-it('asks for the last message of all, and not for that of a pattern, which would walk all users', async () => {
+it("reads the tail without a subject filter, which would scan every user's subject", async () => {
   const { nats, open } = await setUp('', true);
   const log = await open();
-  const asked: unknown[] = [];
+  const requests: unknown[] = [];
   const client = await clientOf(nats.url);
-  client.subscribe(`$JS.API.STREAM.MSG.GET.${natsStream}`, { callback: (_, message) => void asked.push(message.json()) });
+  client.subscribe(`$JS.API.STREAM.MSG.GET.${natsStream}`, { callback: (_, message) => void requests.push(message.json()) });
   await client.flush();
   expect(await log.tail()).toBeUndefined();
   const head = await log.append(stream, 'no-stream', large);
   expect(await log.tail()).toMatchObject({ position: head.position });
-  await eventually(() => asked.length >= 2, 'the server was asked twice');
-  expect(new Set(asked.map((which) => JSON.stringify(which)))).toEqual(new Set(['{"last_by_subj":">"}']));
+  await eventually(() => requests.length >= 2, 'the server was asked twice');
+  expect(new Set(requests.map((which) => JSON.stringify(which)))).toEqual(new Set(['{"last_by_subj":">"}']));
 });

@@ -48,32 +48,30 @@ async function server(): Promise<NatsServer> {
   return started;
 }
 
-/** Everything from the start, as it comes, until the test ends. */
-function follow(log: EventLog): RecordedCommit[] {
+/** Collects all commits from the start of the log until the test ends. */
+function collectCommits(log: EventLog): RecordedCommit[] {
   const seen: RecordedCommit[] = [];
-  const ending = new AbortController();
-  onTestFinished(() => ending.abort());
+  const controller = new AbortController();
+  onTestFinished(() => controller.abort());
   const run = async () => {
-    for await (const batch of log.subscribe('start', ending.signal)) seen.push(...batch);
+    for await (const batch of log.subscribe('start', controller.signal)) seen.push(...batch);
   };
   void run();
   return seen;
 }
 
-interface Witness {
+interface Outcomes {
   readonly acknowledged: Map<string, StreamHead>;
-  /** Of which the log said that they are certainly not there. */
+  /** The texts that the log reported as definitely not written. */
   readonly refused: Set<string>;
 }
 
-/**
- * Writes `<stream> <number> <try>` for each number to one stream, as an actor would: whenever it is unsure it looks where the stream ends before it goes on.
- */
-async function write(log: EventLog, stream: StreamName, count: number, { acknowledged, refused }: Witness): Promise<void> {
+/** Appends `<stream> <number> <attempt>` for each number. Like an actor, it rereads the stream's head after any failure. */
+async function write(log: EventLog, stream: StreamName, count: number, { acknowledged, refused }: Outcomes): Promise<void> {
   const end = () => eventually(() => log.head(stream), 'the log is back', 60_000, 50);
   let head: ExpectedVersion = 'no-stream';
-  for (let [n, tries] = [0, 0]; n < count; tries += 1) {
-    const text = `${stream} ${n} ${tries}`;
+  for (let [n, attempts] = [0, 0]; n < count; attempts += 1) {
+    const text = `${stream} ${n} ${attempts}`;
     try {
       head = await log.append(stream, head, commitOf(text));
       acknowledged.set(text, head);
@@ -89,20 +87,28 @@ async function write(log: EventLog, stream: StreamName, count: number, { acknowl
   }
 }
 
-/** Writes so many commits to each of so many streams, all at once, and does harm twice on the way. */
-async function writeThrough(log: EventLog, streams: number, each: number, harm: (witness: Witness) => Promise<void>): Promise<Witness> {
-  const witness: Witness = { acknowledged: new Map(), refused: new Set() };
-  const writing = Promise.all(Array.from({ length: streams }, (_, n) => write(log, streamOf(n), each, witness)));
+/** Writes `each` commits to each of `streams` streams concurrently, and injects a fault twice along the way. */
+async function writeWithFaults(
+  log: EventLog,
+  streams: number,
+  each: number,
+  injectFault: (outcomes: Outcomes) => Promise<void>,
+): Promise<Outcomes> {
+  const outcomes: Outcomes = { acknowledged: new Map(), refused: new Set() };
+  const writing = Promise.all(Array.from({ length: streams }, (_, n) => write(log, streamOf(n), each, outcomes)));
   for (const share of [0.2, 0.6]) {
-    await eventually(() => witness.acknowledged.size > streams * each * share, 'some are acknowledged', 60_000);
-    await harm(witness);
+    await eventually(() => outcomes.acknowledged.size > streams * each * share, 'some are acknowledged', 60_000);
+    await injectFault(outcomes);
   }
   await writing;
-  return witness;
+  return outcomes;
 }
 
-/** Every stream whole, each number once and in order, every acknowledged text where it was said to be, none that was refused. */
-function expectWhole(seen: readonly RecordedCommit[], streams: number, each: number, { acknowledged, refused }: Witness): void {
+/**
+ * Checks that each stream has every number once and in order, that acknowledged commits are at their positions, and that rejected commits
+ * are absent.
+ */
+function expectIntact(seen: readonly RecordedCommit[], streams: number, each: number, { acknowledged, refused }: Outcomes): void {
   expect(seen.map(({ commit }) => commit)).toEqual(Array.from({ length: seen.length }, (_, at) => at + 1));
   for (let stream = 0; stream < streams; stream += 1) {
     const own = seen.filter((commit) => commit.stream === streamOf(stream));
@@ -114,23 +120,23 @@ function expectWhole(seen: readonly RecordedCommit[], streams: number, each: num
   for (const text of refused) expect(places.has(text)).toBe(false);
 }
 
-it('loses no acknowledged commit when the leader is killed again and again', { timeout: 180_000 }, async () => {
+it('loses no acknowledged commit when the leader is killed repeatedly', { timeout: 180_000 }, async () => {
   const nats = await cluster();
   const log = await open(nats.urls, 3);
-  const seen = follow(log);
+  const seen = collectCommits(log);
   const [streams, each] = [16, 120];
-  const witness = await writeThrough(log, streams, each, async ({ acknowledged }) => {
+  const outcomes = await writeWithFaults(log, streams, each, async ({ acknowledged }) => {
     const leader = nats.servers[await nats.leaderOf(natsStream)] as NatsServer;
     await leader.kill();
     const before = acknowledged.size;
-    await eventually(() => acknowledged.size > before + streams, 'it goes on', 60_000);
+    await eventually(() => acknowledged.size > before + streams, 'appends resume', 60_000);
     await leader.restart();
   });
   await eventually(() => seen.length >= streams * each, 'the subscriber has all', 30_000);
-  expectWhole(seen, streams, each, witness);
+  expectIntact(seen, streams, each, outcomes);
 });
 
-it('does not say where a stream ends when the leader that it asks is cut off', { timeout: 120_000 }, async () => {
+it('never returns a stale head from a partitioned leader', { timeout: 120_000 }, async () => {
   const nats = await cluster({ cuttable: true });
   const setUp = await open(nats.urls, 3);
   const first = await setUp.append(streamOf(1), 'no-stream', commitOf('first'));
@@ -141,21 +147,21 @@ it('does not say where a stream ends when the leader that it asks is cut off', {
 
   nats.isolate(old);
   let second: StreamHead | undefined;
-  const answers: ExpectedVersion[] = [];
+  const heads: ExpectedVersion[] = [];
   let stop = false;
-  const asking = async () => {
+  const pollHead = async () => {
     while (!stop) {
-      // What was asked after the second append was acknowledged must not be answered from before it.
+      // A read that starts after the second append was acknowledged must include that append.
       const known = second;
-      const answer = await before.head(streamOf(1)).catch((error: unknown) => {
+      const head = await before.head(streamOf(1)).catch((error: unknown) => {
         expect(error).toBeInstanceOf(LogUnavailable);
         return undefined;
       });
-      if (answer !== undefined && known !== undefined) answers.push(answer);
+      if (head !== undefined && known !== undefined) heads.push(head);
       await new Promise(setImmediate);
     }
   };
-  const asked = asking();
+  const polling = pollHead();
   second = await eventually(() => after.append(streamOf(1), first, commitOf('second')), 'the others have a leader', 30_000, 50);
   await expect(before.head(streamOf(1))).rejects.toThrow(LogUnavailable);
   expect(await after.head(streamOf(1))).toEqual(second);
@@ -163,56 +169,56 @@ it('does not say where a stream ends when the leader that it asks is cut off', {
   await eventually(async () => (await before.head(streamOf(1))) !== 'no-stream', 'the one that was cut off is back', 30_000, 50);
   expect(await before.head(streamOf(1))).toEqual(second);
   stop = true;
-  await asked;
-  for (const answer of answers) expect(answer).toEqual(second);
+  await polling;
+  for (const head of heads) expect(head).toEqual(second);
 });
 
-it('reads streams and says where they end while one of three servers is silent', { timeout: 60_000 }, async () => {
+it('reads streams and heads while one of three servers is frozen', { timeout: 60_000 }, async () => {
   const nats = await cluster();
   const log = await open(nats.urls.slice(0, 1), 3);
   let head: ExpectedVersion = 'no-stream';
   for (let n = 0; n < 60; n += 1) head = await log.append(streamOf(1), head, commitOf(`${n}`));
   const leader = await nats.leaderOf(natsStream);
   await nats.readByAll(natsStream);
-  // Neither the leader nor the server that we are connected to. The others go on sending it its share of the reads.
+  // Freeze a server that is neither the leader nor the one that the log is connected to. It still gets its share of the reads.
   nats.servers[leader === 2 ? 1 : 2]?.pause();
-  const begun = performance.now();
+  const startedAt = performance.now();
   const texts: string[] = [];
   for await (const batch of log.read(streamOf(1))) texts.push(...batch.map(textOf));
   expect(texts).toEqual(Array.from({ length: 60 }, (_, n) => `${n}`));
-  expectTiming(performance.now() - begun).toBeLessThan(5_000);
+  expectTiming(performance.now() - startedAt).toBeLessThan(5_000);
   for (let n = 0; n < 5; n += 1) expect(await eventually(() => log.head(streamOf(1)), 'an answer', 20_000)).toEqual(head);
 });
 
-it('tells an end that may be behind without a proof of its leader', { timeout: 60_000 }, async () => {
+it('skips the leader check when a stale head is allowed', { timeout: 60_000 }, async () => {
   const nats = await cluster();
   const log = await open(nats.urls, 3);
   const head = await log.append(streamOf(1), 'no-stream', commitOf('first'));
   const watching = await nats.client();
-  let proofs = 0;
-  watching.subscribe(`$JS.API.STREAM.INFO.${natsStream}`, { callback: () => void (proofs += 1) });
+  let leaderChecks = 0;
+  watching.subscribe(`$JS.API.STREAM.INFO.${natsStream}`, { callback: () => void (leaderChecks += 1) });
   await watching.flush();
   expect(await log.head(streamOf(1), { allowStale: true })).toEqual(head);
   expect(await log.head(streamOf(2), { allowStale: true })).toBe('no-stream');
-  expect(proofs).toBe(0);
+  expect(leaderChecks).toBe(0);
   expect(await log.head(streamOf(1))).toEqual(head);
-  await eventually(() => proofs > 0, 'a proof was asked for');
+  await eventually(() => leaderChecks > 0, 'the leader check was requested');
 });
 
-it('goes on after its server was killed and started again: appends, subscriptions, reads', { timeout: 60_000 }, async () => {
+it('resumes appends, subscriptions and reads after a server restart', { timeout: 60_000 }, async () => {
   const nats = await server();
   const log = await open([nats.url], 1);
-  const seen = follow(log);
+  const seen = collectCommits(log);
   const [streams, each] = [8, 200];
-  const witness = await writeThrough(log, streams, each, async () => {
+  const outcomes = await writeWithFaults(log, streams, each, async () => {
     await nats.stop();
     await nats.restart();
   });
   await eventually(() => seen.length >= streams * each, 'the subscriber has all');
-  expectWhole(seen, streams, each, witness);
+  expectIntact(seen, streams, each, outcomes);
 });
 
-it('fails what is under way at once when the connection is lost, and takes nothing until it is back', async () => {
+it('fails in-flight appends immediately on a disconnect, and rejects operations while disconnected', async () => {
   const nats = await server();
   const log = await open([nats.url], 1);
   await log.append(streamOf(1), 'no-stream', commitOf('first'));
@@ -227,18 +233,18 @@ it('fails what is under way at once when the connection is lost, and takes nothi
   await expect(log.head(streamOf(1))).rejects.toThrow(LogUnavailable);
 });
 
-it('makes a consumer anew that was deleted, or fell silent, and hands out every commit once', { timeout: 60_000 }, async () => {
+it('recreates a deleted or stalled consumer, and delivers every commit once', { timeout: 60_000 }, async () => {
   const nats = await cluster();
-  // Connected to the first server, so that another one can stand still.
+  // Connect to the first server, so that another one can be frozen.
   const log = await open(nats.urls.slice(0, 1), 3);
-  const seen = follow(log);
+  const seen = collectCommits(log);
   const manager = await (await nats.client()).jetstreamManager();
   let appended = 0;
   const append = async () => {
     appended += 1;
-    // Of one whose outcome was unknown, the next try tells that it is there.
-    const isThere = (error: unknown) => error instanceof WrongExpectedVersion || Promise.reject(error);
-    await eventually(() => log.append(streamOf(appended), 'no-stream', commitOf(`${appended}`)).catch(isThere), 'appended', 20_000);
+    // After an unknown outcome, a version conflict on the retry shows that the append succeeded.
+    const wasWritten = (error: unknown) => error instanceof WrongExpectedVersion || Promise.reject(error);
+    await eventually(() => log.append(streamOf(appended), 'no-stream', commitOf(`${appended}`)).catch(wasWritten), 'appended', 20_000);
   };
   await append();
   await eventually(() => seen.length === 1, 'the first is seen');
@@ -256,14 +262,14 @@ it('makes a consumer anew that was deleted, or fell silent, and hands out every 
       20_000,
     );
     if (deleted.size > 0 && hostOf(current) !== 0) break;
-    // The log may have replaced it since it was listed: then the next one is taken.
+    // The log may have replaced the consumer since it was listed. The next iteration then deletes the new one.
     const falseIfGone = (error: unknown) => (String(error).includes('consumer not found') ? false : Promise.reject(error));
     if (await manager.consumers.delete(natsStream, current.name).catch(falseIfGone)) deleted.add(current.name);
     await append();
-    await eventually(() => seen.length === appended, 'what came meanwhile is seen', 20_000);
+    await eventually(() => seen.length === appended, 'the new commit is received', 20_000);
   } while (deleted.size < 50);
 
-  // The server that serves the consumer stands still: nobody says so, only the heartbeats stay away.
+  // Freeze the server that hosts the consumer. The only symptom is that heartbeats stop.
   const host = nats.servers[hostOf(current)] as NatsServer;
   host.pause();
   onTestFinished(() => host.resume());
@@ -275,7 +281,7 @@ it('makes a consumer anew that was deleted, or fell silent, and hands out every 
   expect(seen.map(({ commit }) => commit)).toEqual(Array.from({ length: appended }, (_, at) => at + 1));
 });
 
-it('hands out nothing twice when the replica that serves the consumer is behind', async () => {
+it("delivers nothing twice when the consumer's replica lags", async () => {
   const nats = await server();
   const log = await open([nats.url], 1);
   const append = (number: number) => log.append(streamOf(number), 'no-stream', commitOf(`${number}`));
@@ -284,13 +290,13 @@ it('hands out nothing twice when the replica that serves the consumer is behind'
   onTestFinished(() => connection.close());
   const requests = createNatsRequests(connection, { clock: systemClock, timeoutMs: 3_000, resendMs: 1_000 });
   onTestFinished(() => requests.close());
-  const ending = new AbortController();
-  onTestFinished(() => ending.abort());
+  const controller = new AbortController();
+  onTestFinished(() => controller.abort());
   const seen: number[] = [];
   const run = async () => {
-    // A server that does not have message 8 yet begins with the first that comes, as one does that is behind.
+    // A server that does not have message 8 yet starts with the next message that arrives, like a lagging replica.
     const deliveries = { ...ports, report, connection, requests, api: createJetStreamApi(requests, systemClock), stream: natsStream };
-    for await (const batch of deliver(deliveries, { from: 8, signal: ending.signal, timeoutMs: Infinity })) {
+    for await (const batch of deliver(deliveries, { from: 8, signal: controller.signal, timeoutMs: Infinity })) {
       seen.push(...batch.map(({ sequence }) => sequence));
     }
   };
@@ -300,11 +306,11 @@ it('hands out nothing twice when the replica that serves the consumer is behind'
   for (const number of [4, 5, 6, 7, 8, 9]) await append(number);
   await eventually(() => seen.length === 3, 'the last three are seen');
   expect(seen).toEqual([8, 9, 10]);
-  ending.abort();
+  controller.abort();
   await following;
 });
 
-it('hands out every message once while the servers do not agree on a consumer, and after they did', async () => {
+it('delivers every message once, both while consumer creation is stalled and afterward', async () => {
   const nats = await server();
   const log = await open([nats.url], 1);
   const append = (number: number) => log.append(streamOf(number), 'no-stream', commitOf(`${number}`));
@@ -312,8 +318,8 @@ it('hands out every message once while the servers do not agree on a consumer, a
   onTestFinished(() => connection.close());
   const requests = createNatsRequests(connection, { clock: systemClock, timeoutMs: 3_000, resendMs: 1_000 });
   onTestFinished(() => requests.close());
-  const ending = new AbortController();
-  onTestFinished(() => ending.abort());
+  const controller = new AbortController();
+  onTestFinished(() => controller.abort());
   const api = createJetStreamApi(requests, systemClock);
   let agree = () => {};
   const agreed = new Promise<void>((resolve) => (agree = resolve));
@@ -321,24 +327,24 @@ it('hands out every message once while the servers do not agree on a consumer, a
   const seen: number[] = [];
   const run = async () => {
     const deliveries = { ...ports, report, connection, requests, api: { ...api, createConsumer }, stream: natsStream };
-    for await (const batch of deliver(deliveries, { from: 1, signal: ending.signal, timeoutMs: Infinity })) {
+    for await (const batch of deliver(deliveries, { from: 1, signal: controller.signal, timeoutMs: Infinity })) {
       seen.push(...batch.map(({ sequence }) => sequence));
     }
   };
   const following = run();
   for (const number of [1, 2, 3]) await append(number);
-  await eventually(() => seen.length === 4, 'what there is is seen without a consumer');
+  await eventually(() => seen.length === 4, 'the existing messages are received without a consumer');
   agree();
   const manager = await connection.jetstreamManager();
   await eventually(async () => (await manager.consumers.list(natsStream).next()).length > 0, 'there is a consumer');
   for (const number of [4, 5, 6]) await append(number);
   await eventually(() => seen.length === 7, 'the rest is seen');
   expect(seen).toEqual([1, 2, 3, 4, 5, 6, 7]);
-  ending.abort();
+  controller.abort();
   await following;
 });
 
-it('reads one stream while the servers do not agree on a consumer', async () => {
+it('reads a stream while consumer creation is stalled', async () => {
   const nats = await server();
   const log = await open([nats.url], 1);
   const [own, other] = [streamOf(1), streamOf(2)];
@@ -351,13 +357,18 @@ it('reads one stream while the servers do not agree on a consumer', async () => 
   onTestFinished(() => connection.close());
   const requests = createNatsRequests(connection, { clock: systemClock, timeoutMs: 3_000, resendMs: 1_000 });
   onTestFinished(() => requests.close());
-  const ending = new AbortController();
+  const controller = new AbortController();
   const api = { ...createJetStreamApi(requests, systemClock), createConsumer: () => new Promise<never>(() => {}) };
   const deliveries = { ...ports, report, connection, requests, api, stream: natsStream };
   const seen: number[] = [];
-  for await (const batch of deliver(deliveries, { from: 1, subject: subjectOf('test', own), signal: ending.signal, timeoutMs: 5_000 })) {
+  for await (const batch of deliver(deliveries, {
+    from: 1,
+    subject: subjectOf('test', own),
+    signal: controller.signal,
+    timeoutMs: 5_000,
+  })) {
     seen.push(...batch.map(({ sequence }) => sequence));
-    if (seen.length === 4) ending.abort();
+    if (seen.length === 4) controller.abort();
   }
   expect(seen).toEqual([2, 4, 6, 8]);
 });
