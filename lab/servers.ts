@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { findNatsServer } from '../src/operations/cluster/nats-server-binary.ts';
 import { failureDetectionConfig } from '../src/operations/cluster/nats-servers.ts';
 import { findPostgresBinaries } from '../src/projections/postgres/embedded/binaries.ts';
-import { initialiseCluster } from '../src/projections/postgres/embedded/data-files.ts';
+import { initializeCluster } from '../src/projections/postgres/embedded/data-files.ts';
 import type { LabProcess } from './lab-process.ts';
 import type { HostRole, LabHost, LabNetwork } from './network.ts';
 
@@ -78,7 +78,7 @@ async function startPostgres(network: LabNetwork, host: LabHost, folder: string)
   const cluster = join(folder, 'cluster');
   await mkdir(folder, { recursive: true });
   const binaries = await findPostgresBinaries(process.env);
-  await initialiseCluster(binaries, cluster);
+  await initializeCluster(binaries, cluster);
   await appendFile(join(cluster, 'pg_hba.conf'), 'host all all 10.0.0.0/8 trust\n');
   const port = await network.port(5432);
   const settings = {

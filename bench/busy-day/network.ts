@@ -70,6 +70,6 @@ export function untilCleanedUp(data: string, ms: number): Promise<void> {
 
 async function withDatabase(data: string, work: (database: Database) => Promise<void>): Promise<void> {
   const target = await findEmbeddedPostgres(join(data, postgresFolder));
-  const database = await openDatabase(target!, { logger: silentLogger, poolSize: 1, answerMs: prepareMs });
+  const database = await openDatabase(target!, { logger: silentLogger, poolSize: 1, responseTimeoutMs: prepareMs });
   await work(database).finally(() => database.close());
 }

@@ -4,7 +4,7 @@ import type { UserId } from '../events/ids.ts';
 import { runAll } from '../projections/postgres/database.ts';
 import { inSchema } from '../projections/tables/table-sql.ts';
 import type { CleanUp } from '../projections/projection.ts';
-import { takeAway } from '../projections/tables/row-fold.ts';
+import { applyRemovals } from '../projections/tables/row-fold.ts';
 import type { Table } from '../projections/tables/table.ts';
 
 // A deleted account is hidden immediately (identity/accounts/inactive-accounts.ts). Its rows may be numerous, so they are removed in steps
@@ -87,7 +87,7 @@ export function accountCleanup(tables: readonly Table[]): CleanUp {
       const { user_id: user, place } = first;
       const rows = await query<UndoRow>('rows of leaving', selectRowsToUndo, user);
       const events = rows.map((row) => ({ event: eventOf(row), about: { user: row.user_id, time: 0, place: Number(place) } }));
-      await takeAway(session, schema, tables, events);
+      await applyRemovals(session, schema, tables, events);
       // Pipeline this statement instead of waiting for its result, to avoid delaying other users' events.
       if (rows.length > 0) await runAll(session, [statement('notifications of leaving', deleteSomeNotifications, user)]);
       else if ((await query('notifications of leaving', deleteSomeNotifications, user)).length === 0)

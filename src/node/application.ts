@@ -20,16 +20,16 @@ import type { Database } from '../projections/postgres/database.ts';
 import type { Siblings } from '../gateway/siblings.ts';
 import type { StateTableSql } from '../projections/migrate.ts';
 
-/** What runs on the engine: the network (`network.ts`), or something else. */
+/** An application that runs on the engine, such as the social network in `network.ts`. */
 export interface Application {
   readonly eventTypes: EventTypes;
   readonly decider: Decider;
-  /** Its read models. Nodes tell each other the version of the first. */
+  /** The application's read models. Nodes advertise the version of the first one in their heartbeats. */
   readonly projections: NonEmpty<Projection>;
   readonly stateMigrations?: readonly StateTableSql[];
-  /** Starts what works beside the projections, on the nodes that have this role. */
+  /** Starts background workers on the nodes that have the `projections` role. */
   startWorkers?(ports: WorkerPorts, config: Config, stack: ShutdownStack): Promise<void>;
-  /** Called only on gateways, while the other parts start: GraphQL takes longest to load. */
+  /** Called only on gateways, concurrently with the rest of startup, because GraphQL is the slowest part to load. */
   loadApi(): Promise<ApiModule>;
 }
 
@@ -44,20 +44,20 @@ export interface WorkerPorts {
   readonly metrics: Metrics;
 }
 
-/** What clients see of an application. */
+/** The client-facing part of an application. */
 export interface ApiModule {
   readonly api: Api;
-  /** SQL of a boolean over a row of `starling.sessions`: has the log ended it? */
+  /** An SQL condition on a row of `starling.sessions` that is true if an event has ended the session. */
   readonly isSessionEnded?: string;
-  /** Starts what its resolvers need beyond the services of the engine. */
-  start?(machine: GatewayServices, ports: GatewayPorts, config: Config, stack: ShutdownStack): Promise<StartedApi>;
+  /** Starts any services that the resolvers need in addition to the engine's. */
+  start?(engine: GatewayServices, ports: GatewayPorts, config: Config, stack: ShutdownStack): Promise<StartedApi>;
 }
 
 export interface StartedApi {
   readonly services: GatewayServices;
   readonly routes?: Routes;
   readonly socketRoute?: SocketRoute;
-  /** In the place of the node's own readiness. */
+  /** Overrides the node's default readiness check. */
   readonly ready?: () => Promise<Readiness>;
 }
 
@@ -67,7 +67,7 @@ export interface GatewayPorts extends WorkerPorts {
   readonly space: string;
   readonly meters: Meters;
   readonly cluster: ClusterView;
-  /** Undefined for the only gateway of a node. */
+  /** Undefined if the node has only one gateway process. */
   readonly siblings?: Siblings;
   readonly ready: () => Promise<Readiness>;
 }

@@ -6,17 +6,11 @@ import type { Metrics } from '../platform/metrics.ts';
 import type { Throttle } from '../platform/throttle.ts';
 import type { CaughtUp } from '../projections/runner/caught-up.ts';
 import { createCaughtUp } from '../projections/runner/caught-up.ts';
-import {
-  dropOutdated,
-  ensureLive,
-  positionsOf,
-  refuseDatabaseOfAnotherLog,
-  refuseDatabaseOfOtherHistory,
-} from '../projections/runner/checkpoints.ts';
+import { dropOutdated, ensureLive, positionsOf, assertDatabaseOfLog, assertSameHistory } from '../projections/runner/checkpoints.ts';
 import type { Database } from '../projections/postgres/database.ts';
-import { explainAddress } from '../projections/postgres/failures.ts';
+import { explainDatabaseUrlError } from '../projections/postgres/failures.ts';
 import { watchDatabase } from '../projections/runner/database-watch.ts';
-import { makeMissingTables } from '../projections/runner/missing-tables.ts';
+import { recreateMissingTables } from '../projections/runner/missing-tables.ts';
 import { leaseIdleInTransactionMs, sessionName } from '../projections/runner/lease.ts';
 import { migrate } from '../projections/migrate.ts';
 import { openDatabase } from '../projections/postgres/pg-database.ts';
@@ -82,11 +76,11 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
   const database = await openDatabase(target, { logger, clock, poolSize: share.requests });
   stack.push('database', () => database.close());
   await migrate(database, stateMigrations).catch((cause: unknown) => {
-    throw 'url' in target ? explainAddress(cause) : cause;
+    throw 'url' in target ? explainDatabaseUrlError(cause) : cause;
   });
   // A replay is the cure of rows that are ahead, so a node that only runs jobs takes them.
-  if (roles.includes('actors') || roles.includes('projections')) await refuseDatabaseOfOtherHistory(database, log, projections);
-  else await refuseDatabaseOfAnotherLog(database, log.id);
+  if (roles.includes('actors') || roles.includes('projections')) await assertSameHistory(database, log, projections);
+  else await assertDatabaseOfLog(database, log.id);
   // A gateway may be there before whoever fills the tables. A replay is the cure of rows of another version too.
   if (roles.length > 0) for (const projection of projections) await ensureLive(database, projection, log.id);
   if (roles.includes('projections') && ports.isClusterUpToDate()) await dropOutdated(database, projections);
@@ -99,7 +93,7 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
   const running = roles.includes('projections')
     ? await startProjections(target, { ...ports, caughtUp, isAwaited, poolSize: share.projections }, stack)
     : [];
-  const restore = async () => roles.length > 0 && makeMissingTables(database, { projections, stateMigrations, logId: log.id, logger });
+  const restore = async () => roles.length > 0 && recreateMissingTables(database, { projections, stateMigrations, logId: log.id, logger });
   const watch = await watchDatabase({ database, clock, logger, caughtUp, projections: running, restore });
   stack.push('watch of the database', () => watch.stop());
   return { database, positions, caughtUp, projections, running };
@@ -130,7 +124,7 @@ async function startProjections(
     applicationName: sessionName(nodeId),
     poolSize,
     idleInTransactionMs: leaseIdleInTransactionMs,
-    answerMs: batchAnswerMs,
+    responseTimeoutMs: batchAnswerMs,
   });
   stack.push('database of the projections', () => own.close());
   return Promise.all(

@@ -6,26 +6,32 @@ import type { Session } from './postgres/database.ts';
 export type SchemaName = string;
 export type ProjectionName = string;
 
-/** Turns events into rows. Every column derives from events alone: no serials, no `now()`, no sums of floats. */
+/**
+ * Builds a read model from events. Every column must be a deterministic function of the events: no serials, no `now()` and no sums of
+ * floats.
+ */
 export interface Projection {
   readonly name: ProjectionName;
-  /** Where its live rows are. Tables of another version get another schema: so nodes of two versions work side by side, each with its own rows. */
+  /** The schema of the live tables. Each version uses its own schema, so that nodes of two versions can run side by side. */
   readonly schema: SchemaName;
-  /** Those of earlier versions. They go once every node of the cluster has this one. */
+  /** The schemas of earlier versions. They are dropped once every node in the cluster runs this version. */
   readonly formerSchemas?: readonly SchemaName[];
-  /** How long it rests after a batch. By default so shortly that people notice no delay. `unawaited`: while no request waits for it. */
-  readonly restMs?: { readonly min: number; readonly max: number; readonly unawaited?: number };
-  /** Rises with every change of tables or of their meaning: rows of another version are not compared, and not written to. */
+  /**
+   * The pause after each batch. The default is too short for users to notice. `unawaited` applies while no request is waiting for this
+   * projection.
+   */
+  readonly pauseMs?: { readonly min: number; readonly max: number; readonly unawaited?: number };
+  /** Increment this whenever the tables or their meaning change. Tables of a different version are neither compared nor written. */
   readonly version: number;
   readonly tables: readonly TableSql[];
-  /** Applies commits to a schema, in log order. Applying a commit twice changes nothing. */
+  /** Applies commits to a schema in log order. Must be idempotent. */
   write(session: Session, schema: SchemaName, commits: readonly RecordedCommit[]): Promise<void>;
   readonly cleanUp?: CleanUp;
-  /** A faster way for a replay, whose new schema nobody reads yet. Without it a replay uses `write`. */
+  /** An optional bulk loader for replays, which write to a schema that has no readers yet. Without it, a replay uses `write`. */
   startLoad?(schema: SchemaName): Loader;
 }
 
-/** What an event leaves to do that may take long. It is done in steps, between the batches of the log. */
+/** Long-running work triggered by an event. It runs in small steps between batches. */
 export interface CleanUp {
   readonly after: EventType;
   isNeeded(session: Session, schema: SchemaName): Promise<boolean>;
@@ -33,30 +39,32 @@ export interface CleanUp {
   step(session: Session, schema: SchemaName): Promise<boolean>;
 }
 
-/** Statements in which `schema.` stands before the name of each table: see `inSchema`. */
+/** The DDL of a table. Prefix each table name with `schema.`, which `inSchema` replaces. */
 export interface TableSql {
   readonly name: string;
   readonly create: string;
   readonly indexes: readonly string[];
-  /** Makes the primary key of one of the indexes. */
+  /** Turns one of the indexes into the primary key. */
   readonly key: string;
-  /** `startLoad` only adds rows here: then a replay is faster when it makes indexes and key at the end. */
+  /** Set this if the bulk loader only inserts into the table. A replay then creates its indexes and key at the end, which is faster. */
   readonly indexedAfterLoad?: boolean;
 }
 
-/** Makes rows of commits as they come, so that no commit is kept while earlier ones are being written. Each commit comes once. */
+/** Converts each commit to rows immediately, so that commits need not be retained during writes. It receives each commit exactly once. */
 export interface Loader {
-  /** In the order of the log. */
+  /** Called in log order. */
   add(commit: RecordedCommit): void;
-  /** For what was added since the last call, at least one commit. */
+  /** Returns a function that writes the commits added since the previous call. There is always at least one. */
   take(): WriteRows;
-  /** SQL that ends the load, with `schema.` as above: afterwards the rows are those that `write` would have made. */
+  /**
+   * Returns SQL that finishes the load, using the `schema.` prefix. Afterwards, the rows must equal those that `write` would have produced.
+   */
   afterLoad(): readonly string[];
 }
 
 export type WriteRows = (session: Session) => Promise<void>;
 
-/** All that makes a table. */
+/** Returns the complete DDL of a table. */
 export function tableSql({ create, indexes, key }: TableSql): string {
   return [create, ...indexes, key].join(';\n');
 }

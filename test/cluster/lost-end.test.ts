@@ -61,7 +61,7 @@ test('while a log lacks its end, commands are refused and the gateway is not rea
   const readiness = await fetch(`${node.url}/readyz`);
   expect([readiness.status, await readiness.text()]).toEqual([
     503,
-    expect.stringMatching(/stand at commit \d, and the log ends with commit \d/),
+    expect.stringMatching(/are at commit \d, but the log ends at commit \d/),
   ]);
 
   const stopped = expect.stringMatching(/is past the end of the log/);

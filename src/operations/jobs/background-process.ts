@@ -16,7 +16,7 @@ import { withoutTimeLimits } from '../../projections/postgres/database.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import { catchUp } from '../../projections/replay/catch-up.ts';
 import { load } from '../../projections/replay/load.ts';
-import type { AfterLoad, ToLoad } from '../../projections/replay/load.ts';
+import type { AfterLoad, LoadTarget } from '../../projections/replay/load.ts';
 import { systemRandom as random } from '../../platform/random.ts';
 import { packFiles } from '../backup/archive.ts';
 import type { Files } from '../backup/archive.ts';
@@ -38,7 +38,7 @@ export interface ReplayStep {
   readonly step: 'load' | 'catch up';
   /** The data directory, the connection to its PostgreSQL, and PostgreSQL's cluster directory. */
   readonly places: { readonly directory: string; readonly target: DatabaseTarget; readonly cluster: string };
-  readonly shadows: readonly (Omit<ToLoad, 'projection'> & { readonly name: string })[];
+  readonly shadows: readonly (Omit<LoadTarget, 'projection'> & { readonly name: string })[];
 }
 
 /** Both arrays have one element per shadow schema. */

@@ -5,8 +5,8 @@ import { postgresFolder } from '../../platform/disk/data-directory.ts';
 import type { Node } from '../../node/node.ts';
 import { findEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
-import type { Work } from '../../projections/replay/catch-up.ts';
-import type { AfterLoad, LoadOptions, ToLoad } from '../../projections/replay/load.ts';
+import type { ReplayContext } from '../../projections/replay/catch-up.ts';
+import type { AfterLoad, LoadOptions, LoadTarget } from '../../projections/replay/load.ts';
 import type { ReplayOptions } from '../../projections/replay/replay.ts';
 import type { Files } from '../backup/archive.ts';
 import type { describeCopy } from '../backup/describe-copy.ts';
@@ -81,8 +81,8 @@ export async function openBackground(node: Node): Promise<ReplayOptions['backgro
 async function replayInChild(
   step: ReplayStep['step'],
   places: ReplayStep['places'],
-  shadows: readonly ToLoad[],
-  work: Work,
+  shadows: readonly LoadTarget[],
+  work: ReplayContext,
 ): Promise<AfterLoad> {
   const named = shadows.map(({ projection, held, targetCommit }) => ({ name: projection.name, held, targetCommit }));
   const { reached, afterLoad } = await runInChild<Replayed>({ step, places, shadows: named }, work);
@@ -101,7 +101,7 @@ const stepFailures: Readonly<Record<Task['step'], readonly [code: string, does: 
 
 async function runInChild<Result>(
   task: Task,
-  { signal, count, clock }: Pick<Work, 'signal' | 'clock'> & Partial<LoadOptions>,
+  { signal, count, clock }: Pick<ReplayContext, 'signal' | 'clock'> & Partial<LoadOptions>,
 ): Promise<Result> {
   signal.throwIfAborted();
   // A separate session gets its own scheduler group: see `useIdleTime`.

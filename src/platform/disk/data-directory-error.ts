@@ -10,7 +10,7 @@ const reasons: Readonly<Record<string, string>> = {
   EPERM: 'permission denied (change its owner or mode)',
   EROFS: 'its file system is read-only',
   ENOENT: 'it cannot be created at that path',
-  ENOTDIR: 'a component of the path is not a directory',
+  ENOTDIR: 'it is not a directory, or one of its parents is not',
   EEXIST: 'it is not a directory',
   ENOSPC: 'the disk is full (free some space)',
   EDQUOT: 'the disk quota is exceeded (free some space)',

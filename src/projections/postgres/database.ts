@@ -1,13 +1,13 @@
-// What the rest of Starling needs of a PostgreSQL. `pg-database.ts` offers it with npm `pg`.
+// The interface through which Starling uses PostgreSQL. `pg-database.ts` implements it with the `pg` package.
 
 export interface Statement {
-  /** A statement with a name is prepared once for each connection. Leave it out for what runs rarely. */
+  /** A named statement is prepared once per connection. Omit the name for statements that run rarely. */
   readonly name?: string;
   readonly text: string;
   readonly values?: readonly unknown[];
 }
 
-/** A single statement whose rows nobody reads. */
+/** A single statement whose result is ignored. */
 export interface Write extends Statement {
   readonly values?: readonly (string | null)[];
 }
@@ -15,11 +15,11 @@ export interface Write extends Statement {
 /** One connection inside a transaction. */
 export interface Session {
   query<Row extends object>(statement: Statement): Promise<Row[]>;
-  /** With the option `deferring`: they are sent before the next query, or with the commit. That one fails if one of them does. */
+  /** Available with the `deferring` option. Buffers statements until the next query or the commit, which fails if any of them fails. */
   readonly defer?: ((statements: readonly Write[]) => void) | undefined;
 }
 
-/** In their order, until one fails. They are deferred where the session can. */
+/** Runs statements in order, stopping at the first failure. Defers them if the session supports it. */
 export async function runAll(session: Session, statements: readonly Write[]): Promise<void> {
   if (session.defer) session.defer(statements);
   else for (const statement of statements) await session.query(statement);
@@ -28,41 +28,47 @@ export async function runAll(session: Session, statements: readonly Write[]): Pr
 export interface TransactionOptions {
   readonly isolation?: 'read committed' | 'repeatable read';
   readonly readOnly?: boolean;
-  /** Defaults to true. Projections turn it off, since they can repeat what a crash takes back. */
+  /** Defaults to true. Projections turn it off, because they can reapply any events that a crash rolls back. */
   readonly synchronousCommit?: boolean;
-  /** For jobs that take long, such as making an index over a large table: no time limit ends them. */
+  /** Disables timeouts, for long jobs such as indexing a large table. */
   readonly unlimited?: boolean;
-  /** On a busy node each wait for an answer takes a turn of the event loop. A transaction that defers all its statements waits once. */
+  /**
+   * Enables `Session.defer`. On a busy node each round trip costs an event loop iteration, and a fully deferred transaction needs only one.
+   */
   readonly deferring?: boolean;
-  /** Its statements have few rows, so plans that are made once serve them. To plan them each time costs more than to carry them out. */
+  /** Uses cached generic plans. For statements with few rows, planning each time would cost more than executing. */
   readonly isSmall?: boolean;
 }
 
 export interface Database extends Session {
   /** Commits when `work` resolves, rolls back when it throws. */
   transaction<T>(options: TransactionOptions, work: (session: Session) => Promise<T>): Promise<T>;
-  /** Returns what ends it. `onLost`: the connection broke, and messages may have been missed. To go on, listen again. */
+  /**
+   * Listens on a channel, and returns a function that stops listening. After `onLost`, notifications may have been missed, and you must
+   * listen again.
+   */
   listen(channel: string, onMessage: (payload: string) => void, onLost: (cause: unknown) => void): Promise<() => Promise<void>>;
-  /** True while so many wait for a connection that more work had better not begin. */
+  /** Returns true while so many callers are waiting for a connection that new work should be delayed. */
   isBusy(): boolean;
   close(): Promise<void>;
 }
 
-/** For a job whose statements may all take long. */
+/** Wraps a database so that none of its statements has a timeout. */
 export function withoutTimeLimits(database: Database): Database {
   const transaction: Database['transaction'] = (options, work) => database.transaction({ ...options, unlimited: true }, work);
   return { ...database, transaction, query: (statement) => transaction({}, (session) => session.query(statement)) };
 }
 
-/** PostgreSQL cannot be reached, or ended the connection. The work may or may not have been done. Callers may try again. */
+/** PostgreSQL is unreachable or closed the connection. The operation may or may not have completed, and can be retried. */
 export class DatabaseUnavailable extends Error {
   readonly code = 'DATABASE_UNAVAILABLE';
   override readonly name = 'DatabaseUnavailable';
 }
 
-// Arrays as PostgreSQL reads them from text. The driver would escape each element. Ids and numbers need no escaping, and a batch has thousands of them.
+// Builders for PostgreSQL array literals. The driver would escape every element, which is wasted on the thousands of ids and numbers in a
+// batch.
 
-/** For elements without special characters: ids, numbers, our own names. */
+/** Does not escape, so use it only for ids, numbers and constants. */
 export function plainArray(values: readonly (string | number | bigint | boolean | null)[]): string {
   return `{${values.map((value) => value ?? 'null').join(',')}}`;
 }

@@ -1,69 +1,69 @@
 import pg from 'pg';
 import type { Clock } from '../../platform/clock.ts';
 import type { Logger } from '../../platform/logger.ts';
-import { isFull, translateRefusal } from './failures.ts';
+import { isTooManyConnections, translateConnectError } from './failures.ts';
 import { databaseConnectMs } from './pg-server.ts';
 
-/** When the server gave fewer connections than asked, the pool asks for more after this time. */
-const fewerMs = 10_000;
+/** After the pool has shrunk to the server's connection limit, it tries to grow again after this long. */
+const regrowAfterMs = 10_000;
 
-/** Pause before asking again a server that has no connection at all for us. */
+/** The retry delay when the server has no connections available at all. */
 const fullPauseMs = 100;
 
-/** So many may wait for each connection before more work had better not begin: some milliseconds, mostly. */
-const waitingForEachMax = 2;
+/** The pool is busy above this many waiters per connection, which usually means a wait of a few milliseconds. */
+const waitersPerConnectionMax = 2;
 
-/** Up to `size` connections, shared by those who need one. */
+/** A pool of up to `size` connections. */
 export interface Connections {
-  /** Waits for a free one. @throws {DatabaseUnavailable} after `waitMs`, `databaseConnectMs` at the least. */
+  /** Waits for a free connection. @throws {DatabaseUnavailable} after `waitMs`, or `databaseConnectMs` if that is longer. */
   connect(waitMs?: number): Promise<pg.PoolClient>;
   isBusy(): boolean;
-  /** Lets those that are in use finish. */
+  /** Waits until all connections have been released. */
   close(): Promise<void>;
 }
 
-/** `setup`: SQL for each connection before its first use. As parameters of its start, poolers would refuse it. */
+/** `setup` is SQL that runs on each new connection. It is not sent as startup parameters, because poolers would reject them. */
 export function openConnections(
   config: pg.ClientConfig,
   { size, setup, clock, logger }: { readonly size: number; readonly setup: string; readonly clock: Clock; readonly logger: Logger },
 ): Connections {
   const settings: pg.PoolConfig = { ...config, max: size, min: 1, idleTimeoutMillis: 30_000 };
-  // The pool waits for the promise that comes back, against its type.
+  // The pool awaits the returned promise, although its types do not say so.
   settings.onConnect = (client): unknown => client.query({ text: setup, query_timeout: databaseConnectMs } as pg.QueryConfig);
   const pool = new pg.Pool(settings);
-  // A connection that breaks while it idles is replaced when it is needed. Without a listener it would end the process.
+  // A broken idle connection is replaced on demand. Without this listener, its error would crash the process.
   pool.on('error', (cause) => logger.debug({ error: cause.message }, 'an idle database connection ended'));
-  let fewerSince: number | undefined;
+  let shrunkAt: number | undefined;
 
-  /** The server has no more for us: then those that are there are shared. */
-  function makeDo(): void {
-    if (fewerSince === undefined && pool.totalCount < size)
+  /** Shrinks the pool to its current connections, because the server allows no more. */
+  function shrink(): void {
+    if (shrunkAt === undefined && pool.totalCount < size)
       logger.warn(
         { connections: pool.totalCount, wanted: size },
-        'PostgreSQL gives fewer connections than are wanted: requests wait for each other',
+        'PostgreSQL allows fewer connections than configured; requests will queue',
       );
-    fewerSince = clock.monotonicMs();
+    shrunkAt = clock.monotonicMs();
     pool.options.max = Math.max(1, pool.totalCount);
   }
 
   return {
     async connect(waitMs = databaseConnectMs) {
       const deadline = clock.monotonicMs() + waitMs;
-      if (fewerSince !== undefined && clock.monotonicMs() - fewerSince > fewerMs) pool.options.max = size;
+      if (shrunkAt !== undefined && clock.monotonicMs() - shrunkAt > regrowAfterMs) pool.options.max = size;
       for (;;) {
         try {
           const client = await pool.connect();
-          if (pool.totalCount === size) fewerSince = undefined;
+          if (pool.totalCount === size) shrunkAt = undefined;
           return client;
         } catch (cause) {
           const isBusy = cause instanceof Error && cause.message === 'timeout exceeded when trying to connect';
-          if (!(isFull(cause) || isBusy) || clock.monotonicMs() > deadline - fullPauseMs) throw translateRefusal(cause);
-          if (!isBusy) makeDo();
+          if (!(isTooManyConnections(cause) || isBusy) || clock.monotonicMs() > deadline - fullPauseMs) throw translateConnectError(cause);
+          if (!isBusy) shrink();
           if (pool.totalCount === 0) await clock.sleep(fullPauseMs);
         }
       }
     },
-    isBusy: () => pool.waitingCount > waitingForEachMax * pool.options.max,
+    isBusy: () => pool.waitingCount > waitersPerConnectionMax * pool.options.max,
     close: () => pool.end(),
   };
 }

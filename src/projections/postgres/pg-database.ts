@@ -5,78 +5,80 @@ import type { Logger } from '../../platform/logger.ts';
 import type { DatabaseTarget } from '../../config/addresses/database.ts';
 import { DatabaseUnavailable } from './database.ts';
 import type { Database, Session, Statement, TransactionOptions, Write } from './database.ts';
-import { explainAddress, isSilence, translate } from './failures.ts';
+import { explainDatabaseUrlError, isReadTimeout, translate } from './failures.ts';
 import { openConnections } from './pg-connections.ts';
 import type { Connections } from './pg-connections.ts';
 import { createListener } from './pg-listener.ts';
 import { chooseServer, readTarget } from './pg-server.ts';
 
-/** A transaction whose holder stands still this long is ended by the server. */
+/** The server terminates a transaction that is idle for this long. */
 const databaseIdleInTransactionMs = 10_000;
 
-/** The server ends a statement after this time: nobody waits for it any more. */
+/** The server cancels a statement after this long, when the caller has long since timed out. */
 const databaseStatementTimeoutMs = 120_000;
 
-/** A statement without an answer for this long is given up, with its connection: a server whose machine is gone says nothing, and TCP waits for minutes. */
-const databaseAnswerMs = 10_000;
+/**
+ * The client-side timeout, after which the connection is discarded. If the server's machine fails, TCP alone would take minutes to notice.
+ */
+const databaseResponseTimeoutMs = 10_000;
 
-/** The longest wait for a lock: after it the work is given up and tried again. */
+/** The lock timeout. An operation that exceeds it is retried. */
 export const databaseLockMs = 10_000;
 
-/** A job waits this long for a connection, since other parts of it may hold them all. */
+/** Jobs wait longer for a connection, because other parts of the same job may be holding all of them. */
 const databaseJobConnectMs = 60_000;
 
-/** Connections for statements, where the caller names no number. One more listens, while somebody does. */
+/** The default pool size. LISTEN uses one additional connection. */
 export const databasePoolSize = 10;
 
 export interface DatabaseOptions {
   readonly logger: Logger;
   readonly clock?: Clock;
   readonly poolSize?: number;
-  /** Default: the one of the address, or `starling`. */
+  /** Defaults to the name in the URL, or `starling`. */
   readonly applicationName?: string;
   readonly idleInTransactionMs?: number;
-  readonly answerMs?: number;
-  /** A server that takes no writes will do. */
+  readonly responseTimeoutMs?: number;
+  /** Accepts a read-only server. */
   readonly readOnly?: boolean;
 }
 
 /**
- * Connects and checks that the server will do.
- * @throws {DatabaseUnavailable} when it cannot be reached.
- * @throws {Error} when it cannot be used. Both name the cure.
+ * Connects and checks that the server is suitable. Errors include a suggested fix.
+ * @throws {DatabaseUnavailable} if the server is unreachable.
+ * @throws {Error} if it is unsuitable.
  */
 export async function openDatabase(target: DatabaseTarget, options: DatabaseOptions): Promise<Database> {
-  const { logger, clock = systemClock, answerMs = databaseAnswerMs, readOnly = false } = options;
-  const explained = (cause: unknown): never => {
-    throw 'url' in target ? explainAddress(cause) : cause;
+  const { logger, clock = systemClock, responseTimeoutMs = databaseResponseTimeoutMs, readOnly = false } = options;
+  const throwExplained = (cause: unknown): never => {
+    throw 'url' in target ? explainDatabaseUrlError(cause) : cause;
   };
-  const found = await readTarget(target).catch(explained);
+  const found = await readTarget(target).catch(throwExplained);
   const applicationName = options.applicationName ?? found.applicationName ?? 'starling';
   const choose = () => chooseServer(found, { applicationName, readOnly });
   const open = () => openConnections(server, { size: options.poolSize ?? databasePoolSize, setup: setupOf(options), clock, logger });
-  let server = await choose().catch(explained);
+  let server = await choose().catch(throwExplained);
   let connections = open();
   let choosing: Promise<void> | undefined;
   let closed = false;
 
-  /** What is in use finishes on the old ones. */
-  function connectAgain(): void {
+  /** Replaces the pool. In-flight work finishes on the old connections. */
+  function reconnect(): void {
     const old = connections;
     connections = open();
     old.close().catch(() => undefined);
   }
 
-  async function chooseAgain(): Promise<void> {
+  async function failOver(): Promise<void> {
     try {
       const chosen = await choose();
       if (chosen.host === server.host && chosen.port === server.port) return;
       server = chosen;
-      logger.warn({}, 'another PostgreSQL of the address takes writes: connecting to it');
-      connectAgain();
-      listener.leave();
+      logger.warn({}, 'the PostgreSQL primary has changed; connecting to the new one');
+      reconnect();
+      listener.disconnect();
     } catch (cause) {
-      logger.debug({ error: String(cause) }, 'no PostgreSQL of the address will do');
+      logger.debug({ error: String(cause) }, 'no PostgreSQL server in the URL is usable');
     }
   }
 
@@ -86,21 +88,21 @@ export async function openDatabase(target: DatabaseTarget, options: DatabaseOpti
       return await work(current);
     } catch (cause) {
       if (!(cause instanceof DatabaseUnavailable) || connections !== current || closed) throw cause;
-      if (isSilence(cause)) {
-        // Where one connection is silent the idle ones are too: new ones must not wait for each of them in turn.
-        logger.warn({ answerMs }, 'PostgreSQL does not answer: connecting again');
-        connectAgain();
+      if (isReadTimeout(cause)) {
+        // If one connection is dead, the idle ones probably are too. Replace them all rather than letting each time out in turn.
+        logger.warn({ answerMs: responseTimeoutMs }, 'PostgreSQL is not responding; reconnecting');
+        reconnect();
       }
       // Another host may have taken over.
-      if (found.hosts.length > 1) choosing ??= chooseAgain().finally(() => (choosing = undefined));
+      if (found.hosts.length > 1) choosing ??= failOver().finally(() => (choosing = undefined));
       throw cause;
     }
   }
 
-  const listener = createListener({ config: () => server, answerMs, clock });
+  const listener = createListener({ config: () => server, responseTimeoutMs, clock });
   return {
-    query: (statement) => withConnections((current) => withClient(current, (client) => run(client, statement, answerMs))),
-    transaction: (settings, work) => withConnections((current) => inTransaction(current, settings, answerMs, work)),
+    query: (statement) => withConnections((current) => withClient(current, (client) => run(client, statement, responseTimeoutMs))),
+    transaction: (settings, work) => withConnections((current) => inTransaction(current, settings, responseTimeoutMs, work)),
     listen: listener.listen,
     isBusy: () => connections.isBusy(),
     async close() {
@@ -113,14 +115,14 @@ export async function openDatabase(target: DatabaseTarget, options: DatabaseOpti
 
 function setupOf({ idleInTransactionMs = databaseIdleInTransactionMs }: DatabaseOptions): string {
   const settings = {
-    // Every query is served by an index. The server's guess, made while a table was small, must not outlive that: a sequential scan stays the last choice.
+    // Every query has an index. Discourage sequential scans, so that a plan cached while a table was small stays fast as the table grows.
     enable_seqscan: 'off',
-    // Otherwise the server plans some queries anew each time, which takes longer than to carry them out.
+    // Otherwise the server replans some queries every time, which takes longer than executing them.
     plan_cache_mode: 'force_generic_plan',
     jit: 'off',
     statement_timeout: databaseStatementTimeoutMs,
     lock_timeout: databaseLockMs,
-    // A holder that was stopped inside its transaction must not keep its row locks from its successor.
+    // A process that is suspended inside a transaction must not block its successor with row locks.
     idle_in_transaction_session_timeout: idleInTransactionMs,
   };
   return Object.entries(settings)
@@ -128,7 +130,7 @@ function setupOf({ idleInTransactionMs = databaseIdleInTransactionMs }: Database
     .join('; ');
 }
 
-/** A connection that fails, or that `work` discards, is not used again. */
+/** Borrows a connection. It is not reused if it fails or if `work` discards it. */
 async function withClient<T>(
   connections: Connections,
   work: (client: pg.PoolClient, discard: (cause: Error) => void) => Promise<T>,
@@ -136,7 +138,7 @@ async function withClient<T>(
 ): Promise<T> {
   const client = await connections.connect(waitMs);
   let broken: Error | undefined;
-  // Between statements an error has nobody to reject: the next statement will.
+  // An error between statements has no promise to reject, so record it. The next statement will fail.
   const discard = (cause: Error) => (broken ??= cause);
   client.on('error', discard);
   try {
@@ -144,7 +146,7 @@ async function withClient<T>(
   } catch (cause) {
     if (!(cause instanceof DatabaseUnavailable)) throw cause;
     discard(cause);
-    // The first error says why the server ended the connection, the next statement only that it is gone.
+    // Prefer the first error, which says why the server closed the connection.
     const first = translate(broken);
     throw first instanceof DatabaseUnavailable ? first : cause;
   } finally {
@@ -153,61 +155,63 @@ async function withClient<T>(
   }
 }
 
-/** `answerMs`: 0 for no limit. */
-async function run<Row extends object>(client: pg.PoolClient, statement: Statement, answerMs: number): Promise<Row[]> {
+/** Pass a timeout of 0 to disable it. */
+async function run<Row extends object>(client: pg.PoolClient, statement: Statement, responseTimeoutMs: number): Promise<Row[]> {
   try {
-    const result = await client.query<Row>({ query_timeout: answerMs, ...statement } as pg.QueryConfig);
+    const result = await client.query<Row>({ query_timeout: responseTimeoutMs, ...statement } as pg.QueryConfig);
     return result.rows;
   } catch (cause) {
     throw translate(cause);
   }
 }
 
-async function send(client: pg.PoolClient, statements: readonly Write[], answerMs: number): Promise<void> {
-  for (const message of inMessages(statements))
+async function send(client: pg.PoolClient, statements: readonly Write[], responseTimeoutMs: number): Promise<void> {
+  for (const message of splitIntoMessages(statements))
     await new Promise<void>((resolve, reject) => {
-      client.query(new Message(message, answerMs, (failure) => (failure ? reject(translate(failure)) : resolve())));
+      client.query(new Message(message, responseTimeoutMs, (failure) => (failure ? reject(translate(failure)) : resolve())));
     });
 }
 
-/** About what a socket takes at once. While a server waits for the rest of a message it keeps its locks, and no time-out ends that. */
+/**
+ * Roughly what a socket accepts in one write. A server that is waiting for the rest of a message keeps its locks, and no timeout applies.
+ */
 const messageLengthMax = 64 * 1024;
 
-/** In their order. A long statement stands alone. */
-function inMessages(statements: readonly Write[]): Write[][] {
+/** Splits statements into messages, preserving their order. An oversized statement gets its own message. */
+function splitIntoMessages(statements: readonly Write[]): Write[][] {
   const messages: Write[][] = [];
-  let room = -1;
+  let remaining = -1;
   for (const statement of statements) {
     const length = (statement.values ?? []).reduce((sum, value) => sum + (value?.length ?? 0), 0);
-    if (length > room) {
+    if (length > remaining) {
       messages.push([]);
-      room = messageLengthMax;
+      remaining = messageLengthMax;
     }
     messages.at(-1)!.push(statement);
-    room -= length;
+    remaining -= length;
   }
   return messages;
 }
 
 /**
- * Statements with a single Sync after them: one write and one answer, and after a failure the server skips the rest.
- * The pipeline of `pg` has a Sync after each, so statements behind a `begin` that failed would each commit by themselves.
- * Its members are those that `pg` asks of a query.
+ * A batch of statements followed by a single Sync. It takes one round trip, and the server skips the rest after a failure.
+ * The pipeline mode of `pg` sends a Sync after each statement, so the statements after a failed `begin` would each autocommit.
+ * The members of this class implement the query interface of `pg`.
  */
 class Message implements pg.Submittable {
   readonly query_timeout: number;
-  /** `pg` wraps it for the time-out. */
+  /** `pg` wraps this callback to implement the timeout. */
   callback: (failure?: Error) => void;
   readonly #statements: readonly Write[];
   #completed = 0;
 
-  constructor(statements: readonly Write[], answerMs: number, callback: Message['callback']) {
+  constructor(statements: readonly Write[], responseTimeoutMs: number, callback: Message['callback']) {
     this.#statements = statements;
-    this.query_timeout = answerMs;
+    this.query_timeout = responseTimeoutMs;
     this.callback = callback;
   }
 
-  // By these two `pg` notes which statement the server has just prepared.
+  // `pg` reads `name` and `text` to record which statement the server has just prepared.
 
   get name(): string | undefined {
     return this.#statements[this.#completed]?.name;
@@ -232,7 +236,7 @@ class Message implements pg.Submittable {
   }
 
   handleDataRow(): void {
-    // Nobody reads them.
+    // Result rows are ignored.
   }
 
   handleCommandComplete(): void {
@@ -248,10 +252,10 @@ class Message implements pg.Submittable {
   }
 }
 
-function beginningOf({ isolation = 'read committed', readOnly, isSmall, synchronousCommit, unlimited }: TransactionOptions): Write[] {
+function beginStatements({ isolation = 'read committed', readOnly, isSmall, synchronousCommit, unlimited }: TransactionOptions): Write[] {
   const texts = [
     `begin isolation level ${isolation}${readOnly ? ' read only' : ''}`,
-    // Batches of rows are of any size, and the best plan depends on it.
+    // Batches vary in size, and the best plan depends on the size.
     !isSmall && 'set local plan_cache_mode = auto',
     synchronousCommit === false && 'set local synchronous_commit = off',
     // Older servers do not have all of these settings.
@@ -263,20 +267,20 @@ function beginningOf({ isolation = 'read committed', readOnly, isSmall, synchron
 function inTransaction<T>(
   connections: Connections,
   settings: TransactionOptions,
-  answerMs: number,
+  responseTimeoutMs: number,
   work: (session: Session) => Promise<T>,
 ): Promise<T> {
-  const limitMs = settings.unlimited ? 0 : answerMs;
-  const carryOut = async (client: pg.PoolClient, discard: (cause: Error) => void) => {
-    const deferred = beginningOf(settings);
+  const limitMs = settings.unlimited ? 0 : responseTimeoutMs;
+  const execute = async (client: pg.PoolClient, discard: (cause: Error) => void) => {
+    const deferred = beginStatements(settings);
     let sent = Promise.resolve();
     const sendDeferred = (ms = limitMs) => {
       const statements = deferred.splice(0);
       return statements.length === 0 ? sent : (sent = sent.then(() => send(client, statements, ms)));
     };
     try {
-      // Work without a time limit must not begin on a connection that is silent.
-      if (!settings.deferring || settings.unlimited) await sendDeferred(answerMs);
+      // Send `begin` with a timeout first, so that work without a timeout never starts on a dead connection.
+      if (!settings.deferring || settings.unlimited) await sendDeferred(responseTimeoutMs);
       const result = await work({
         query: (statement) => sendDeferred().then(() => run(client, statement, limitMs)),
         defer: settings.deferring ? (statements) => void deferred.push(...statements) : undefined,
@@ -285,9 +289,9 @@ function inTransaction<T>(
       await sendDeferred();
       return result;
     } catch (cause) {
-      if (!(cause instanceof DatabaseUnavailable)) await run(client, { text: 'rollback' }, answerMs).catch(discard);
+      if (!(cause instanceof DatabaseUnavailable)) await run(client, { text: 'rollback' }, responseTimeoutMs).catch(discard);
       throw cause;
     }
   };
-  return withClient(connections, carryOut, settings.unlimited ? databaseJobConnectMs : undefined);
+  return withClient(connections, execute, settings.unlimited ? databaseJobConnectMs : undefined);
 }

@@ -2,48 +2,48 @@ import pg from 'pg';
 import type { Clock } from '../../platform/clock.ts';
 import { DatabaseUnavailable } from './database.ts';
 import type { Database } from './database.ts';
-import { translate, translateRefusal } from './failures.ts';
+import { translate, translateConnectError } from './failures.ts';
 
-/** How often the connection is asked for a sign of life. Nothing else tells that its machine has gone: who only listens sends nothing. */
-const beatMs = 5_000;
+/** The ping interval. A connection that only listens sends nothing, so it would not otherwise notice that the server has failed. */
+const pingMs = 5_000;
 
 interface Subscriber {
   readonly channel: string;
   readonly onMessage: (payload: string) => void;
   readonly onLost: (cause: unknown) => void;
-  /** Before, its `listen` tells of a loss. */
+  /** Until this is true, a lost connection makes `listen` reject instead of calling `onLost`. */
   isListening: boolean;
 }
 
-/** One connection that listens for everybody. It is there while somebody listens. */
+/** Shares one LISTEN connection among all subscribers. It stays open while there is at least one. */
 export function createListener(options: {
-  /** How to connect, at this moment. */
+  /** Returns the current connection settings. */
   readonly config: () => pg.ClientConfig;
-  /** The connection is lost when it does not answer for this long. */
-  readonly answerMs: number;
+  /** The connection counts as lost if it does not respond within this time. */
+  readonly responseTimeoutMs: number;
   readonly clock: Clock;
 }): {
   readonly listen: Database['listen'];
-  /** The server is no longer the right one: the connection counts as lost. */
-  leave(): void;
+  /** Drops the connection after a failover, and notifies the subscribers. */
+  disconnect(): void;
 } {
-  let current: Promise<Listening> | undefined;
+  let current: Promise<ListenConnection> | undefined;
 
   return {
     async listen(channel, onMessage, onLost) {
       const subscriber = { channel, onMessage, onLost, isListening: false };
-      current ??= Listening.open(options, () => (current = undefined));
-      const listening = await current;
-      await listening.add(subscriber);
+      current ??= ListenConnection.open(options, () => (current = undefined));
+      const connection = await current;
+      await connection.add(subscriber);
       return async () => {
-        if (!listening.remove(subscriber)) return;
+        if (!connection.remove(subscriber)) return;
         current = undefined;
-        await listening.end();
+        await connection.end();
       };
     },
-    leave() {
+    disconnect() {
       current?.then(
-        (listening) => listening.lose(new DatabaseUnavailable('another server has taken over')),
+        (connection) => connection.fail(new DatabaseUnavailable('another server has taken over')),
         () => undefined,
       );
     },
@@ -52,45 +52,45 @@ export function createListener(options: {
 
 type Options = Parameters<typeof createListener>[0];
 
-class Listening {
+class ListenConnection {
   readonly #client: pg.Client;
   readonly #options: Options;
-  readonly #onOver: () => void;
+  readonly #onClosed: () => void;
   readonly #subscribers = new Set<Subscriber>();
-  /** The driver wants one query at a time. */
+  /** Serializes queries, because the driver supports only one at a time. */
   #last: Promise<unknown> = Promise.resolve();
-  #over = false;
-  #stopBeating = () => {};
+  #isClosed = false;
+  #cancelPing = () => {};
 
-  private constructor(options: Options, onOver: () => void) {
+  private constructor(options: Options, onClosed: () => void) {
     this.#options = options;
-    this.#onOver = onOver;
+    this.#onClosed = onClosed;
     const config = options.config();
     this.#client = new pg.Client({ ...config, application_name: `${config.application_name} listener` });
     this.#client.on('notification', ({ channel, payload = '' }) => {
       for (const subscriber of this.#subscribers) if (subscriber.channel === channel) subscriber.onMessage(payload);
     });
-    this.#client.on('error', (cause) => this.lose(translate(cause)));
-    this.#client.on('end', () => this.lose(new DatabaseUnavailable('the connection that listened has ended')));
+    this.#client.on('error', (cause) => this.fail(translate(cause)));
+    this.#client.on('end', () => this.fail(new DatabaseUnavailable('the LISTEN connection was closed')));
   }
 
-  static async open(options: Options, onOver: () => void): Promise<Listening> {
-    const listening = new Listening(options, onOver);
+  static async open(options: Options, onClosed: () => void): Promise<ListenConnection> {
+    const connection = new ListenConnection(options, onClosed);
     try {
-      await listening.#client.connect();
+      await connection.#client.connect();
     } catch (cause) {
-      listening.lose(cause);
-      throw translateRefusal(cause);
+      connection.fail(cause);
+      throw translateConnectError(cause);
     }
-    listening.#beat();
-    return listening;
+    connection.#schedulePing();
+    return connection;
   }
 
   async add(subscriber: Subscriber): Promise<void> {
     this.#subscribers.add(subscriber);
     try {
-      await this.#ask(`listen ${pg.escapeIdentifier(subscriber.channel)}`);
-      if (this.#over) throw new DatabaseUnavailable('the connection that listened has ended');
+      await this.#query(`listen ${pg.escapeIdentifier(subscriber.channel)}`);
+      if (this.#isClosed) throw new DatabaseUnavailable('the LISTEN connection was closed');
       subscriber.isListening = true;
     } catch (cause) {
       this.#subscribers.delete(subscriber);
@@ -98,37 +98,37 @@ class Listening {
     }
   }
 
-  /** Returns whether it was the last one of a connection that still works. */
+  /** Returns true if this was the last subscriber and the connection is still open. */
   remove(subscriber: Subscriber): boolean {
-    return this.#subscribers.delete(subscriber) && this.#subscribers.size === 0 && !this.#over;
+    return this.#subscribers.delete(subscriber) && this.#subscribers.size === 0 && !this.#isClosed;
   }
 
   async end(): Promise<void> {
-    this.#over = true;
-    this.#stopBeating();
+    this.#isClosed = true;
+    this.#cancelPing();
     await this.#client.end();
   }
 
-  #ask(text: string): Promise<unknown> {
-    const asked = this.#last.then(() => this.#client.query({ text, query_timeout: this.#options.answerMs } as pg.QueryConfig));
-    this.#last = asked.catch(() => undefined);
-    return asked;
+  #query(text: string): Promise<unknown> {
+    const result = this.#last.then(() => this.#client.query({ text, query_timeout: this.#options.responseTimeoutMs } as pg.QueryConfig));
+    this.#last = result.catch(() => undefined);
+    return result;
   }
 
-  #beat(): void {
-    this.#stopBeating = this.#options.clock.after(beatMs, () => {
-      this.#ask('select').then(
-        () => this.#over || this.#beat(),
-        (cause: unknown) => this.lose(translate(cause)),
+  #schedulePing(): void {
+    this.#cancelPing = this.#options.clock.after(pingMs, () => {
+      this.#query('select').then(
+        () => this.#isClosed || this.#schedulePing(),
+        (cause: unknown) => this.fail(translate(cause)),
       );
     });
   }
 
-  lose(cause: unknown): void {
-    if (this.#over) return;
-    this.#over = true;
-    this.#stopBeating();
-    this.#onOver();
+  fail(cause: unknown): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    this.#cancelPing();
+    this.#onClosed();
     this.#client.end().catch(() => undefined);
     for (const { isListening, onLost } of this.#subscribers) if (isListening) onLost(cause);
   }

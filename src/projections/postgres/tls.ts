@@ -2,26 +2,26 @@ import { readFile } from 'node:fs/promises';
 import type { ConnectionOptions } from 'node:tls';
 import type { DatabaseAddress } from '../../config/addresses/database.ts';
 
-/** What the driver takes: no TLS, or how. */
+/** The driver's `ssl` option. */
 export type Tls = false | ConnectionOptions;
 
 /**
- * The ways to connect that an `sslmode` allows, the preferred one first. The modes mean what they mean to psql: `require` encrypts, and checks who
- * answers only if it is told an authority.
- * @throws {Error} that names the file, if one cannot be read.
+ * Returns the TLS settings that an `sslmode` allows, in order of preference. The modes work as in psql: `require` encrypts, but verifies
+ * the server only if a root certificate is given.
+ * @throws {Error} if a certificate or key file cannot be read.
  */
 export async function readTls({ tls }: DatabaseAddress): Promise<readonly Tls[]> {
   const read = async (parameter: string, path: string | undefined) => {
     if (path === undefined) return undefined;
     return readFile(path, 'utf8').catch((cause: Error) => {
-      throw new Error(`${parameter} of the address cannot be read: ${cause.message}`, { cause });
+      throw new Error(`cannot read the ${parameter} file in the URL: ${cause.message}`, { cause });
     });
   };
   const ca = tls.rootCertificate === 'system' ? undefined : await read('sslrootcert', tls.rootCertificate);
   const [cert, key] = [await read('sslcert', tls.certificate), await read('sslkey', tls.key)];
-  const own: ConnectionOptions = { ...(ca && { ca }), ...(cert && { cert }), ...(key && { key }) };
-  const unchecked: ConnectionOptions = { ...own, rejectUnauthorized: false };
-  const anyName: ConnectionOptions = { ...own, checkServerIdentity: () => undefined };
+  const verified: ConnectionOptions = { ...(ca && { ca }), ...(cert && { cert }), ...(key && { key }) };
+  const unchecked: ConnectionOptions = { ...verified, rejectUnauthorized: false };
+  const anyName: ConnectionOptions = { ...verified, checkServerIdentity: () => undefined };
   switch (tls.mode) {
     case 'disable':
       return [false];
@@ -30,12 +30,12 @@ export async function readTls({ tls }: DatabaseAddress): Promise<readonly Tls[]>
     case 'prefer':
       return [unchecked, false];
     case 'require':
-      if (tls.rootCertificate === 'system') return [own];
+      if (tls.rootCertificate === 'system') return [verified];
       return [ca === undefined ? unchecked : anyName];
     case 'verify-ca':
-      // Public authorities vouch for anybody, so then the name counts too.
-      return [ca === undefined ? own : anyName];
+      // Public certificate authorities issue certificates to anyone, so without a custom one the host name must match too.
+      return [ca === undefined ? verified : anyName];
     case 'verify-full':
-      return [own];
+      return [verified];
   }
 }

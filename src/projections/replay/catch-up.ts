@@ -8,16 +8,16 @@ import { applyCommits } from '../runner/apply.ts';
 import { openCommitSource } from '../runner/commit-source.ts';
 import type { Shadow } from './shadow.ts';
 
-/** Events of one transaction of a replay: more would only grow old in memory before they are written. */
+/** The maximum number of events per replay transaction. Larger batches would only stay in memory for longer before being written. */
 export const eventsPerReplayBatchMax = 4_096;
 
-/** The same while people are served: its rows are made in one turn of the event loop. */
-const eventsPerGentleBatchMax = 256;
+/** The batch size while throttled. It is smaller because a batch is converted to rows without yielding to the event loop. */
+const eventsPerThrottledBatchMax = 256;
 
-export const batchAt = (throttle: Throttle) => (throttle.isThrottling() ? eventsPerGentleBatchMax : undefined);
+export const batchSizeFor = (throttle: Throttle) => (throttle.isThrottling() ? eventsPerThrottledBatchMax : undefined);
 
-/** What long work on shadows needs. */
-export interface Work {
+/** The dependencies of long-running work on shadow schemas. */
+export interface ReplayContext {
   readonly throttle: Throttle;
   readonly clock: Clock;
   readonly log: EventLog;
@@ -25,24 +25,27 @@ export interface Work {
   readonly signal: AbortSignal;
 }
 
-/** Applies the log to its end, and again while each pass halves what is left. The swap applies the rest. */
-export async function catchUp(shadows: readonly Pick<Shadow, 'projection' | 'held'>[], work: Work): Promise<void> {
+/** Applies the log up to its current end, and repeats as long as each pass at least halves the lag. The swap applies the remainder. */
+export async function catchUp(shadows: readonly Pick<Shadow, 'projection' | 'held'>[], work: ReplayContext): Promise<void> {
   const { log, database, clock, throttle, signal } = work;
   const pauseIfDue = createPauser(throttle, clock);
   const tail = async () => (await log.tail())?.position.commit ?? 0;
-  for (let end = await tail(), before = Infinity; ;) {
+  for (let end = await tail(), previousLag = Infinity; ;) {
     for (const { projection, held } of shadows)
-      await forEachCommit(log, held.place, end, { signal, eventsPerBatch: batchAt(throttle) }, async (commits) => {
+      await forEachCommit(log, held.place, end, { signal, eventsPerBatch: batchSizeFor(throttle) }, async (commits) => {
         await applyCommits(database, projection, held, commits);
         await pauseIfDue();
       });
-    const left = (await tail()) - end;
-    if (left <= eventsPerGentleBatchMax || left > before / 2) return;
-    [end, before] = [end + left, left];
+    const lag = (await tail()) - end;
+    if (lag <= eventsPerThrottledBatchMax || lag > previousLag / 2) return;
+    [end, previousLag] = [end + lag, lag];
   }
 }
 
-/** Hands over every commit after `place` up to `targetCommit`, in order and in large batches, reading ahead. @throws when the log ends before. */
+/**
+ * Passes the commits after `place` and up to `targetCommit` to `work`, in order and in batches, reading ahead. @throws if the log closes
+ * first.
+ */
 export async function forEachCommit(
   log: EventLog,
   place: string | null,

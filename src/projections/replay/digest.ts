@@ -1,14 +1,17 @@
 import type { Session } from '../postgres/database.ts';
 import type { SchemaName } from '../projection.ts';
 
-/** Rows of one table: how many, and a sum of hashes of whole rows that no order changes. */
+/** A table's row count, and an order-independent checksum of its rows. */
 export interface TableDigest {
   readonly table: string;
   readonly rows: number;
   readonly digest: string;
 }
 
-/** In one snapshot where `session` has one. Hashes are 64 bits wide, their sum is exact: rows that differ are not found with a chance of 1 in 10^19. */
+/**
+ * Computes the exact sum of 64-bit row hashes, in the session's snapshot if it has one. The chance of missing a difference is about 1 in
+ * 10^19.
+ */
 export async function digestTable(session: Session, schema: SchemaName, table: string): Promise<TableDigest> {
   const [found] = await session.query<{ rows: string; digest: string }>({
     text: `select count(*) as rows, coalesce(sum(hash_record_extended(whole, 0)), 0)::text as digest from ${schema}.${table} whole`,

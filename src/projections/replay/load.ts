@@ -1,41 +1,41 @@
 import { createPauser } from '../../platform/throttle.ts';
 import type { RecordedCommit } from '../../events/event-log.ts';
-import { applyOrHalve, isForRows, writeUpTo } from '../runner/apply.ts';
+import { applyOrBisect, isCausedByEvent, writeUpTo } from '../runner/apply.ts';
 import { createPredecessorCheck } from '../runner/commit-source.ts';
 import type { WriteRows } from '../projection.ts';
 import { eventsPerReplayBatchMax, forEachCommit } from './catch-up.ts';
-import type { Work } from './catch-up.ts';
+import type { ReplayContext } from './catch-up.ts';
 import { startLoad } from './shadow.ts';
 import type { Shadow } from './shadow.ts';
 
-/** Events of one transaction while people are served: its rows become text in one turn of the event loop. */
-const eventsPerGentleLoadMax = 1_024;
+/** The batch size while throttled. It is smaller because a batch is serialized without yielding to the event loop. */
+const eventsPerThrottledLoadMax = 1_024;
 
-export interface LoadOptions extends Work {
-  /** Events of one transaction. */
+export interface LoadOptions extends ReplayContext {
+  /** The number of events per transaction. */
   readonly eventsPerBatch?: number;
-  /** What has been written. */
+  /** Called after each batch has been written. */
   readonly count: (commits: number, events: number) => void;
 }
 
-export type ToLoad = Pick<Shadow, 'projection' | 'held' | 'targetCommit'>;
+export type LoadTarget = Pick<Shadow, 'projection' | 'held' | 'targetCommit'>;
 
-/** For each shadow: the SQL that ends its load. */
+/** The SQL that finishes the load, for each shadow. */
 export type AfterLoad = readonly (readonly string[])[];
 
 /**
- * One pass over the log for all shadows, each to its own target. Commits become rows as they come, so that their objects die young: at any time one batch of
- * rows is being written, one waits, and one grows.
+ * Loads all shadows in one pass over the log, each up to its own target. Commits are converted to rows immediately, so that they are
+ * collected in the young generation. Batches are pipelined: one is being written, one is waiting, and one is being filled.
  * @throws {CannotApply} @throws {LogCorrupt} @throws {DatabaseUnavailable}
  */
-export async function load(shadows: readonly ToLoad[], options: LoadOptions): Promise<AfterLoad> {
+export async function load(shadows: readonly LoadTarget[], options: LoadOptions): Promise<AfterLoad> {
   const loads = shadows.map((shadow) => createLoad(shadow, options));
   const furthest = furthestOf(shadows);
   if (furthest > 0) await loadUpTo(furthest, loads, options);
   return loads.map(({ afterLoad }) => afterLoad());
 }
 
-export const furthestOf = (shadows: readonly ToLoad[]): number => Math.max(0, ...shadows.map(({ targetCommit }) => targetCommit));
+export const furthestOf = (shadows: readonly LoadTarget[]): number => Math.max(0, ...shadows.map(({ targetCommit }) => targetCommit));
 
 async function loadUpTo(furthest: number, loads: readonly ReturnType<typeof createLoad>[], options: LoadOptions): Promise<void> {
   const { log, signal, count, throttle, clock, eventsPerBatch = eventsPerReplayBatchMax } = options;
@@ -60,7 +60,7 @@ async function loadUpTo(furthest: number, loads: readonly ReturnType<typeof crea
     };
     writtenBefore = written;
     written = writeAfter(writtenBefore);
-    // Seen when it is awaited.
+    // Avoid an unhandled rejection. The error is thrown when the promise is awaited.
     written.catch(() => undefined);
   };
 
@@ -73,9 +73,9 @@ async function loadUpTo(furthest: number, loads: readonly ReturnType<typeof crea
         reached = commit.commit;
         commits += 1;
         events += commit.events.length;
-        if (events >= eventsPerBatch || (events >= eventsPerGentleLoadMax && throttle.isThrottling())) writeBatch();
-        const resting = pauseIfDue();
-        if (resting) await resting;
+        if (events >= eventsPerBatch || (events >= eventsPerThrottledLoadMax && throttle.isThrottling())) writeBatch();
+        const pausing = pauseIfDue();
+        if (pausing) await pausing;
       }
       await writtenBefore;
       if (reached >= furthest) break;
@@ -89,8 +89,8 @@ async function loadUpTo(furthest: number, loads: readonly ReturnType<typeof crea
   }
 }
 
-/** Of one shadow. `take` hands over the write of what was added since. */
-function createLoad({ projection, held, targetCommit }: ToLoad, { log, database, signal, eventsPerBatch }: LoadOptions) {
+/** Creates the loader for one shadow. `take` returns a function that writes the commits added since the previous call. */
+function createLoad({ projection, held, targetCommit }: LoadTarget, { log, database, signal, eventsPerBatch }: LoadOptions) {
   const loader = startLoad(projection, held.schema);
   let last: RecordedCommit | undefined;
 
@@ -98,13 +98,13 @@ function createLoad({ projection, held, targetCommit }: ToLoad, { log, database,
     try {
       await writeUpTo(database, held, upTo, rows);
     } catch (cause) {
-      if (!isForRows(cause)) throw cause;
-      // To name the commit: what was made of it is all that is left here, so it is read again.
+      if (!isCausedByEvent(cause)) throw cause;
+      // Find the commit that caused the error. Only the rows are still in memory, so read the commits again.
       await forEachCommit(log, held.place, upTo.commit, { signal, eventsPerBatch }, (commits) =>
-        applyOrHalve(database, held, commits, (some) => {
-          const again = startLoad(projection, held.schema);
-          for (const commit of some) again.add(commit);
-          return again.take();
+        applyOrBisect(database, held, commits, (subset) => {
+          const retryLoader = startLoad(projection, held.schema);
+          for (const commit of subset) retryLoader.add(commit);
+          return retryLoader.take();
         }),
       );
       throw cause;

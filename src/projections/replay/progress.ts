@@ -9,7 +9,7 @@ export interface ReplayProgress {
   /** Estimated while loading: the log knows how many commits it has, not how many events. */
   readonly eventsTotal: number;
   readonly eventsPerSecond: number;
-  /** Undefined before there is anything to judge by. */
+  /** Undefined until there is enough progress for an estimate. */
   readonly secondsLeft: number | undefined;
 }
 
@@ -21,17 +21,17 @@ export const waitingProgress: ReplayProgress = {
   secondsLeft: undefined,
 };
 
-/** Counts what was loaded and tells at most every 100 ms, and at each new phase. */
+/** Tracks progress, and reports it on every phase change and otherwise at most every 100 ms. */
 export function createProgress(clock: Clock, commitsTotal: number, onProgress: ((progress: ReplayProgress) => void) | undefined) {
   const startedAt = clock.monotonicMs();
-  let toldAt = -Infinity;
+  let reportedAt = -Infinity;
   let commits = 0;
   let events = 0;
   let phase: ReplayPhase = 'loading';
-  const tell = () => {
+  const report = () => {
     if (onProgress === undefined) return;
     const now = clock.monotonicMs();
-    toldAt = now;
+    reportedAt = now;
     const seconds = Math.max((now - startedAt) / 1_000, 0.001);
     const share = commitsTotal === 0 ? 1 : Math.min(1, commits / commitsTotal);
     onProgress({
@@ -44,15 +44,15 @@ export function createProgress(clock: Clock, commitsTotal: number, onProgress: (
   };
   return {
     enter: (next: ReplayPhase) => {
-      // The last word of what ends: all of it is done.
-      if (next !== phase) tell();
+      // Report the final figures of the phase that is ending.
+      if (next !== phase) report();
       phase = next;
-      tell();
+      report();
     },
     count: (moreCommits: number, moreEvents: number) => {
       commits += moreCommits;
       events += moreEvents;
-      if (clock.monotonicMs() - toldAt >= 100) tell();
+      if (clock.monotonicMs() - reportedAt >= 100) report();
     },
     events: () => events,
     seconds: () => (clock.monotonicMs() - startedAt) / 1_000,

@@ -5,28 +5,34 @@ import type { Logger } from '../../platform/logger.ts';
 import { createPauser, fullSpeed } from '../../platform/throttle.ts';
 import type { Throttle } from '../../platform/throttle.ts';
 import { cleanUpStep } from '../runner/apply.ts';
-import type { Held } from '../runner/apply.ts';
-import { advancing, explainFence, findCheckpoint, replayLock } from '../runner/checkpoints.ts';
+import type { SchemaWriter } from '../runner/apply.ts';
+import { advanceCheckpoint, rethrowFenceError, findCheckpoint, replayLock } from '../runner/checkpoints.ts';
 import { waitUntilClean } from '../runner/until-clean.ts';
 import { DatabaseUnavailable, withoutTimeLimits } from '../postgres/database.ts';
 import type { Database, Session } from '../postgres/database.ts';
 import { migrate } from '../migrate.ts';
 import { commitOfPlace, placeOfEvent } from '../../events/position.ts';
 import type { Projection, ProjectionName } from '../projection.ts';
-import { batchAt, catchUp, forEachCommit } from './catch-up.ts';
-import type { Work } from './catch-up.ts';
+import { batchSizeFor, catchUp, forEachCommit } from './catch-up.ts';
+import type { ReplayContext } from './catch-up.ts';
 import { compareDigests, digestTable } from './digest.ts';
 import type { TableComparison } from './digest.ts';
 import { furthestOf, load } from './load.ts';
-import type { ToLoad } from './load.ts';
+import type { LoadTarget } from './load.ts';
 import { createProgress, waitingProgress } from './progress.ts';
 import type { ReplayProgress } from './progress.ts';
-import { beginShadow, createShadow, dropShadow, fewAtOnce, finishShadow } from './shadow.ts';
+import { beginShadow, createShadow, dropShadow, mapThrottled, finishShadow } from './shadow.ts';
 import { swapIn } from './swap.ts';
 
-// A replay builds projections anew in shadow schemas while the live ones serve: begin, load to exactly where the live rows were read, compare,
-// catch up, swap. Killed anywhere before the swap it leaves a shadow that the next one removes; the swap is one transaction. A PostgreSQL that crashes
-// empties what was being loaded, which it does not log, and may lose what it took last: nothing that was built across a crash is swapped in.
+// A replay rebuilds projections in shadow schemas while the live ones keep serving requests:
+//   1. Take a snapshot of the live tables and their checkpoint.
+//   2. Load the shadow up to exactly that checkpoint.
+//   3. Compare the shadow with the snapshot.
+//   4. Catch up with the log.
+//   5. Swap the schemas in one transaction.
+//
+// If a replay is killed before the swap, it only leaves a shadow, which the next replay removes. A PostgreSQL crash may lose rows that were
+// being loaded, so a shadow that was built across a crash is never swapped in.
 
 export interface ReplayOptions {
   readonly projections: readonly Projection[];
@@ -35,27 +41,30 @@ export interface ReplayOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly throttle?: Throttle;
-  /** For the long work that nobody waits for: connections to the same database, and perhaps another place to read the log. */
+  /**
+   * Overrides for the long-running phases: separate connections to the same database and, optionally, functions that read the log
+   * elsewhere.
+   */
   readonly background?:
     | {
         readonly database: Database;
         readonly load?: typeof load;
-        readonly catchUp?: (shadows: readonly ToLoad[], work: Work) => Promise<void>;
+        readonly catchUp?: (shadows: readonly LoadTarget[], work: ReplayContext) => Promise<void>;
       }
     | undefined;
-  /** Swap although rows differ. */
+  /** Swaps even if the rows differ. */
   readonly force?: boolean;
   readonly onProgress?: (progress: ReplayProgress) => void;
-  /** Events of one transaction while loading. */
+  /** The number of events per transaction while loading. */
   readonly eventsPerBatch?: number;
   readonly signal?: AbortSignal;
 }
 
 export interface ProjectionReplay {
   readonly projection: ProjectionName;
-  /** `built`: there was nothing to compare with; `not-comparable`: see `detail`. */
+  /** `built` means that there was nothing to compare with. For `not-comparable`, see `detail`. */
   readonly outcome: 'equal' | 'different' | 'built' | 'not-comparable';
-  /** For people, where `outcome` alone does not say it: "not comparable: 3 → 4". */
+  /** A human-readable explanation, such as "not comparable: 3 → 4". */
   readonly detail?: string;
   readonly tables: readonly TableComparison[];
   readonly swapped: boolean;
@@ -74,19 +83,20 @@ export class ReplayRunning extends Error {
 }
 
 /**
- * Builds projections anew. All that rows depend on is compared before anything is swapped: if one differs, none is, unless forced.
- * @throws {ReplayRunning} when another one runs on this database. @throws {DatabaseOfAnotherLog} @throws {CannotApply} @throws {LogCorrupt}
+ * Rebuilds projections. All of them are compared first: if any differs, none is swapped unless `force` is set.
+ * @throws {ReplayRunning} if another replay is running on this database. @throws {DatabaseOfAnotherLog} @throws {CannotApply} @throws
+ * {LogCorrupt}
  */
 export function replay(options: ReplayOptions): Promise<ReplayReport> {
   const database = withoutTimeLimits(options.database);
-  return alone(database, async (assertAlone) => {
-    // Where somebody dropped the database under a node that runs, not even the schema that all share is there.
+  return withReplayLock(database, async (assertLockHeld) => {
+    // If the database was dropped while the node was running, the shared schema is missing too.
     await migrate(database);
-    return rebuild({ ...options, database }, assertAlone);
+    return rebuild({ ...options, database }, assertLockHeld);
   });
 }
 
-async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>): Promise<ReplayReport> {
+async function rebuild(options: ReplayOptions, assertLockHeld: () => Promise<void>): Promise<ReplayReport> {
   const { projections, log, database, clock, logger, throttle = fullSpeed } = options;
   const signal = options.signal ?? new AbortController().signal;
   const background = options.background ? withoutTimeLimits(options.background.database) : database;
@@ -112,16 +122,16 @@ async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>)
         const projection = shadow.projection.name;
         if (shadow.notComparable !== undefined) return { projection, outcome: 'not-comparable', detail: shadow.notComparable, tables: [] };
         if (shadow.live === undefined) return { projection, outcome: 'built', tables: [] };
-        const rebuilt = await fewAtOnce(shadow.projection.tables, throttle, ({ name }) =>
+        const rebuilt = await mapThrottled(shadow.projection.tables, throttle, ({ name }) =>
           digestTable(background, shadow.held.schema, name),
         );
         const tables = compareDigests(await shadow.live, rebuilt);
         return { projection, outcome: tables.every(({ equal }) => equal) ? 'equal' : 'different', tables };
       }),
     );
-    await assertAlone();
-    const refused = compared.some(({ outcome }) => outcome === 'different') || shadows.some(({ aheadOfLog }) => aheadOfLog);
-    if (!refused || options.force) {
+    await assertLockHeld();
+    const isUnsafe = compared.some(({ outcome }) => outcome === 'different') || shadows.some(({ aheadOfLog }) => aheadOfLog);
+    if (!isUnsafe || options.force) {
       progress.enter('catching up');
       await (options.background?.catchUp ?? catchUp)(shadows, work);
       progress.enter('swapping');
@@ -132,7 +142,7 @@ async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>)
           projection,
           { kind: 'shadow', isEqual: compared[at]!.outcome === 'equal' },
           async (session, place) => {
-            await assertAlone();
+            await assertLockHeld();
             await bringUpTo(options, session, projection, held, place, signal);
           },
         );
@@ -141,7 +151,7 @@ async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>)
       for (const { projection } of shadows) await dropShadow(database, projection);
     }
     progress.enter('done');
-    const swapped = !refused || options.force === true;
+    const swapped = !isUnsafe || options.force === true;
     logger.info({ outcomes: compared.map(({ projection, outcome }) => `${projection} ${outcome}`), swapped }, 'replay finished');
     return { projections: compared.map((each) => ({ ...each, swapped })), events: progress.events(), seconds: progress.seconds() };
   } catch (cause) {
@@ -150,12 +160,12 @@ async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>)
   }
 }
 
-/** The last step, inside the transaction of the swap. */
+/** Applies the remaining commits up to `place`, inside the swap's transaction. */
 async function bringUpTo(
   { log, throttle = fullSpeed }: ReplayOptions,
   session: Session,
   projection: Projection,
-  held: Held,
+  held: SchemaWriter,
   place: string | null,
   signal: AbortSignal,
 ): Promise<void> {
@@ -165,42 +175,45 @@ async function bringUpTo(
     log,
     held.place,
     Math.min(live, await lastCommitFrom(log, live)),
-    { signal, eventsPerBatch: batchAt(throttle) },
+    { signal, eventsPerBatch: batchSizeFor(throttle) },
     async (commits) => {
       const last = commits.at(-1)!;
       const to = String(placeOfEvent(last.commit, last.events.length - 1));
-      await session.query(advancing(held, held.place, to)).catch((cause: unknown) => explainFence(held.schema, cause));
+      await session.query(advanceCheckpoint(held, held.place, to)).catch((cause: unknown) => rethrowFenceError(held.schema, cause));
       await projection.write(session, held.schema, commits);
       held.place = to;
     },
   );
 }
 
-/** Puts back the rows from before the last swap, after bringing them up to the log. What was live is kept, so a roll-back can be rolled back. */
+/**
+ * Restores the tables from before the last swap, after catching them up with the log. The replaced tables are kept, so a rollback can be
+ * undone.
+ */
 export function rollback(
   options: Omit<ReplayOptions, 'force' | 'onProgress'>,
 ): Promise<{ readonly projections: readonly ProjectionName[] }> {
   const database = withoutTimeLimits(options.database);
-  return alone(database, async (assertAlone) => {
+  return withReplayLock(database, async (assertLockHeld) => {
     const { projections, clock, logger, throttle = fullSpeed } = options;
     const signal = options.signal ?? new AbortController().signal;
-    const kept: { projection: Projection; held: Held }[] = [];
+    const previous: { projection: Projection; held: SchemaWriter }[] = [];
     for (const projection of projections) {
       const schema = `${projection.schema}_old` as const;
       const old = await findCheckpoint(database, schema);
       if (old === undefined) throw new Error(`${projection.name}: there are no rows from before a replay to roll back to`);
       if (old.version !== projection.version) {
         throw new Error(
-          `${projection.name}: the rows from before the last replay are of version ${old.version}, and this Starling makes version ${projection.version}: ` +
-            'roll back with the Starling that made them',
+          `${projection.name}: the rows from before the last replay have version ${old.version}, but this Starling uses version ${projection.version}: ` +
+            'roll back with the version of Starling that created them',
         );
       }
-      kept.push({ projection, held: { schema, epoch: old.epoch, place: old.place } });
+      previous.push({ projection, held: { schema, epoch: old.epoch, place: old.place } });
     }
-    for (const { projection, held } of kept) {
+    for (const { projection, held } of previous) {
       await catchUp([{ projection, held }], { ...options, database, throttle, signal });
       await swapIn(database, clock, projection, { kind: 'old', isEqual: false }, async (session, place) => {
-        await assertAlone();
+        await assertLockHeld();
         await bringUpTo(options, session, projection, held, place, signal);
       });
     }
@@ -210,18 +223,20 @@ export function rollback(
 }
 
 /**
- * One replay or roll-back at a time in a database; the lock ends with the connection that holds it, whatever happens to us. While that connection lives,
- * which `assertAlone` makes sure of, the server has not crashed since.
+ * Allows one replay or rollback at a time per database. The advisory lock is released when its connection closes, even if this process
+ * dies.
+ * `assertLockHeld` checks that the connection is still open, which also proves that the server has not crashed in the meantime.
  */
-async function alone<T>(database: Database, work: (assertAlone: () => Promise<void>) => Promise<T>): Promise<T> {
+async function withReplayLock<T>(database: Database, work: (assertLockHeld: () => Promise<void>) => Promise<T>): Promise<T> {
   return database.transaction({}, async (session) => {
     const [lock] = await session.query<{ taken: boolean }>({ text: 'select pg_try_advisory_xact_lock($1) as taken', values: [replayLock] });
-    if (!lock!.taken) throw new ReplayRunning('another replay or roll-back is running on this database: wait for its end');
-    // Last, and without values: a statement with values keeps its snapshot until the next one, and with it every old version of every live row.
+    if (!lock!.taken) throw new ReplayRunning('another replay or rollback is running on this database: wait for it to finish');
+    // This statement must come last and have no parameters. A parameterized statement holds its snapshot until the next statement, which
+    // would prevent vacuuming of the live tables.
     await session.query({ text: 'set local idle_in_transaction_session_timeout = 0' });
     return work(async () => {
       await session.query({ text: 'select' }).catch((cause: unknown) => {
-        throw new DatabaseUnavailable('the connection to PostgreSQL was lost meanwhile: run it again', { cause });
+        throw new DatabaseUnavailable('the connection to PostgreSQL was lost during the operation: run it again', { cause });
       });
     });
   });

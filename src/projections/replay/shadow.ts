@@ -1,14 +1,14 @@
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { lastCommitFrom } from '../../events/confirmed-end.ts';
 import type { Throttle } from '../../platform/throttle.ts';
-import type { Held } from '../runner/apply.ts';
+import type { SchemaWriter } from '../runner/apply.ts';
 import {
   createSchema,
   findCheckpoint,
-  forgetDropped,
+  deleteOrphanedCheckpoint,
   lockSchemas,
-  refuseDatabaseOfAnotherLog,
-  refuseForeignSchema,
+  assertDatabaseOfLog,
+  rejectForeignSchema,
 } from '../runner/checkpoints.ts';
 import type { Checkpoint } from '../runner/checkpoints.ts';
 import type { Database, Session } from '../postgres/database.ts';
@@ -20,35 +20,38 @@ import type { Loader, Projection, SchemaName } from '../projection.ts';
 import { digestTable } from './digest.ts';
 import type { TableDigest } from './digest.ts';
 
-/** Keys and indexes of one projection that a replay makes at the same time: more would be quicker on many cores, and leave no connection to whoever reads. */
+/**
+ * How many indexes a replay builds concurrently per projection. More would be faster on many cores, but would leave no connections for
+ * readers.
+ */
 const replayConnectionsPerProjection = 2;
 
 const oneCore = 'set local max_parallel_maintenance_workers = 0; set local max_parallel_workers_per_gather = 0';
 
-/** A projection that is built anew beside the live one, and what the live one was when this began. */
+/** A read model that is being rebuilt next to the live one, with the state of the live one when the replay began. */
 export interface Shadow {
   readonly projection: Projection;
-  readonly held: Held;
-  /** The commit to load up to: where the live one stands if the two are compared, otherwise the end of the log. */
+  readonly held: SchemaWriter;
+  /** The commit to load up to: the live checkpoint if the two will be compared, and otherwise the end of the log. */
   readonly targetCommit: number;
   /** Why the two cannot be compared, or undefined. */
   readonly notComparable: string | undefined;
-  /** The log has lost what the live rows were made of: they are given up only when forced. */
+  /** True if the live tables include commits that the log has lost. They are then replaced only with `force`. */
   readonly aheadOfLog: boolean;
-  /** Undefined where there is nothing to compare with; computed while the shadow loads. */
+  /** The digests of the live tables, computed while the shadow loads. Undefined if there is nothing to compare with. */
   readonly live: Promise<readonly TableDigest[]> | undefined;
 }
 
-/** Cleans up after a replay that was killed, and makes an empty shadow. */
+/** Creates an empty shadow, replacing any that a killed replay left behind. */
 export async function createShadow(database: Database, projection: Projection, log: EventLog): Promise<void> {
   const schema: SchemaName = `${projection.schema}_shadow`;
   await database.transaction({}, async (session) => {
     await lockSchemas(session);
-    await refuseDatabaseOfAnotherLog(session, log.id);
-    // Told now, and not after everything was loaded: the swap needs the name for what is live.
-    await refuseForeignSchema(session, `${projection.schema}_old`);
+    await assertDatabaseOfLog(session, log.id);
+    // The swap will need this schema name, so fail now rather than after loading everything.
+    await rejectForeignSchema(session, `${projection.schema}_old`);
     await assertOwnsSchemas(session, projection.schema);
-    await forgetDropped(session, projection.schema);
+    await deleteOrphanedCheckpoint(session, projection.schema);
     await dropSchema(session, schema);
     await createSchema(
       session,
@@ -60,34 +63,37 @@ export async function createShadow(database: Database, projection: Projection, l
   });
 }
 
-/** Begins to read the live rows at their checkpoint, in one snapshot. `untilClean` returns false where it does not wait. */
+/**
+ * Starts computing digests of the live tables in one snapshot. `untilClean` waits for pending cleanup, or returns false to proceed without
+ * it.
+ */
 export async function beginShadow(
   database: Database,
   projection: Projection,
   log: EventLog,
   untilClean: () => Promise<boolean>,
 ): Promise<Shadow> {
-  const held: Held = { schema: `${projection.schema}_shadow`, epoch: '0', place: null };
+  const held: SchemaWriter = { schema: `${projection.schema}_shadow`, epoch: '0', place: null };
   let live = await readLive(database, projection);
   while (!live.isClean && (await untilClean())) live = await readLive(database, projection);
   const { checkpoint, isClean, digests } = live;
-  // Asked afterwards: the live rows go on, and must not seem to be ahead of the log.
+  // Read the end of the log after the checkpoint. Otherwise the advancing checkpoint could appear to be ahead of the log.
   const end = await lastCommitFrom(log, checkpoint?.place == null ? 0 : commitOfPlace(checkpoint.place));
-  const nothing = { projection, held, targetCommit: end, notComparable: undefined, aheadOfLog: false, live: undefined };
+  const uncompared = { projection, held, targetCommit: end, notComparable: undefined, aheadOfLog: false, live: undefined };
   if (checkpoint !== undefined && checkpoint.version !== projection.version) {
-    return { ...nothing, notComparable: `not comparable: ${checkpoint.version} → ${projection.version}` };
+    return { ...uncompared, notComparable: `not comparable: ${checkpoint.version} → ${projection.version}` };
   }
-  if (checkpoint?.place == null) return nothing;
+  if (checkpoint?.place == null) return uncompared;
   const targetCommit = commitOfPlace(checkpoint.place);
   if (targetCommit > end) {
-    const notComparable = `not comparable: the live rows stand at commit ${targetCommit}, and the log ends with commit ${end}`;
-    return { ...nothing, notComparable, aheadOfLog: true };
+    const notComparable = `not comparable: the live rows are at commit ${targetCommit}, but the log ends at commit ${end}`;
+    return { ...uncompared, notComparable, aheadOfLog: true };
   }
-  if (!isClean) return { ...nothing, notComparable: 'not comparable: the live rows of a deleted account are still being removed' };
-  return { ...nothing, targetCommit, live: digests };
+  if (!isClean) return { ...uncompared, notComparable: 'not comparable: the live rows of a deleted account are still being removed' };
+  return { ...uncompared, targetCommit, live: digests };
 }
 
-/** The checkpoint as soon as the snapshot is taken; the digests of the same snapshot later. */
+/** Resolves as soon as the checkpoint has been read. `digests` resolves later, from the same snapshot. */
 async function readLive(
   database: Database,
   projection: Projection,
@@ -96,21 +102,21 @@ async function readLive(
   const live = await new Promise<{ checkpoint: Checkpoint | undefined; isClean: boolean }>((resolve, reject) => {
     digests = database.transaction({ isolation: 'repeatable read', readOnly: true }, async (session) => {
       const checkpoint = await findCheckpoint(session, projection.schema);
-      const isOurs = checkpoint !== undefined && checkpoint.place !== null && checkpoint.version === projection.version;
-      const isClean = !isOurs || !(await projection.cleanUp?.isNeeded(session, projection.schema));
+      const isCurrentVersion = checkpoint !== undefined && checkpoint.place !== null && checkpoint.version === projection.version;
+      const isClean = !isCurrentVersion || !(await projection.cleanUp?.isNeeded(session, projection.schema));
       resolve({ checkpoint, isClean });
-      const comparable = isOurs && isClean;
+      const comparable = isCurrentVersion && isClean;
       const found: TableDigest[] = [];
       if (comparable) for (const { name } of projection.tables) found.push(await digestTable(session, projection.schema, name));
       return found;
     });
-    // Whoever compares sees the failure again; a load that fails first must not leave it unseen.
+    // Also prevents an unhandled rejection if the load fails before `digests` is awaited.
     digests.catch(reject);
   });
   return { ...live, digests: digests! };
 }
 
-/** The plain way to load is to write as the live projection does. */
+/** Returns the projection's bulk loader, or a default one that calls `write`. */
 export function startLoad(projection: Projection, schema: SchemaName): Loader {
   if (projection.startLoad !== undefined) return projection.startLoad(schema);
   let commits: RecordedCommit[] = [];
@@ -125,14 +131,17 @@ export function startLoad(projection: Projection, schema: SchemaName): Loader {
   };
 }
 
-/** After the last load: rows as `write` would have made them, then indexes and keys. Few at a time, since readers of the live rows share the connections. */
+/**
+ * Runs the after-load SQL, then builds the indexes and keys. Concurrency is limited because readers of the live tables share the
+ * connections.
+ */
 export async function finishShadow(
   database: Database,
   { projection, held }: Shadow,
   afterLoad: readonly string[],
   throttle: Throttle,
 ): Promise<void> {
-  const carryOut = (statements: readonly string[]) =>
+  const execute = (statements: readonly string[]) =>
     database.transaction({ synchronousCommit: false }, async (session) => {
       await session.query({
         text: 'set local enable_seqscan = on; set local default_statistics_target = 10',
@@ -141,28 +150,32 @@ export async function finishShadow(
       for (const sql of statements) await session.query({ text: inSchema(sql, held.schema) });
     });
   const unindexed = projection.tables.filter(({ indexedAfterLoad }) => indexedAfterLoad);
-  // Each by itself: while a transaction lasts, live rows keep all their old versions, and readers pass over these.
-  for (const sql of afterLoad) await carryOut([sql]);
-  await fewAtOnce(
+  // Use separate transactions. A long one prevents vacuuming of the live tables, so readers would have to skip more dead rows.
+  for (const sql of afterLoad) await execute([sql]);
+  await mapThrottled(
     unindexed.flatMap(({ indexes }) => indexes),
     throttle,
-    (sql) => carryOut([sql]),
+    (sql) => execute([sql]),
   );
-  await carryOut(unindexed.map(({ key }) => key));
-  await fewAtOnce(projection.tables, throttle, ({ name }) => carryOut([`analyze schema.${name}`]));
+  await execute(unindexed.map(({ key }) => key));
+  await mapThrottled(projection.tables, throttle, ({ name }) => execute([`analyze schema.${name}`]));
 }
 
-/** One at a time while people are served. Results in the order of `items`. */
-export async function fewAtOnce<T, Result>(items: readonly T[], throttle: Throttle, work: (item: T) => Promise<Result>): Promise<Result[]> {
+/** Maps with limited concurrency, which drops to one while throttled. The results are in the order of `items`. */
+export async function mapThrottled<T, Result>(
+  items: readonly T[],
+  throttle: Throttle,
+  work: (item: T) => Promise<Result>,
+): Promise<Result[]> {
   const results: Result[] = [];
-  const left = [...items.entries()];
-  const one = async (_: unknown, connection: number) => {
-    while (left.length > 0 && (connection === 0 || !throttle.isThrottling())) {
-      const [at, item] = left.shift()!;
+  const queue = [...items.entries()];
+  const worker = async (_: unknown, connection: number) => {
+    while (queue.length > 0 && (connection === 0 || !throttle.isThrottling())) {
+      const [at, item] = queue.shift()!;
       results[at] = await work(item);
     }
   };
-  await Promise.all(Array.from({ length: replayConnectionsPerProjection }, one));
+  await Promise.all(Array.from({ length: replayConnectionsPerProjection }, worker));
   return results;
 }
 
@@ -173,7 +186,7 @@ export async function dropShadow(database: Database, projection: Projection): Pr
   });
 }
 
-/** Only what has a checkpoint is ours to drop. */
+/** Drops a schema only if it has a checkpoint, which proves that Starling created it. */
 export async function dropSchema(session: Session, schema: SchemaName): Promise<void> {
   const dropped = await session.query({ text: 'delete from starling.checkpoints where projection = $1 returning 1', values: [schema] });
   if (dropped.length > 0) await session.query({ text: `drop schema if exists ${schema} cascade` });

@@ -1,5 +1,5 @@
 import type { Clock } from '../../platform/clock.ts';
-import { findCheckpoint, lockSchemas, tellOfSwap } from '../runner/checkpoints.ts';
+import { findCheckpoint, lockSchemas, notifySwap } from '../runner/checkpoints.ts';
 import { transferOwnership } from '../owner.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
 import type { Database, Session } from '../postgres/database.ts';
@@ -7,28 +7,32 @@ import { databaseLockMs } from '../postgres/pg-database.ts';
 import type { Projection, SchemaName } from '../projection.ts';
 import { dropSchema } from './shadow.ts';
 
-/** How long a swap waits for readers of its tables at first. New readers wait behind it, so it soon gives way, and pauses for much longer. */
+/**
+ * The initial lock timeout of a swap. New readers queue behind the swap, so it gives up quickly and pauses for much longer before retrying.
+ */
 const swapLockMs = 15;
 const swapPauseMs = 100;
-/** Each try waits a millisecond more: still well below the second after which a deadlock is called one. */
-const swapLockTriesMax = 100;
+/** Each attempt waits one millisecond longer, which stays well below PostgreSQL's one-second deadlock timeout. */
+const swapLockAttemptsMax = 100;
 
-/** How often the incoming rows run after the live ones, before those are stopped. Each time less is left. */
-const approaches = 3;
+/** The number of catch-up passes before the live checkpoint is locked. Each pass leaves less to apply. */
+const catchUpPasses = 3;
 
 interface Incoming {
   readonly kind: 'shadow' | 'old';
-  /** Its rows were compared with the live ones. */
+  /** True if its rows were compared with the live rows and found equal. */
   readonly isEqual: boolean;
 }
 
 /**
- * Puts other rows in the place of the live schema in one transaction, and keeps the live one as `_old`. While the live checkpoint is locked no
- * runner can move it, so `bringUpTo` can take the incoming rows to exactly that place. Where the log ends before it, the live rows are not kept:
- * once the log has grown past them, nothing could tell that other commits stand where theirs stood.
+ * Replaces the live schema in one transaction, and keeps the previous one as `_old`.
  *
- * Epoch and generation change: the runner of what was live is refused at its next commit, sees that it was a swap, and goes on with what is live now,
- * and gateways fill their memory again. Where the rows are the very same, nobody needs to know.
+ * Locking the live checkpoint stops the runner, so `bringUpTo` can advance the incoming schema to exactly that position. If the log ends
+ * before it, the live schema is dropped instead of kept: once the log has grown past it, nothing could detect that it was built from lost
+ * commits.
+ *
+ * The swap increments the epoch and the generation. The runner is fenced off at its next commit, detects the swap and continues on the new
+ * schema, and the gateways reload their caches. If the rows are identical, neither number changes.
  */
 export async function swapIn(
   database: Database,
@@ -40,10 +44,10 @@ export async function swapIn(
   const name = projection.schema;
   const incoming = `${name}_${kind}` as const;
   await database.transaction({}, async (session) => {
-    await tellOfSwap(session);
+    await notifySwap(session);
     await lockSchemas(session);
     await prepare(session, projection, kind);
-    for (let done = 0; done < approaches; done++) await bringUpTo(session, (await findCheckpoint(session, name))?.place ?? null);
+    for (let done = 0; done < catchUpPasses; done++) await bringUpTo(session, (await findCheckpoint(session, name))?.place ?? null);
 
     const [live] = await session.query<{ place: string | null; epoch: string; generation: string }>({
       text: 'select place, epoch, generation from starling.checkpoints where projection = $1 for update',
@@ -51,11 +55,11 @@ export async function swapIn(
     });
     await bringUpTo(session, live?.place ?? null);
     const { place } = (await findCheckpoint(session, incoming))!;
-    const explained = live?.place == null || (place !== null && BigInt(place) >= BigInt(live.place));
+    const isCoveredByLog = live?.place == null || (place !== null && BigInt(place) >= BigInt(live.place));
     const isSame = isEqual && place === live?.place && !(await projection.cleanUp?.isNeeded(session, incoming));
-    if (live !== undefined) await followRequestTables(session, clock, projection, name);
+    if (live !== undefined) await lockTables(session, clock, projection, name);
     if (kind === 'old') await rename(session, incoming, `${name}_shadow`);
-    if (!explained) await dropSchema(session, name);
+    if (!isCoveredByLog) await dropSchema(session, name);
     else if (live !== undefined) await rename(session, name, `${name}_old`);
     await rename(session, `${name}_shadow`, name);
     await transferOwnership(session, `${name}_old`);
@@ -66,14 +70,14 @@ export async function swapIn(
   });
 }
 
-/** What may take long, and holds up neither readers nor the runner. */
+/** Does the potentially slow steps that block neither readers nor the runner. */
 async function prepare(session: Session, projection: Projection, kind: Incoming['kind']): Promise<void> {
   const name = projection.schema;
   const hasLive = (await findCheckpoint(session, name)) !== undefined;
   // A replay that was killed may have left a shadow.
   if (kind === 'old') await dropSchema(session, `${name}_shadow`);
   else if (hasLive) await dropSchema(session, `${name}_old`);
-  // Autovacuum lets go of a table only for somebody who has waited a second.
+  // Take these locks early, because autovacuum releases a table only after a lock request has waited for a second.
   await session.query({ text: `lock table ${tablesOf(projection, `${name}_${kind}`)} in access exclusive mode` });
   if (hasLive) await session.query({ text: `lock table ${tablesOf(projection, name)} in share update exclusive mode` });
   await transferOwnership(session, `${name}_${kind}`);
@@ -81,25 +85,25 @@ async function prepare(session: Session, projection: Projection, kind: Incoming[
 
 const tablesOf = ({ tables }: Projection, schema: SchemaName) => tables.map((table) => `${schema}.${table.name}`).join(', ');
 
-async function rename(session: Session, kind: SchemaName, to: SchemaName): Promise<void> {
-  await session.query({ text: `alter schema ${kind} rename to ${to}` });
-  await session.query({ text: 'update starling.checkpoints set projection = $2 where projection = $1', values: [kind, to] });
+async function rename(session: Session, from: SchemaName, to: SchemaName): Promise<void> {
+  await session.query({ text: `alter schema ${from} rename to ${to}` });
+  await session.query({ text: 'update starling.checkpoints set projection = $2 where projection = $1', values: [from, to] });
 }
 
 /**
- * Waits for queries that read the tables to end and holds new ones back for the moment of the swap, so that no page mixes old rows with the new
- * checkpoint. Queries lock their tables one by one in an order of their own: so this gives way soon, before anybody calls it a deadlock.
+ * Waits for running queries and blocks new ones during the swap, so that no page combines old rows with the new checkpoint.
+ * Queries lock their tables in arbitrary order, so this backs off before PostgreSQL would detect a deadlock.
  */
-async function followRequestTables(session: Session, clock: Clock, projection: Projection, schema: SchemaName): Promise<void> {
+async function lockTables(session: Session, clock: Clock, projection: Projection, schema: SchemaName): Promise<void> {
   const tables = tablesOf(projection, schema);
-  for (let tries = 1; ; tries += 1) {
-    await session.query({ text: `savepoint before_lock; set local lock_timeout = ${swapLockMs + tries}` });
+  for (let attempts = 1; ; attempts += 1) {
+    await session.query({ text: `savepoint before_lock; set local lock_timeout = ${swapLockMs + attempts}` });
     try {
       await session.query({ text: `lock table ${tables} in access exclusive mode` });
       await session.query({ text: `release savepoint before_lock; set local lock_timeout = ${databaseLockMs}` });
       return;
     } catch (cause) {
-      if (!(cause instanceof DatabaseUnavailable) || tries === swapLockTriesMax) throw cause;
+      if (!(cause instanceof DatabaseUnavailable) || attempts === swapLockAttemptsMax) throw cause;
       await session.query({ text: 'rollback to savepoint before_lock' });
       await clock.sleep(swapPauseMs);
     }

@@ -1,65 +1,82 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
-import { advancing, explainFence, FenceLost } from './checkpoints.ts';
+import { advanceCheckpoint, rethrowFenceError, FenceLost } from './checkpoints.ts';
 import { DatabaseUnavailable, runAll } from '../postgres/database.ts';
 import type { Database, Session } from '../postgres/database.ts';
 import { placeOfEvent } from '../../events/position.ts';
 import type { Projection, SchemaName, WriteRows } from '../projection.ts';
 
-/** An event could not be turned into rows; everything before it has been. */
+/** An event could not be applied. All earlier commits have been applied. */
 export class CannotApply extends Error {
   readonly code = 'CANNOT_APPLY';
   override readonly name = 'CannotApply';
 }
 
-/** The right to write to a schema, and how far it has got. */
-export interface Held {
+/** A writer's claim on a schema: its fencing token (`epoch`) and its current checkpoint (`place`). */
+export interface SchemaWriter {
   readonly schema: SchemaName;
   readonly epoch: string;
   place: string | null;
 }
 
 /** @throws {CannotApply} @throws {FenceLost} @throws {DatabaseUnavailable} */
-export function applyCommits(database: Database, projection: Projection, held: Held, commits: readonly RecordedCommit[]): Promise<void> {
-  return applyOrHalve(database, held, commits, (some) => (session) => projection.write(session, held.schema, some));
+export function applyCommits(
+  database: Database,
+  projection: Projection,
+  writer: SchemaWriter,
+  commits: readonly RecordedCommit[],
+): Promise<void> {
+  return applyOrBisect(database, writer, commits, (subset) => (session) => projection.write(session, writer.schema, subset));
 }
 
-/** So many rows PostgreSQL expects of an array that it does not know. */
+/** The planner's row estimate for an array parameter. Generic plans suit batches up to this size. */
 const smallBatchEvents = 10;
 
 /** Writes the rows of all commits up to `last`, in one transaction with the checkpoint. */
-export async function writeUpTo(database: Database, held: Held, last: RecordedCommit, write: WriteRows, isSmall = false): Promise<void> {
+export async function writeUpTo(
+  database: Database,
+  writer: SchemaWriter,
+  last: RecordedCommit,
+  write: WriteRows,
+  isSmall = false,
+): Promise<void> {
   const to = String(placeOfEvent(last.commit, last.events.length - 1));
-  await whileHeld(database, held, to, isSmall, write);
-  held.place = to;
+  await inFencedTransaction(database, writer, to, isSmall, write);
+  writer.place = to;
 }
 
 /** Returns false when nothing is left to clean up. @throws {FenceLost} @throws {DatabaseUnavailable} */
-export async function cleanUpStep(database: Database, { cleanUp }: Projection, held: Held): Promise<boolean> {
-  if (cleanUp === undefined || held.place === null) return false;
-  return whileHeld(database, held, held.place, false, (session) => cleanUp.step(session, held.schema));
+export async function cleanUpStep(database: Database, { cleanUp }: Projection, writer: SchemaWriter): Promise<boolean> {
+  if (cleanUp === undefined || writer.place === null) return false;
+  return inFencedTransaction(database, writer, writer.place, false, (session) => cleanUp.step(session, writer.schema));
 }
 
-function whileHeld<T>(database: Database, held: Held, to: string, isSmall: boolean, work: (session: Session) => Promise<T>): Promise<T> {
+function inFencedTransaction<T>(
+  database: Database,
+  writer: SchemaWriter,
+  to: string,
+  isSmall: boolean,
+  work: (session: Session) => Promise<T>,
+): Promise<T> {
   return database
     .transaction({ synchronousCommit: false, deferring: true, isSmall }, async (session) => {
-      await runAll(session, [advancing(held, held.place, to)]);
+      await runAll(session, [advanceCheckpoint(writer, writer.place, to)]);
       return work(session);
     })
-    .catch((cause: unknown) => explainFence(held.schema, cause));
+    .catch((cause: unknown) => rethrowFenceError(writer.schema, cause));
 }
 
-/** If commits cannot be applied together they are applied in halves, so that everything before the culprit is there and the culprit has a name. */
-export async function applyOrHalve(
+/** Applies commits, and bisects the batch on failure. This applies everything before the failing commit and identifies it. */
+export async function applyOrBisect(
   database: Database,
-  held: Held,
+  writer: SchemaWriter,
   commits: readonly RecordedCommit[],
   rowsOf: (commits: readonly RecordedCommit[]) => WriteRows,
 ): Promise<void> {
   const last = commits.at(-1)!;
   try {
-    await writeUpTo(database, held, last, rowsOf(commits), eventsIn(commits) <= smallBatchEvents);
+    await writeUpTo(database, writer, last, rowsOf(commits), eventsIn(commits) <= smallBatchEvents);
   } catch (cause) {
-    if (!isForRows(cause)) throw cause;
+    if (!isCausedByEvent(cause)) throw cause;
     if (commits.length === 1) {
       const types = [...new Set(last.events.map(({ type }) => type))].join(', ');
       throw new CannotApply(
@@ -68,15 +85,18 @@ export async function applyOrHalve(
       );
     }
     const half = Math.ceil(commits.length / 2);
-    await applyOrHalve(database, held, commits.slice(0, half), rowsOf);
-    await applyOrHalve(database, held, commits.slice(half), rowsOf);
+    await applyOrBisect(database, writer, commits.slice(0, half), rowsOf);
+    await applyOrBisect(database, writer, commits.slice(half), rowsOf);
   }
 }
 
 export const eventsIn = (commits: readonly RecordedCommit[]) => commits.reduce((sum, { events }) => sum + events.length, 0);
 
-/** The event is to blame: PostgreSQL refuses its data (SQLSTATE classes 22 and 23), or our code fails on it. All else may pass, as a missing right. */
-export function isForRows(cause: unknown): boolean {
+/**
+ * Returns whether an event caused the error: PostgreSQL rejected its data (SQLSTATE classes 22 and 23), or the projection's code threw.
+ * Other errors, such as a missing privilege, may be temporary.
+ */
+export function isCausedByEvent(cause: unknown): boolean {
   if (cause instanceof FenceLost || cause instanceof DatabaseUnavailable || cause instanceof CannotApply) return false;
   const code = String((cause as { readonly code?: unknown } | undefined)?.code);
   return !/^[0-9A-Z]{5}$/.test(code) || /^2[23]/.test(code);

@@ -5,34 +5,43 @@ import type { ProjectionName } from '../projection.ts';
 import { swapped } from './checkpoints.ts';
 import type { Positions } from './checkpoints.ts';
 
-/** A projection that has stood still for a while is asked again after a sixteenth of that time. So polls get rarer. */
+/** Polling backs off while a projection is not advancing: the interval is a sixteenth of the time since it last advanced. */
 const caughtUpQuietShare = 16;
 
-/** How often the database is asked where a projection stands, while a request waits for it. One that tells by itself is asked less. */
+/** How often to poll a checkpoint while a request is waiting for it. The longer interval is for projections that send notifications. */
 export const caughtUpPollMs = 3;
 export const caughtUpHintedPollMs = 50;
 
-/** Lets a request wait until the read models include an event. One loop polls for all of them, while there are any. */
+/**
+ * Provides read-your-writes consistency by letting a request wait until the read models include a position. All waiters share one polling
+ * loop.
+ */
 export interface CaughtUp {
-  /** True once all of `projections` have applied every event up to `position`; false after `timeoutMs`. `isPatient`: some milliseconds do not matter. */
+  /**
+   * Resolves to true once all `projections` have reached `position`, or to false after `timeoutMs`.
+   * Set `isPatient` if a few more milliseconds do not matter, so that the projections need not shorten their pauses.
+   */
   waitFor(projections: readonly ProjectionName[], position: Position, timeoutMs: number, isPatient?: boolean): Promise<boolean>;
-  /** Does somebody in this process wait for the projection, and is not patient? */
+  /** Returns whether a caller in this process is waiting for the projection without `isPatient`. */
   isAwaited(projection: ProjectionName): boolean;
-  /** A projection in this process tells where it stands. */
+  /** Called by a projection in this process when its checkpoint changes. */
   advanced(projection: ProjectionName, position: Position): void;
-  /** Does it run in this process? Then no query could know sooner where it stands. */
+  /** Returns whether the projection runs in this process, in which case a query cannot return a newer position than the cached one. */
   runsHere(projection: ProjectionName): boolean;
-  /** Somebody listens to `newsChannel` from now on, and says when the database is lost. Returns what takes the news. */
-  listen(): (news: string) => void;
-  /** Where projections stand, wherever they run. Undefined while nobody listens. It is another map once rows may have been swapped or lost. */
-  readonly told: ReadonlyMap<ProjectionName, Position> | undefined;
+  /** Returns the handler for notifications on `checkpointChannel`. The caller must also report lost and restored database connections. */
+  listen(): (payload: string) => void;
+  /**
+   * The latest known positions of all projections, on any node. Undefined while no notifications are being received.
+   * The map is replaced whenever rows may have been swapped or lost, so callers can detect that by its identity.
+   */
+  readonly positions: ReadonlyMap<ProjectionName, Position> | undefined;
   /** The projection no longer runs in this process. */
   moved(projection: ProjectionName): void;
-  /** The database may have crashed and lost the last rows. What is known of positions counts no more. */
+  /** Invalidates the cached positions, because the database may have crashed and lost the latest rows. */
   databaseLost(): void;
-  /** There is a new connection: positions count again. */
-  databaseBack(): void;
-  /** Requests that still wait get false. */
+  /** Resumes caching positions after a reconnect. */
+  databaseRestored(): void;
+  /** Resolves all remaining waiters with false. */
   close(): void;
 }
 
@@ -41,17 +50,20 @@ interface Waiter {
   readonly position: Position;
   readonly deadline: number;
   readonly isPatient: boolean;
-  readonly answer: (reached: boolean) => void;
+  readonly resolve: (reached: boolean) => void;
 }
 
 export function createCaughtUp(options: { readModel: Positions; clock: Clock }): CaughtUp {
   const { readModel, clock } = options;
-  /** Undefined while the database is lost. Each connection to it gets a new map, so that late answers of the old one change nothing. */
+  /**
+   * Undefined while the database is unavailable. Each connection gets a new map, so that late results from an old connection have no
+   * effect.
+   */
   let known: Map<ProjectionName, Position> | undefined = new Map();
   let isListening = false;
-  // Those that tell by themselves. They are asked too, in case they fall silent.
+  // The projections that report their own progress. They are still polled, in case notifications stop.
   const hinted = new Set<ProjectionName>();
-  const here = new Set<ProjectionName>();
+  const local = new Set<ProjectionName>();
   const waiters = new Set<Waiter>();
   const closing = new AbortController();
   let polling = false;
@@ -64,27 +76,27 @@ export function createCaughtUp(options: { readModel: Positions; clock: Clock }):
       return at !== undefined && comparePositions(at, position) >= 0;
     });
 
-  const answer = (waiter: Waiter, outcome: boolean) => {
+  const settle = (waiter: Waiter, outcome: boolean) => {
     waiters.delete(waiter);
-    waiter.answer(outcome);
+    waiter.resolve(outcome);
   };
 
-  const answerReached = () => {
-    for (const waiter of waiters) if (reached(waiter.projections, waiter.position)) answer(waiter, true);
+  const settleReached = () => {
+    for (const waiter of waiters) if (reached(waiter.projections, waiter.position)) settle(waiter, true);
   };
 
-  const askAll = async () => {
+  const pollAll = async () => {
     const wanted = new Set([...waiters].flatMap(({ projections }) => projections));
     for (const projection of wanted) {
-      const life = known;
-      if (life === undefined) continue;
-      const before = life.get(projection);
-      // While the database is away, requests go on waiting within their time-out.
+      const cache = known;
+      if (cache === undefined) continue;
+      const before = cache.get(projection);
+      // If the database is unavailable, requests keep waiting until their timeout.
       const position = await readModel.position(projection).catch(() => null);
-      // What the projection told in the meantime is newer.
-      if (position === null || life.get(projection) !== before) continue;
+      // A position that was reported during the query is newer than its result.
+      if (position === null || cache.get(projection) !== before) continue;
       if (before === undefined || comparePositions(position, before) !== 0) movedAt = clock.monotonicMs();
-      life.set(projection, position);
+      cache.set(projection, position);
     }
     return [...wanted].every((projection) => hinted.has(projection));
   };
@@ -92,69 +104,69 @@ export function createCaughtUp(options: { readModel: Positions; clock: Clock }):
   const poll = async () => {
     polling = true;
     movedAt = clock.monotonicMs();
-    // A projection mostly tells before the first poll.
+    // A notification usually arrives before the first poll.
     let pauseMs: number = hinted.size > 0 ? caughtUpHintedPollMs : 0;
     while (waiters.size > 0 && !closing.signal.aborted) {
       const now = clock.monotonicMs();
       const untilDeadline = Math.min(...[...waiters].map(({ deadline }) => deadline - now));
       await clock.sleep(Math.max(0, Math.min(pauseMs, untilDeadline)), closing.signal);
       if (waiters.size === 0) break;
-      const allHinted = await askAll();
+      const allHinted = await pollAll();
       const quietMs = (clock.monotonicMs() - movedAt) / caughtUpQuietShare;
       pauseMs = allHinted ? caughtUpHintedPollMs : Math.min(Math.max(caughtUpPollMs, quietMs), caughtUpHintedPollMs);
-      answerReached();
+      settleReached();
       const later = clock.monotonicMs();
-      for (const waiter of waiters) if (later >= waiter.deadline) answer(waiter, false);
+      for (const waiter of waiters) if (later >= waiter.deadline) settle(waiter, false);
     }
     polling = false;
-    for (const waiter of waiters) answer(waiter, false);
+    for (const waiter of waiters) settle(waiter, false);
   };
 
-  const beginWith = (positions: typeof known) => {
+  const resetPositions = (positions: typeof known) => {
     known = positions;
-    caughtUp.told = isListening ? known : undefined;
+    caughtUp.positions = isListening ? known : undefined;
   };
 
-  const learn = (projection: ProjectionName, position: Position) => {
+  const record = (projection: ProjectionName, position: Position) => {
     hinted.add(projection);
     known?.set(projection, position);
-    answerReached();
+    settleReached();
   };
 
-  const hear = (news: string) => {
-    if (news === swapped) return beginWith(known && new Map());
-    const told = readModel.parseNews?.(news);
+  const onNotification = (payload: string) => {
+    if (payload === swapped) return resetPositions(known && new Map());
+    const update = readModel.parseNotification?.(payload);
     // A projection in this process, or a poll, may have been faster.
-    if (told && !reached([told.projection], told.position)) learn(told.projection, told.position);
+    if (update && !reached([update.projection], update.position)) record(update.projection, update.position);
   };
 
-  const caughtUp: CaughtUp & { told: CaughtUp['told'] } = {
-    told: undefined,
+  const caughtUp: CaughtUp & { positions: CaughtUp['positions'] } = {
+    positions: undefined,
     listen: () => {
       isListening = true;
-      beginWith(known);
-      return hear;
+      resetPositions(known);
+      return onNotification;
     },
     waitFor: (projections, position, timeoutMs, isPatient = false) => {
       if (reached(projections, position)) return Promise.resolve(true);
       if (closing.signal.aborted) return Promise.resolve(false);
       return new Promise((resolve) => {
-        waiters.add({ projections, position, deadline: clock.monotonicMs() + timeoutMs, isPatient, answer: resolve });
+        waiters.add({ projections, position, deadline: clock.monotonicMs() + timeoutMs, isPatient, resolve });
         if (!polling) void poll();
       });
     },
     isAwaited: (projection) => [...waiters].some(({ isPatient, projections }) => !isPatient && projections.includes(projection)),
     advanced: (projection, position) => {
-      here.add(projection);
-      learn(projection, position);
+      local.add(projection);
+      record(projection, position);
     },
-    runsHere: (projection) => here.has(projection),
+    runsHere: (projection) => local.has(projection),
     moved: (projection) => {
-      here.delete(projection);
+      local.delete(projection);
       hinted.delete(projection);
     },
-    databaseLost: () => beginWith(undefined),
-    databaseBack: () => beginWith(new Map()),
+    databaseLost: () => resetPositions(undefined),
+    databaseRestored: () => resetPositions(new Map()),
     close: () => closing.abort(),
   };
   return caughtUp;

@@ -10,7 +10,7 @@ import { inSchema } from '../tables/table-sql.ts';
 import { tableSql } from '../projection.ts';
 import type { Projection, ProjectionName, SchemaName } from '../projection.ts';
 
-/** A row of `starling.checkpoints`. */
+/** A row of `starling.checkpoints`. `epoch` is the fencing token of its writer, and `generation` counts the swaps that changed its rows. */
 export interface Checkpoint {
   readonly projection: SchemaName;
   readonly log_id: LogId;
@@ -20,32 +20,32 @@ export interface Checkpoint {
   readonly place: string | null;
 }
 
-/** The database belongs to another log: never mixed in silence. */
+/** The database contains read models of a different log, which must never be mixed with this one. */
 export class DatabaseOfAnotherLog extends Error {
   readonly code = 'DATABASE_OF_ANOTHER_LOG';
   override readonly name = 'DatabaseOfAnotherLog';
 }
 
-/** The log has lost what the rows were made of, or was restored from a backup that is older than they are. */
+/** The read models include commits that the log does not have, because it lost them or was restored from an older backup. */
 export class DatabaseAheadOfLog extends Error {
   readonly code = 'DATABASE_AHEAD_OF_LOG';
   override readonly name = 'DatabaseAheadOfLog';
 }
 
-/** The rows were made by another version of the projection: they have to be built anew before they can go on. */
+/** The read model was built by a different version of the projection, and must be replayed. */
 export class ProjectionOutdated extends Error {
   readonly code = 'PROJECTION_OUTDATED';
   override readonly name = 'ProjectionOutdated';
 }
 
-/** Somebody else owns the projection now: nothing was written. */
+/** The writer has been fenced off, because the checkpoint's epoch or position changed. Nothing was written. */
 export class FenceLost extends Error {
   readonly code = 'FENCE_LOST';
   override readonly name = 'FenceLost';
 }
 
-/** @throws {DatabaseOfAnotherLog} with the cure. */
-export async function refuseDatabaseOfAnotherLog(session: Session, logId: LogId): Promise<void> {
+/** @throws {DatabaseOfAnotherLog} with a suggested fix. */
+export async function assertDatabaseOfLog(session: Session, logId: LogId): Promise<void> {
   const all = await session.query<{ log_id: string; projection: SchemaName }>({
     text: 'select log_id, projection from starling.checkpoints order by projection',
   });
@@ -53,22 +53,23 @@ export async function refuseDatabaseOfAnotherLog(session: Session, logId: LogId)
   if (other === undefined) return;
   const schemas = all.map(({ projection }) => projection).join(', ');
   throw new DatabaseOfAnotherLog(
-    `this database holds the read models of the log ${other.log_id}, and this log is ${logId}. Is the disk of that log not mounted, or moved? ` +
-      `Then bring it back. Otherwise give each log a database of its own, or empty this one (drop its schemas ${schemas} and starling) to build it from this log`,
+    `this database contains the read models of the log ${other.log_id}, but this log is ${logId}. If the disk with the original log was moved or is not mounted, ` +
+      `make it available again. Otherwise give each log its own database, or empty this one (drop its schemas ${schemas} and starling) to rebuild it from this log`,
   );
 }
 
 /**
- * Before anything is appended: once the log has grown past rows that are ahead of it, other commits stand where theirs stood, and nothing could tell.
- * @throws {DatabaseOfAnotherLog} @throws {DatabaseAheadOfLog} with the cure.
+ * Checks that the read models belong to this log and are not ahead of it. Call this before appending: once new commits have reused the lost
+ * positions, the mismatch can no longer be detected.
+ * @throws {DatabaseOfAnotherLog} @throws {DatabaseAheadOfLog} with a suggested fix.
  */
-export async function refuseDatabaseOfOtherHistory(session: Session, log: EventLog, projections: readonly Projection[]): Promise<void> {
-  await refuseDatabaseOfAnotherLog(session, log.id);
+export async function assertSameHistory(session: Session, log: EventLog, projections: readonly Projection[]): Promise<void> {
+  await assertDatabaseOfLog(session, log.id);
   const lost = await findLostEnd(session, log, projections);
   if (lost !== undefined) throw lost;
 }
 
-/** What is wrong, with the cure, where the log ends before the rows do. @throws {DatabaseUnavailable} @throws {LogUnavailable} */
+/** Returns an error if a checkpoint is past the end of the log. @throws {DatabaseUnavailable} @throws {LogUnavailable} */
 export async function findLostEnd(
   session: Session,
   log: EventLog,
@@ -80,14 +81,14 @@ export async function findLostEnd(
     values: [projections.map(({ schema }) => schema)],
   });
   if (furthest?.place == null) return undefined;
-  const shown = positionOf(log.id, furthest.place);
-  // Any server of the log may answer this, so mostly it needs no leader.
-  if (await hasCommit(log, shown)) return undefined;
+  const applied = positionOf(log.id, furthest.place);
+  // Any replica of the log can serve this lookup, so the common case needs no leader.
+  if (await hasCommit(log, applied)) return undefined;
   const end = (await confirmedEnd(log))?.position.commit ?? 0;
-  if (shown.commit <= end) return undefined;
+  if (applied.commit <= end) return undefined;
   return new DatabaseAheadOfLog(
-    `the read models of this database stand at commit ${shown.commit}, and the log ends with commit ${end}: it was restored from an older backup, or has ` +
-      'lost its end. Bring the newer log back, or let "npx starling replay --force" build the read models from the log as it is',
+    `the read models in this database are at commit ${applied.commit}, but the log ends at commit ${end}: it was restored from an older backup, or has ` +
+      'lost its latest commits. Restore the newer log, or run "npx starling replay --force" to rebuild the read models from the current log',
   );
 }
 
@@ -95,7 +96,7 @@ async function hasCommit(log: EventLog, position: Position): Promise<boolean> {
   try {
     return (await log.commitAt(position)) !== undefined;
   } catch (cause) {
-    // It is there, though it cannot be decoded.
+    // The commit exists, although it cannot be decoded.
     if (cause instanceof LogCorrupt) return true;
     throw cause;
   }
@@ -110,12 +111,12 @@ export async function findCheckpoint(session: Session, schema: SchemaName): Prom
   return rows[0];
 }
 
-/** Whoever drops a schema wants it built anew; a checkpoint that stayed would say that all its rows are there. */
-export async function forgetDropped(session: Session, schema: SchemaName): Promise<void> {
+/** Deletes the checkpoint of a schema that was dropped, so that it is rebuilt from the start. */
+export async function deleteOrphanedCheckpoint(session: Session, schema: SchemaName): Promise<void> {
   await session.query({ text: 'delete from starling.checkpoints where projection = $1 and to_regnamespace($1) is null', values: [schema] });
 }
 
-/** Makes a schema for a projection, with tables from `sql`, and its checkpoint before the first event. */
+/** Creates a projection's schema, the tables in `sql`, and an empty checkpoint. */
 export async function createSchema(
   session: Session,
   projection: Projection,
@@ -123,7 +124,7 @@ export async function createSchema(
   logId: LogId,
   sql: readonly string[],
 ): Promise<void> {
-  await refuseForeignSchema(session, schema);
+  await rejectForeignSchema(session, schema);
   await session.query({ text: `create schema ${schema}` });
   await session.query({ text: inSchema(sql.join(';\n'), schema) });
   await transferOwnership(session, schema);
@@ -133,24 +134,27 @@ export async function createSchema(
   });
 }
 
-/** Somebody else's, or left over where the schema `starling` was dropped without it. @throws {Error} with the cure. */
-export async function refuseForeignSchema(session: Session, schema: SchemaName): Promise<void> {
+/**
+ * Fails if the schema exists without a checkpoint. It then belongs to another application, or remained when the `starling` schema was
+ * dropped.
+ */
+export async function rejectForeignSchema(session: Session, schema: SchemaName): Promise<void> {
   const taken = await session.query({ text: 'select from pg_namespace where nspname = $1', values: [schema] });
   if (taken.length === 0 || (await findCheckpoint(session, schema)) !== undefined) return;
   throw new Error(
-    `this database has a schema "${schema}" that has no checkpoint of Starling: rename or drop it, or give Starling a database of its own`,
+    `this database has a schema "${schema}" that has no Starling checkpoint: rename or drop it, or give Starling its own database`,
   );
 }
 
-/** Advisory lock of the one replay or roll-back that may run in a database. */
+/** The advisory lock that allows only one replay or rollback per database. */
 export const replayLock = 7_254_113_003;
 
-/** Serialises what creates, swaps and claims schemas, until the end of the transaction. */
+/** Serializes creating, swapping and claiming schemas. The lock is held until the transaction ends. */
 export async function lockSchemas(session: Session): Promise<void> {
   await session.query({ text: `select pg_advisory_xact_lock(7254113002)` });
 }
 
-/** Drops the rows of older versions. Only for a cluster in which no node reads them any more. */
+/** Drops the schemas of older versions. Call this only when no node in the cluster reads them any more. */
 export async function dropOutdated(database: Database, projections: readonly Projection[]): Promise<void> {
   await database.transaction({}, async (session) => {
     await lockSchemas(session);
@@ -162,28 +166,29 @@ export async function dropOutdated(database: Database, projections: readonly Pro
   });
 }
 
-/** Makes the live schema where there is none. @throws {DatabaseOfAnotherLog} @throws {ProjectionOutdated} */
+/** Creates the live schema if it does not exist. @throws {DatabaseOfAnotherLog} @throws {ProjectionOutdated} */
 export async function ensureLive(database: Database, projection: Projection, logId: LogId): Promise<void> {
   await database.transaction({}, (session) => ensure(session, projection, logId));
 }
 
 async function ensure(session: Session, projection: Projection, logId: LogId): Promise<void> {
   await lockSchemas(session);
-  await refuseDatabaseOfAnotherLog(session, logId);
-  await forgetDropped(session, projection.schema);
+  await assertDatabaseOfLog(session, logId);
+  await deleteOrphanedCheckpoint(session, projection.schema);
   const found = await findCheckpoint(session, projection.schema);
   if (found === undefined) {
     await createSchema(session, projection, projection.schema, logId, projection.tables.map(tableSql));
   } else if (found.version !== projection.version) {
     throw new ProjectionOutdated(
-      `the rows of ${projection.name} are of version ${found.version}, this Starling makes version ${projection.version}: run "npx starling replay ${projection.name}"`,
+      `the rows of ${projection.name} have version ${found.version}, but this Starling uses version ${projection.version}: run "npx starling replay ${projection.name}"`,
     );
   }
 }
 
 /**
- * Takes the live schema over: whoever ran it before is refused at its next commit. Undefined when the lease is another node's by now: whoever was stopped
- * after it took the lease must not fence the one that leads. @throws {DatabaseOfAnotherLog} @throws {ProjectionOutdated}
+ * Claims the live schema by incrementing its epoch, which fences off the previous writer at its next commit.
+ * Returns undefined if another node now holds the lease: a node that was suspended after acquiring it must not fence off its successor.
+ * @throws {DatabaseOfAnotherLog} @throws {ProjectionOutdated}
  */
 export async function claim(database: Database, projection: Projection, logId: LogId, nodeId: string): Promise<Checkpoint | undefined> {
   return database.transaction({}, async (session) => {
@@ -202,67 +207,72 @@ export async function claim(database: Database, projection: Projection, logId: L
 }
 
 /**
- * For a node that may have lost what it claimed: the checkpoint as it is now. Rows that a replay has swapped in are claimed too. Undefined when
- * another node has claimed the projection.
+ * Revalidates an earlier claim and returns the current checkpoint. If a replay has swapped the schema, claims the new one.
+ * Returns undefined if another node has claimed the projection.
  */
-export async function claimAgain(
+export async function reclaim(
   database: Database,
   projection: Projection,
   logId: LogId,
   nodeId: string,
   claimed: Checkpoint,
 ): Promise<Checkpoint | undefined> {
-  const now = await findCheckpoint(database, projection.schema);
-  if (now?.epoch === claimed.epoch) return now;
+  const current = await findCheckpoint(database, projection.schema);
+  if (current?.epoch === claimed.epoch) return current;
   // Each swap and each claim raises the epoch by one, and only a swap raises the generation.
-  const swaps = now === undefined ? 0n : BigInt(now.generation) - BigInt(claimed.generation);
-  const onlySwaps = now === undefined || (swaps > 0n && swaps === BigInt(now.epoch) - BigInt(claimed.epoch));
+  const swaps = current === undefined ? 0n : BigInt(current.generation) - BigInt(claimed.generation);
+  const onlySwaps = current === undefined || (swaps > 0n && swaps === BigInt(current.epoch) - BigInt(claimed.epoch));
   return onlySwaps ? claim(database, projection, logId, nodeId) : undefined;
 }
 
-/** PostgreSQL tells it to every node, as the transaction commits: a schema and the place that it has reached, or `swapped`. */
-export const newsChannel = 'starling_checkpoints';
+/** The NOTIFY channel that reports committed progress to every node. The payload is a schema name and its new place, or `swapped`. */
+export const checkpointChannel = 'starling_checkpoints';
 export const swapped = 'swapped';
 
-/** In the transaction that puts other rows in the place of the live ones. */
-export async function tellOfSwap(session: Session): Promise<void> {
-  await session.query({ text: `notify ${newsChannel}, '${swapped}'` });
+/** Call this inside the transaction that swaps the live schema. */
+export async function notifySwap(session: Session): Promise<void> {
+  await session.query({ text: `notify ${checkpointChannel}, '${swapped}'` });
 }
 
-/** SQL cannot raise an error by itself, so this text is taken for a number. The server's log then has it too. */
+/**
+ * Plain SQL cannot raise an error, so the statement casts this text to an integer instead. The text then also appears in the server's log.
+ */
 const fenceLost = 'the checkpoint has moved';
 
-/** First in each transaction that writes rows: moves the checkpoint. It fails unless that is still ours and still stands at `from`. */
-export function advancing(held: { schema: SchemaName; epoch: string }, from: string | null, to: string): Write {
+/**
+ * The first statement of every transaction that writes rows. It advances the checkpoint, and fails unless the epoch still matches and the
+ * checkpoint is still at `from`.
+ */
+export function advanceCheckpoint(writer: { schema: SchemaName; epoch: string }, from: string | null, to: string): Write {
   return {
     name: 'advance checkpoint',
     text: `with moved as (
         update starling.checkpoints set place = $4 where projection = $1 and epoch = $2 and place is not distinct from $3
-        returning pg_notify('${newsChannel}', projection || ' ' || place))
+        returning pg_notify('${checkpointChannel}', projection || ' ' || place))
       select (case count(*) when 0 then '${fenceLost}' else '1' end)::int from moved`,
-    values: [held.schema, held.epoch, from, to],
+    values: [writer.schema, writer.epoch, from, to],
   };
 }
 
-/** @throws {FenceLost} in the place of the failure of `advancing`, and any other as it is. */
-export function explainFence(schema: SchemaName, cause: unknown): never {
+/** Rethrows a failure of `advanceCheckpoint` as `FenceLost`, and any other error unchanged. */
+export function rethrowFenceError(schema: SchemaName, cause: unknown): never {
   const isLost = cause instanceof Error && 'code' in cause && cause.code === '22P02' && cause.message.includes(fenceLost);
-  throw isLost ? new FenceLost(`${schema}: somebody else has taken it over`) : cause;
+  throw isLost ? new FenceLost(`${schema}: another writer has taken it over`) : cause;
 }
 
 export interface Positions {
-  /** The checkpoint of a projection: every event up to it is applied; null before the first. */
+  /** Returns the position of the last event that a projection has applied, or null if there is none. */
   position(projection: ProjectionName): Promise<Position | null>;
-  /** A message of `newsChannel`. Undefined for other schemas, such as that of a replay. */
-  parseNews?(news: string): { readonly projection: ProjectionName; readonly position: Position } | undefined;
+  /** Parses a `checkpointChannel` payload. Returns undefined for schemas that are not live, such as a replay's shadow. */
+  parseNotification?(payload: string): { readonly projection: ProjectionName; readonly position: Position } | undefined;
 }
 
 export function positionsOf(session: Session, logId: LogId, projections: readonly Projection[]): Positions {
   const schemas = new Map(projections.map(({ name, schema }) => [name, schema]));
   return {
     position: async (name) => positionOrNull(logId, (await findCheckpoint(session, schemas.get(name)!))?.place ?? null),
-    parseNews(news) {
-      const [, schema, place] = /^(\w+) (\d{1,16})$/.exec(news) ?? [];
+    parseNotification(payload) {
+      const [, schema, place] = /^(\w+) (\d{1,16})$/.exec(payload) ?? [];
       const found = projections.find((projection) => projection.schema === schema);
       return found && { projection: found.name, position: positionOf(logId, place!) };
     },

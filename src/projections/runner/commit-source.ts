@@ -3,14 +3,15 @@ import type { Position } from '../../events/position.ts';
 import { LogCorrupt } from '../../events/event-log.ts';
 import type { StreamName } from '../../events/ids.ts';
 
-/** Commits of the log, read ahead within a bound while the ones before are applied. */
+/** A bounded read-ahead buffer, which reads from the log while earlier commits are being applied. */
 export interface CommitSource {
   /**
-   * All that has arrived, up to about `eventsMax` events and at least one commit; waits when there is none. Undefined at the end: closed, aborted,
-   * or the log has closed. What the subscription throws is thrown here, after the commits before it.
+   * Returns buffered commits with up to about `eventsMax` events, waiting until there is at least one commit. Returns undefined once the
+   * source is closed or aborted, or the log is closed.
+   * A subscription error is thrown after the commits that preceded it have been returned.
    */
   take(eventsMax: number): Promise<readonly RecordedCommit[] | undefined>;
-  /** Events that wait to be taken. */
+  /** The number of buffered events. */
   waiting(): number;
   close(): void;
 }
@@ -23,7 +24,7 @@ export function openCommitSource(
   const closing = new AbortController();
   const signal = AbortSignal.any([closing.signal, options.signal]);
   const check = createPredecessorCheck(after === 'start' ? 0 : after.commit);
-  let arrived: RecordedCommit[] = [];
+  let buffered: RecordedCommit[] = [];
   let waiting = 0;
   let ended = false;
   let failure: unknown;
@@ -40,7 +41,7 @@ export function openCommitSource(
       for await (const batch of log.subscribe(after, signal)) {
         for (const commit of batch) {
           check(commit);
-          arrived.push(commit);
+          buffered.push(commit);
           waiting += commit.events.length;
         }
         wakeTaker();
@@ -56,20 +57,20 @@ export function openCommitSource(
 
   return {
     take: async (eventsMax) => {
-      while (arrived.length === 0 && !ended && !signal.aborted) await new Promise<void>((resolve) => (wakeTaker = resolve));
+      while (buffered.length === 0 && !ended && !signal.aborted) await new Promise<void>((resolve) => (wakeTaker = resolve));
       if (signal.aborted) return undefined;
-      if (arrived.length === 0) {
+      if (buffered.length === 0) {
         if (failure !== undefined) throw failure;
         return undefined;
       }
       let events = 0;
       let count = 0;
       do {
-        events += arrived[count]!.events.length;
+        events += buffered[count]!.events.length;
         count += 1;
-      } while (count < arrived.length && events + arrived[count]!.events.length <= eventsMax);
-      const taken = arrived;
-      arrived = count === taken.length ? [] : taken.splice(count);
+      } while (count < buffered.length && events + buffered[count]!.events.length <= eventsMax);
+      const taken = buffered;
+      buffered = count === taken.length ? [] : taken.splice(count);
       waiting -= events;
       wakeReader();
       return taken;
@@ -82,22 +83,22 @@ export function openCommitSource(
   };
 }
 
-/** Streams whose last commit a projection remembers, to notice that one is missing: about 150 bytes each. */
+/** The number of streams tracked for gap detection, at about 150 bytes each. */
 export const chainCheckStreamsMax = 100_000;
 
 /**
- * Checks that no commit is missing from a subscription: each names its predecessor in its stream, which must be the last one seen there, or lie
- * before the subscription began. Remembers so many streams; one that was forgotten is taken up again unchecked.
- * The check throws LogCorrupt, naming the commit; what came before it is sound.
+ * Returns a function that detects missing commits in a subscription. A commit's predecessor must be the last commit seen in its stream, or
+ * precede the start of the subscription. After a stream is evicted from the bounded cache, its next commit cannot be fully checked.
+ * The function throws `LogCorrupt` at the first commit after a gap.
  */
 export function createPredecessorCheck(startedAfter: number): (commit: RecordedCommit) => void {
   const last = new Map<StreamName, number>();
-  // A new iterator would pass over all that was deleted, each time.
+  // Reuse one iterator, because a new one would have to skip all deleted entries each time.
   let byAge: Iterator<[StreamName, number], undefined> | undefined;
-  let forgotten = startedAfter;
+  let untrackedUpTo = startedAfter;
   return ({ stream, commit, predecessor }) => {
     const known = last.get(stream);
-    const broken = known === undefined ? predecessor !== null && predecessor > forgotten : predecessor !== known;
+    const broken = known === undefined ? predecessor !== null && predecessor > untrackedUpTo : predecessor !== known;
     if (broken) {
       throw new LogCorrupt(
         `commit ${commit} of ${stream} follows ${predecessor ?? 'none'}, but the last one seen there is ${known ?? 'none'}: a commit is missing`,
@@ -107,7 +108,7 @@ export function createPredecessorCheck(startedAfter: number): (commit: RecordedC
     if (last.size > chainCheckStreamsMax) {
       const oldest = (byAge ??= last.entries()).next().value;
       last.delete(oldest![0]);
-      forgotten = Math.max(forgotten, oldest![1]);
+      untrackedUpTo = Math.max(untrackedUpTo, oldest![1]);
     }
   };
 }

@@ -5,30 +5,30 @@ import { createLogLimiter } from '../../platform/log-limiter.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
 import type { Database } from '../postgres/database.ts';
 import { retryMsAfter } from './pauses.ts';
-import { newsChannel } from './checkpoints.ts';
+import { checkpointChannel } from './checkpoints.ts';
 import type { RunningProjection } from './runner.ts';
 
-/** How often the tables are looked for: somebody may drop them while the connection stays. */
-const tablesLookMs = 5_000;
+/** How often to check that the tables exist, since they can be dropped without breaking the connection. */
+const tableCheckMs = 5_000;
 
 export interface DatabaseWatch {
   stop(): Promise<void>;
 }
 
 /**
- * Holds a connection open to hear where projections stand, and to notice when the database goes away and comes back. Projections do not wait for its disk,
- * so a server that crashes loses their last rows. Then the positions that are known here are wrong, and are read again.
- * A database may also come back empty: then the tables are made again.
- * @throws {DatabaseUnavailable} when it cannot even begin.
+ * Keeps a connection open to receive checkpoint notifications and to detect database restarts.
+ * Projections commit asynchronously, so a crash can lose their latest rows. Cached positions are therefore reloaded after every reconnect.
+ * If the database comes back empty, its tables are recreated.
+ * @throws {DatabaseUnavailable} if the initial connection fails.
  */
 export async function watchDatabase(options: {
   database: Database;
   clock: Clock;
   logger: Logger;
-  caughtUp: Pick<CaughtUp, 'listen' | 'databaseLost' | 'databaseBack'>;
-  /** Those that run in this process. */
+  caughtUp: Pick<CaughtUp, 'listen' | 'databaseLost' | 'databaseRestored'>;
+  /** The projections that run in this process. */
   projections: readonly Pick<RunningProjection, 'resync'>[];
-  /** Makes missing tables again. Returns whether there were any. */
+  /** Recreates missing tables, and returns whether there were any. */
   restore: () => Promise<boolean>;
 }): Promise<DatabaseWatch> {
   const { database, clock, logger, caughtUp, projections, restore } = options;
@@ -36,15 +36,15 @@ export async function watchDatabase(options: {
   const { signal } = stopping;
   const stopped = new Promise<void>((resolve) => void signal.addEventListener('abort', () => resolve(), { once: true }));
 
-  const hear = caughtUp.listen();
+  const onNotification = caughtUp.listen();
   const connect = async () => {
     let onBroken = () => {};
     const broken = new Promise<void>((resolve) => (onBroken = resolve));
-    const close = await database.listen(newsChannel, hear, onBroken);
+    const close = await database.listen(checkpointChannel, onNotification, onBroken);
     return { broken, close };
   };
 
-  const connectAgain = async () => {
+  const reconnect = async () => {
     for (let failures = 0; !signal.aborted; failures += 1) {
       try {
         return await connect();
@@ -56,42 +56,42 @@ export async function watchDatabase(options: {
     return undefined;
   };
 
-  const back = () => {
-    caughtUp.databaseBack();
+  const resyncAll = () => {
+    caughtUp.databaseRestored();
     for (const projection of projections) projection.resync();
   };
 
-  const rarely = createLogLimiter(clock);
+  const limitLog = createLogLimiter(clock);
   const restoreTables = async () => {
     try {
       return await restore();
     } catch (cause) {
       if (!(cause instanceof DatabaseUnavailable))
-        rarely(() => logger.error({ error: String(cause) }, 'tables are missing, and cannot be made again'));
+        limitLog(() => logger.error({ error: String(cause) }, 'tables are missing and cannot be recreated'));
       return false;
     }
   };
 
   /** Returns when the connection is lost, or the watch ends. */
-  const stay = async ({ broken }: Awaited<ReturnType<typeof connect>>) => {
-    const over = new AbortController();
-    const ended = Promise.race([broken, stopped]).then(() => over.abort());
-    while (!over.signal.aborted) {
-      await clock.sleep(tablesLookMs, over.signal);
-      if (over.signal.aborted || !(await restoreTables())) continue;
+  const monitor = async ({ broken }: Awaited<ReturnType<typeof connect>>) => {
+    const done = new AbortController();
+    const ended = Promise.race([broken, stopped]).then(() => done.abort());
+    while (!done.signal.aborted) {
+      await clock.sleep(tableCheckMs, done.signal);
+      if (done.signal.aborted || !(await restoreTables())) continue;
       caughtUp.databaseLost();
-      back();
+      resyncAll();
     }
     await ended;
   };
 
   const watch = async (first: Awaited<ReturnType<typeof connect>>) => {
-    for (let connection: typeof first | undefined = first; connection !== undefined; connection = await connectAgain()) {
+    for (let connection: typeof first | undefined = first; connection !== undefined; connection = await reconnect()) {
       if (connection !== first) {
         await restoreTables();
-        back();
+        resyncAll();
       }
-      await stay(connection);
+      await monitor(connection);
       await connection.close();
       if (!signal.aborted) caughtUp.databaseLost();
     }

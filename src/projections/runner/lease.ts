@@ -4,11 +4,12 @@ import { DatabaseUnavailable } from '../postgres/database.ts';
 import type { Database } from '../postgres/database.ts';
 import type { SchemaName } from '../projection.ts';
 
-// One node at a time applies a projection: the one that holds its lease (Gray and Cheriton, 1989). If two ever did, the epochs of the checkpoints would
-// refuse one of them.
+// Only the node that holds a projection's lease applies it (Gray and Cheriton, 1989). Correctness does not depend on the lease: if two
+// nodes ever write, the checkpoint's epoch fences one of them off.
 //
-// A lease ends when it is not renewed in time. It ends at once when the holder has no connection left, as after a kill.
-// The next holder first ends the connections of the one before: a process that was stopped inside a transaction would keep its locks.
+// A lease expires if it is not renewed in time. It is also free as soon as the holder has no database connections left, as after a kill.
+// The new holder first terminates the previous holder's connections, because a process that is suspended inside a transaction keeps its
+// locks.
 
 /** A lease that is not renewed for this long is free. */
 const leaseMs = 3_000;
@@ -16,42 +17,48 @@ const leaseMs = 3_000;
 /** How often the holder renews its lease. */
 export const leaseRenewMs = 1_000;
 
-/** The server ends a transaction that idles for this long. It does so also where the next holder has no right to. */
+/**
+ * The server terminates transactions that are idle for this long, which frees their locks even if the new holder lacks the privilege to do
+ * so.
+ */
 export const leaseIdleInTransactionMs = 3_000;
 
-/** The name of a node's connections. By it others see whether the node lives. */
+/** The `application_name` of a node's connections. Other nodes look for it to check whether the node is alive. */
 export const sessionName = (nodeId: string): string => `starling projections ${nodeId}`;
 
-/** What the holder writes down with each renewal, for all nodes to read. */
+/** The status that the holder stores with each renewal, for all nodes to read. */
 export interface LeaseReport {
   readonly eventsPerSecond: number;
   readonly stoppedBy: string | null;
 }
 
 export interface Lease {
-  /** Aborts when another node has the lease, or should have it. */
+  /** Aborts when another node has taken the lease, or this node is partitioned. */
   readonly lost: AbortSignal;
-  /** Renews now, to write down a new report. */
+  /** Renews immediately, to publish a new report. */
   report(): Promise<void>;
-  /** Gives the lease up, so that the next holder need not wait. */
+  /** Releases the lease, so that the next holder need not wait for it to expire. */
   release(): Promise<void>;
 }
 
 export interface LeaseOptions {
   readonly database: Database;
-  /** The schema of the rows. Those of another version have a lease of their own. */
+  /** The projection's schema. Each version has its own schema, and therefore its own lease. */
   readonly projection: SchemaName;
-  /** The version of this node's code. Rows of another version are left to nodes that have it. */
+  /** The projection version that this node runs. It does not acquire the lease for rows of a different version. */
   readonly version: number;
   readonly nodeId: string;
   readonly clock: Clock;
   readonly logger: Logger;
   describe(): LeaseReport;
-  /** This node is cut off from the cluster. It leaves the lease to a node that is not. */
+  /** Returns whether this node is partitioned from the cluster, in which case it leaves the lease to other nodes. */
   isCutOff(): boolean;
 }
 
-/** Tries once to take the lease, and then renews it until it is lost or released. Undefined if it is not free. @throws {DatabaseUnavailable} */
+/**
+ * Tries once to acquire the lease, and returns undefined if it is unavailable. Otherwise renews it until it is lost or released. @throws
+ * {DatabaseUnavailable}
+ */
 export async function acquireLease(options: LeaseOptions): Promise<Lease | undefined> {
   const { database, projection, nodeId, clock, logger, isCutOff } = options;
   if (isCutOff()) return undefined;
@@ -59,58 +66,58 @@ export async function acquireLease(options: LeaseOptions): Promise<Lease | undef
   if (before === 'held') return undefined;
   if (before !== undefined && before !== nodeId) {
     logger.info({ before }, 'took the projection over');
-    await endSessions(database, before);
+    await terminateSessions(database, before);
   }
   const lost = new AbortController();
   const released = new AbortController();
 
   async function renew(): Promise<void> {
     const { eventsPerSecond, stoppedBy } = options.describe();
-    const mine = await database.query({
+    const renewed = await database.query({
       name: 'renew lease',
       text: `update starling.leases set expires_at = clock_timestamp() + $3 * interval '1 ms', events_per_second = $4, stopped_by = $5
              where projection = $1 and node_id = $2 returning 1`,
       values: [projection, nodeId, leaseMs, eventsPerSecond, stoppedBy],
     });
-    if (mine.length > 0) return;
-    logger.warn({}, 'the lease of this projection has gone to another node');
+    if (renewed.length > 0) return;
+    logger.warn({}, 'lost the projection lease to another node');
     lost.abort();
   }
 
-  /** While the database is away, the lease may be lost or not. Nothing can be written in the meantime. */
+  /** The lease may expire while the database is unavailable. That is safe, because nothing can be written then either. */
   const tryToRenew = () => renew().catch((cause: unknown) => logger.warn({ error: String(cause) }, 'the lease could not be renewed'));
 
-  async function keep(): Promise<void> {
-    const over = AbortSignal.any([lost.signal, released.signal]);
-    while (!over.aborted) {
-      await clock.sleep(leaseRenewMs, over);
-      if (over.aborted) return;
+  async function renewLoop(): Promise<void> {
+    const done = AbortSignal.any([lost.signal, released.signal]);
+    while (!done.aborted) {
+      await clock.sleep(leaseRenewMs, done);
+      if (done.aborted) return;
       if (!isCutOff()) await tryToRenew();
       else {
-        logger.warn({}, 'this node is cut off, and leaves this projection to others');
+        logger.warn({}, 'this node is partitioned; giving up the projection lease');
         lost.abort();
       }
     }
   }
-  const keeping = keep();
+  const renewing = renewLoop();
 
   return {
     lost: lost.signal,
     report: tryToRenew,
     async release() {
       released.abort();
-      await keeping;
+      await renewing;
       await database
         .query({
           text: `update starling.leases set expires_at = '-infinity' where projection = $1 and node_id = $2`,
           values: [projection, nodeId],
         })
-        .catch((cause: unknown) => logger.debug({ error: String(cause) }, 'the lease could not be given up, and ends by itself'));
+        .catch((cause: unknown) => logger.debug({ error: String(cause) }, 'cannot release the lease; it will expire instead'));
     },
   };
 }
 
-/** Returns who had the lease before, undefined for nobody. `held`: a node that lives has it, or the rows are of another version. */
+/** Takes the lease and returns its previous holder, if any. Returns `held` if a live node has it, or the rows have a different version. */
 async function takeOver({ database, projection, version, nodeId }: LeaseOptions): Promise<string | undefined> {
   return database.transaction({}, async (session) => {
     const others = await session.query({
@@ -121,14 +128,14 @@ async function takeOver({ database, projection, version, nodeId }: LeaseOptions)
     const seen = `exists (select from pg_stat_activity where application_name = $1 and datname = current_database())`;
     const [self] = await session.query<{ seen: boolean }>({ text: `select ${seen} as seen`, values: [sessionName(nodeId)] });
     const values = [projection, nodeId, leaseMs, self!.seen];
-    const made = await session.query({
+    const inserted = await session.query({
       text: `insert into starling.leases (projection, node_id, expires_at, seen) values ($1, $2, clock_timestamp() + $3 * interval '1 ms', $4)
              on conflict do nothing returning 1`,
       values,
     });
-    if (made.length > 0) return undefined;
+    if (inserted.length > 0) return undefined;
     const [found] = await session.query<{ node_id: string; expired: boolean; seen: boolean }>({
-      // A lease that ends much later than one from now was renewed by a clock that ran ahead.
+      // An expiry far in the future was written while the clock was ahead, so treat it as expired.
       text: `select node_id, expires_at not between clock_timestamp() and clock_timestamp() + 2 * $2 * interval '1 ms' as expired, seen
              from starling.leases where projection = $1 for update`,
       values: [projection, leaseMs],
@@ -147,8 +154,8 @@ async function takeOver({ database, projection, version, nodeId }: LeaseOptions)
   });
 }
 
-/** A role without the right to end them waits until the server does, after `leaseIdleInTransactionMs`. */
-async function endSessions(database: Database, nodeId: string): Promise<void> {
+/** Ignores permission errors, because the server terminates the sessions itself after `leaseIdleInTransactionMs`. */
+async function terminateSessions(database: Database, nodeId: string): Promise<void> {
   await database
     .query({
       text: 'select pg_terminate_backend(pid) from pg_stat_activity where application_name = $1 and datname = current_database()',

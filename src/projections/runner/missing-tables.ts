@@ -6,8 +6,8 @@ import type { Projection } from '../projection.ts';
 import { ensureLive } from './checkpoints.ts';
 import type { StateTableSql } from '../migrate.ts';
 
-/** Makes the tables again where somebody has dropped them, or the database came back empty. Returns whether some were missing. */
-export async function makeMissingTables(
+/** Recreates the tables if they were dropped or the database came back empty. Returns whether any were missing. */
+export async function recreateMissingTables(
   database: Database,
   {
     projections,
@@ -28,7 +28,7 @@ export async function makeMissingTables(
     values: [[...projections, ...stateMigrations].map(({ schema }) => schema)],
   });
   if (!found!.missing) return false;
-  logger.warn({}, 'the database has lost its tables: they are made again, and the read models are built from the log');
+  logger.warn({}, 'the database has lost its tables; recreating them and rebuilding the read models from the log');
   await migrate(database, stateMigrations);
   for (const projection of projections) await ensureLive(database, projection, logId);
   return true;

@@ -1,35 +1,45 @@
 import type { Projection } from '../projection.ts';
 import type { Clock } from '../../platform/clock.ts';
 
-// Under load, batches of a few milliseconds cost far less than a transaction for each commit: so a projection rests after a batch, and the next one
-// gathers. What comes after a rest is not delayed.
+// Under load, batching a few milliseconds of commits is much cheaper than one transaction per commit. So a projection pauses after each
+// batch while the next one accumulates. A commit that arrives after the pause is applied immediately.
 
-/** People do not notice such a delay. */
-const usualRestMs: NonNullable<Projection['restMs']> = { min: 3, max: 25 };
+/** Too short for users to notice. */
+const defaultPauseMs: NonNullable<Projection['pauseMs']> = { min: 3, max: 25 };
 
-/** A larger batch than this for each millisecond of the rest makes it longer: among a hundred, an event costs a third less than among thirty. */
-const eventsPerRestMs = 2;
+/**
+ * The pause grows by one millisecond for this many events in the batch. In a batch of 100, an event costs a third less than in a batch of
+ * 30.
+ */
+const eventsPerPauseMs = 2;
 
-/** The same while a request may wait for the rows: only an import or a catch-up has as many events. */
-const eventsPerRestMsAwaited = 16;
+/** The same ratio while a request may be waiting. Only imports and catch-ups have batches large enough to lengthen that pause. */
+const eventsPerPauseMsAwaited = 16;
 
-/** By the size of the batch, since the time that it took depends on everything else that the machine does. */
-export function pauseMsAfter({ restMs = usualRestMs }: Pick<Projection, 'restMs'>, eventsOfBatch: number, isAwaited: boolean): number {
-  if (!isAwaited && restMs.unawaited !== undefined) return restMs.unawaited;
-  const eventsPerMs = isAwaited ? eventsPerRestMsAwaited : eventsPerRestMs;
-  return Math.min(restMs.max, Math.max(restMs.min, eventsOfBatch / eventsPerMs));
+/** The pause depends on the batch's size rather than its duration, which varies with the other load on the machine. */
+export function pauseMsAfter({ pauseMs = defaultPauseMs }: Pick<Projection, 'pauseMs'>, eventsOfBatch: number, isAwaited: boolean): number {
+  if (!isAwaited && pauseMs.unawaited !== undefined) return pauseMs.unawaited;
+  const eventsPerMs = isAwaited ? eventsPerPauseMsAwaited : eventsPerPauseMs;
+  return Math.min(pauseMs.max, Math.max(pauseMs.min, eventsOfBatch / eventsPerMs));
 }
 
-/** In steps as long as the shortest rest. `ms` is asked again after each: a request may have come that waits for the rows. */
-export async function rest({ restMs = usualRestMs }: Pick<Projection, 'restMs'>, clock: Clock, ms: () => number, until: AbortSignal) {
-  for (let restedMs = 0; restedMs < ms() && !until.aborted; restedMs += restMs.min) await clock.sleep(restMs.min, until);
+/**
+ * Sleeps in steps of the minimum pause. `ms` is reevaluated after each step, because a request may have started waiting for the projection.
+ */
+export async function pause(
+  { pauseMs = defaultPauseMs }: Pick<Projection, 'pauseMs'>,
+  clock: Clock,
+  ms: () => number,
+  signal: AbortSignal,
+) {
+  for (let pausedMs = 0; pausedMs < ms() && !signal.aborted; pausedMs += pauseMs.min) await clock.sleep(pauseMs.min, signal);
 }
 
-/** First and longest pause before a database or a log that is away is tried again. */
+/** The bounds of the exponential backoff while the database or the log is unavailable. */
 const retryMs = 50;
 const retryMaxMs = 500;
 
-/** `failures`: in a row. */
+/** `failures` is the number of consecutive failures. */
 export function retryMsAfter(failures: number): number {
   return Math.min(retryMs * 2 ** failures, retryMaxMs);
 }

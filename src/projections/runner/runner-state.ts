@@ -17,7 +17,7 @@ import { eventsIn } from './apply.ts';
 
 export interface ProjectionOptions {
   readonly projection: Projection;
-  /** New with each start of a process: no two runners of a projection share it. */
+  /** Unique to each process start, so no two runners of a projection share it. */
   readonly nodeId: string;
   readonly log: EventLog;
   readonly database: Database;
@@ -25,32 +25,32 @@ export interface ProjectionOptions {
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly caughtUp?: CaughtUp;
-  /** Of cleaning up. */
+  /** Throttles cleanup steps. */
   readonly throttle?: Throttle;
-  /** Told how many events each batch applied, for the reports of this node. */
+  /** Called with the number of events in each batch, for this node's throughput reports. */
   readonly onApplied?: (events: number) => void;
-  /** May a request wait for the rows just now? By default one always may. */
+  /** Returns whether a request may currently be waiting for the projection. Defaults to always true. */
   readonly isAwaited?: (projection: ProjectionName) => boolean;
-  /** This node does not hear the others just now. */
+  /** Returns whether this node is partitioned from the cluster. */
   readonly isCutOff?: () => boolean;
 }
 
-/** What a runner knows; its states are in runner.ts. */
+/** The mutable state of a runner. The state machine itself is in runner.ts. */
 export interface Runner extends ProjectionOptions {
   readonly stopping: AbortController;
   readonly rate: ReturnType<typeof createRate>;
   lease: Lease | undefined;
-  /** The checkpoint as this node claimed it; undefined before. */
+  /** The checkpoint at the time this node claimed it, or undefined if it has no claim. */
   claimed: Checkpoint | undefined;
-  /** Every event up to it is applied; null before the first. */
+  /** The position of the last applied event, or null if there is none. */
   position: Position | null;
-  /** Aborts when the rows have to be looked at again. */
-  looking: AbortController;
-  /** The event that cannot be applied, or what else keeps rows from being written. Null again when it goes on. */
+  /** Aborted to make the runner reload its checkpoint. */
+  resyncing: AbortController;
+  /** The error that stopped the projection, or null while it is running. */
   stoppedBy: string | null;
-  /** How often in a row the database or the log was away. */
+  /** The number of consecutive failures to reach the database or the log. */
   failures: number;
-  /** What was away; null again when it goes on. */
+  /** The error message of the unavailable dependency, or null once the runner makes progress again. */
   waitsFor: string | null;
 }
 
@@ -63,20 +63,20 @@ export function createRunner(options: ProjectionOptions): Runner {
     lease: undefined,
     claimed: undefined,
     position: null,
-    looking: new AbortController(),
+    resyncing: new AbortController(),
     stoppedBy: null,
     failures: 0,
     waitsFor: null,
   };
 }
 
-export function standAt(runner: Runner, place: string | null): void {
+export function setPosition(runner: Runner, place: string | null): void {
   runner.position = positionOrNull(runner.log.id, place);
   if (runner.position !== null) runner.caughtUp?.advanced(runner.projection.name, runner.position);
 }
 
-/** Returns the number of events. */
-export function countApplied(runner: Runner, commits: readonly RecordedCommit[]): number {
+/** Records a successful batch in the status and metrics, and returns its event count. */
+export function recordBatch(runner: Runner, commits: readonly RecordedCommit[]): number {
   const events = eventsIn(commits);
   runner.failures = 0;
   runner.waitsFor = null;
@@ -89,17 +89,20 @@ export function countApplied(runner: Runner, commits: readonly RecordedCommit[])
   return events;
 }
 
-/** What the node that applies the projection tells everybody; of itself, a node knows what is newer. */
+/** Returns the status that the lease holder published, with fresher local values if this node is the holder. */
 export async function statusOf(runner: Runner): Promise<ProjectionStatus> {
   const { database, log, projection, nodeId, rate, stoppedBy } = runner;
-  const told = await readProjectionStatus(database, log, projection);
-  const waitsFor = told.lagEvents === 0 ? null : runner.waitsFor;
-  if (runner.lease === undefined) return { ...told, waitsFor };
-  return { ...told, eventsPerSecond: rate.perSecond(), stoppedBy, waitsFor, heldBy: nodeId };
+  const published = await readProjectionStatus(database, log, projection);
+  const waitsFor = published.lagEvents === 0 ? null : runner.waitsFor;
+  if (runner.lease === undefined) return { ...published, waitsFor };
+  return { ...published, eventsPerSecond: rate.perSecond(), stoppedBy, waitsFor, heldBy: nodeId };
 }
 
-/** The lag in the metrics is looked up for each page, since it matters most while the projection stands still. The function that comes back ends that. */
-export function showLag(runner: Runner): () => void {
+/**
+ * Measures the lag on every scrape rather than after each batch, because it matters most when the projection is stalled.
+ * Returns a function that unregisters the callback.
+ */
+export function registerLagMetric(runner: Runner): () => void {
   const { log, metrics, projection } = runner;
   const labels = { projection: projection.name };
   return metrics.beforeScrape(async () => {
@@ -108,28 +111,28 @@ export function showLag(runner: Runner): () => void {
       const tail = await log.tail();
       metrics.projectionLag.set(labels, await lagOf(log, runner.position, tail?.position));
     } catch {
-      // A log that does not answer says nothing new.
+      // Keep the previous value while the log is unavailable.
     }
   });
 }
 
 const windowSeconds = 5;
 
-/** Counts over the last seconds, in a bucket for each. */
+/** Measures a rate over a sliding window of one-second buckets. */
 export function createRate(clock: Clock): { count(amount: number): void; perSecond(): number } {
   const buckets = new Map<number, number>();
   const second = () => Math.floor(clock.monotonicMs() / 1_000);
-  const forget = (now: number) => {
+  const evict = (now: number) => {
     for (const bucket of buckets.keys()) if (bucket <= now - windowSeconds) buckets.delete(bucket);
   };
   return {
     count: (amount) => {
       const now = second();
       buckets.set(now, (buckets.get(now) ?? 0) + amount);
-      forget(now);
+      evict(now);
     },
     perSecond: () => {
-      forget(second());
+      evict(second());
       let sum = 0;
       for (const amount of buckets.values()) sum += amount;
       return sum / windowSeconds;

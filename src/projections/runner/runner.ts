@@ -4,12 +4,12 @@ import { fullSpeed } from '../../platform/throttle.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
 import type { ProjectionName } from '../projection.ts';
 import { applyCommits, cleanUpStep } from './apply.ts';
-import { countApplied, createRunner, showLag, standAt, statusOf } from './runner-state.ts';
+import { recordBatch, createRunner, registerLagMetric, setPosition, statusOf } from './runner-state.ts';
 import { openCommitSource } from './commit-source.ts';
-import { rest, pauseMsAfter, retryMsAfter } from './pauses.ts';
-import type { Held } from './apply.ts';
+import { pause, pauseMsAfter, retryMsAfter } from './pauses.ts';
+import type { SchemaWriter } from './apply.ts';
 import type { ProjectionOptions, Runner } from './runner-state.ts';
-import { claim, claimAgain, ensureLive, FenceLost, findCheckpoint, ProjectionOutdated } from './checkpoints.ts';
+import { claim, reclaim, ensureLive, FenceLost, findCheckpoint, ProjectionOutdated } from './checkpoints.ts';
 import { acquireLease, leaseRenewMs } from './lease.ts';
 import type { Lease } from './lease.ts';
 import type { ProjectionStatus } from './statuses.ts';
@@ -52,11 +52,11 @@ export async function startProjection(options: ProjectionOptions): Promise<Runni
   await ensureLive(database, projection, log.id);
   runner.lease = await tryAcquireLease(runner);
   const ended = run(runner, runner.lease === undefined ? standBy : await claimAtStartup(runner));
-  const unregisterLag = showLag(runner);
+  const unregisterLag = registerLagMetric(runner);
   return {
     name: projection.name,
     status: () => statusOf(runner),
-    resync: () => runner.looking.abort(),
+    resync: () => runner.resyncing.abort(),
     stop: async () => {
       runner.stopping.abort();
       unregisterLag();
@@ -119,25 +119,25 @@ function tryAcquireLease(runner: Runner): Promise<Lease | undefined> {
 /** State 2, claiming: claims the checkpoint, which fences off earlier writers and gives the position to resume from. */
 async function claimCheckpoint(runner: Runner): Promise<State> {
   const { database, projection, log, nodeId, claimed } = runner;
-  runner.looking = new AbortController();
+  runner.resyncing = new AbortController();
   runner.claimed =
     claimed === undefined
       ? await claim(database, projection, log.id, nodeId)
-      : await claimAgain(database, projection, log.id, nodeId, claimed);
+      : await reclaim(database, projection, log.id, nodeId, claimed);
   if (runner.claimed === undefined) {
     runner.logger.warn({}, 'another process has claimed this projection');
     return stepDown;
   }
-  standAt(runner, runner.claimed.place);
+  setPosition(runner, runner.claimed.place);
   return follow;
 }
 
 /** State 3, following: applies commits from the log for as long as this node holds the lease. */
 async function follow(runner: Runner): Promise<State> {
-  const { projection, database, log, clock, looking, throttle = fullSpeed, isAwaited = () => true } = runner;
-  const interrupted = AbortSignal.any([runner.stopping.signal, runner.lease!.lost, looking.signal]);
+  const { projection, database, log, clock, resyncing, throttle = fullSpeed, isAwaited = () => true } = runner;
+  const interrupted = AbortSignal.any([runner.stopping.signal, runner.lease!.lost, resyncing.signal]);
   const { epoch, place } = runner.claimed!;
-  const writer: Held = { schema: projection.schema, epoch, place };
+  const writer: SchemaWriter = { schema: projection.schema, epoch, place };
   const source = openCommitSource(log, runner.position ?? 'start', { readAheadEvents: 2 * eventsPerBatchMax, signal: interrupted });
   const { after } = projection.cleanUp ?? {};
   let isClean = after === undefined;
@@ -153,33 +153,33 @@ async function follow(runner: Runner): Promise<State> {
       // short.
       if (!isClean && source.waiting() === 0 && !interrupted.aborted) {
         const pauseMs = nextCleanupAt - clock.monotonicMs();
-        await rest(projection, clock, () => (source.waiting() === 0 ? pauseMs : 0), interrupted);
+        await pause(projection, clock, () => (source.waiting() === 0 ? pauseMs : 0), interrupted);
         continue;
       }
       const commits = await source.take(eventsPerBatchMax);
-      if (commits === undefined) return looking.signal.aborted ? claimCheckpoint : stepDown;
+      if (commits === undefined) return resyncing.signal.aborted ? claimCheckpoint : stepDown;
       if (after !== undefined && commits.some((commit) => commit.events.some(({ type }) => type === after))) isClean = false;
       const events = await apply(runner, writer, commits);
       if (source.waiting() < eventsPerBatchMax)
-        await rest(projection, clock, () => pauseMsAfter(projection, events, isAwaited(projection.name)), interrupted);
+        await pause(projection, clock, () => pauseMsAfter(projection, events, isAwaited(projection.name)), interrupted);
     }
   } finally {
     source.close();
   }
 }
 
-async function apply(runner: Runner, writer: Held, commits: readonly RecordedCommit[]): Promise<number> {
+async function apply(runner: Runner, writer: SchemaWriter, commits: readonly RecordedCommit[]): Promise<number> {
   const { projection, database } = runner;
   try {
     await applyCommits(database, projection, writer, commits);
   } catch (cause) {
     // Part of the batch may have been applied, so record the progress. The position is unknown, however, if the database is unavailable or
     // another writer has moved the checkpoint.
-    if (!(cause instanceof DatabaseUnavailable || cause instanceof FenceLost)) standAt(runner, writer.place);
+    if (!(cause instanceof DatabaseUnavailable || cause instanceof FenceLost)) setPosition(runner, writer.place);
     throw cause;
   }
-  standAt(runner, writer.place);
-  return countApplied(runner, commits);
+  setPosition(runner, writer.place);
+  return recordBatch(runner, commits);
 }
 
 async function handleError(runner: Runner, cause: unknown): Promise<State> {
@@ -211,7 +211,7 @@ async function handleError(runner: Runner, cause: unknown): Promise<State> {
 async function stopped(runner: Runner, isFixed = async () => false): Promise<State> {
   const { database, projection, clock, claimed } = runner;
   const lease = runner.lease!;
-  const interrupted = AbortSignal.any([runner.stopping.signal, lease.lost, runner.looking.signal]);
+  const interrupted = AbortSignal.any([runner.stopping.signal, lease.lost, runner.resyncing.signal]);
   await lease.report();
   const isSwapped = () =>
     findCheckpoint(database, projection.schema).then(

@@ -7,29 +7,29 @@ import type { Database } from '../postgres/database.ts';
 import { isMissingTable } from '../postgres/failures.ts';
 import type { Projection, ProjectionName } from '../projection.ts';
 
-/** The most events of a lag that are counted, where commits are not numbered one after another. */
+/** Caps the lag for logs without consecutive commit numbers, where events must be counted. */
 const lagCountedMax = 10_000;
 
-/** How far a projection is, as its holder and its checkpoint tell everybody. */
+/** The progress of a projection, according to its checkpoint and lease. */
 export interface ProjectionStatus {
   readonly name: ProjectionName;
-  /** Every event up to it is applied; null before the first. */
+  /** The position of the last applied event, or null if there is none. */
   readonly position: Position | null;
-  /** Events in the log that are not applied; where commits are not numbered one after another they are counted, up to `lagCountedMax`. */
+  /** The number of events not yet applied. Capped at `lagCountedMax` if the log's commit numbers are not consecutive. */
   readonly lagEvents: number;
-  /** Over the last seconds. */
+  /** Averaged over the last few seconds. */
   readonly eventsPerSecond: number;
-  /** A replay builds it anew beside. */
+  /** True while a replay is rebuilding the projection. */
   readonly rebuilding: boolean;
-  /** The event that could not be applied; null while all is well. */
+  /** The error that stopped the projection, or null. */
   readonly stoppedBy: string | null;
-  /** What this node waits for before it applies more, such as room on a disk. Null where it is another node's, or goes on. */
+  /** Why this node cannot make progress, such as a full disk. Null if it can, or if another node runs the projection. */
   readonly waitsFor: string | null;
-  /** The node that applies it; null when none does. */
+  /** The node that holds the lease, or null. */
   readonly heldBy: string | null;
 }
 
-/** Of one projection. While the database or the log is away, nothing is known of it. */
+/** Returns an empty status while the database or the log is unavailable. */
 export async function readProjectionStatus(database: Database, log: EventLog, projection: Projection): Promise<ProjectionStatus> {
   const statuses = await readProjectionStatuses(database, log, [projection]).catch(() => []);
   const unknown = {
@@ -55,7 +55,7 @@ interface StatusRow {
   readonly stopped_by: string | null;
 }
 
-/** In their order. @throws {DatabaseUnavailable} @throws {LogUnavailable} */
+/** Returns the statuses in the order of `projections`. @throws {DatabaseUnavailable} @throws {LogUnavailable} */
 export async function readProjectionStatuses(
   database: Database,
   log: EventLog,
@@ -97,25 +97,28 @@ async function readRows(database: Database, projections: readonly Projection[]):
   }
 }
 
-/** SQL: does a replay build it anew just now, in any process? One that was killed has left its shadow, but not its lock. */
+/**
+ * An SQL condition that is true while any process is replaying the schema. It checks the lock too, because a killed replay leaves its
+ * shadow.
+ */
 const rebuildingSql = (schema: string): string =>
   `(exists (select from starling.checkpoints where projection = ${schema} || '_shadow') and exists (
       select from pg_locks where locktype = 'advisory' and objsubid = 1 and classid::bigint << 32 | objid::bigint = ${replayLock}
         and database = (select oid from pg_database where datname = current_database())))`;
 
-/** Nearly every commit holds one event, so that the distance of two that are numbered one after another is as good as a count. */
+/** Returns the lag in events. Nearly every commit has one event, so with consecutive commit numbers their difference is close enough. */
 export async function lagOf(log: EventLog, position: Position | null, tail: Position | undefined): Promise<number> {
   if (tail === undefined || (position !== null && comparePositions(position, tail) >= 0)) return 0;
   if (log.dense) return tail.commit - (position?.commit ?? 0);
-  const over = new AbortController();
+  const done = new AbortController();
   let events = 0;
   try {
-    for await (const batch of log.subscribe(position ?? 'start', over.signal)) {
+    for await (const batch of log.subscribe(position ?? 'start', done.signal)) {
       for (const commit of batch) events += commit.events.length;
-      if (events >= lagCountedMax || batch.at(-1)!.commit >= tail.commit) over.abort();
+      if (events >= lagCountedMax || batch.at(-1)!.commit >= tail.commit) done.abort();
     }
   } catch (cause) {
-    // What stops the projection must not hide that it has stopped: there is at least the event that cannot be decoded.
+    // Count the undecodable event instead of throwing, so that the status can still show that the projection has stopped.
     if (!(cause instanceof LogCorrupt)) throw cause;
     events += 1;
   }

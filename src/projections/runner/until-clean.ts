@@ -2,14 +2,14 @@ import type { Clock } from '../../platform/clock.ts';
 import type { Database } from '../postgres/database.ts';
 import type { Projection } from '../projection.ts';
 
-// Rows of deleted accounts go in steps. Live rows can be compared with rebuilt ones only after the last step.
+// The rows of deleted accounts are removed incrementally. Live and rebuilt tables can be compared only once that cleanup has finished.
 
-const lookEveryMs = 250;
+const pollMs = 250;
 
-/** After a crash, another node goes on within this time. */
-const nextNodeWithin = '10 s';
+/** After a crash, another node takes over within this time. */
+const failoverInterval = '10 s';
 
-/** What a job tells its operator meanwhile. */
+/** The phase that a job reports while it waits. */
 export const waitingUntilClean = 'waiting until the rows of deleted accounts are gone';
 
 interface Ports {
@@ -19,14 +19,14 @@ interface Ports {
   onWait(): void;
 }
 
-/** Returns false where no node removes them: Starling does not run, or could not apply an event. */
+/** Returns false if no node is doing the cleanup, because Starling is not running or the projection has stopped. */
 export async function waitUntilClean({ schema, cleanUp }: Projection, { database, clock, signal, onWait }: Ports): Promise<boolean> {
-  const held = `select from starling.leases where projection = $1 and stopped_by is null and expires_at > clock_timestamp() - $2::interval`;
+  const activeLeaseSql = `select from starling.leases where projection = $1 and stopped_by is null and expires_at > clock_timestamp() - $2::interval`;
   while (await cleanUp?.isNeeded(database, schema)) {
     signal.throwIfAborted();
-    if ((await database.query({ text: held, values: [schema, nextNodeWithin] })).length === 0) return false;
+    if ((await database.query({ text: activeLeaseSql, values: [schema, failoverInterval] })).length === 0) return false;
     onWait();
-    await clock.sleep(lookEveryMs, signal);
+    await clock.sleep(pollMs, signal);
   }
   return true;
 }

@@ -7,7 +7,7 @@ import { inSchema } from '../tables/table-sql.ts';
 import { sqlOf } from '../tables/table.ts';
 import type { EventOfRun } from './runs.ts';
 
-/** How many events of each type each second of a run has: few rows, however many events come. */
+/** Event counts per run, second and event type. The number of rows does not depend on the event rate. */
 export const seconds = sqlOf({
   name: 'seconds',
   columns: {
@@ -16,7 +16,7 @@ export const seconds = sqlOf({
     second: 'bigint not null',
     type: 'text collate "C" not null',
     amount: 'bigint not null',
-    // Of the last event that is counted here, so that no event counts twice.
+    // The place of the last counted event, which makes counting idempotent.
     place: 'bigint not null',
   },
   key: ['run_id', 'second', 'type'],
@@ -26,11 +26,11 @@ interface Second {
   readonly run: RunId;
   readonly second: number;
   readonly type: EventType;
-  /** Of each event, rising. */
+  /** The places of the events, in ascending order. */
   readonly places: readonly number[];
 }
 
-/** Counts the events that come after the last one counted in their second, there and in the sums of the run. */
+/** Adds events to the per-second and per-run counts, skipping any that were already counted. */
 export async function countEvents(session: Session, schema: SchemaName, events: readonly EventOfRun[]): Promise<void> {
   const counted = groupBySecond(events);
   const known = await session.query<{ run_id: string; second: string; type: string; place: string }>({
@@ -56,7 +56,9 @@ export async function countEvents(session: Session, schema: SchemaName, events: 
   });
 }
 
-/** Follows the seconds: `new` is what is added to them, and `changed` what they hold then. */
+/**
+ * Updates the per-run totals. Expects two CTEs: `new` with the per-second increments, and `changed` with the resulting per-second counts.
+ */
 export const addingToTypes = `
   insert into schema.types as known (run_id, type, amount, peak)
   select run_id, type, sum(new.amount), max(changed.amount) from new join changed using (run_id, second, type) group by 1, 2
@@ -76,7 +78,7 @@ function groupBySecond(events: readonly EventOfRun[]): Second[] {
   let last: (Second & { readonly places: number[] }) | undefined;
   for (const { run, type, time, place } of events) {
     const second = Math.floor(time / 1_000);
-    // Most events are like the one before them.
+    // Consecutive events usually belong to the same group.
     if (last?.second !== second || last.type !== type || last.run !== run) {
       const key = keyOf(run, second, type);
       last = found.get(key) ?? { run, second, type, places: [] };
@@ -99,14 +101,14 @@ function keysOf(counted: readonly Second[]): string[] {
   ];
 }
 
-/** How many events of each type a run has: sums over its seconds, kept with them, since a long run has many. */
+/** Event counts per run and event type. They are maintained incrementally, because a long run has too many seconds to sum on demand. */
 export const types = sqlOf({
   name: 'types',
   columns: {
     run_id: 'uuid not null',
     type: 'text collate "C" not null',
     amount: 'bigint not null',
-    // The most in one second.
+    // The highest count in any one second.
     peak: 'bigint not null',
   },
   key: ['run_id', 'type'],

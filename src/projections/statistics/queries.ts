@@ -6,12 +6,12 @@ import { plainArray } from '../postgres/database.ts';
 import type { Session } from '../postgres/database.ts';
 import type { Position } from '../../events/position.ts';
 
-// A clock that ran ahead may have dated a start, or an event, later than it was. So a run began with its earliest event at the latest, and one that is
-// open has lasted until now at the longest.
+// A fast clock may have produced timestamps in the future. So a run's start is capped at its earliest event, and an open run's end at the
+// current time.
 const began = 'least(run.started_at, (select (min(second) + 1) * 1000 from statistics.seconds where run_id = run.id))';
 const now = '(extract(epoch from clock_timestamp()) * 1000)::bigint';
 
-/** SQL of how long `run` lasted. An open run lasts until its last event. */
+/** An SQL expression for the duration of `run`. An open run lasts until its last event. */
 export const runMs = `greatest(coalesce(run.ended_at, least(coalesce(run.last_event_at, run.started_at), ${now})) - ${began}, 0)`;
 
 interface RunColumns {
@@ -58,12 +58,12 @@ const allRuns: List = {
   entries: (condition) => `select * from statistics.runs where ${condition}`,
 };
 
-/** The run that started last stands first. */
+/** Lists runs, newest first. */
 export function readRuns(session: Session, logId: LogId, range: PageRange): Promise<Page<RunRow>> {
   return readPage(session, logId, allRuns, runRows, range);
 }
 
-/** In the order asked for; null for what is not there. */
+/** Returns the runs in the order of `ids`, with null for an unknown id. */
 export async function findRunsById(session: Session, logId: LogId, ids: readonly RunId[]): Promise<(RunRow | null)[]> {
   const found = await session.query<RunColumns>({
     name: 'runs-by-id',
@@ -74,7 +74,7 @@ export async function findRunsById(session: Session, logId: LogId, ids: readonly
   return ids.map((id) => byId.get(id) ?? null);
 }
 
-/** Over all runs. */
+/** Returns the totals across all runs. */
 export async function readTotals(
   session: Session,
   logId: LogId,

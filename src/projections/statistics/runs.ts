@@ -8,7 +8,7 @@ import type { Session } from '../postgres/database.ts';
 import { inSchema } from '../tables/table-sql.ts';
 import { sqlOf } from '../tables/table.ts';
 
-/** A run lasts from a start of the system to its end. Times are milliseconds since the epoch. */
+/** A run is the period from a start of the system until its shutdown. Times are in milliseconds since the epoch. */
 export const runs = sqlOf({
   name: 'runs',
   columns: {
@@ -33,8 +33,9 @@ export interface EventOfRun {
 }
 
 /**
- * An event belongs to the run started last, also when that one has ended: a command may still arrive while a system stops. Events before the first
- * run belong to none. `before`: the run started last before these commits.
+ * Assigns each event to the most recently started run, even if that run has ended, because commands can still arrive during shutdown.
+ * Events before the first run are skipped.
+ * `before` is the last run that started before these commits.
  */
 export function eventsOfRuns(commits: readonly RecordedCommit[], before: RunId | undefined): EventOfRun[] {
   const found: EventOfRun[] = [];
@@ -49,7 +50,7 @@ export function eventsOfRuns(commits: readonly RecordedCommit[], before: RunId |
   return found;
 }
 
-/** The run started last before a commit: found by place, so that commits applied again count for the same run. */
+/** Returns the last run that started before a commit. It searches by place, so that reapplied commits are assigned to the same run. */
 export async function findRunBefore(session: Session, schema: SchemaName, commit: number): Promise<RunId | undefined> {
   const [run] = await session.query<{ id: RunId }>({
     name: `${schema} run-before`,
@@ -71,7 +72,7 @@ export async function startAndEndRuns(session: Session, schema: SchemaName, comm
           values: [event.runId, placeOfEvent(commit, index), time, event.label],
         });
       } else if (event.type === 'RunEnded') {
-        // The first end holds.
+        // If a run is ended twice, the first time wins.
         await session.query({
           text: inSchema('update schema.runs set ended_at = $2 where id = $1 and ended_at is null', schema),
           values: [event.runId, event.endedAt],
@@ -81,7 +82,7 @@ export async function startAndEndRuns(session: Session, schema: SchemaName, comm
   }
 }
 
-export async function noteLastEvents(session: Session, schema: SchemaName, events: readonly EventOfRun[]): Promise<void> {
+export async function recordLastEvents(session: Session, schema: SchemaName, events: readonly EventOfRun[]): Promise<void> {
   const last = new Map<RunId, number>();
   for (const { run, time } of events) last.set(run, Math.max(time, last.get(run) ?? time));
   await session.query({

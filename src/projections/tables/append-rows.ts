@@ -1,26 +1,27 @@
 import type { Write } from '../postgres/database.ts';
 import type { SchemaName } from '../projection.ts';
 import type { Row, RowChanges, Table } from './table.ts';
-import { addedSet, rowSets, statementOf, signsOf, addSql, removeSql, changeSql, unnestSql, typeOf } from './table-sql.ts';
+import { addedSet, rowSets, statementOf, columnSignature, addSql, removeSql, changeSql, unnestSql, typeOf } from './table-sql.ts';
 
-// How a replay fills a large table: it only adds rows. What events remove or change is noted in tables beside, and carried out at the end.
+// Bulk-loads a large table during a replay using only inserts. Deletions and updates are collected in staging tables, and applied at the
+// end.
 
 export interface Append {
   /** Statements for one batch. */
   rows(changes: RowChanges): Write[];
-  /** SQL that carries out what was noted. */
+  /** Returns the SQL that applies the staged changes. */
   afterLoad(): string[];
 }
 
 export function createAppend(schema: SchemaName, declared: Table): Append {
-  // Rows are completed at the end, when all others are there.
+  // `completedBy` runs at the end, when all other rows exist.
   const { completedBy: _, ...table } = declared;
-  const noted = { removed: new Map<string, readonly string[]>(), changed: new Map<string, readonly string[]>() };
-  const note = (verb: keyof typeof noted, rows: readonly Row[]) =>
+  const staged = { removed: new Map<string, readonly string[]>(), changed: new Map<string, readonly string[]>() };
+  const stage = (verb: keyof typeof staged, rows: readonly Row[]) =>
     rowSets(rows).flatMap((set) => {
-      const name = `${verb}_${table.name}_${signsOf(table, set.columns)}`;
+      const name = `${verb}_${table.name}_${columnSignature(table, set.columns)}`;
       const columns = set.columns.map((column) => `${column} ${typeOf(table, column)}`);
-      noted[verb].set(name, set.columns);
+      staged[verb].set(name, set.columns);
       return [
         { text: `create unlogged table if not exists ${schema}.${name} (${columns.join(', ')})` },
         statementOf(schema, table, verb, `insert into schema.${name} select * from ${unnestSql(table, set.columns)}`, set),
@@ -29,24 +30,27 @@ export function createAppend(schema: SchemaName, declared: Table): Append {
   return {
     rows: ({ removed, added, changed }) => [
       ...addedSet(table, added).map((set) => statementOf(schema, table, 'append', addSql(table, set.columns, []), set)),
-      ...note('removed', removed),
-      ...note('changed', changed),
+      ...stage('removed', removed),
+      ...stage('changed', changed),
     ],
     afterLoad: () => [
-      ...[...noted.removed].map(([name, columns]) => removeSql(table, columns, `schema.${name} gone`)),
-      ...latestChangesSql(table, noted.changed),
-      ...[...noted.removed.keys(), ...noted.changed.keys()].map((name) => `drop table schema.${name}`),
+      ...[...staged.removed].map(([name, columns]) => removeSql(table, columns, `schema.${name} gone`)),
+      ...latestChangesSql(table, staged.changed),
+      ...[...staged.removed.keys(), ...staged.changed.keys()].map((name) => `drop table schema.${name}`),
     ],
   };
 }
 
-/** Gives each column its latest noted value. `noted` has the columns of each table of changes; columns that are in the same tables are set together. */
-function latestChangesSql(table: Table, noted: ReadonlyMap<string, readonly string[]>): string[] {
+/**
+ * Sets each column to its latest staged value. `staged` maps each staging table to its columns. Columns with the same sources share a
+ * statement.
+ */
+function latestChangesSql(table: Table, staged: ReadonlyMap<string, readonly string[]>): string[] {
   const key = table.key.join(', ');
   const identifying = [...table.key, 'place'];
   const groups = new Map<string, readonly string[]>();
   for (const column of Object.keys(table.columns).filter((each) => !identifying.includes(each))) {
-    const sources = [...noted.keys()].filter((name) => noted.get(name)!.includes(column)).join();
+    const sources = [...staged.keys()].filter((name) => staged.get(name)!.includes(column)).join();
     if (sources !== '') groups.set(sources, [...(groups.get(sources) ?? identifying), column]);
   }
   return [...groups].map(([sources, columns]) => {

@@ -1,6 +1,6 @@
 import type { Table } from './table.ts';
 
-/** One entry of `countedIn`: each row of `table` counts in `target.column`, in the row whose id stands in `by`. */
+/** One `countedIn` entry: each row of `table` increments `target.column` in the row whose id is in the column `by`. */
 export interface Count {
   readonly table: string;
   readonly by: string;
@@ -17,22 +17,22 @@ export function countsOf(tables: readonly Table[]): Count[] {
   );
 }
 
-/** Counts follow the rows that `change` really adds (+) or removes (-), so that applying an event twice counts it once. */
+/** Adjusts counters by the rows that `change` actually inserts (+) or deletes (-), so that reapplying an event does not count it twice. */
 export function countingSql(change: string, counts: readonly Count[], sign: '+' | '-'): string {
   if (counts.length === 0) return change;
   const columns = [...new Set(counts.map(({ table, by }) => `${table}.${by}`))].join(', ');
-  const updates = byTarget(counts).map(([target, here]) => {
-    const set = here.map(({ column }) => `${column} = ${target}.${column} ${sign} counts.${column}`);
-    return `count_in_${target} as (update schema.${target} set ${set.join(', ')} from (${sumSql(here, () => 'changed')}) counts where ${target}.id = counts.id)`;
+  const updates = byTarget(counts).map(([target, targetCounts]) => {
+    const set = targetCounts.map(({ column }) => `${column} = ${target}.${column} ${sign} counts.${column}`);
+    return `count_in_${target} as (update schema.${target} set ${set.join(', ')} from (${sumSql(targetCounts, () => 'changed')}) counts where ${target}.id = counts.id)`;
   });
   return `with changed as (${change} returning ${columns}), ${updates.join(', ')} select`;
 }
 
-/** Fills all counts from the rows that are there: a replay adds rows without counting them. */
+/** Computes all counters from scratch, because a replay inserts rows without counting them. */
 export function countAllSql(counts: readonly Count[]): string[] {
-  return byTarget(counts).map(([target, here]) => {
-    const set = here.map(({ column }) => `${column} = counts.${column}`);
-    return `update schema.${target} set ${set.join(', ')} from (${sumSql(here, ({ table }) => `schema.${table}`)}) counts where ${target}.id = counts.id`;
+  return byTarget(counts).map(([target, targetCounts]) => {
+    const set = targetCounts.map(({ column }) => `${column} = counts.${column}`);
+    return `update schema.${target} set ${set.join(', ')} from (${sumSql(targetCounts, ({ table }) => `schema.${table}`)}) counts where ${target}.id = counts.id`;
   });
 }
 
@@ -41,7 +41,7 @@ function byTarget(counts: readonly Count[]): [target: string, counts: readonly C
   return targets.map((target) => [target, counts.filter((count) => count.target === target)]);
 }
 
-/** For each id the number of rows by each column. */
+/** Returns a query with one row per target id and one column per counter. */
 function sumSql(counts: readonly Count[], from: (count: Count) => string): string {
   const each = counts.map((count) => {
     const amounts = counts.map(({ column }) => `${column === count.column ? 'count(*)' : '0'} as ${column}`);

@@ -13,30 +13,36 @@ import type { EventType } from '../../events/event-types.ts';
 import { createRowFold } from './row-fold.ts';
 import type { RowFold } from './row-fold.ts';
 
-/** What some events do that no table can declare. It follows the rows of a batch that has one of them. */
+/**
+ * Custom SQL for effects that a table declaration cannot express. It runs after the rows of any batch that contains one of the `after`
+ * events.
+ */
 export interface AfterBatchHook {
   readonly after: readonly EventType[];
   statements(schema: SchemaName, commits: readonly RecordedCommit[]): Iterable<Write>;
-  /** SQL that does the same for all rows of a replay, with `schema.` before the names of tables. */
+  /** The equivalent SQL for all rows at the end of a replay. Prefix table names with `schema.`. */
   readonly afterLoad: string;
 }
 
-/** A projection of declared tables. They are written in this order: a table that counts rows of others stands before them. */
+/**
+ * Builds a projection from table declarations. Tables are written in the given order, so a table with counters must precede the tables that
+ * it counts.
+ */
 export function projectionOf({
   tables,
   afterBatch = [],
-  ...about
+  ...options
 }: Omit<Projection, 'tables' | 'write' | 'startLoad'> & {
   readonly tables: readonly Table[];
   readonly afterBatch?: readonly AfterBatchHook[];
 }): Projection {
   const counts = countsOf(tables);
-  const hearing = hearingOf(tables);
+  const tablesByEvent = indexByEventType(tables);
   return {
-    ...about,
+    ...options,
     tables: tables.map((table) => ({ ...sqlOf(table), indexedAfterLoad: table.appendedByReplay ?? false })),
     write: async (session, schema, commits) => {
-      const fold = createFold(tables, hearing);
+      const fold = createFold(tables, tablesByEvent);
       for (const commit of commits) fold.add(commit);
       const statements = fold.take((table, changes) => writeRows(schema, table, changes, counts));
       for (const hook of afterBatch)
@@ -61,11 +67,14 @@ function withoutCondition(table: Table): Table {
   return unless === undefined ? table : plain;
 }
 
-/** `leaveOut`: SQL that takes out what `unless` says, which asks tables that have no index before the end. */
+/**
+ * `exclusions` deletes the rows that match `unless`. It runs at the end, because those conditions read tables that have no indexes during
+ * the load.
+ */
 function startLoad(
   schema: SchemaName,
   tables: readonly Table[],
-  leaveOut: readonly string[],
+  exclusions: readonly string[],
   afterBatch: readonly AfterBatchHook[],
 ): Loader {
   const fold = createFold(tables);
@@ -78,7 +87,7 @@ function startLoad(
     },
     afterLoad: () => [
       ...[...appends.values()].flatMap((append) => append.afterLoad()),
-      ...leaveOut,
+      ...exclusions,
       ...tables.flatMap(completeSql),
       ...countAllSql(countsOf(tables)),
       ...afterBatch.map(({ afterLoad }) => afterLoad),
@@ -86,28 +95,28 @@ function startLoad(
   };
 }
 
-/** By the type of an event. Most tables hear of few: so another table costs the others nothing. */
-function hearingOf(tables: readonly Table[]): ReadonlyMap<string, readonly Table[]> {
-  const hearing = new Map<string, Table[]>();
+/** Indexes the tables by event type, so that each event visits only the few tables that handle it. */
+function indexByEventType(tables: readonly Table[]): ReadonlyMap<string, readonly Table[]> {
+  const tablesByEvent = new Map<string, Table[]>();
   for (const table of tables) {
     for (const type of Object.keys({ ...table.addedBy, ...table.removedBy, ...table.changedBy }))
-      hearing.set(type, [...(hearing.get(type) ?? []), table]);
+      tablesByEvent.set(type, [...(tablesByEvent.get(type) ?? []), table]);
   }
-  return hearing;
+  return tablesByEvent;
 }
 
-function createFold(tables: readonly Table[], hearing = hearingOf(tables)) {
+function createFold(tables: readonly Table[], tablesByEvent = indexByEventType(tables)) {
   const folds = new Map<Table, RowFold>();
   return {
     add({ commit, stream, time, events }: RecordedCommit): void {
       const user = userOfStream(stream);
       if (user === undefined) return;
       for (const [index, event] of events.entries()) {
-        const about = { user, time, place: placeOfEvent(commit, index) };
-        for (const table of hearing.get(event.type) ?? []) {
+        const context = { user, time, place: placeOfEvent(commit, index) };
+        for (const table of tablesByEvent.get(event.type) ?? []) {
           let rows = folds.get(table);
           if (rows === undefined) folds.set(table, (rows = createRowFold(table)));
-          rows.add(event, about);
+          rows.add(event, context);
         }
       }
     },

@@ -3,13 +3,13 @@ import type { Session } from '../postgres/database.ts';
 import type { SchemaName } from '../projection.ts';
 import { countsOf } from './count-sql.ts';
 import { writeRows } from './table-sql.ts';
-import type { ByEvent, EventAbout, Row, RowChanges, Table } from './table.ts';
+import type { ByEvent, EventContext, Row, RowChanges, Table } from './table.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 
 export interface RowFold {
-  /** In the order of the log. */
-  add(event: DomainEvent, about: EventAbout): void;
-  /** What came since the last call. */
+  /** Must be called in log order. */
+  add(event: DomainEvent, about: EventContext): void;
+  /** Returns the net changes since the previous call. */
   take(): RowChanges;
 }
 
@@ -22,7 +22,7 @@ export function createRowFold({ key, addedBy, removedBy, keepsRemovedIn, changed
   let added = new Map<string, AddedRow>();
   let changed = new Map<string, Row>();
 
-  /** What was added in this batch is left out, and removed all the same: this batch may have been applied before. */
+  /** Cancels matching inserts from this batch. The deletion is still emitted, because part of the batch may have been applied before. */
   const remove = (match: Row, place: number) => {
     removed.push({ ...match, place });
     const columns = Object.keys(match);
@@ -36,7 +36,7 @@ export function createRowFold({ key, addedBy, removedBy, keepsRemovedIn, changed
   };
 
   const append = (row: Row, place: number) => {
-    // Made for us alone: a copy of each row would cost a replay a tenth.
+    // Mutate the row, which the handler has just created. Copying every row would make a replay 10% slower.
     const placed: AddedRow = Object.assign(row, { place });
     const id = keyOf(placed);
     if (!added.has(id)) added.set(id, placed);
@@ -63,19 +63,27 @@ export function createRowFold({ key, addedBy, removedBy, keepsRemovedIn, changed
   };
 }
 
-function forEachRow(by: ByEvent<Row | readonly Row[]> | undefined, event: DomainEvent, about: EventAbout, take: (row: Row) => void): void {
-  // Each function takes the events of its own type, which TypeScript cannot follow here.
-  const rows = (by?.[event.type] as ((event: DomainEvent, about: EventAbout) => Row | readonly Row[]) | undefined)?.(event, about);
+function forEachRow(
+  by: ByEvent<Row | readonly Row[]> | undefined,
+  event: DomainEvent,
+  about: EventContext,
+  take: (row: Row) => void,
+): void {
+  // Each handler accepts only its own event type, which TypeScript cannot infer here.
+  const rows = (by?.[event.type] as ((event: DomainEvent, about: EventContext) => Row | readonly Row[]) | undefined)?.(event, about);
   if (Array.isArray(rows)) for (const row of rows as readonly Row[]) take(row);
   else if (rows !== undefined) take(rows as Row);
 }
 
-/** Carries out what events remove and change, with all counts, and adds nothing: they stand in no log. */
-export async function takeAway(
+/**
+ * Applies the deletions and updates of synthetic events, including their effect on counters. Inserts are skipped, because the events are
+ * not in the log.
+ */
+export async function applyRemovals(
   session: Session,
   schema: SchemaName,
   tables: readonly Table[],
-  events: readonly { readonly event: DomainEvent; readonly about: EventAbout }[],
+  events: readonly { readonly event: DomainEvent; readonly about: EventContext }[],
 ): Promise<void> {
   const counts = countsOf(tables);
   const statements = tables.flatMap((table) => {

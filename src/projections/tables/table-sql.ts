@@ -5,15 +5,18 @@ import type { Row, RowChanges, Table } from './table.ts';
 import { countingSql } from './count-sql.ts';
 import type { Count } from './count-sql.ts';
 
-/** Rows with the same columns, as one statement takes them. */
+/** Rows that have the same columns, and can therefore share a statement. */
 export interface RowSet {
   readonly columns: readonly string[];
   readonly rows: readonly Row[];
 }
 
-/** Carries out changes, each kind in one statement. `counts`: those of all tables; undefined while a replay loads, which counts in the end. */
+/**
+ * Returns the statements that apply a batch of changes. `counts` lists the counters of all tables. It is undefined during a replay, which
+ * counts at the end.
+ */
 export function writeRows(schema: SchemaName, table: Table, changes: RowChanges, counts?: readonly Count[]): Write[] {
-  // A connection that has loaded may write afterwards: each text has a name of its own.
+  // A connection may run both variants, so their prepared statements need different names.
   const [add, remove] = counts === undefined ? ['load', 'unload'] : ['add', 'remove'];
   const own = (counts ?? []).filter((count) => count.table === table.name);
   return [
@@ -48,7 +51,7 @@ export function rowSets(rows: readonly Row[]): RowSet[] {
 
 export function statementOf(schema: SchemaName, table: Table, verb: string, sql: string, { columns, rows }: RowSet): Write {
   return {
-    name: `${schema} ${verb} ${table.name} ${signsOf(table, columns)}`,
+    name: `${schema} ${verb} ${table.name} ${columnSignature(table, columns)}`,
     text: inSchema(sql, schema),
     values: columns.map((column) => {
       const values = rows.map((row) => row[column]!);
@@ -57,12 +60,12 @@ export function statementOf(schema: SchemaName, table: Table, verb: string, sql:
   };
 }
 
-/** One sign for each column, for names, which PostgreSQL cuts after 63 bytes. */
-export function signsOf(table: Table, columns: readonly string[]): string {
+/** Abbreviates each column to one character, because PostgreSQL truncates names to 63 bytes. */
+export function columnSignature(table: Table, columns: readonly string[]): string {
   return columns.map((column) => Object.keys(table.columns).indexOf(column).toString(36)).join('');
 }
 
-/** New rows start with counts of what is there: what counts may have come first. */
+/** A new row's counters are initialized from existing rows, because the counted rows may have been inserted first. */
 export function addSql(table: Table, columns: readonly string[], counts: readonly Count[]): string {
   const counted = Object.keys(table.columns).filter((column) => table.columns[column] === 'count');
   const amounts = counted.map((column) => {
@@ -78,7 +81,7 @@ export function addSql(table: Table, columns: readonly string[], counts: readonl
     ${table.unless === undefined ? '' : `where not (${[table.unless].flat().join(' or ')})`}`;
 }
 
-/** `gone`: SQL of a table with this name, whose rows say what to remove. */
+/** `gone` is the SQL of a relation aliased as "gone", whose rows identify the rows to delete. */
 export function removeSql({ name, key, keepsRemovedIn: ended }: Table, columns: readonly string[], gone: string): string {
   const same = columns.map((column) => `${name}.${column} ${column === 'place' ? '<' : '='} gone.${column}`);
   if (ended !== undefined)
@@ -90,27 +93,28 @@ export function removeSql({ name, key, keepsRemovedIn: ended }: Table, columns: 
   return `delete from schema.${name} using ${gone} where ${same.join(' and ')}`;
 }
 
-/** `noted`: SQL of all changes of a replay, for a table that has no index yet. */
-export function changeSql(table: Table, columns: readonly string[], noted?: string): string {
+/** `staged` is a query for all the changes of a replay, for a table that has no indexes yet. */
+export function changeSql(table: Table, columns: readonly string[], staged?: string): string {
   const { name, key } = table;
   const set = columns
     .filter((column) => column !== 'place' && !key.includes(column))
     .map((column) => `${column} = ${valueSql(table, column)}`);
   const keyOf = (row: string) => key.map((column) => `${row}.${column}`).join(', ');
-  const isMeant = (row: string) => `(${keyOf(row)}) = (${keyOf('new')}) and ${row}.place < new.place`;
-  const update = `update schema.${name} set ${set.join(', ')} from ${noted ?? unnestSql(table, columns)} as new (${columns.join(', ')})`;
-  if (noted !== undefined || key.length === 1) return `${update} where ${isMeant(name)}`;
-  // Only the index of the whole key has this order. Given equations, the planner may take that of a part, and pass all rows of somebody famous.
+  const isTarget = (row: string) => `(${keyOf(row)}) = (${keyOf('new')}) and ${row}.place < new.place`;
+  const update = `update schema.${name} set ${set.join(', ')} from ${staged ?? unnestSql(table, columns)} as new (${columns.join(', ')})`;
+  if (staged !== undefined || key.length === 1) return `${update} where ${isTarget(name)}`;
+  // This ordering forces the primary key index. With equality conditions, the planner may pick an index on part of the key, and scan all
+  // the rows of a popular user.
   return `${update}, lateral (select ctid as address, * from schema.${name} near
       where (${keyOf('near')}) >= (${keyOf('new')}) order by ${keyOf('near')} limit 1) found
-    where ${name}.ctid = found.address and ${isMeant('found')}`;
+    where ${name}.ctid = found.address and ${isTarget('found')}`;
 }
 
 export function unnestSql(table: Table, columns: readonly string[]): string {
   return `unnest(${columns.map((column, index) => `$${index + 1}::${typeOf(table, column)}[]`).join(', ')})`;
 }
 
-/** As the values travel: an array is a text with spaces, since PostgreSQL takes no arrays of different lengths in one. */
+/** Returns a column's parameter type. Array values are sent as space-separated text, because PostgreSQL does not support jagged arrays. */
 export function typeOf({ columns }: Table, column: string): string {
   return columns[column]!.split(' ', 1)[0]!.replace('[]', '');
 }
@@ -119,7 +123,7 @@ function valueSql({ columns }: Table, column: string): string {
   return columns[column]!.startsWith('text[]') ? `string_to_array(new.${column}, ' ')` : `new.${column}`;
 }
 
-/** Puts the name of the schema in the place of `schema.`. */
+/** Replaces the `schema.` placeholder with the actual schema name. */
 export function inSchema(sql: string, schema: SchemaName): string {
   return sql.replaceAll('schema.', `${schema}.`);
 }

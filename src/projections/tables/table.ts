@@ -2,51 +2,52 @@ import type { DomainEvent, EventType } from '../../events/event-types.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { TableSql } from '../projection.ts';
 
-// A table of a projection is declared in one file: its columns, and which events add, remove and change its rows.
-// All SQL that makes and writes it comes from that declaration.
+// A read model table is declared in one place: its columns, and the events that insert, delete and update its rows.
+// All SQL that creates and writes the table is generated from that declaration.
 
 export interface TableShape<Columns extends ColumnTypes = ColumnTypes> {
   readonly name: string;
   /**
-   * Names and SQL types. The type `count` is a number of rows of another table, which names this column in its `countedIn`. A value of the type `text[]`
-   * is a text with a space between the elements.
+   * Maps column names to SQL types. The special type `count` is a counter, maintained by another table's `countedIn`.
+   * Supply a value for a `text[]` column as a space-separated string.
    */
   readonly columns: Columns;
   readonly key: readonly (keyof Columns & string)[];
-  /** What follows `on schema.table` in SQL. */
+  /** Maps index names to the SQL that follows `on schema.table`. */
   readonly indexes?: Readonly<Record<string, string>>;
   readonly uniqueIndexes?: Readonly<Record<string, string>>;
-  /** Part of each page that is filled at first, in percent: for rows that change often. */
+  /** The PostgreSQL fillfactor, in percent. Lower it for rows that are updated often. */
   readonly fillfactor?: number;
 }
 
-/** A table whose rows come from events of users. Each has a column `place`: the place in the log of the event that added the row. */
+/** A table that is built from user events. Every row has a `place` column with the log position of the event that inserted it. */
 export interface Table<Columns extends ColumnTypes = ColumnTypes, Whole = Row, Part = Row> extends TableShape<Columns> {
-  /** A row whose key is there already is left out. */
+  /** Returns the rows that an event inserts. A row whose key already exists is skipped. */
   readonly addedBy: ByEvent<Whole | readonly Whole[]>;
   /**
-   * SQL of a condition under which a row is left out; `new` is the row, and `schema.` stands before names of tables.
-   * Alternatives are a list: a replay makes a join of each, while with `or` it would read a whole table for each row.
+   * An SQL condition under which a row is not inserted. Refer to the row as `new`, and prefix table names with `schema.`.
+   * Write alternatives as a list. A replay can turn each into a join, whereas `or` would make it scan a whole table for every row.
    */
   readonly unless?: string | readonly string[];
-  /** For columns that follow from older rows: a query that gives the new rows, from those in `batch`. */
+  /** A query that selects from `batch` and returns the rows to insert. Use it for columns that depend on existing rows. */
   readonly completedBy?: string;
-  /** With `appendedByReplay`, a replay completes rows at its end: those that meet this condition. */
+  /** With `appendedByReplay`, a replay runs `completedBy` at the end, on the rows that match this condition. */
   readonly completedAfterLoad?: string;
   /** Removes the rows with these values, if they are older than the event. */
   readonly removedBy?: ByEvent<Part | readonly Part[]>;
-  /** Then no row is removed: this column, null at first, gets the place of the first event that would have removed it. */
+  /** Enables soft deletion: instead of deleting a row, sets this nullable column to the place of the first event that removes it. */
   readonly keepsRemovedIn?: keyof Columns & string;
-  /** The key of a row and its new values. What an event says again for a row that is newer changes nothing. */
+  /** Returns a row's key and its new values. A reapplied event does not affect a row that was inserted after it. */
   readonly changedBy?: ByEvent<Part | readonly Part[]>;
   /**
-   * `{ 'users.game_count': 'player_id' }`: each row counts there, for the user whose id is in this column. An index must begin with the column.
-   * A table cannot count its own rows this way, since a statement does not see the rows that it adds.
+   * Maintains counters in other tables. With `{ 'users.game_count': 'player_id' }`, each row increments `game_count` of the user whose id
+   * is in `player_id`. That column must be the first column of an index.
+   * A table cannot count its own rows this way, because a statement does not see the rows that it inserts.
    */
   readonly countedIn?: Readonly<Record<`${string}.${string}`, keyof Columns & string>>;
   /**
-   * For a table with many rows, whose events never add a row that is there already. A replay then adds rows without looking for
-   * earlier ones, and makes keys and indexes last: that takes half the time.
+   * Set this for a large table whose events never insert a duplicate key. A replay then inserts without conflict checks, and builds the
+   * keys and indexes at the end, which halves its time.
    */
   readonly appendedByReplay?: boolean;
 }
@@ -55,26 +56,26 @@ export type ColumnTypes = Readonly<Record<string, string>>;
 type Value = string | number | boolean | null;
 export type Row = Readonly<Record<string, Value>>;
 
-/** What an event says of a row: not its place, which is known, nor its counts. */
+/** The columns that an event handler supplies: all except `place` and the counters. */
 type Filled<Columns> = {
   readonly [Name in keyof Columns as Name extends 'place' ? never : Columns[Name] extends 'count' ? never : Name]: Value;
 };
 export type ByEvent<Result> = {
-  readonly [Type in EventType]?: (event: Extract<DomainEvent, { readonly type: Type }>, about: EventAbout) => Result;
+  readonly [Type in EventType]?: (event: Extract<DomainEvent, { readonly type: Type }>, about: EventContext) => Result;
 };
 
-export interface EventAbout {
-  /** Whose event it is. */
+export interface EventContext {
+  /** The owner of the event's stream. */
   readonly user: UserId;
   /** Milliseconds since the epoch. */
   readonly time: number;
-  /** In the log. */
+  /** The event's position in the log. See `placeOf`. */
   readonly place: number;
 }
 
 export type TableDeclaration<Columns extends ColumnTypes> = Table<Columns, Filled<Columns>, Partial<Filled<Columns>>>;
 
-/** Gives the columns of a declaration their types. */
+/** Declares a table, and type-checks its event handlers against its columns. */
 export function table<const Columns extends ColumnTypes>(declared: TableDeclaration<Columns>): Table {
   return declared as unknown as Table;
 }
@@ -93,7 +94,7 @@ export function sqlOf({ name, columns, key, indexes = {}, uniqueIndexes = {}, fi
   };
 }
 
-/** What the events of a batch come to for one table. Carried out in this order. */
+/** The net effect of a batch on one table. The changes are applied in the order of these fields. */
 export interface RowChanges {
   readonly removed: readonly Row[];
   readonly added: readonly Row[];

@@ -315,7 +315,7 @@ describe('read models', () => {
     const { database } = await copyOfSmall();
     await expect(
       verify((await smallNetwork(createMemoryLog({ eventTypes, random: seededRandom(2) }))).writer.log, database),
-    ).rejects.toThrow(/holds the read models of the log/);
+    ).rejects.toThrow(/contains the read models of the log/);
   });
 
   async function projected() {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { systemClock } from '../../../src/platform/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
-import { claim, ensureLive, refuseDatabaseOfOtherHistory } from '../../../src/projections/runner/checkpoints.ts';
+import { claim, ensureLive, assertSameHistory } from '../../../src/projections/runner/checkpoints.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { bothProjections, usePostgres } from './setup.ts';
@@ -16,19 +16,19 @@ it('a database is refused that shows more than the log holds: what is appended n
   const { database, reach } = await postgres.project(writer.log);
   await writer.register(1);
   await reach(await writer.post(1, 1));
-  await refuseDatabaseOfOtherHistory(database, writer.log, projections);
+  await assertSameHistory(database, writer.log, projections);
   const restored: EventLog = {
     ...writer.log,
     tail: async () => ({ position: { logId: writer.log.id, commit: 1, index: 0 }, time: 0 }),
     commitAt: async () => undefined,
   };
-  await expect(refuseDatabaseOfOtherHistory(database, restored, projections)).rejects.toMatchObject({
+  await expect(assertSameHistory(database, restored, projections)).rejects.toMatchObject({
     code: 'DATABASE_AHEAD_OF_LOG',
-    message: expect.stringMatching(/stand at commit 2, and the log ends with commit 1: .* "npx starling replay --force"/),
+    message: expect.stringMatching(/are at commit 2, but the log ends at commit 1: .* "npx starling replay --force"/),
   });
   // What was swapped out stays as it was, and is nobody's concern.
   await database.query({ text: `update starling.checkpoints set place = place + 10000000, projection = projection || '_old'` });
-  await refuseDatabaseOfOtherHistory(database, restored, projections);
+  await assertSameHistory(database, restored, projections);
 });
 
 it('a server of the log that is behind and does not know it takes no database for one that is ahead', async () => {
@@ -46,7 +46,7 @@ it('a server of the log that is behind and does not know it takes no database fo
     tail: async () => (leads ? writer.log.tail() : { position: before, time: 0 }),
     commitAt: async () => undefined,
   };
-  await refuseDatabaseOfOtherHistory(database, cutOff, projections);
+  await assertSameHistory(database, cutOff, projections);
   leads = false;
   const report = await replay({ projections: bothProjections, log: cutOff, database, clock: systemClock, logger: silentLogger });
   expect(report.projections.map(({ outcome }) => outcome)).toEqual(['equal', 'equal']);
@@ -56,7 +56,7 @@ it('a database of another log is refused', async () => {
   const { database } = await postgres.project(createWriter().log);
   const { log } = createWriter();
   const other: EventLog = { ...log, id: '00000000-0000-4000-8000-000000000001' as EventLog['id'] };
-  await expect(refuseDatabaseOfOtherHistory(database, other, projections)).rejects.toMatchObject({ code: 'DATABASE_OF_ANOTHER_LOG' });
+  await expect(assertSameHistory(database, other, projections)).rejects.toMatchObject({ code: 'DATABASE_OF_ANOTHER_LOG' });
   for (const projection of bothProjections)
     await expect(ensureLive(database, projection, other.id)).rejects.toMatchObject({ code: 'DATABASE_OF_ANOTHER_LOG' });
 });

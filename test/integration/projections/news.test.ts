@@ -21,11 +21,11 @@ test('a node elsewhere is told where a projection stands, and of a replay, witho
 
   const position = await writer.register(1);
   expect(await caughtUp.waitFor(['network'], position, 10_000)).toBe(true);
-  const { told } = caughtUp;
-  expect(told?.get('network')).toEqual(position);
+  const { positions } = caughtUp;
+  expect(positions?.get('network')).toEqual(position);
   await eventually(() => beside.runsHere('network'), 'its own process knows that it runs there');
   expect(caughtUp.runsHere('network')).toBe(false);
 
   await replay({ ...ports, log: writer.log, projections: [networkProjection] });
-  await eventually(() => caughtUp.told !== told, 'what was told before counts no more');
+  await eventually(() => caughtUp.positions !== positions, 'what was told before counts no more');
 });

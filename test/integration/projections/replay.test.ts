@@ -157,7 +157,7 @@ describe('replay', () => {
         clock: systemClock,
         logger: silentLogger,
       }),
-    ).rejects.toThrow(`are of version ${version}, and this Starling makes version ${next.version}`);
+    ).rejects.toThrow(`have version ${version}, but this Starling uses version ${next.version}`);
   });
 
   it('leaves connections to those who read meanwhile', async () => {
@@ -193,7 +193,7 @@ describe('replay', () => {
     expect(report.projections[0]).toMatchObject({
       outcome: 'not-comparable',
       swapped: false,
-      detail: `not comparable: the live rows stand at commit ${position.commit}, and the log ends with commit ${cut}`,
+      detail: `not comparable: the live rows are at commit ${position.commit}, but the log ends at commit ${cut}`,
     });
     expect(outcomes(await rebuild(shorter, database, { force: true }))).toEqual(['not-comparable true', 'not-comparable true']);
   });

@@ -10,7 +10,7 @@ import { createCaughtUp } from '../../../src/projections/runner/caught-up.ts';
 import { createReadModel } from '../../../src/network/read-model.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { watchDatabase } from '../../../src/projections/runner/database-watch.ts';
-import { makeMissingTables } from '../../../src/projections/runner/missing-tables.ts';
+import { recreateMissingTables } from '../../../src/projections/runner/missing-tables.ts';
 import { networkProjection, projections } from '../../../src/network/tables.ts';
 import type { Projection } from '../../../src/projections/projection.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
@@ -41,7 +41,7 @@ const start = async (projection: Projection, log: EventLog, database: Database, 
 /** As a node does. */
 const watch = async ({ database, caughtUp, running }: Projected, { id: logId }: EventLog) => {
   const ports = { database, clock: systemClock, logger: silentLogger };
-  const restore = () => makeMissingTables(database, { ...ports, projections: bothProjections, logId });
+  const restore = () => recreateMissingTables(database, { ...ports, projections: bothProjections, logId });
   const watching = await watchDatabase({ ...ports, caughtUp, projections: running, restore });
   postgres.cleanUp(() => watching.stop());
 };
@@ -212,7 +212,7 @@ describe('a projection', () => {
     const other = createMemoryLog({ eventTypes, random: seededRandom(2) });
     await expect(start(networkProjection, other, database)).rejects.toMatchObject({
       code: 'DATABASE_OF_ANOTHER_LOG',
-      message: expect.stringMatching(/not mounted, or moved\? Then bring it back\. Otherwise give each log a database of its own/),
+      message: expect.stringMatching(/moved or is not mounted, make it available again\. Otherwise give each log its own database/),
     });
   });
 

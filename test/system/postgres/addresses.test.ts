@@ -65,8 +65,8 @@ describe('an address as people have them', () => {
   });
 
   it.each([
-    ['encrypted', '?sslmode=verify-full', /^DATABASE_URL: .*certificate.*: name the authority with sslrootcert=FILE/],
-    ['encrypted', '?sslmode=disable', /^DATABASE_URL: .*no encryption: the server wants TLS: write sslmode=require/],
+    ['encrypted', '?sslmode=verify-full', /^DATABASE_URL: .*certificate.*: set the certificate authority with sslrootcert=FILE/],
+    ['encrypted', '?sslmode=disable', /^DATABASE_URL: .*no encryption: the server requires TLS: add sslmode=require/],
     ['encrypted', '?sslmode=require&sslrootcert=/nowhere', /^DATABASE_URL: sslrootcert .*ENOENT/],
     ['nobody', '', /^DATABASE_URL: no pg_hba.conf entry for host .*: correct the address/],
   ])('says what is wrong with %s%s', async (role, more, message) => {
@@ -78,14 +78,12 @@ describe('an address as people have them', () => {
     await expect(open(`postgresql://plain:x@localhost:${server.port}/postgres`)).rejects.toThrow(
       'DATABASE_URL: password authentication failed for user "plain": correct the address',
     );
-    await expect(open(`postgresql://plain@localhost:${server.port}/postgres`)).rejects.toThrow('and the address has none');
+    await expect(open(`postgresql://plain@localhost:${server.port}/postgres`)).rejects.toThrow('but the URL has none');
   });
 
   it('with several hosts uses the one that takes writes', async () => {
     const only = `postgresql://starling@localhost:${replica.port}/postgres`;
-    await expect(open(only)).rejects.toThrow(
-      /^DATABASE_URL: this server is a read-only replica.*: write the address of the server that takes writes/,
-    );
+    await expect(open(only)).rejects.toThrow(/^DATABASE_URL: this server is a read-only replica.*: use the URL of the primary/);
     const reading = await openDatabase({ url: only }, { logger: silentLogger, readOnly: true });
     await reading.close();
     const database = await open(`postgresql://plain:${password}@localhost:1,localhost:${replica.port},localhost:${server.port}/postgres`);

@@ -100,7 +100,7 @@ describe('the database', () => {
     const { target } = await postgres.createDatabaseAt();
     const proxy = await startCuttableProxy({ path: `${target.host}/.s.PGSQL.5432` });
     const url = `postgres://${target.user}@127.0.0.1:${proxy.port}/${target.database}`;
-    const database = await openDatabase({ url }, { logger: silentLogger, answerMs: 3_000 });
+    const database = await openDatabase({ url }, { logger: silentLogger, responseTimeoutMs: 3_000 });
     postgres.cleanUp(async () => {
       await proxy.close();
       await database.close();
@@ -125,7 +125,7 @@ describe('the database', () => {
     const { target } = await postgres.createDatabaseAt();
     const proxy = await startCuttableProxy({ path: `${target.host}/.s.PGSQL.5432` });
     const url = `postgres://${target.user}@127.0.0.1:${proxy.port}/${target.database}`;
-    const database = await openDatabase({ url }, { logger: silentLogger, answerMs: 1_000 });
+    const database = await openDatabase({ url }, { logger: silentLogger, responseTimeoutMs: 1_000 });
     postgres.cleanUp(async () => {
       await proxy.close();
       await database.close();

@@ -4,7 +4,11 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { systemClock } from '../../../src/platform/clock.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
-import { startEmbeddedPostgres, postgresRestartPauseMs, postgresWellAfterMs } from '../../../src/projections/postgres/embedded/server.ts';
+import {
+  startEmbeddedPostgres,
+  postgresRestartPauseMs,
+  postgresHealthyAfterMs,
+} from '../../../src/projections/postgres/embedded/server.ts';
 import { findPostgresBinaries } from '../../../src/projections/postgres/embedded/binaries.ts';
 import { findPackagedPostgres } from '../../../src/projections/postgres/embedded/packaged-binaries.ts';
 import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
@@ -158,9 +162,7 @@ describe('the embedded PostgreSQL', () => {
     const directory = await withFiles();
     await (await start(directory)).stop();
     await writeFile(join(directory, 'cluster', 'global', 'pg_control'), '');
-    await expect(start(directory)).rejects.toThrow(
-      /PANIC: .*\nIf its files are damaged, move the folder of PostgreSQL away and start again/s,
-    );
+    await expect(start(directory)).rejects.toThrow(/PANIC: .*\nIf its files are damaged, move the PostgreSQL folder away and start again/s);
   });
 
   it.skipIf(process.getuid?.() !== 0)('says to root as whom to run on files of another user', async () => {
@@ -225,7 +227,7 @@ describe('the embedded PostgreSQL', () => {
     for (let death = 0; death < 3; death++) await kill();
     expect(pauses).toEqual([postgresRestartPauseMs, 2 * postgresRestartPauseMs]);
     for (let death = 0; death < 3; death++) {
-      ahead += postgresWellAfterMs + 1;
+      ahead += postgresHealthyAfterMs + 1;
       await kill();
     }
     expect(pauses).toHaveLength(2);

@@ -42,7 +42,7 @@ describe.skipIf(binary === undefined)('behind PgBouncer (skipped where it is not
 
   it.each(['transaction', 'statement'] as const)('says what to do about %s mode', async (mode) => {
     await expect(openDatabase({ url: await behind(mode) }, { logger: silentLogger })).rejects.toThrow(
-      `PgBouncer stands before this PostgreSQL, in ${mode} mode, and Starling needs sessions of its own: set pool_mode=session`,
+      `PgBouncer in ${mode} mode, but Starling needs dedicated sessions: set pool_mode=session`,
     );
   });
 });

@@ -77,7 +77,7 @@ describe('openDataDirectory', () => {
     await symlink('circle', join(path, 'circle'));
     await expect(openDataDirectory(join(path, 'file'))).rejects.toThrow(/cannot be used: it is not a directory/);
     await expect(openDataDirectory(join(path, 'file', 'below'))).rejects.toThrow(/cannot be used: it is not a directory/);
-    await expect(openDataDirectory(join(path, 'circle'))).rejects.toThrow(/cannot be used: .*(circle|not a directory)/);
+    await expect(openDataDirectory(join(path, 'circle'))).rejects.toThrow(/cannot be used: .*(loop|not a directory)/);
   });
 
   it('says so when this user may not use it', async () => {

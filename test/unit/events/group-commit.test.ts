@@ -171,7 +171,7 @@ describe('group commit', () => {
     expect(two).toMatchObject({ reason: { code: 'LOG_UNAVAILABLE' } });
     expect(() => disk.appends.assertRunning()).toThrow(LogUnavailable);
     expect(disk.stopped).toHaveLength(1);
-    await expect(disk.appends.append(c, 'no-stream', [commit])).rejects.toThrow('start the process again');
+    await expect(disk.appends.append(c, 'no-stream', [commit])).rejects.toThrow('restart the process');
     await disk.appends.close();
     expect(disk.started).toHaveLength(1);
   });

@@ -96,7 +96,7 @@ describe('waiting until projections have caught up', () => {
     const { stands, polls, caughtUp } = withPolls();
     caughtUp.advanced('network', at(9));
     caughtUp.databaseLost();
-    caughtUp.databaseBack();
+    caughtUp.databaseRestored();
     stands.network = 7;
     expect(await caughtUp.waitFor(['network'], at(8), 100)).toBe(false);
     expect(polls()).toBeGreaterThan(0);
@@ -113,7 +113,7 @@ describe('waiting until projections have caught up', () => {
     caughtUp.advanced('network', at(9));
     await clock.advance(1_000);
     expect(await Promise.race([wait, Promise.resolve('still waiting')])).toBe('still waiting');
-    caughtUp.databaseBack();
+    caughtUp.databaseRestored();
     await clock.advance(caughtUpHintedPollMs);
     expect(await Promise.race([wait, Promise.resolve('still waiting')])).toBe(true);
     caughtUp.close();
@@ -127,7 +127,7 @@ describe('waiting until projections have caught up', () => {
     const wait = caughtUp.waitFor(['network'], at(8), 60_000);
     await clock.advance(0);
     caughtUp.databaseLost();
-    caughtUp.databaseBack();
+    caughtUp.databaseRestored();
     answer(at(9));
     await clock.advance(0);
     expect(await Promise.race([wait, Promise.resolve('still waiting')])).toBe('still waiting');

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { rest, pauseMsAfter } from '../../../src/projections/runner/pauses.ts';
+import { pause, pauseMsAfter } from '../../../src/projections/runner/pauses.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 import { statisticsProjection } from '../../../src/projections/statistics/projection.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
@@ -16,7 +16,7 @@ test('while nobody waits, a projection lets more events gather, and goes on soon
   const clock = createManualClock();
   let isAwaited = false;
   let rested = false;
-  const resting = rest(networkProjection, clock, () => pauseMsAfter(networkProjection, 40, isAwaited), new AbortController().signal).then(
+  const resting = pause(networkProjection, clock, () => pauseMsAfter(networkProjection, 40, isAwaited), new AbortController().signal).then(
     () => (rested = true),
   );
   await clock.advance(10);

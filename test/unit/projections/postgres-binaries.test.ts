@@ -63,8 +63,8 @@ it('opens files with the version that made them alone', async () => {
   expect(await chosen(environment, cluster)).toEqual([packaged.major, join(packaged.root, 'native', 'bin')]);
   await writeFile(join(cluster, 'PG_VERSION'), '14\n');
   await expect(chosen(environment, cluster)).rejects.toThrow(
-    `${cluster} was made by PostgreSQL 14, and only that version can open it. Here is 16 in ${conda}, 15 in ${debian}, ${packaged.major} from npm. ` +
-      'Install PostgreSQL 14, or name the folder of its programs in STARLING_POSTGRES_BIN.',
+    `${cluster} was created by PostgreSQL 14, and only that version can open it. Versions found: 16 in ${conda}, 15 in ${debian}, ${packaged.major} from npm. ` +
+      'Install PostgreSQL 14, or set STARLING_POSTGRES_BIN to the folder that contains its binaries.',
   );
 });
 
@@ -82,7 +82,7 @@ it('takes the one that came with npm also by its folder, though nobody has made 
 it('refuses a named folder that has none, or one that is too old', async () => {
   await install('usr/lib/postgresql/15/bin', '15.18');
   await expect(chosen({ STARLING_POSTGRES_BIN: root })).rejects.toThrow(
-    `STARLING_POSTGRES_BIN=${root} has no PostgreSQL that runs: name the folder that has the programs postgres and initdb`,
+    `STARLING_POSTGRES_BIN=${root} does not contain a working PostgreSQL: set it to the folder that contains postgres and initdb`,
   );
   const old = await install('old', '13.2');
   await expect(chosen({ STARLING_POSTGRES_BIN: old })).rejects.toThrow(

@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import type { EventAbout } from '../../../projections/tables/table.ts';
+import type { EventContext } from '../../../projections/tables/table.ts';
 import { entitiesOf } from '../../../text/entities.ts';
 import { isPublic } from './details.ts';
 import type { PostCreated } from './events.ts';
@@ -21,8 +21,8 @@ type ValueOf<Name extends Part> = NonNullable<ReturnType<(typeof partsOfPost)[Na
 /** For `addedBy` of a table. `rowsOf` gets the first of these parts that the post has. */
 export function rowsIfPostHas<Name extends Part, Rows>(
   names: readonly Name[],
-  rowsOf: (post: PostCreated, about: EventAbout, part: ValueOf<Name>) => Rows,
-): (post: PostCreated, about: EventAbout) => Rows | [] {
+  rowsOf: (post: PostCreated, about: EventContext, part: ValueOf<Name>) => Rows,
+): (post: PostCreated, about: EventContext) => Rows | [] {
   return (post, about) => {
     for (const name of names) {
       const part = partsOfPost[name](post);

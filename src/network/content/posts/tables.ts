@@ -3,7 +3,7 @@ import { profileImageKinds } from '../../identity/accounts/events.ts';
 import { createdAtOf } from './history.ts';
 import { isPublicOrUnlisted, isPublic } from './details.ts';
 import type { PostContent } from './events.ts';
-import type { EventAbout } from '../../../projections/tables/table.ts';
+import type { EventContext } from '../../../projections/tables/table.ts';
 import { changedHandles } from '../edits/events.ts';
 import { entitiesOf } from '../../../text/entities.ts';
 
@@ -103,7 +103,7 @@ export const historyDates = readModelTable({
   onAccountDeletion: { keepBecause: 'it does not identify any user' },
 });
 
-const imagesOf = ({ postId, details }: PostContent, { user }: EventAbout) =>
+const imagesOf = ({ postId, details }: PostContent, { user }: EventContext) =>
   details?.media?.map(({ id }) => ({
     id,
     ended: null,

@@ -3,7 +3,7 @@ import { placeText } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { readModelTable } from '../../model/table.ts';
-import type { EventAbout } from '../../../projections/tables/table.ts';
+import type { EventContext } from '../../../projections/tables/table.ts';
 import { live } from '../../model/live-schema.ts';
 import { rewordingsOf } from '../../content/polls/versions.ts';
 import type { PostId } from '../../model/post-id.ts';
@@ -11,7 +11,7 @@ import type { PostId } from '../../model/post-id.ts';
 /** The event does not list its recipients. It adds one template row, which `completedBy` expands to one row per recipient. */
 const templateRow =
   (kind: string) =>
-  ({ postId }: { readonly postId: PostId }, { user, time, place }: EventAbout) => ({
+  ({ postId }: { readonly postId: PostId }, { user, time, place }: EventContext) => ({
     post_id: postId,
     recipient: user,
     cause: String(place),

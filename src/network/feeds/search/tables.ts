@@ -1,5 +1,5 @@
 import { readModelTable } from '../../model/table.ts';
-import type { EventAbout } from '../../../projections/tables/table.ts';
+import type { EventContext } from '../../../projections/tables/table.ts';
 import { createdAtOf } from '../../content/posts/history.ts';
 import { isPublic } from '../../content/posts/details.ts';
 import { timeOfPost } from '../../model/post-id.ts';
@@ -101,13 +101,13 @@ export const userWords = readModelTable({
 });
 
 /** The columns that an edit changes. An edit only includes the poll if it changed. */
-function editableWords({ postId, text, details }: PostContent, { user }: EventAbout) {
+function editableWords({ postId, text, details }: PostContent, { user }: EventContext) {
   if (!isPublic(details)) return [];
   const words = [authorWord(user), ...wordsOf(visibleText(text, details)), ...propertyTerms({ ...details, text })].join(' ');
   return [{ post_id: postId, words, ...(details?.poll && { poll_words: wordsOf(details.poll.options.join(' ')).join(' ') }) }];
 }
 
-function wordsOfPost(post: PostCreated, about: EventAbout) {
+function wordsOfPost(post: PostCreated, about: EventContext) {
   const { postId, inReplyTo, details, history } = post;
   const isReply = Boolean(inReplyTo ?? history?.parentUnavailable);
   const properties = propertyTerms({ isReply, hasPoll: Boolean(details?.poll), hasQuote: Boolean(details?.quote) });

@@ -100,7 +100,7 @@ export class TimelinePages implements Hydration {
   }
 
   async attachCache(loaders: CacheConsumer): Promise<void> {
-    if (this.#ports.caughtUp.told === undefined) return;
+    if (this.#ports.caughtUp.positions === undefined) return;
     const index = await this.#currentIndex();
     if (index === undefined) return;
     const { position } = index;
@@ -150,18 +150,18 @@ export class TimelinePages implements Hydration {
 
   #announcedPosition(index: TimelineIndex): Position | undefined {
     const { caughtUp, clock } = this.#ports;
-    const { told } = caughtUp;
+    const { positions } = caughtUp;
     const checked = this.#checked;
-    if (told === undefined || checked?.told !== told || checked.index !== index) return undefined;
+    if (positions === undefined || checked?.told !== positions || checked.index !== index) return undefined;
     if (this.#updater.isWaiting && !caughtUp.runsHere('network') && clock.monotonicMs() - checked.at > checkpointPollMs) return undefined;
-    const position = told.get('network');
+    const position = positions.get('network');
     return position && comparePositions(position, checked.position) > 0 ? position : checked.position;
   }
 
   /** Undefined if a replay has replaced the tables, or a database crash has lost rows. */
   async #queryPosition(index: TimelineIndex): Promise<Position | undefined> {
     const {
-      caughtUp: { told },
+      caughtUp: { positions },
       clock,
     } = this.#ports;
     const [updater, before] = [this.#updater, index.position!];
@@ -169,8 +169,8 @@ export class TimelinePages implements Hydration {
     if (checkpoint?.generation !== index.generation) updater.reload(index);
     const position = positionOrNull(before.logId, checkpoint?.place ?? null);
     const isValid = updater.index === index && position !== null && comparePositions(position, before) >= 0;
-    if (this.#checked?.told !== told) updater.cache = undefined;
-    this.#checked = isValid ? { index, told, position, at: clock.monotonicMs() } : undefined;
+    if (this.#checked?.told !== positions) updater.cache = undefined;
+    this.#checked = isValid ? { index, told: positions, position, at: clock.monotonicMs() } : undefined;
     return this.#checked?.position;
   }
 

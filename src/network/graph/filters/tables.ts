@@ -1,5 +1,5 @@
 import { readModelTable } from '../../model/table.ts';
-import type { EventAbout } from '../../../projections/tables/table.ts';
+import type { EventContext } from '../../../projections/tables/table.ts';
 import type { FilterKeywordSaved, FilterSaved } from './events.ts';
 import { patternOf, patternOfKeyword } from './patterns.ts';
 
@@ -44,7 +44,7 @@ const filters = readModelTable({
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
-function filterRow({ filterId, title, action, contexts, expiresAt }: FilterSaved, { user }: EventAbout) {
+function filterRow({ filterId, title, action, contexts, expiresAt }: FilterSaved, { user }: EventContext) {
   return { user_id: user, id: filterId, title, action, contexts: contexts.join(' '), expires_at: expiresAt };
 }
 
@@ -69,7 +69,7 @@ const filterKeywords = readModelTable({
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
-function keywordRow({ filterId, id, keyword, wholeWord }: FilterKeywordSaved, { user }: EventAbout) {
+function keywordRow({ filterId, id, keyword, wholeWord }: FilterKeywordSaved, { user }: EventContext) {
   return { user_id: user, filter_id: filterId, id, keyword, whole_word: wholeWord, pattern: patternOfKeyword({ keyword, wholeWord }) };
 }
 

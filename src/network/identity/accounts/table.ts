@@ -1,6 +1,6 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
 import { readModelTable } from '../../model/table.ts';
-import type { EventAbout } from '../../../projections/tables/table.ts';
+import type { EventContext } from '../../../projections/tables/table.ts';
 
 /** All registered users, including suspended and deleted ones. */
 export const users = readModelTable({
@@ -64,12 +64,12 @@ export const users = readModelTable({
   onAccountDeletion: 'by-feature',
 });
 
-function withoutSessions({ user, place }: EventAbout) {
+function withoutSessions({ user, place }: EventContext) {
   return { id: user, sessions_from: place, kept_session: null };
 }
 
 /** Selects the rows of the event's user, in tables keyed by `user_id`. */
-export const rowsOfUser = (_: unknown, { user }: EventAbout) => ({ user_id: user });
+export const rowsOfUser = (_: unknown, { user }: EventContext) => ({ user_id: user });
 
 export const recoveryCodes = readModelTable({
   name: 'recovery_codes',

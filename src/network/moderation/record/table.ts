@@ -1,6 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import { readModelTable } from '../../model/table.ts';
-import type { EventAbout, Row } from '../../../projections/tables/table.ts';
+import type { EventContext, Row } from '../../../projections/tables/table.ts';
 import { byCommandLine } from '../decisions/events.ts';
 
 /** Every staff action, whether it came from an API or from the command line. */
@@ -51,12 +51,12 @@ export const record = readModelTable({
   onAccountDeletion: 'by-feature',
 });
 
-function entry(kind: string, { user, time }: EventAbout, fields?: Row) {
+function entry(kind: string, { user, time }: EventContext, fields?: Row) {
   const defaults = { by_id: null, decision_id: null, post_id: null, report_id: null, measures: '', rule: '', words: '', until: null };
   return { at: time, kind, user_id: user, people: null, ...defaults, ...fields };
 }
 
 /** An event from the command line is the first of its commit. A later one is the effect of a decision, which has its own entry. */
-function fromCommandLine(kind: string, about: EventAbout, fields?: Row) {
+function fromCommandLine(kind: string, about: EventContext, fields?: Row) {
   return about.place % limits.eventsPerCommitMax === 0 ? entry(kind, about, fields) : [];
 }

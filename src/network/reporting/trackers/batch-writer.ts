@@ -1,5 +1,5 @@
 import type { Database, Session } from '../../../projections/postgres/database.ts';
-import { isAboutData } from '../../../projections/postgres/failures.ts';
+import { isDataError } from '../../../projections/postgres/failures.ts';
 import { Matcher } from './matcher.ts';
 import type { Batch, SourceName } from './message.ts';
 
@@ -58,7 +58,7 @@ export class BatchWriter {
       return await this.storeAtomically(batch);
     } catch (error) {
       const { messages } = batch;
-      if (!isAboutData(error) || messages.length === 0) throw error;
+      if (!isDataError(error) || messages.length === 0) throw error;
       // The database rejected a message. Bisect the batch to drop that one and store the rest.
       if (messages.length === 1) return this.storeAtomically({ ...batch, messages: [], dropped: batch.dropped + 1 });
       const half = Math.ceil(messages.length / 2);

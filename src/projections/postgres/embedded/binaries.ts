@@ -3,57 +3,58 @@ import { join } from 'node:path';
 import { installedPostgres, postgresIn } from './installed-binaries.ts';
 import type { InstalledPostgres } from './installed-binaries.ts';
 import { findPackagedPostgres, linkPackagedPostgres, packageOfPrograms, platform } from './packaged-binaries.ts';
-import { withoutFiles } from './run-binaries.ts';
+import { dataLossWarning } from './run-binaries.ts';
 import type { PostgresBinaries } from './run-binaries.ts';
 
-/** The oldest version that works. */
+/** The oldest supported major version. */
 const postgresMajorMin = 14;
 
 /**
- * The programs of a PostgreSQL: of the one that STARLING_POSTGRES_BIN names, or else one that is installed, or else the one that came with npm.
- * `cluster`: files that it shall open. Only the major version that made them can do that. `libraries`: a folder for links that npm's may need.
- * @throws {Error} with the cure.
+ * Finds the PostgreSQL binaries. Tries STARLING_POSTGRES_BIN, then installed versions, then the npm package.
+ * If `cluster` is an existing data directory, only the major version that created it qualifies. `libraries` is a folder for any symlinks
+ * that the npm package needs.
+ * @throws {Error} with a suggested fix.
  */
 export async function findPostgresBinaries(
   environment: NodeJS.ProcessEnv,
   { cluster, libraries, root }: { cluster?: string; libraries?: string; root?: string } = {},
 ): Promise<PostgresBinaries> {
-  const madeBy = cluster && (await readFile(join(cluster, 'PG_VERSION'), 'utf8').catch(() => undefined))?.trim();
-  const fits = (major: number) => (madeBy === undefined ? major >= postgresMajorMin : String(major) === madeBy);
+  const clusterVersion = cluster && (await readFile(join(cluster, 'PG_VERSION'), 'utf8').catch(() => undefined))?.trim();
+  const isCompatible = (major: number) => (clusterVersion === undefined ? major >= postgresMajorMin : String(major) === clusterVersion);
 
   const folder = environment['STARLING_POSTGRES_BIN'];
   const chosenPackage = folder ? await packageOfPrograms(folder) : undefined;
-  if (chosenPackage !== undefined && fits(chosenPackage.major)) return linkPackagedPostgres(chosenPackage, libraries);
+  if (chosenPackage !== undefined && isCompatible(chosenPackage.major)) return linkPackagedPostgres(chosenPackage, libraries);
   const chosen = chosenPackage === undefined ? await chosenPostgres(folder) : undefined;
-  if (chosen !== undefined && fits(chosen.major)) return binariesOf(chosen);
+  if (chosen !== undefined && isCompatible(chosen.major)) return binariesOf(chosen);
   const others: string[] = [];
   for await (const installed of installedPostgres(environment['PATH'], root)) {
-    if (fits(installed.major)) return binariesOf(installed);
+    if (isCompatible(installed.major)) return binariesOf(installed);
     others.push(`${installed.major} in ${installed.folder}`);
   }
   const packaged = await findPackagedPostgres();
-  if (packaged !== undefined && fits(packaged.major)) return linkPackagedPostgres(packaged, libraries);
+  if (packaged !== undefined && isCompatible(packaged.major)) return linkPackagedPostgres(packaged, libraries);
 
-  if (madeBy === undefined)
+  if (clusterVersion === undefined)
     throw new Error(
-      `there is no PostgreSQL here, and npm has installed none for ${platform}: install PostgreSQL ${postgresMajorMin} or later, ` +
-        'or set DATABASE_URL to use one that runs elsewhere',
+      `PostgreSQL was not found, and npm did not install a build for ${platform}: install PostgreSQL ${postgresMajorMin} or later, ` +
+        'or set DATABASE_URL to use an external server',
     );
   if (packaged !== undefined) others.push(`${packaged.major} from npm`);
   throw new Error(
-    `${cluster} was made by PostgreSQL ${madeBy}, and only that version can open it. Here is ${others.join(', ') || 'none'}. ` +
-      `Install PostgreSQL ${madeBy}, or name the folder of its programs in STARLING_POSTGRES_BIN. ` +
-      `Or move ${cluster} away and start again: ${withoutFiles}.`,
+    `${cluster} was created by PostgreSQL ${clusterVersion}, and only that version can open it. Versions found: ${others.join(', ') || 'none'}. ` +
+      `Install PostgreSQL ${clusterVersion}, or set STARLING_POSTGRES_BIN to the folder that contains its binaries. ` +
+      `Or move ${cluster} away and start again: ${dataLossWarning}.`,
   );
 }
 
-/** @throws {Error} when it cannot be used: somebody wanted this one. */
+/** @throws {Error} if the folder is unusable. The operator chose it explicitly, so there is no fallback. */
 async function chosenPostgres(folder: string | undefined): Promise<InstalledPostgres | undefined> {
   if (!folder) return undefined;
   const found = await postgresIn(folder);
   if (found === undefined)
     throw new Error(
-      `STARLING_POSTGRES_BIN=${folder} has no PostgreSQL that runs: name the folder that has the programs postgres and initdb`,
+      `STARLING_POSTGRES_BIN=${folder} does not contain a working PostgreSQL: set it to the folder that contains postgres and initdb`,
     );
   if (found.major < postgresMajorMin)
     throw new Error(`STARLING_POSTGRES_BIN=${folder} has PostgreSQL ${found.major}, but ${postgresMajorMin} or later is needed`);

@@ -10,8 +10,8 @@ export interface InstalledPostgres {
   readonly major: number;
 }
 
-/** Where packages of systems put each version. */
-const places = [
+/** Where system packages install each version. */
+const installLocations = [
   { parent: 'usr/lib/postgresql', name: /^(\d+)$/ }, // Debian, Ubuntu
   { parent: 'usr', name: /^pgsql-(\d+)$/ }, // Red Hat, with the packages of postgresql.org
   { parent: 'opt/homebrew/opt', name: /^postgresql@(\d+)$/ }, // Homebrew
@@ -19,14 +19,14 @@ const places = [
   { parent: 'home/linuxbrew/.linuxbrew/opt', name: /^postgresql@(\d+)$/ },
 ];
 
-/** Those on PATH, in its order, then those that packages have installed, newest first. `root`: where the file system begins. */
+/** Yields the installations on PATH in order, then those from system packages, newest first. `root` is the file system root to search. */
 export async function* installedPostgres(path = '', root = '/'): AsyncGenerator<InstalledPostgres> {
   for (const entry of path.split(delimiter).filter(Boolean)) {
     const found = await postgresIn(entry);
     if (found !== undefined) yield found;
   }
   const found = await Promise.all(
-    places.map(async ({ parent, name }) => {
+    installLocations.map(async ({ parent, name }) => {
       const names = await readdir(join(root, parent)).catch(() => []);
       return names.flatMap((each) => {
         const version = name.exec(each)?.[1];
@@ -37,7 +37,7 @@ export async function* installedPostgres(path = '', root = '/'): AsyncGenerator<
   for (const each of found.flat().toSorted((a, b) => b.major - a.major)) if (await hasPrograms(each.folder)) yield each;
 }
 
-/** Asks the program itself for its version. Undefined when there is none that runs. */
+/** Runs `postgres --version` in a folder. Returns undefined if there is no working binary. */
 export async function postgresIn(name: string): Promise<InstalledPostgres | undefined> {
   const folder = resolve(name);
   if (!(await hasPrograms(folder))) return undefined;

@@ -5,12 +5,12 @@ import { promisify } from 'node:util';
 import type { Clock } from '../../../platform/clock.ts';
 import type { Logger } from '../../../platform/logger.ts';
 
-/** How long each way of stopping the embedded PostgreSQL (fast, immediate, by force) gets before the next one. */
+/** How long to wait for each shutdown mode (fast, immediate, SIGKILL) before escalating. */
 const postgresStopMs = 10_000;
 
 /**
- * Stops a server that an earlier process of ours left behind when it was killed, and removes a lock file that would stop the next one although its
- * process number has gone to somebody else. The caller holds the data directory, so no server in there belongs to anybody alive.
+ * Stops a server that a killed Starling process left running. Also removes stale lock files whose pid has been reused, which would prevent
+ * a new server from starting. The caller holds the data directory's lock, so any server in it is an orphan.
  */
 export async function stopOrphan(cluster: string, socketFolder: string, options: { clock: Clock; logger: Logger }): Promise<void> {
   for (const lockFile of [join(cluster, 'postmaster.pid'), join(socketFolder, '.s.PGSQL.5432.lock')]) {
@@ -18,7 +18,7 @@ export async function stopOrphan(cluster: string, socketFolder: string, options:
     if (pid === undefined || !isAlive(pid)) continue;
     if (await runsIn(pid, cluster)) {
       options.logger.warn({ pid }, 'stopping a PostgreSQL that an earlier process left behind');
-      // A zombie whose parent never collects it is as good as gone: it has no folder any more.
+      // A zombie process counts as exited. It has no working directory, so `runsIn` is false.
       await stopPostmaster(pid, options.clock, async () => !isAlive(pid) || !(await runsIn(pid, cluster)));
     } else {
       await rm(lockFile, { force: true });
@@ -26,7 +26,7 @@ export async function stopOrphan(cluster: string, socketFolder: string, options:
   }
 }
 
-/** Fast shutdown, then immediate, then by force; each is waited for. Resolves when the process is gone. */
+/** Escalates from a fast shutdown to an immediate one and then to SIGKILL, until the process exits. */
 export async function stopPostmaster(pid: number, clock: Clock, exited: () => boolean | Promise<boolean>): Promise<void> {
   for (const signal of ['SIGINT', 'SIGQUIT', 'SIGKILL'] as const) {
     send(pid, signal);
@@ -38,7 +38,7 @@ export async function stopPostmaster(pid: number, clock: Clock, exited: () => bo
   }
 }
 
-/** The process number in the first line of a lock file of PostgreSQL; a socket's lock file may hold it negated. */
+/** Reads the pid from the first line of a PostgreSQL lock file. It may be negated in a socket's lock file. */
 async function pidIn(lockFile: string): Promise<number | undefined> {
   const text = await readFile(lockFile, 'utf8').catch(() => '');
   const pid = Math.abs(Number.parseInt(text, 10));

@@ -6,32 +6,33 @@ import { exists } from '../../../platform/disk/exists.ts';
 import { folderForSocket } from '../../../platform/disk/socket-path.ts';
 import { findPostgresBinaries } from './binaries.ts';
 import type { PostgresBinaries } from './run-binaries.ts';
-import { initialiseCluster } from './data-files.ts';
+import { initializeCluster } from './data-files.ts';
 import { stopOrphan, stopPostmaster } from './orphan.ts';
 import { collectOutput, explainFailure, spawnUnprivileged } from './run-binaries.ts';
 
-/** A server that lived as long was well: its death is the first of a row. */
-export const postgresWellAfterMs = 10_000;
+/** A server that has run for this long is considered healthy, which resets the restart backoff. */
+export const postgresHealthyAfterMs = 10_000;
 
-/** Pause before a server that died again, soon after its start, is started once more, doubled with each death: on a full disk it dies each time. */
+/** The initial delay of the exponential backoff for a server that keeps crashing, as it does on a full disk. */
 export const postgresRestartPauseMs = 1_000;
 const postgresRestartPauseMaxMs = 30_000;
 
-/** The embedded PostgreSQL accepts connections within this time, also when it has to recover first. */
+/** The startup timeout, which includes time for crash recovery. */
 const postgresStartMs = 60_000;
 
 export interface EmbeddedPostgres {
-  /** `host` is the folder of the Unix socket, which its owner alone can open; there is no TCP port. */
+  /** `host` is the folder of the Unix socket, which only its owner can access. There is no TCP port. */
   readonly connection: { readonly host: string; readonly user: string; readonly database: string };
-  /** Of the server that runs now; it changes when the server had to be restarted. */
+  /** The pid of the current server, which changes after a restart. */
   pid(): number | undefined;
-  /** How often the server died by itself and was started again. */
+  /** The number of restarts after an unexpected exit. */
   restarts(): number;
-  /** Ends sessions, shuts down and waits for the end, by force if need be. */
+  /** Shuts the server down, by force if necessary, and waits for it to exit. */
   stop(): Promise<void>;
 }
 
-// fsync and synchronous_commit stay on: sessions live here too. No replication, no parallel workers: one machine, short queries.
+// fsync and synchronous_commit stay on, because sessions are stored here too. A single machine with short queries needs no replication or
+// parallel workers.
 const settings: Readonly<Record<string, string>> = {
   listen_addresses: '',
   unix_socket_permissions: '0700',
@@ -44,9 +45,9 @@ const settings: Readonly<Record<string, string>> = {
   max_wal_senders: '0',
   max_wal_size: '1GB',
   checkpoint_timeout: '15min',
-  // Index-only scans, which lists live on, need pages that a vacuum has seen.
+  // Pagination relies on index-only scans, which need recently vacuumed pages.
   autovacuum_naptime: '15s',
-  // By default autovacuum takes a core for seconds. It cannot rest while it sorts a sample, so samples are as small as those of a replay.
+  // By default, autovacuum occupies a core for seconds. Sorting a sample cannot be throttled, so use the same small samples as a replay.
   autovacuum_vacuum_cost_delay: '10ms',
   default_statistics_target: '10',
   jit: 'off',
@@ -54,27 +55,27 @@ const settings: Readonly<Record<string, string>> = {
   max_logical_replication_workers: '0',
   max_worker_processes: '2',
   random_page_cost: '1.1',
-  // Statements and details would put what users wrote into a log.
+  // Logged statements and error details would contain user content.
   log_min_error_statement: 'panic',
   log_error_verbosity: 'terse',
   log_min_messages: 'warning',
   log_checkpoints: 'off',
 };
-/** What PostgreSQL knows from version 18 on. */
+/** Settings that exist only in PostgreSQL 18 and later. */
 const settingsFrom18: Readonly<Record<string, string>> = { io_method: 'sync' };
 
 /**
- * Runs a real PostgreSQL of our own below `directory` (`cluster/` holds its files). The caller holds the lock of the data directory: a server that
- * is found running in there is taken for an orphan and stopped.
- * @throws {Error} with a cure, when it cannot be initialised or started.
+ * Starts and supervises a PostgreSQL server whose data is in `directory/cluster`. The caller must hold the data directory's lock, because
+ * any server that is already running there is stopped as an orphan.
+ * @throws {Error} with a suggested fix if the server cannot be initialized or started.
  */
 export async function startEmbeddedPostgres(options: {
   directory: string;
   logger: Logger;
   clock: Clock;
-  /** Names the folders where programs are: PATH and STARLING_POSTGRES_BIN. */
+  /** Supplies PATH and STARLING_POSTGRES_BIN, for finding the binaries. */
   environment: NodeJS.ProcessEnv;
-  /** Called when a process of PostgreSQL has been started and is being waited for; perhaps more than once. */
+  /** Called whenever a PostgreSQL process has been spawned during startup, before waiting for it. */
   onLaunch?: () => void;
 }): Promise<EmbeddedPostgres> {
   const { logger, clock, onLaunch } = options;
@@ -83,43 +84,43 @@ export async function startEmbeddedPostgres(options: {
   await mkdir(directory, { recursive: true, mode: 0o700 });
   const binaries = await findPostgresBinaries(options.environment, { cluster, libraries: join(directory, 'libraries') });
   const host = await createSocketFolder(directory);
-  await initialiseCluster(binaries, cluster, onLaunch);
+  await initializeCluster(binaries, cluster, onLaunch);
   await stopOrphan(cluster, host, { clock, logger });
 
   let running = await startServer(binaries, cluster, host, clock, onLaunch);
   let restarts = 0;
   const stopping = new AbortController();
   let restarting: Promise<void> = Promise.resolve();
-  /** In a row: tries that came to nothing, or to a server that died soon. */
+  /** The number of consecutive restarts that failed or were soon followed by a crash. */
   let failures = 0;
 
-  const superviseFrom = (server: Server) => {
+  const supervise = (server: Server) => {
     const startedAt = clock.monotonicMs();
     void server.exited.then(() => {
       if (stopping.signal.aborted) return;
-      if (clock.monotonicMs() - startedAt > postgresWellAfterMs) failures = 0;
-      logger.error({ pid: server.pid, output: server.output() }, 'PostgreSQL ended by itself');
+      if (clock.monotonicMs() - startedAt > postgresHealthyAfterMs) failures = 0;
+      logger.error({ pid: server.pid, output: server.output() }, 'PostgreSQL exited unexpectedly');
       restarting = restart();
     });
   };
-  // Without end: what it dies of, such as a full disk, may be cured while this process goes on.
+  // Retry forever, because the cause (such as a full disk) may be fixed while this process is running.
   const restart = async () => {
     while (!stopping.signal.aborted) {
-      await clock.sleep(pauseAfter(failures++), stopping.signal);
+      await clock.sleep(backoffMs(failures++), stopping.signal);
       if (stopping.signal.aborted) return;
       try {
         await stopOrphan(cluster, host, { clock, logger });
         running = await startServer(binaries, cluster, host, clock);
         restarts += 1;
-        logger.warn({ pid: running.pid, restarts }, 'PostgreSQL started again');
-        superviseFrom(running);
+        logger.warn({ pid: running.pid, restarts }, 'PostgreSQL restarted');
+        supervise(running);
         return;
       } catch (cause) {
-        logger.error({ error: String(cause) }, 'PostgreSQL could not be started again');
+        logger.error({ error: String(cause) }, 'PostgreSQL could not be restarted');
       }
     }
   };
-  superviseFrom(running);
+  supervise(running);
 
   return {
     connection: connectionAt(host),
@@ -133,12 +134,12 @@ export async function startEmbeddedPostgres(options: {
   };
 }
 
-/** None after the first failure; each further one doubles it. */
-function pauseAfter(failures: number): number {
+/** The first restart is immediate, and later ones back off exponentially. */
+function backoffMs(failures: number): number {
   return failures === 0 ? 0 : Math.min(postgresRestartPauseMs * 2 ** (failures - 1), postgresRestartPauseMaxMs);
 }
 
-/** How to reach the one that another process runs below `directory`; undefined when none was ever made there. */
+/** Returns the connection settings for a server that another process runs in `directory`, or undefined if it has no cluster. */
 export async function findEmbeddedPostgres(directory: string): Promise<EmbeddedPostgres['connection'] | undefined> {
   if (!(await exists(join(resolve(directory), 'cluster', 'PG_VERSION')))) return undefined;
   return connectionAt(await socketFolderOf(resolve(directory)));
@@ -167,7 +168,7 @@ interface Server {
   output(): string;
 }
 
-/** Starts the server and waits until it accepts connections. Tries again while the processes of one that was killed are still going away. */
+/** Starts the server and waits until it accepts connections. Retries while the backends of a killed server are still exiting. */
 async function startServer(
   binaries: PostgresBinaries,
   cluster: string,
@@ -206,7 +207,7 @@ async function startServer(
   }
 }
 
-/** As `pg_ctl` sees it: the lock file names our process, and its last line says that it is ready. */
+/** Uses the same check as `pg_ctl`: the lock file has the server's pid, and its status line is "ready". */
 async function isReady(cluster: string, pid: number | undefined): Promise<boolean> {
   const lines = (await readFile(join(cluster, 'postmaster.pid'), 'utf8').catch(() => '')).split('\n');
   return Number(lines[0]) === pid && lines[7]?.trim() === 'ready';

@@ -18,7 +18,7 @@ import { createShutdownStack } from '../../../../src/node/shutdown-stack.ts';
 import { startGateway } from '../../../../src/node/start-gateway.ts';
 import type { Database } from '../../../../src/projections/postgres/database.ts';
 import { createCaughtUp } from '../../../../src/projections/runner/caught-up.ts';
-import { tellOfSwap } from '../../../../src/projections/runner/checkpoints.ts';
+import { notifySwap } from '../../../../src/projections/runner/checkpoints.ts';
 import { watchDatabase } from '../../../../src/projections/runner/database-watch.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
 import { homeQuery } from '../../../../web/site/feeds/timelines/operations.generated.ts';
@@ -289,8 +289,8 @@ test('the likes of a deleted account disappear, although no event removes them',
 });
 
 test.each([
-  ['a lost connection', async () => (fast.caughtUp.databaseLost(), fast.caughtUp.databaseBack())],
-  ['a replay', () => tellOfSwap(system.node.readSide!.database)],
+  ['a lost connection', async () => (fast.caughtUp.databaseLost(), fast.caughtUp.databaseRestored())],
+  ['a replay', () => notifySwap(system.node.readSide!.database)],
 ])('the cache is discarded after %s', async (_, trigger) => {
   const { postId } = await post(cleo);
   await withoutStatements(1);

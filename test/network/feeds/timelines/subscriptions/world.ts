@@ -220,9 +220,9 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
     runsHere: () => false,
     moved: () => undefined,
     listen: () => () => undefined,
-    told: undefined,
+    positions: undefined,
     databaseLost: () => undefined,
-    databaseBack: () => undefined,
+    databaseRestored: () => undefined,
     close: () => undefined,
   };
 
