@@ -12,14 +12,14 @@ import type { NatsServer } from '../support/nats-server.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { decider } from '../../src/network/commands.ts';
 
-const open: (() => Promise<unknown>)[] = [];
+const cleanups: (() => Promise<unknown>)[] = [];
 afterEach(async () => {
-  for (const close of open.splice(0).toReversed()) await close();
+  for (const close of cleanups.splice(0).toReversed()) await close();
 });
 
 async function start(options: Parameters<typeof startNatsServer>[0] = { jetStream: true }): Promise<NatsServer> {
   const server = await startNatsServer(options);
-  open.push(() => server.remove());
+  cleanups.push(() => server.remove());
   return server;
 }
 
@@ -32,13 +32,13 @@ async function openStore(server: NatsServer, space = 'test') {
     random: systemRandom,
     clock: systemClock,
   });
-  open.push(() => store.close());
+  cleanups.push(() => store.close());
   return store;
 }
 
 const stream = userStreamOf(userIdOf(parseHandle('ada')!, 'b3b8a3a0-6b0c-4f6e-9c57-3f0c1c9d9d10'));
 
-test('what one node keeps another one loads; systems in other spaces have their own', async () => {
+test('shares snapshots between nodes, but not between spaces', async () => {
   const server = await start();
   const [mine, theirs, others] = [await openStore(server), await openStore(server), await openStore(server, 'other')];
   expect(await mine.load(stream)).toBeUndefined();
@@ -48,7 +48,7 @@ test('what one node keeps another one loads; systems in other spaces have their 
   expect(await others.load(stream)).toBeUndefined();
 });
 
-test('one that does not fit into a message is refused, and the one before stays', async () => {
+test('rejects a snapshot that exceeds the message size limit, and keeps the previous one', async () => {
   const store = await openStore(await start({ jetStream: true, maxPayloadBytes: 8_192 }));
   await store.save(stream, 1_000, Buffer.from('small'));
   await expect(store.save(stream, 2_000, Buffer.alloc(10_000))).rejects.toThrow(
@@ -57,11 +57,11 @@ test('one that does not fit into a message is refused, and the one before stays'
   expect(Buffer.from((await store.load(stream))!).toString()).toBe('small');
 });
 
-test('a node that takes an actor over begins with the snapshot of the other', async () => {
+test("a node that takes over an actor starts from the previous node's snapshot", async () => {
   const server = await start();
   const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
   const log = await openJetStreamLog({ eventTypes, ...ports, servers: [server.url], name: 'test', space: 'test', replicas: 1 });
-  open.push(() => log.close());
+  cleanups.push(() => log.close());
   const handle = parseHandle('ada')!;
   const userId = userIdOf(handle, log.namespace);
   let head = await log.append(userStreamOf(userId), 'no-stream', {
@@ -72,9 +72,9 @@ test('a node that takes an actor over begins with the snapshot of the other', as
 
   const recovery = { decider, log, logger: silentLogger, snapshotEveryEvents: 10 };
   const [mine, theirs] = [await openStore(server), await openStore(server)];
-  const keeper = createSnapshotWriter({ decider, store: mine, everyEvents: 10, logger: silentLogger });
-  keeper.saveIfDue(await recover(userId, { ...recovery, snapshots: mine }));
-  await keeper.settled();
+  const writer = createSnapshotWriter({ decider, store: mine, everyEvents: 10, logger: silentLogger });
+  writer.saveIfDue(await recover(userId, { ...recovery, snapshots: mine }));
+  await writer.settled();
 
   const readFrom: number[] = [];
   const watched = {
@@ -84,8 +84,8 @@ test('a node that takes an actor over begins with the snapshot of the other', as
       return log.read(of, from);
     },
   };
-  const known = await recover(userId, { ...recovery, log: watched, snapshots: theirs });
-  expect(known.head).toEqual(head);
-  // The commit that the snapshot ends with is looked at, and what comes after it; the 20 before are not.
+  const recovered = await recover(userId, { ...recovery, log: watched, snapshots: theirs });
+  expect(recovered.head).toEqual(head);
+  // Reading starts at the snapshot's last commit, and skips the 20 commits before it.
   expect(Math.min(...readFrom)).toBe(head.version);
 });

@@ -10,8 +10,8 @@ import { startProjection } from '../../src/projections/runner/runner.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { eventTypes } from '../../src/network/events.ts';
 
-// A projection node to be stopped and killed: applies a log that somebody else writes, and prints its state when it changes. Asked by SIGUSR2, it stops itself
-// (SIGSTOP) in the middle of its next transaction, after the rows are written and before they are committed.
+// A projection node for tests to freeze and kill. It applies a log that another process writes, and prints each change of its state. After
+// SIGUSR2, it freezes itself (SIGSTOP) in its next transaction, between writing the rows and committing them.
 const [directory = '', host = '', user = '', database = '', nodeId = '', offsetMs = '0'] = process.argv.slice(2);
 let freeze = false;
 process.on('SIGUSR2', () => {
@@ -28,15 +28,15 @@ const projection: Projection = {
     process.kill(process.pid, 'SIGSTOP');
   },
 };
-// Clocks of nodes are minutes apart: nothing may depend on them.
+// The nodes' clocks are skewed by minutes, to prove that leases do not depend on them.
 const clock = { ...systemClock, now: () => systemClock.now() + Number(offsetMs) };
 const log = await openLmdbLog({ eventTypes, directory, readOnly: true, random: systemRandom, logger: silentLogger });
-const own = await openDatabase({ host, user, database }, { logger: silentLogger, applicationName: sessionName(nodeId), poolSize: 4 });
+const pool = await openDatabase({ host, user, database }, { logger: silentLogger, applicationName: sessionName(nodeId), poolSize: 4 });
 const running = await startProjection({
   projection,
   nodeId,
   log,
-  database: own,
+  database: pool,
   clock,
   logger: silentLogger,
   metrics: createMetrics(),

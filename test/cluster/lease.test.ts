@@ -18,9 +18,9 @@ import { eventTypes } from '../../src/network/events.ts';
 import { projections } from '../../src/network/tables.ts';
 import { expectTiming } from '../support/timing.ts';
 
-// Real processes over one log and one database, stopped and killed. How long a take-over took is printed: it should be below 5 s, and what is asserted
-// leaves room for a machine that has other things to do.
-const takeOverMsMax = 15_000;
+// Freezes and kills real processes that share a log and a database. The failover time is printed and should be under 5 s. The asserted
+// limit leaves headroom for a busy machine.
+const failoverMsMax = 15_000;
 const script = fileURLToPath(new URL('lease-process.ts', import.meta.url));
 
 let postgres: TestPostgres;
@@ -55,16 +55,16 @@ async function startTwoNodes() {
     let output = '';
     child.stdout.setEncoding('utf8').on('data', (text: string) => (output += text));
     const ended = new Promise<void>((resolve) => void child.once('close', () => resolve()));
-    const says = (what: string) => eventually(() => output.includes(`${nodeId} ${what}`), `${nodeId} ${what}`, 30_000);
-    return { child, ended, says, output: () => output };
+    const waitForOutput = (what: string) => eventually(() => output.includes(`${nodeId} ${what}`), `${nodeId} ${what}`, 30_000);
+    return { child, ended, waitForOutput, output: () => output };
   }
 
   const first = startNode('first', 5 * 60_000);
   started.push(first);
-  await first.says('leads at 1');
+  await first.waitForOutput('leads at 1');
   const second = startNode('second', -5 * 60_000);
   started.push(second);
-  await second.says('stands by at 1');
+  await second.waitForOutput('stands by at 1');
   const posts = async () => (await createReadModel(database, log.id).usersById([writer.userId(1)]))[0]?.postCount;
   return {
     writer,
@@ -84,48 +84,44 @@ async function startTwoNodes() {
   };
 }
 
-async function timed(what: string, done: Promise<unknown>): Promise<void> {
-  const begunAt = performance.now();
+async function expectFastFailover(what: string, done: Promise<unknown>): Promise<void> {
+  const startedAt = performance.now();
   await done;
-  const tookMs = performance.now() - begunAt;
+  const tookMs = performance.now() - startedAt;
   console.log(`a projection was taken over ${Math.round(tookMs)} ms after its holder ${what}`);
-  expectTiming(tookMs).toBeLessThan(takeOverMsMax);
+  expectTiming(tookMs).toBeLessThan(failoverMsMax);
 }
 
-test(
-  'a holder that is stopped inside of its transaction is replaced, and what it writes late is refused',
-  { timeout: 90_000 },
-  async () => {
-    await using nodes = await startTwoNodes();
-    const { writer, first, second } = nodes;
-    first.child.kill('SIGUSR2');
-    await eventually(() => first.output().includes('will freeze'), 'the holder will stop itself');
-    await writer.post(1, 1);
-    await timed('was stopped inside of its transaction', second.says('leads at 2'));
-    expect(await nodes.posts()).toBe(1);
-    first.child.kill('SIGCONT');
-    await first.says('stands by at 2');
-    await writer.post(1, 2);
-    await second.says('leads at 3');
-    await first.says('stands by at 3');
-    expect(await nodes.posts()).toBe(2);
-    expect(await nodes.status()).toMatchObject({ heldBy: 'second', lagEvents: 0, stoppedBy: null, position: { commit: 3 } });
-  },
-);
+test('a lease holder that freezes inside a transaction is replaced, and its late write is rejected', { timeout: 90_000 }, async () => {
+  await using nodes = await startTwoNodes();
+  const { writer, first, second } = nodes;
+  first.child.kill('SIGUSR2');
+  await eventually(() => first.output().includes('will freeze'), 'the holder will stop itself');
+  await writer.post(1, 1);
+  await expectFastFailover('was stopped inside of its transaction', second.waitForOutput('leads at 2'));
+  expect(await nodes.posts()).toBe(1);
+  first.child.kill('SIGCONT');
+  await first.waitForOutput('stands by at 2');
+  await writer.post(1, 2);
+  await second.waitForOutput('leads at 3');
+  await first.waitForOutput('stands by at 3');
+  expect(await nodes.posts()).toBe(2);
+  expect(await nodes.status()).toMatchObject({ heldBy: 'second', lagEvents: 0, stoppedBy: null, position: { commit: 3 } });
+});
 
-test('a holder that is killed is replaced', { timeout: 90_000 }, async () => {
+test('a lease holder that is killed is replaced', { timeout: 90_000 }, async () => {
   await using nodes = await startTwoNodes();
   const { writer, first, second } = nodes;
   first.child.kill('SIGKILL');
-  await timed('was killed', second.says('leads at 1'));
+  await expectFastFailover('was killed', second.waitForOutput('leads at 1'));
   await writer.post(1, 1);
-  await second.says('leads at 2');
+  await second.waitForOutput('leads at 2');
   expect(await nodes.posts()).toBe(1);
 });
 
-test('a holder that is told to stop hands over', { timeout: 90_000 }, async () => {
+test('a lease holder hands over on SIGTERM', { timeout: 90_000 }, async () => {
   await using nodes = await startTwoNodes();
   nodes.first.child.kill('SIGTERM');
-  await timed('was told to stop', nodes.second.says('leads at 1'));
+  await expectFastFailover('received SIGTERM', nodes.second.waitForOutput('leads at 1'));
   expect(await nodes.status()).toMatchObject({ heldBy: 'second' });
 });

@@ -17,8 +17,8 @@ import { sized } from '../support/soak.ts';
 const users = 500;
 const postsEach = sized(50, { soak: 80 });
 
-/** A data directory with a log that takes a copy some time. */
-async function makeSource(path: string): Promise<void> {
+/** Creates a data directory whose log is large enough to interrupt a copy. */
+async function createSource(path: string): Promise<void> {
   const directory = await openDataDirectory(path);
   const log = await openLmdbLog({ eventTypes, directory: directory.inside('log'), random: systemRandom, logger: silentLogger });
   const writer = createWriter(log);
@@ -31,17 +31,17 @@ async function makeSource(path: string): Promise<void> {
   await directory.release();
 }
 
-test('a copy that was killed is refused by a node, goes on, is complete and equal, and is a system', async () => {
+test('a killed copy cannot be started, and resuming it produces an identical, working system', async () => {
   const folder = await tempDir('copy');
   const [from, to] = [join(folder, 'from'), join(folder, 'to')];
-  await makeSource(from);
+  await createSource(from);
   const commits = users * (postsEach + 1);
   const copy = (...more: string[]) => runStarling(['log', 'copy', from, `lmdb:${to}`, ...more]);
 
   const { child, ended } = launchStarling(['log', 'copy', from, to]);
-  // Larger than what one transaction adds: so the first has ended.
-  const begun = async () => (await stat(join(to, 'log', 'log.mdb'))).size > 2 * 1024 * 1024;
-  await eventually(begun, 'some of it is copied', 30_000, 1);
+  // The size exceeds what one transaction adds, so the first transaction has committed.
+  const hasProgress = async () => (await stat(join(to, 'log', 'log.mdb'))).size > 2 * 1024 * 1024;
+  await eventually(hasProgress, 'some of it is copied', 30_000, 1);
   child.kill('SIGKILL');
   expect(await ended).toBe('SIGKILL');
 
@@ -78,7 +78,7 @@ test('a copy that was killed is refused by a node, goes on, is complete and equa
       30_000,
     ),
   ).toEqual({ postCount: postsEach });
-  // Taken: only a look is allowed, and it sees what has come since.
+  // While the target is in use, only a comparison is allowed. It reports the newer commits.
   expect(await copy()).toMatchObject({ exitCode: 1, output: expect.stringContaining('is in use by another process') });
   expect(await copy('--verify-only')).toMatchObject({
     exitCode: 0,
@@ -87,7 +87,7 @@ test('a copy that was killed is refused by a node, goes on, is complete and equa
   expect((await readWholeLog(to)).id).toBe((await readWholeLog(from)).id);
 });
 
-test('a copy of what is lost, or onto something else, says so', async () => {
+test('reports missing commits and invalid arguments', async () => {
   const folder = await tempDir('copy');
   const [from, to] = [join(folder, 'from'), join(folder, 'to')];
   const directory = await openDataDirectory(from);

@@ -38,7 +38,7 @@ async function open(directory: string, options: { readOnly?: boolean } = {}) {
   return log;
 }
 
-/** Users who follow and post, with commits of one and of several events, with commands and without, in two streams of the system too. */
+/** Fills a log with a run, users and posts. The commits have one or several events, with and without command metadata. */
 async function fill(log: EventLog, users: number, commits: number): Promise<void> {
   const writer = createWriter(log);
   await writer.startRun(1, 1_700_000_000_000);
@@ -62,7 +62,7 @@ async function fill(log: EventLog, users: number, commits: number): Promise<void
   }
 }
 
-async function allOf(log: EventLog): Promise<RecordedCommit[]> {
+async function readAll(log: EventLog): Promise<RecordedCommit[]> {
   const all: RecordedCommit[] = [];
   for await (const batch of readCommits(log, 'start', (await log.tail())?.position.commit ?? 0, quiet.signal)) all.push(...batch);
   return all;
@@ -78,54 +78,54 @@ async function copy(source: EventLog, directory: string, context = quiet, dense 
 }
 
 describe('a copy of an embedded log', () => {
-  test('has the id, the name space, and every commit where it was', async () => {
+  test('preserves the log id, the namespace and every position', async () => {
     const [from, to] = [await tempDir('from'), await tempDir('to')];
     const writing = await open(from);
     await fill(writing, 50, 3_000);
-    // Beside the process that writes it.
+    // The source is still open for writing.
     const source = await open(from, { readOnly: true });
     expect(await copy(source, to)).toMatchObject({ copied: 3_051, commits: 3_051 });
     const log = await open(to);
     expect([log.id, log.namespace]).toEqual([source.id, source.namespace]);
-    expect(await allOf(log)).toEqual(await allOf(source));
+    expect(await readAll(log)).toEqual(await readAll(source));
     expect(await compareLogs(source, log, (await source.tail())?.position, quiet)).toMatchObject({
       commits: 3_051,
       different: 0,
       missing: 0,
       added: 0,
     });
-    // It is a log like any other: streams end where they did, and go on.
+    // The copy has the same stream heads and accepts appends.
     const stream = userStreamOf(createWriter(source).userId(7));
     const head = await log.head(stream);
     expect(head).toEqual(await source.head(stream));
     await log.append(stream, head, { time: 1_800_000_000_000, events: [{ type: 'CommandNoted' }] });
   });
 
-  test('of an empty log is an empty log with its id', async () => {
+  test('preserves the id of an empty log', async () => {
     const source = await open(await tempDir('from'));
     const to = await tempDir('to');
     expect(await copy(source, to)).toMatchObject({ copied: 0, commits: 0 });
     expect((await open(to)).id).toBe(source.id);
   });
 
-  test('that is not complete is refused as a log, and goes on where it was left', async () => {
+  test('cannot be opened while it is incomplete, and resumes where it stopped', async () => {
     const [from, to] = [await tempDir('from'), await tempDir('to')];
     const source = await open(from);
     await fill(source, 50, 7_000);
     const interrupt = new AbortController();
     const interrupted = copy(source, to, { signal: interrupt.signal, report: () => interrupt.abort(new Error('interrupted')) });
     await expect(interrupted).rejects.toThrow('interrupted');
-    const cure = /is an incomplete copy of another log: run the same "starling log copy" command again/;
-    await expect(openLmdbLog({ eventTypes, directory: to, ...ports })).rejects.toThrow(cure);
+    const advice = /is an incomplete copy of another log: run the same "starling log copy" command again/;
+    await expect(openLmdbLog({ eventTypes, directory: to, ...ports })).rejects.toThrow(advice);
     await expect(openLmdbLog({ eventTypes, directory: to, ...ports, readOnly: true })).rejects.toThrow(LogUnavailable);
     const resumed = await copy(source, to);
     expect(resumed.commits).toBe(7_051);
     expect(resumed.copied).toBeLessThan(7_051);
     expect(resumed.copied).toBeGreaterThan(0);
-    expect(await allOf(await open(to))).toEqual(await allOf(source));
+    expect(await readAll(await open(to))).toEqual(await readAll(source));
   });
 
-  test('takes up what the source has got since, until it is written to itself', async () => {
+  test('catches up with the source, unless the copy has been written to', async () => {
     const [from, to] = [await tempDir('from'), await tempDir('to')];
     const source = await open(from);
     const writer = createWriter(source);
@@ -133,7 +133,7 @@ describe('a copy of an embedded log', () => {
     await copy(source, to);
     await writer.post(1, 1);
     await writer.post(1, 2);
-    await expect(copy(breaking(source), to)).rejects.toThrow('broken');
+    await expect(copy(withFailingSubscription(source), to)).rejects.toThrow('broken');
     await expect(openLmdbLog({ eventTypes, directory: to, ...ports })).rejects.toThrow(/an incomplete copy/);
     await writer.post(1, 3);
     expect(await copy(source, to)).toMatchObject({ copied: 2, commits: 4 });
@@ -150,7 +150,7 @@ describe('a copy of an embedded log', () => {
     await expect(copy(source, to)).rejects.toThrow(/its last commit does not match the source/);
   });
 
-  test('overwrites no other log', async () => {
+  test('never overwrites another log', async () => {
     const [source, to] = [await open(await tempDir('from')), await tempDir('to')];
     const other = await openLmdbLog({ eventTypes, directory: to, ...ports });
     await createWriter(other).register(1);
@@ -169,7 +169,7 @@ describe('a copy of an embedded log', () => {
     const writer = createWriter(source);
     await writer.register(1);
     await writer.post(1, 1);
-    const [first, second] = await allOf(source);
+    const [first, second] = await readAll(source);
     const filled = await openLmdbImport({
       eventTypes,
       directory: await tempDir('to'),
@@ -182,11 +182,11 @@ describe('a copy of an embedded log', () => {
   });
 });
 
-describe('a copy of a log whose commits are not numbered one by one', () => {
-  test('has an id of its own and numbers them anew; all else is kept', async () => {
+describe('a copy of a log with sparse positions', () => {
+  test('gets a new log id and new positions, and preserves everything else', async () => {
     const original = createMemoryLog({ eventTypes, random: seededRandom(1) });
     await fill(original, 20, 5_000);
-    const source = spread(original);
+    const source = withSparsePositions(original);
     const to = await tempDir('to');
     const interrupt = new AbortController();
     await expect(
@@ -197,7 +197,7 @@ describe('a copy of a log whose commits are not numbered one by one', () => {
     const log = await open(to);
     expect(log.id).not.toBe(source.id);
     expect(log.namespace).toBe(source.namespace);
-    expect(await allOf(log)).toEqual(await allOf(original));
+    expect(await readAll(log)).toEqual(await readAll(original));
     expect(await compareLogs(source, log, (await source.tail())?.position, quiet)).toMatchObject({
       commits: 5_021,
       different: 0,
@@ -208,11 +208,11 @@ describe('a copy of a log whose commits are not numbered one by one', () => {
 
 describe('a copy into EventStoreDB, and back', () => {
   const from = { clock: systemClock, ...ports };
-  async function place(source: EventLog) {
+  async function createTarget(source: EventLog) {
     const double = await startEsdbDouble();
     onTestFinished(() => double.close());
     const at = { url: double.url, space: 'copy', ...from };
-    const into = async (context = quiet, of = source) => {
+    const copyInto = async (context = quiet, of = source) => {
       const target = await openEventStoreDbImport({ eventTypes, ...at, source: { id: of.id, namespace: of.namespace, dense: true } });
       try {
         return await copyLog(of, target, context);
@@ -225,14 +225,14 @@ describe('a copy into EventStoreDB, and back', () => {
       opened.push(log);
       return log;
     };
-    return { into, openCopy };
+    return { into: copyInto, openCopy };
   }
 
-  test('keeps streams, versions, times and the name space, under an id of its own', async () => {
+  test('preserves streams, versions, times and the namespace, under a new log id', async () => {
     const source = await open(await tempDir('from'));
     await fill(source, 20, 300);
-    const { into, openCopy } = await place(source);
-    expect(await into()).toMatchObject({ copied: 321, commits: 321 });
+    const { into: copyInto, openCopy } = await createTarget(source);
+    expect(await copyInto()).toMatchObject({ copied: 321, commits: 321 });
     const copied = await openCopy();
     expect(copied.namespace).toBe(source.namespace);
     expect(copied.id).not.toBe(source.id);
@@ -242,29 +242,29 @@ describe('a copy into EventStoreDB, and back', () => {
     const back = await tempDir('back');
     expect(await copy(copied, back, quiet, false)).toMatchObject({ copied: 321 });
     const returned = await open(back);
-    expect(await allOf(returned)).toEqual(await allOf(source));
+    expect(await readAll(returned)).toEqual(await readAll(source));
     expect([returned.namespace, new Set([source.id, copied.id, returned.id]).size]).toEqual([source.namespace, 3]);
   });
 
-  test('is refused while it is not complete, goes on, and takes up what is new', async () => {
+  test('cannot be opened while it is incomplete, resumes, and catches up with the source', async () => {
     const source = await open(await tempDir('from'));
     await fill(source, 20, 100);
-    const { into, openCopy } = await place(source);
+    const { into: copyInto, openCopy } = await createTarget(source);
     await expect(openCopy()).rejects.toThrow(/there is no event log in EventStoreDB: it has no stream copy:log/);
-    await expect(into(quiet, breaking(source))).rejects.toThrow('broken');
+    await expect(copyInto(quiet, withFailingSubscription(source))).rejects.toThrow('broken');
     await expect(openCopy()).rejects.toThrow(/"copy" in EventStoreDB is an incomplete copy of another log/);
-    const resumed = await into();
+    const resumed = await copyInto();
     expect(resumed.commits).toBe(121);
     expect(resumed.copied).toBeLessThan(121);
     await createWriter(source).register(77);
-    await expect(into(quiet, breaking(source))).rejects.toThrow('broken');
+    await expect(copyInto(quiet, withFailingSubscription(source))).rejects.toThrow('broken');
     await expect(openCopy()).rejects.toThrow(/an incomplete copy/);
-    expect(await into()).toMatchObject({ copied: 1, commits: 122 });
+    expect(await copyInto()).toMatchObject({ copied: 1, commits: 122 });
     const copied = await openCopy();
     expect(await compareLogs(source, copied, (await source.tail())?.position, quiet)).toMatchObject({ commits: 122, different: 0 });
     await createWriter(copied).register(78);
-    await expect(into()).rejects.toThrow(/the target has 123 commits, and its last commit does not match the source/);
-    await expect(into(quiet, await open(await tempDir('from')))).rejects.toThrow(/contains another event log .*never overwrites data/);
+    await expect(copyInto()).rejects.toThrow(/the target has 123 commits, and its last commit does not match the source/);
+    await expect(copyInto(quiet, await open(await tempDir('from')))).rejects.toThrow(/contains another event log .*never overwrites data/);
   });
 });
 
@@ -275,7 +275,7 @@ describe('a copy into JetStream, and back', () => {
   });
   afterAll(() => server.remove());
   const at = (space: string) => ({ servers: [server.url], name: 'copy', space, replicas: 1, clock: systemClock, ...ports });
-  const into = async (space: string, source: EventLog, dense = true) => {
+  const copyInto = async (space: string, source: EventLog, dense = true) => {
     const target = await openJetStreamImport({ eventTypes, ...at(space), source: { id: source.id, namespace: source.namespace, dense } });
     try {
       return await copyLog(source, target, quiet);
@@ -289,13 +289,13 @@ describe('a copy into JetStream, and back', () => {
     return log;
   };
 
-  test('has the id, the name space, and every commit where it was', async () => {
+  test('preserves the log id, the namespace and every position', async () => {
     const source = await open(await tempDir('from'));
     await fill(source, 20, 500);
-    expect(await into('whole', source)).toMatchObject({ copied: 521, commits: 521 });
+    expect(await copyInto('whole', source)).toMatchObject({ copied: 521, commits: 521 });
     const copied = await openCopy('whole');
     expect([copied.id, copied.namespace]).toEqual([source.id, source.namespace]);
-    expect(await allOf(copied)).toEqual(await allOf(source));
+    expect(await readAll(copied)).toEqual(await readAll(source));
     const stream = userStreamOf(createWriter(source).userId(7));
     expect(await copied.head(stream)).toEqual(await source.head(stream));
 
@@ -310,28 +310,28 @@ describe('a copy into JetStream, and back', () => {
     });
   });
 
-  test('is refused while it is not complete, goes on, and takes up what is new', async () => {
+  test('cannot be opened while it is incomplete, resumes, and catches up with the source', async () => {
     const source = await open(await tempDir('from'));
     await fill(source, 20, 100);
     await expect(openCopy('part')).rejects.toThrow(/there is no event log in JetStream: it has no stream STARLING_part/);
-    await expect(into('part', breaking(source))).rejects.toThrow('broken');
+    await expect(copyInto('part', withFailingSubscription(source))).rejects.toThrow('broken');
     const unfinished = /the space "part" in JetStream is an incomplete copy of another log/;
     await expect(openCopy('part')).rejects.toThrow(unfinished);
     await expect(openJetStreamLog({ eventTypes, ...at('part') })).rejects.toThrow(unfinished);
-    const resumed = await into('part', source);
+    const resumed = await copyInto('part', source);
     expect([resumed.copied < 121, resumed.commits]).toEqual([true, 121]);
     await createWriter(source).register(77);
-    await expect(into('part', breaking(source))).rejects.toThrow('broken');
+    await expect(copyInto('part', withFailingSubscription(source))).rejects.toThrow('broken');
     await expect(openCopy('part')).rejects.toThrow(unfinished);
-    expect(await into('part', source)).toMatchObject({ copied: 1, commits: 122 });
+    expect(await copyInto('part', source)).toMatchObject({ copied: 1, commits: 122 });
     const copied = await openCopy('part');
     expect(await compareLogs(source, copied, (await source.tail())?.position, quiet)).toMatchObject({ commits: 122, different: 0 });
     await createWriter(copied).register(78);
-    await expect(into('part', source)).rejects.toThrow(/the target has 123 commits, and its last commit does not match the source/);
-    await expect(into('part', await open(await tempDir('from')))).rejects.toThrow(/contains another event log .*never overwrites data/);
+    await expect(copyInto('part', source)).rejects.toThrow(/the target has 123 commits, and its last commit does not match the source/);
+    await expect(copyInto('part', await open(await tempDir('from')))).rejects.toThrow(/contains another event log .*never overwrites data/);
   });
 
-  test('stops where somebody else writes as well, and no position moves in silence', async () => {
+  test('fails instead of shifting positions when there is another writer', async () => {
     const source = await open(await tempDir('from'));
     await fill(source, 5, 20);
     const target = await openJetStreamImport({
@@ -340,7 +340,7 @@ describe('a copy into JetStream, and back', () => {
       source: { id: source.id, namespace: source.namespace, dense: true },
     });
     opened.push(target);
-    const all = await allOf(source);
+    const all = await readAll(source);
     await target.append(all.slice(0, 3));
     const other = await openJetStreamImport({
       eventTypes,
@@ -353,19 +353,19 @@ describe('a copy into JetStream, and back', () => {
     await expect(target.append(all.slice(3, 4))).rejects.toThrow(/another writer appended first/);
   });
 
-  test('of a log whose commits are not numbered one by one has an id of its own', async () => {
+  test('gets a new log id if the source has sparse positions', async () => {
     const original = createMemoryLog({ eventTypes, random: seededRandom(1) });
     await fill(original, 5, 50);
-    const source = spread(original);
-    expect(await into('spread', source, false)).toMatchObject({ copied: 56 });
-    expect(await into('spread', source, false)).toMatchObject({ copied: 0, commits: 56 });
+    const source = withSparsePositions(original);
+    expect(await copyInto('spread', source, false)).toMatchObject({ copied: 56 });
+    expect(await copyInto('spread', source, false)).toMatchObject({ copied: 0, commits: 56 });
     const copied = await openCopy('spread');
     expect(copied.id).not.toBe(source.id);
-    expect(await allOf(copied)).toEqual(await allOf(original));
+    expect(await readAll(copied)).toEqual(await readAll(original));
   });
 });
 
-describe('an address of a log', () => {
+describe('a log address', () => {
   const config = { ...readConfig({}, {}), eventStoreDbUrl: 'esdb://u:secret@h:2113' };
   test('names a data directory or a space, and shows no password', () => {
     expect(parseLogAddress('/d/x', config)).toEqual({ engine: 'lmdb', directory: '/d/x' });
@@ -414,24 +414,24 @@ describe('a comparison of two logs', () => {
       /number of events is 1 in FROM and 2/,
     ],
   ];
-  test.each(changes)('finds a difference of %s, and says where', async (_, change, message) => {
+  test.each(changes)('locates a difference in %s', async (_, change, message) => {
     const source = await open(await tempDir('from'));
     const writer = createWriter(source);
     await writer.register(1);
     await writer.post(1, 1, 'secret text');
     await writer.register(2);
-    const [first, second, third] = await allOf(source);
+    const [first, second, third] = await readAll(source);
     const target = await forgeLog(source, [first!, change(second!), third!]);
     const found = await compareLogs(source, target, (await source.tail())?.position, quiet);
     expect(found).toMatchObject({ commits: 3, different: 1, missing: 0, first: expect.stringMatching(message) });
     expect(found.first).not.toContain('secret');
   });
 
-  test('counts what is missing at the end', async () => {
+  test('counts the commits that are missing at the end', async () => {
     const source = await open(await tempDir('from'));
     const writer = createWriter(source);
     for (let user = 1; user <= 5; user += 1) await writer.register(user);
-    const target = await forgeLog(source, (await allOf(source)).slice(0, 2));
+    const target = await forgeLog(source, (await readAll(source)).slice(0, 2));
     expect(await compareLogs(source, target, (await source.tail())?.position, quiet)).toMatchObject({
       commits: 2,
       different: 0,
@@ -445,8 +445,8 @@ function identityOf({ id, namespace }: EventLog): Omit<CopiedLog, 'dense'> {
   return { id, namespace };
 }
 
-/** The same log, whose subscription breaks in its first batch, before its last commit. */
-function breaking(log: EventLog): EventLog {
+/** Wraps a log so that its subscription fails before the last commit of the first batch. */
+function withFailingSubscription(log: EventLog): EventLog {
   return {
     ...log,
     async *subscribe(after, signal) {
@@ -458,19 +458,19 @@ function breaking(log: EventLog): EventLog {
   };
 }
 
-/** The same log, with numbers of commits as an engine gives them that counts bytes. */
-function spread(log: EventLog): EventLog {
-  const far = (commit: number) => commit * 1_000 + 7;
+/** Wraps a log to give it sparse commit numbers, like an engine that uses byte offsets. */
+function withSparsePositions(log: EventLog): EventLog {
+  const toSparse = (commit: number) => commit * 1_000 + 7;
   const moved = (commit: RecordedCommit): RecordedCommit => ({
     ...commit,
-    commit: far(commit.commit),
-    predecessor: commit.predecessor === null ? null : far(commit.predecessor),
+    commit: toSparse(commit.commit),
+    predecessor: commit.predecessor === null ? null : toSparse(commit.predecessor),
   });
   return {
     ...log,
     async tail() {
       const tail = await log.tail();
-      return tail && { ...tail, position: { ...tail.position, commit: far(tail.position.commit) } };
+      return tail && { ...tail, position: { ...tail.position, commit: toSparse(tail.position.commit) } };
     },
     async *subscribe(after, signal) {
       const from = after === 'start' ? 'start' : { ...after, commit: (after.commit - 7) / 1_000 };

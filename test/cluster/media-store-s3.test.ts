@@ -21,7 +21,7 @@ afterAll(() => server?.remove());
 beforeEach((context) => (s3Missing ? context.skip(s3Missing) : undefined));
 const newBucket = async () => parseStoreAddress(await server.createBucket()) as Bucket;
 
-mediaStoreContract('a bucket of S3', async () => {
+mediaStoreContract('an S3 bucket', async () => {
   const folder = await makeTempDir('drafts');
   return { store: openS3Store(await newBucket(), systemClock, undefined, 2), folder: folder.path, close: () => folder.remove() };
 });
@@ -35,13 +35,13 @@ mediaStoreContract('a prefix in an S3 bucket that another site also uses', async
   return { store: storeBelow('/sites/harbour'), folder: folder.path, close: () => folder.remove() };
 });
 
-test('with a wrong secret or without its bucket, the store is away and not empty', async () => {
+test('reports the store as unavailable, not empty, if the secret is wrong or the bucket is missing', async () => {
   const bucket = await newBucket();
   for (const wrong of [{ secretAccessKey: 'wrong' }, { url: `${bucket.url}-missing` }])
     await expect(openS3Store({ ...bucket, ...wrong }, systemClock).get('x7.small')).rejects.toThrow(MediaStoreUnavailable);
 });
 
-test('a server that hangs is not waited for', async () => {
+test('times out if the server hangs', async () => {
   const clock = createManualClock();
   const store = openS3Store(await newBucket(), clock);
   server.signal('SIGSTOP');

@@ -56,7 +56,9 @@ test('the commands in the manual move a whole system into a cluster and back', {
   expect(await site.look(node.url)).toEqual(expected);
   expect(await succeed(verify)).toContain('10 files compared');
   expect(await succeed(['status', '--space', 'moved', '--data', join(folder, 'node')])).toContain('all is well');
-  expect((await runStarling(['verify', '--data', join(folder, 'node')])).output).toContain('set NATS_URL and DATABASE_URL');
+  expect((await runStarling(['verify', '--data', join(folder, 'node')])).output).toContain(
+    'use the same --log, --space, NATS_URL and DATABASE_URL',
+  );
   const again = await runStarling(['log', 'copy', data, 'jetstream:again'], { env });
   expect(again.output).toMatch(/NOT COPIED: the tables.*Nodes have already used DATABASE_URL/);
   await node.stop();

@@ -5,7 +5,7 @@ import { startTestPostgres } from '../support/postgres.ts';
 import { runStarling, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 
-test('an operator reaches the users of a cluster from another machine', async () => {
+test("an operator can manage a cluster's users from another machine", async () => {
   const [server, postgres] = await Promise.all([startNatsServer({ jetStream: true }), startTestPostgres()]);
   onTestFinished(async () => {
     await server.remove();
@@ -20,13 +20,13 @@ test('an operator reaches the users of a cluster from another machine', async ()
   const node = await startStarling({ dataDirectory: await tempDir('node'), env });
   onTestFinished(async () => void (await node.stop()));
   const elsewhere = await tempDir('elsewhere');
-  const told = (command: string) => runStarling([...command.split(' '), '--data', elsewhere], { env });
+  const run = (command: string) => runStarling([...command.split(' '), '--data', elsewhere], { env });
 
   const { token } = await register(node.url, 'ada');
-  expect(await told('user create eve --generate')).toMatchObject({ exitCode: 0, output: expect.stringContaining('eve can log in') });
+  expect(await run('user create eve --generate')).toMatchObject({ exitCode: 0, output: expect.stringContaining('eve can log in') });
   await gql(node.url, 'mutation { report(input: { handle: "eve", reason: "spam" }) { userErrors { code } } }', {}, token);
-  expect((await told('report list')).output).toContain('ada reported eve');
-  expect(await told('user suspend eve')).toEqual({ exitCode: 0, output: 'eve is suspended.\n' });
+  expect((await run('report list')).output).toContain('ada reported eve');
+  expect(await run('user suspend eve')).toEqual({ exitCode: 0, output: 'eve is suspended.\n' });
   expect((await gql(node.url, '{ user(handle: "eve") { id } }')).user).toBeNull();
-  expect(await told('user suspend eva')).toMatchObject({ exitCode: 1, output: expect.stringContaining('did you mean eve?') });
+  expect(await run('user suspend eva')).toMatchObject({ exitCode: 1, output: expect.stringContaining('did you mean eve?') });
 });

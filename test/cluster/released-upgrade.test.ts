@@ -20,19 +20,18 @@ import type { Online } from '../support/people-online.ts';
 import { formOf, postPictures, sample, upload } from '../support/pictures.ts';
 import { expectTiming } from '../support/timing.ts';
 
-// The released version and this one in one cluster, as real processes, while clients write, read what they wrote, and are pushed. In the end all that they were
-// told is held against the log.
+// Runs a released version and the current version in one cluster of real processes, while clients write, read their writes and subscribe.
+// At the end, everything that the clients received is checked against the log.
 
-/** A node that stops hands its users over: clients wait for that, and no longer. The rest is for a busy machine. */
+/** Clients should wait only for a stopping node to hand over its shards. The rest is headroom for a busy machine. */
 const waitMsMax = 6_000;
 
 type Version = 'released' | 'present';
 
 /** Something that only newer nodes can do, for each release. */
 const newAbilities = {
-  second: async (person: Online) => (await person.post('psst', { visibility: 'FOLLOWERS' })).visibility === 'FOLLOWERS',
-  last: async (person: Online) =>
-    (await person.act('sendMessage', 'to: ["listener"], text: "psst", contentWarning: "secret"')) === undefined,
+  second: async (user: Online) => (await user.post('psst', { visibility: 'FOLLOWERS' })).visibility === 'FOLLOWERS',
+  last: async (user: Online) => (await user.act('sendMessage', 'to: ["listener"], text: "psst", contentWarning: "secret"')) === undefined,
 };
 type Release = keyof typeof newAbilities;
 
@@ -45,7 +44,7 @@ beforeAll(async () => {
 }, 300_000);
 afterAll(() => Promise.all([nats?.remove(), postgres?.stop()]));
 
-/** A system of its own on the servers that all tests share. */
+/** Creates an isolated system on the servers that all tests share. */
 async function createSystem(name: string, release: Release, skip: (reason: string) => never) {
   const released = await releasedProgram(release);
   if ('missing' in released) return skip(released.missing);
@@ -78,7 +77,7 @@ async function createSystem(name: string, release: Release, skip: (reason: strin
       });
       await eventually(() => node.output().includes('is ready'), 'the actor node is ready', 60_000);
     },
-    /** The log and the read models are sound, and agree with all that clients were told. */
+    /** Checks that the log and the read models are consistent with each other and with what the clients received. */
     async expectSound(load: Load, versions: readonly Version[]): Promise<void> {
       const { acknowledged, pushes } = await writeClientRecords([load], await tempDir('records'));
       for (const version of versions) {
@@ -96,9 +95,9 @@ function startClients(url: string): Load {
   return load;
 }
 
-async function goOn(load: Load, after: string): Promise<void> {
+async function waitForProgress(load: Load, after: string): Promise<void> {
   const before = load.answered();
-  await eventually(() => load.answered() > before + 20, `clients go on after: ${after}`, 30_000);
+  await eventually(() => load.answered() > before + 20, `clients continue after: ${after}`, 30_000);
 }
 
 test.for<Release>(['second', 'last'])(
@@ -111,40 +110,37 @@ test.for<Release>(['second', 'last'])(
     onTestFinished(() => balancer.close());
     const url = `http://127.0.0.1:${balancer.port}`;
     const load = startClients(url);
-    await goOn(load, 'the start');
+    await waitForProgress(load, 'the start');
     load.longestWaitMs();
 
     const replace = async (index: number, version: Version) => {
       const name = `node ${index + 1} runs the ${version} version`;
-      // As a load balancer does: a node that stops gets no new clients.
+      // Like a load balancer, send no new clients to a node that is stopping.
       ports.splice(index, 1);
       expect(await nodes[index]!.stop(), nodes[index]!.output()).toBe(0);
       nodes[index] = await system.start(version);
       ports.splice(index, 0, Number(new URL(nodes[index].url).port));
       await eventually(async () => (await shardsOf(url)).length === 3, `${name} and serves users`, 30_000);
-      await goOn(load, name);
+      await waitForProgress(load, name);
       expectTiming(load.longestWaitMs(), name).toBeLessThan(waitMsMax);
     };
     await replace(0, 'present');
     await replace(1, 'present');
     await replace(1, 'released');
     await replace(1, 'present');
-    // Their actors live on old and new nodes.
-    const [, ...people] = await signUp(nodes[0]!.url, 'listener', 'shy1', 'shy2', 'shy3', 'shy4', 'shy5', 'shy6');
-    const attempts = people.flatMap((person) => [
-      newAbilities[release](person),
-      ...(release === 'second' ? [person.act('lockAccount')] : []),
-    ]);
+    // These users' actors are spread over old and new nodes.
+    const [, ...users] = await signUp(nodes[0]!.url, 'listener', 'shy1', 'shy2', 'shy3', 'shy4', 'shy5', 'shy6');
+    const attempts = users.flatMap((user) => [newAbilities[release](user), ...(release === 'second' ? [user.act('lockAccount')] : [])]);
     await Promise.all(attempts.map((attempt) => expect(attempt).rejects.toThrow('OVERLOADED')));
     await replace(2, 'present');
 
     await load.finish();
     await system.expectSound(load, ['released', 'present']);
-    for (const person of people) expect(await newAbilities[release](person)).toBe(true);
+    for (const user of users) expect(await newAbilities[release](user)).toBe(true);
   },
 );
 
-/** How many shards each node serves that serves any. */
+/** Returns the shard count of each node that owns shards. */
 async function shardsOf(url: string): Promise<number[]> {
   const { cluster } = await gql(url, '{ cluster { nodes { shards } } }');
   return (cluster.nodes as { shards: number[] }[]).map(({ shards }) => shards.length).filter((count) => count > 0);
@@ -155,30 +151,30 @@ test.for<[gateway: Version, actors: Version]>([
   ['present', 'released'],
 ])('a gateway of the %s version works with actors of the %s one', async ([gateway, actors], { skip }) => {
   const system = await createSystem(`${gateway}-gateway`, 'second', skip);
-  // A node of the released version does not join where all others are newer: it is there first, as in an upgrade.
+  // An older node cannot join a cluster of only newer nodes, so it starts first, as in a real upgrade.
   if (actors === 'released') await system.startActors(actors);
   const front = await system.start(gateway, 'gateway,projections');
   if (actors === 'present') await system.startActors(actors);
   const load = startClients(front.url);
-  await goOn(load, 'the start');
-  await goOn(load, 'some time');
+  await waitForProgress(load, 'the start');
+  await waitForProgress(load, 'some time');
   await load.finish();
   if (gateway === 'present') {
-    // Older actors would make a post without its picture.
+    // Older actors would create the post without its image.
     const { token } = await register(front.url, 'photographer');
     const { id } = await upload(front.url, token);
     await expect(postPictures(front.url, token, [{ id }], { text: 'look' })).rejects.toThrow('OVERLOADED');
-    // The third in a talk is not refused for the list of who else is in it.
+    // A third participant can reply, although older actors do not support the list of participants.
     const create = 'mutation ($inReplyTo: ID) { createPost(input: { text: "so", inReplyTo: $inReplyTo }) { post { id } } }';
     let inReplyTo: string | undefined;
     for (const handle of ['talker1', 'talker2', 'talker3'])
       inReplyTo = (await gql(front.url, create, { inReplyTo }, (await register(front.url, handle)).token)).createPost.post.id;
   }
-  // It reads everything that the present one wrote.
+  // The released version can read everything that the current version wrote.
   await system.expectSound(load, ['released']);
 });
 
-test('what apps could do in the last release works through a new gateway before the actors are upgraded', async ({ skip }) => {
+test("the last release's Mastodon API features work through a new gateway before the actors are upgraded", async ({ skip }) => {
   const system = await createSystem('features', 'last', skip);
   const old = await system.start('released');
   const { url } = await system.start('present', 'gateway,projections');
@@ -193,8 +189,8 @@ test('what apps could do in the last release works through a new gateway before 
   await ben.post(`polls/${question.poll.id}/votes`, { choices: [0] });
   await ada.put(`statuses/${question.id}`, { status: 'Which one?', poll });
   await ben.post('reports', { account_id: adaId, status_ids: [question.id] });
-  const picture = await ben.post('media', formOf(sample('location.jpg')));
-  const message = await ben.post('statuses', { status: '@ada look', visibility: 'direct', media_ids: [picture.id], sensitive: false });
+  const image = await ben.post('media', formOf(sample('location.jpg')));
+  const message = await ben.post('statuses', { status: '@ada look', visibility: 'direct', media_ids: [image.id], sensitive: false });
   await ada.post('statuses', { status: '@ben nice', visibility: 'direct', in_reply_to_id: message.id });
   const list = await ben.post('lists', { title: 'Friends', replies_policy: 'list' });
   await ben.put(`lists/${list.id}`, { title: 'Family', replies_policy: 'list' });

@@ -13,7 +13,7 @@ import { eventTypes } from '../../src/network/events.ts';
 const nats = { NATS_URL: 'nats://127.0.0.1:4' };
 const database = { DATABASE_URL: 'postgresql:///x?host=/nowhere' };
 
-// A node that started anyway would be a system of its own, which nobody finds.
+// If such a node started anyway, it would silently form a separate system.
 test.each([
   ['gateway', {}, 'a node that runs only gateway needs NATS_URL to reach the other nodes'],
   ['actors,projections', nats, 'needs a shared event log: use --log jetstream or --log eventstoredb'],
@@ -31,29 +31,26 @@ test.each([
     { ...nats, STARLING_LOG: 'jetstream', STARLING_LOG_REPLICAS: '2' },
     'STARLING_LOG_REPLICAS: "2" is not a valid number of replicas: use 1, 3 or 5',
   ],
-])('half a system that could not find the rest is refused: %s', async (roles, env, message) => {
+])('rejects missing or invalid cluster settings for the roles %s', async (roles, env, message) => {
   const { exitCode, output } = await runStarling(['start', '--roles', roles, '--data', await tempDir('roles')], { env });
   expect(output).toContain(message);
   expect(exitCode).toBe(2);
 });
 
-test('an actor node needs nothing but NATS, and says what is wrong with it', async () => {
-  const none = await runStarling(['actors']);
-  expect(none).toMatchObject({ exitCode: 2, output: expect.stringContaining('NATS_URL: this setting is required') });
-  const gone = await runStarling(['actors'], { env: nats });
-  expect(gone).toMatchObject({ exitCode: 1, output: expect.stringContaining('127.0.0.1:4') });
+test('an actor node reports a missing NATS_URL and an unreachable NATS server', async () => {
+  const unset = await runStarling(['actors']);
+  expect(unset).toMatchObject({ exitCode: 2, output: expect.stringContaining('NATS_URL: this setting is required') });
+  const unreachable = await runStarling(['actors'], { env: nats });
+  expect(unreachable).toMatchObject({ exitCode: 1, output: expect.stringContaining('127.0.0.1:4') });
 });
 
-test.each([['replay'], ['backup', 'b.tar.gz']])(
-  'where the log is on servers, %s asks for no data directory on this machine',
-  async (...command) => {
-    const data = join(await tempDir('roles'), 'none');
-    const env = { ...nats, ...database, STARLING_LOG: 'jetstream', STARLING_DATA: data };
-    expect(await runStarling(command, { env })).toMatchObject({ exitCode: 1, output: expect.stringContaining('cannot connect to NATS') });
-  },
-);
+test.each([['replay'], ['backup', 'b.tar.gz']])('%s needs no local data directory if the log is external', async (...command) => {
+  const data = join(await tempDir('roles'), 'none');
+  const env = { ...nats, ...database, STARLING_LOG: 'jetstream', STARLING_DATA: data };
+  expect(await runStarling(command, { env })).toMatchObject({ exitCode: 1, output: expect.stringContaining('cannot connect to NATS') });
+});
 
-test('status looks at the cluster that NATS_URL names, unless a data directory is given', async () => {
+test('status inspects the cluster at NATS_URL, unless a data directory is given', async () => {
   expect(await runStarling(['status'], { env: nats })).toMatchObject({
     exitCode: 1,
     output: expect.stringContaining('cannot connect to NATS'),

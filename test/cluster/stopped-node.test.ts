@@ -29,7 +29,7 @@ interface User {
   readonly id: UserId;
 }
 
-/** Two actor nodes, each a process, and a gateway's view of them. */
+/** Starts two actor processes, and a command client that acts as a gateway. */
 async function startNodes() {
   const nats = await startNatsServer({ jetStream: true });
   onTestFinished(() => nats.remove());
@@ -59,76 +59,66 @@ async function startNodes() {
   return { transport, membership, log, nodes, commands: createCommandClient({ decider, ...ports, transport, membership }) };
 }
 
-// What a gateway would never do, since it holds the node dead: it is asked all the same, before, while and after it wakes up, for as long as anybody likes.
-test(
-  'an actor node that stood still while another one served its users answers nothing from what it knew',
-  { timeout: 120_000 },
-  async () => {
-    const { transport, membership, log, nodes, commands } = await startNodes();
-    const owner = (userId: UserId) => nodes.find(({ id }) => membership.ownerOf(shardOf(userId))?.id === id);
-    await eventually(
-      () => new Set(Array.from({ length: 256 }, (_, shard) => membership.ownerOf(shard)?.id)).size === 2,
-      'both serve users',
-    );
-    const [stopped, other] = nodes as [(typeof nodes)[0], (typeof nodes)[0]];
-    const [ada, eve] = Array.from({ length: 500 }, (_, n) => parseHandle(`u${n}`)!)
-      .map((handle) => ({ handle, id: userIdOf(handle, log.namespace) }))
-      .filter(({ id }) => owner(id) === stopped) as [User, User];
-    const bob = userIdOf(parseHandle('bob')!, log.namespace);
-    const send = async ({ id }: User, command: Command) => {
-      const { answer } = await commands.send(id, command);
-      if (answer.outcome !== 'accepted') throw new Error(`${command.type}: ${answer.outcome}`);
-      return answer.position.commit;
-    };
-    const post = (text: string) => ({ type: 'CreatePost', postId: newPostId(systemClock, systemRandom), text }) as const;
+// A gateway would not send to a node that it considers dead. This test does, with long deadlines, before, while and after the node resumes.
+test('an actor node that was frozen during a failover never replies from stale state', { timeout: 120_000 }, async () => {
+  const { transport, membership, log, nodes, commands } = await startNodes();
+  const owner = (userId: UserId) => nodes.find(({ id }) => membership.ownerOf(shardOf(userId))?.id === id);
+  await eventually(() => new Set(Array.from({ length: 256 }, (_, shard) => membership.ownerOf(shard)?.id)).size === 2, 'both serve users');
+  const [stopped, other] = nodes as [(typeof nodes)[0], (typeof nodes)[0]];
+  const [ada, eve] = Array.from({ length: 500 }, (_, n) => parseHandle(`u${n}`)!)
+    .map((handle) => ({ handle, id: userIdOf(handle, log.namespace) }))
+    .filter(({ id }) => owner(id) === stopped) as [User, User];
+  const bob = userIdOf(parseHandle('bob')!, log.namespace);
+  const send = async ({ id }: User, command: Command) => {
+    const { answer } = await commands.send(id, command);
+    if (answer.outcome !== 'accepted') throw new Error(`${command.type}: ${answer.outcome}`);
+    return answer.position.commit;
+  };
+  const post = (text: string) => ({ type: 'CreatePost', postId: newPostId(systemClock, systemRandom), text }) as const;
 
-    for (const user of [ada, eve]) await send(user, { type: 'RegisterUser', handle: user.handle, name: user.handle, passwordHash: '$' });
-    await send(ada, { type: 'FollowUser', followeeId: bob });
-    const { clockOffset } = membership.ownerOf(shardOf(ada.id))!;
-    const answers: CommandReply[] = [];
-    const asking = new Set<Promise<void>>();
-    function ask({ id }: User, command: Command): void {
-      const inAMinute = systemClock.monotonicMs() + 60_000;
-      const deadline = { monotonicMs: inAMinute + clockOffset.monotonicMs, wallMs: inAMinute + clockOffset.wallMs };
-      const message = commandMessage(
-        [{ userId: id, commandId: newCommandId(systemRandom), clientChose: false, deadline, command }],
-        decider,
-      );
-      const asked = transport.request(commandSubject(space, stopped.id, shardOf(id)), message, { timeoutMs: 30_000 }).then((reply) => {
-        const read = readReplyMessage(reply, decider);
-        if (typeof read === 'object') answers.push(...read);
-        asking.delete(asked);
-      });
-      asking.add(asked);
-    }
+  for (const user of [ada, eve]) await send(user, { type: 'RegisterUser', handle: user.handle, name: user.handle, passwordHash: '$' });
+  await send(ada, { type: 'FollowUser', followeeId: bob });
+  const { clockOffset } = membership.ownerOf(shardOf(ada.id))!;
+  const replies: CommandReply[] = [];
+  const inFlight = new Set<Promise<void>>();
+  function sendDirectly({ id }: User, command: Command): void {
+    const inAMinute = systemClock.monotonicMs() + 60_000;
+    const deadline = { monotonicMs: inAMinute + clockOffset.monotonicMs, wallMs: inAMinute + clockOffset.wallMs };
+    const message = commandMessage([{ userId: id, commandId: newCommandId(systemRandom), clientChose: false, deadline, command }], decider);
+    const request = transport.request(commandSubject(space, stopped.id, shardOf(id)), message, { timeoutMs: 30_000 }).then((reply) => {
+      const read = readReplyMessage(reply, decider);
+      if (typeof read === 'object') replies.push(...read);
+      inFlight.delete(request);
+    });
+    inFlight.add(request);
+  }
 
-    stopped.child.kill('SIGSTOP');
-    const stoppedAt = performance.now();
-    await eventually(() => owner(ada.id) === other, 'the other one serves them', 15_000);
-    const meanwhile = post('the stopped node does not know this one');
-    await send(eve, post('nor this one'));
-    await send(ada, meanwhile);
-    const end = await send(ada, { type: 'UnfollowUser', followeeId: bob });
-    // From what it knew it would deny that there is such a post, would say yes to the follow without an event, and would write at an old version.
-    const askAll = () => {
-      ask(ada, { type: 'DeletePost', postId: meanwhile.postId, authorId: ada.id });
-      ask(ada, { type: 'FollowUser', followeeId: bob });
-      ask(eve, post('late'));
-    };
-    askAll();
-    await eventually(() => performance.now() - stoppedAt > 10_000, 'ten seconds are over', 20_000);
-    stopped.child.kill('SIGCONT');
-    await eventually(
-      () => {
-        askAll();
-        return answers.some(({ outcome }) => outcome === 'accepted');
-      },
-      'it serves them again',
-      30_000,
-    );
-    await Promise.all(asking);
-    expect(answers.filter(({ outcome }) => outcome === 'rejected')).toEqual([]);
-    const told = answers.flatMap((answer) => (answer.outcome === 'accepted' ? [answer.position.commit] : []));
-    expect(Math.min(...told)).toBeGreaterThan(end);
-  },
-);
+  stopped.child.kill('SIGSTOP');
+  const stoppedAt = performance.now();
+  await eventually(() => owner(ada.id) === other, 'the other one serves them', 15_000);
+  const meanwhile = post('the stopped node does not know this one');
+  await send(eve, post('nor this one'));
+  await send(ada, meanwhile);
+  const end = await send(ada, { type: 'UnfollowUser', followeeId: bob });
+  // With its stale state, the node would not find the post, would accept the follow without an event, and would append at an old version.
+  const sendAll = () => {
+    sendDirectly(ada, { type: 'DeletePost', postId: meanwhile.postId, authorId: ada.id });
+    sendDirectly(ada, { type: 'FollowUser', followeeId: bob });
+    sendDirectly(eve, post('late'));
+  };
+  sendAll();
+  await eventually(() => performance.now() - stoppedAt > 10_000, 'ten seconds are over', 20_000);
+  stopped.child.kill('SIGCONT');
+  await eventually(
+    () => {
+      sendAll();
+      return replies.some(({ outcome }) => outcome === 'accepted');
+    },
+    'it serves them again',
+    30_000,
+  );
+  await Promise.all(inFlight);
+  expect(replies.filter(({ outcome }) => outcome === 'rejected')).toEqual([]);
+  const commits = replies.flatMap((answer) => (answer.outcome === 'accepted' ? [answer.position.commit] : []));
+  expect(Math.min(...commits)).toBeGreaterThan(end);
+});

@@ -7,7 +7,7 @@ import { startNatsServer } from '../support/nats-server.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import { eventually } from '../support/wait-for.ts';
 
-/** A commit as a later version might write it, behind everybody's back. */
+/** Publishes a commit directly to JetStream, with an event type that only a later version would know. */
 async function writeUnknownEvent(server: string, userId: string): Promise<void> {
   const connection = await connect({ servers: server });
   const json = Buffer.from(JSON.stringify([1, `user-${userId}`, 0, null, 1, null, [['UserVanished', 1]]]));
@@ -20,7 +20,7 @@ async function writeUnknownEvent(server: string, userId: string): Promise<void> 
 const post = 'mutation ($input: CreatePostInput!) { createPost(input: $input) { position post { id } userErrors { code } } }';
 
 test(
-  'an event that cannot be decoded stops the read models there and is named everywhere, also at the end of the log, and the rest goes on',
+  'an undecodable event stops the projections and is reported, even at the end of the log, while writes continue',
   { timeout: 120_000 },
   async () => {
     const nats = await startNatsServer({ jetStream: true });
@@ -36,13 +36,13 @@ test(
     const first = await start();
     const { token } = await register(first.url, 'ada');
     const stoppedBy = expect.stringMatching(/^commit \d+: event 0 has a type that this version of Starling does not know$/);
-    const shown = async (url: string) => {
+    const stoppedProjections = async (url: string) => {
       const { cluster } = await gql(url, '{ cluster { projections { name lagEvents stoppedBy } } }');
-      const named = (cluster.projections as { stoppedBy: string | null }[]).every((each) => each.stoppedBy !== null);
-      return named && cluster.projections;
+      const allStopped = (cluster.projections as { stoppedBy: string | null }[]).every((each) => each.stoppedBy !== null);
+      return allStopped && cluster.projections;
     };
-    const expectNamed = async (url: string, lagEvents: number) => {
-      expect(await eventually(() => shown(url), 'the projections have stopped', 20_000)).toEqual([
+    const expectReported = async (url: string, lagEvents: number) => {
+      expect(await eventually(() => stoppedProjections(url), 'the projections have stopped', 20_000)).toEqual([
         { name: 'network', lagEvents, stoppedBy },
         { name: 'statistics', lagEvents, stoppedBy },
       ]);
@@ -52,15 +52,15 @@ test(
     };
 
     await writeUnknownEvent(nats.url, '370de332-99a4-5f34-ba9b-eb9ea299b782');
-    await expectNamed(first.url, 1);
+    await expectReported(first.url, 1);
     const { data: done } = await gqlAnswer(first.url, post, { input: { text: 'all the same' } }, token);
     expect(done.createPost).toMatchObject({ position: expect.any(String), post: null, userErrors: [] });
-    await expectNamed(first.url, 2);
+    await expectReported(first.url, 2);
     await writeUnknownEvent(nats.url, '7c0de332-99a4-5f34-ba9b-eb9ea299b782');
     expect(await first.stop()).toBe(0);
 
     const second = await start();
-    await eventually(() => shown(second.url), 'they stop there again', 20_000);
+    await eventually(() => stoppedProjections(second.url), 'they stop there again', 20_000);
     expect((await gqlAnswer(second.url, post, { input: { text: 'and again' } }, token)).data?.createPost.position).toEqual(
       expect.any(String),
     );

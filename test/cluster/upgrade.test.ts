@@ -19,10 +19,10 @@ async function startServers() {
   return { NATS_URL: nats.url, DATABASE_URL: database, STARLING_LOG: 'jetstream' };
 }
 
-async function startFront(env: Record<string, string>) {
-  const front = await startStarling({ dataDirectory: await tempDir('front'), args: ['--roles', 'gateway,projections'], env });
-  onTestFinished(() => front.kill());
-  return front;
+async function startGateway(env: Record<string, string>) {
+  const gateway = await startStarling({ dataDirectory: await tempDir('front'), args: ['--roles', 'gateway,projections'], env });
+  onTestFinished(() => gateway.kill());
+  return gateway;
 }
 
 async function startActors(env: Record<string, string>) {
@@ -43,72 +43,70 @@ const unfollow = 'mutation ($input: FollowInput!) { unfollow(input: $input) { po
 const followersOfAda = 'query ($atLeast: Position) { user(handle: "ada", atLeast: $atLeast) { followerCount } }';
 const post = 'mutation ($input: CreatePostInput!) { createPost(input: $input) { post { id } position userErrors { code } } }';
 
-// Real processes: those of today's program, and those of the same program made into its next version.
-test('nodes are replaced one by one by those of a newer version, and none meets what it cannot read', { timeout: 180_000 }, async () => {
+// The next version is simulated by patching the current program when it starts.
+test('during a rolling upgrade, no node receives anything that it cannot read', { timeout: 180_000 }, async () => {
   const env = await startServers();
-  const oldFront = await startFront(env);
+  const oldGateway = await startGateway(env);
   const stopOldActors = await startActors(env);
-  await register(oldFront.url, 'ada');
-  const people = await Promise.all(
-    Array.from({ length: 24 }, async (_, number) => ({ handle: `u${number}`, ...(await register(oldFront.url, `u${number}`)) })),
+  await register(oldGateway.url, 'ada');
+  const users = await Promise.all(
+    Array.from({ length: 24 }, async (_, number) => ({ handle: `u${number}`, ...(await register(oldGateway.url, `u${number}`)) })),
   );
-  /** Everybody sends the command of that name; again it is the same one. */
-  const all = (url: string, name: string, document: string, input: object) =>
-    Promise.all(
-      people.map(({ handle, token }) => gqlAnswer(url, document, { input: { ...input, commandId: `${name} ${handle}` } }, token)),
-    );
+  /** Sends one mutation for every user. Calls with the same `name` reuse the same command ids. */
+  const sendForAll = (url: string, name: string, document: string, input: object) =>
+    Promise.all(users.map(({ handle, token }) => gqlAnswer(url, document, { input: { ...input, commandId: `${name} ${handle}` } }, token)));
   const hasErrors = ({ errors }: { errors: readonly object[] }) => errors.length > 0;
-  expect((await all(oldFront.url, 'follow', follow, { handle: 'ada' })).filter(hasErrors)).toEqual([]);
+  expect((await sendForAll(oldGateway.url, 'follow', follow, { handle: 'ada' })).filter(hasErrors)).toEqual([]);
 
-  const stopYoungActors = await startActors({ ...env, ...nextVersion });
-  const shares = async (url: string) => {
+  const stopNewActors = await startActors({ ...env, ...nextVersion });
+  const shardCounts = async (url: string) => {
     const { cluster } = await gql(url, '{ cluster { nodes { roles shards } } }');
     return (cluster.nodes as { shards: number[] }[]).map(({ shards }) => shards.length).filter((count) => count > 0);
   };
-  await eventually(async () => (await shares(oldFront.url)).length === 2, 'both serve users');
+  await eventually(async () => (await shardCounts(oldGateway.url)).length === 2, 'both serve users');
 
-  // What the new version would write in a new shape waits for the upgrade's end where that version serves; everything else goes on.
-  const meanwhile = await all(oldFront.url, 'unfollow', unfollow, { handle: 'ada' });
+  // Until the upgrade ends, the new node rejects commands that would write the new event format. Everything else works.
+  const meanwhile = await sendForAll(oldGateway.url, 'unfollow', unfollow, { handle: 'ada' });
   const waiting = meanwhile.filter(hasErrors);
   expect(waiting.length).toBeGreaterThan(0);
-  expect(waiting.length).toBeLessThan(people.length);
+  expect(waiting.length).toBeLessThan(users.length);
   expect(new Set(waiting.flatMap(({ errors }) => errors.map(({ extensions }) => extensions?.code)))).toEqual(new Set(['OVERLOADED']));
-  expect((await all(oldFront.url, 'post', post, { text: 'during the upgrade' })).filter(hasErrors)).toEqual([]);
+  expect((await sendForAll(oldGateway.url, 'post', post, { text: 'during the upgrade' })).filter(hasErrors)).toEqual([]);
 
-  // The gateway next, which speaks to actors of both versions; and the projections with it.
-  const youngFront = await startFront({ ...env, ...nextVersion });
-  expect(await oldFront.stop()).toBe(0);
-  expect((await all(youngFront.url, 'second post', post, { text: 'through the new gateway' })).filter(hasErrors)).toEqual([]);
-  // A command that the old actors do not know is sent to nobody.
-  const unsent = await all(youngFront.url, 'unfollow', unfollow, { handle: 'ada' });
+  // Upgrade the gateway and the projections. The new gateway talks to actors of both versions.
+  const newGateway = await startGateway({ ...env, ...nextVersion });
+  expect(await oldGateway.stop()).toBe(0);
+  expect((await sendForAll(newGateway.url, 'second post', post, { text: 'through the new gateway' })).filter(hasErrors)).toEqual([]);
+  // A command that the old actors do not support is not sent to any node.
+  const unsent = await sendForAll(newGateway.url, 'unfollow', unfollow, { handle: 'ada' });
   expect(new Set(unsent.map(({ errors }) => errors[0]?.extensions?.code))).toEqual(new Set(['OVERLOADED']));
   await stopOldActors();
-  await eventually(async () => (await shares(youngFront.url)).length === 1, 'the old node is gone');
+  await eventually(async () => (await shardCounts(newGateway.url)).length === 1, 'the old node is gone');
 
-  // The same commands again: those that waited are carried out, the others were.
-  const carriedOut = await eventually(
+  // Retrying executes the rejected commands, and returns the original results of the others.
+  const results = await eventually(
     async () => {
-      const answers = await all(youngFront.url, 'unfollow', unfollow, { handle: 'ada' });
-      return answers.some(hasErrors) ? undefined : answers;
+      const responses = await sendForAll(newGateway.url, 'unfollow', unfollow, { handle: 'ada' });
+      return responses.some(hasErrors) ? undefined : responses;
     },
-    'all of them are carried out',
+    'all commands succeed',
     60_000,
   );
-  for (const { data } of carriedOut) await gql(youngFront.url, followersOfAda, { atLeast: data.unfollow.position });
-  expect(await gql(youngFront.url, followersOfAda)).toEqual({ user: { followerCount: 0 } });
+  for (const { data } of results) await gql(newGateway.url, followersOfAda, { atLeast: data.unfollow.position });
+  expect(await gql(newGateway.url, followersOfAda)).toEqual({ user: { followerCount: 0 } });
   const verified = await runStarling(['verify'], { env: { ...env, ...nextVersion } });
   expect(verified, verified.output).toMatchObject({ exitCode: 0 });
-  // Only now stands in the log what the old version could not have read.
+  // Only now does the log contain events that the old version cannot read.
   const late = await runStarling(['verify'], { env });
   expect(late.output).toMatch(/\(UserUnfollowed\) has a schema version that this version of Starling does not know/);
   expect(late.exitCode).toBe(1);
-  // Whoever is started with it by mistake does not take users from the others, nor a projection.
+  // An old node that is started by mistake takes over neither shards nor projections.
   for (const args of [['actors'], ['start', '--roles', 'gateway,projections', '--port', '0', '--data', await tempDir('late')]]) {
     const node = launchStarling(args, env);
     expect(await node.ended, node.output()).toBe(1);
     expect(node.output()).toContain('Start this node with the same version as the others');
   }
-  expect(await shares(youngFront.url)).toEqual([256]);
-  await stopYoungActors();
-  expect(await youngFront.stop()).toBe(0);
+  expect(await shardCounts(newGateway.url)).toEqual([256]);
+  await stopNewActors();
+  expect(await newGateway.stop()).toBe(0);
 });

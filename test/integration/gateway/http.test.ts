@@ -18,70 +18,72 @@ let system: System;
 beforeAll(async () => (system = await startSystem()));
 afterAll(() => system?.stop());
 
-const badInput = (message: string, place: object = {}) => ({ errors: [{ message, ...place, extensions: { code: 'BAD_USER_INPUT' } }] });
+const badInput = (message: string, location: object = {}) => ({
+  errors: [{ message, ...location, extensions: { code: 'BAD_USER_INPUT' } }],
+});
 const json = (body: unknown) => JSON.stringify(body);
 
-describe('a request that is not one', () => {
+describe('a malformed request', () => {
   test.each([
     ['no JSON', '{ "query": ', 'The body is not JSON.'],
     ['nothing', '', 'The body is empty. Send a JSON object with a "query".'],
     ['a text', '"{ viewer { id } }"', 'The request must be a JSON object with a "query", or an array of such objects.'],
     ['null', 'null', 'The request must be a JSON object with a "query", or an array of such objects.'],
     ['no query', '{}', '"query" must be a string that contains a GraphQL document.'],
-    ['a query that is no text', '{ "query": 7 }', '"query" must be a string that contains a GraphQL document.'],
+    ['a query that is not a string', '{ "query": 7 }', '"query" must be a string that contains a GraphQL document.'],
     ['an empty query', '{ "query": "" }', '"query" must be a string that contains a GraphQL document.'],
     ['variables that are a list', '{ "query": "{ viewer { id } }", "variables": [] }', '"variables" must be a JSON object.'],
-    ['variables that are a text', '{ "query": "{ viewer { id } }", "variables": "{}" }', '"variables" must be a JSON object.'],
+    ['variables that are a string', '{ "query": "{ viewer { id } }", "variables": "{}" }', '"variables" must be a JSON object.'],
     ['an operation that is a number', '{ "query": "{ viewer { id } }", "operationName": 1 }', '"operationName" must be a string.'],
     ['a poisoned prototype', '{ "query": "{ viewer { id } }", "__proto__": { "x": 1 } }', 'The body is not JSON.'],
     ['an empty batch', '[]', 'A batch must contain at least one operation.'],
-  ])('such as %s is refused', async (_, body, message) => {
-    const answer = await system.post(body);
-    expect({ status: answer.status, body: answer.body }).toEqual({ status: 400, body: badInput(message) });
+  ])('is rejected: %s', async (_, body, message) => {
+    const response = await system.post(body);
+    expect({ status: response.status, body: response.body }).toEqual({ status: 400, body: badInput(message) });
   });
 
-  test('because its bytes are no UTF-8 is refused', async () => {
-    const answer = await system.post(Buffer.from('{"query":"{ user(handle: \\"\xff\\") { id } }"}', 'latin1'));
-    expect(answer).toMatchObject({ status: 400, body: badInput('The body is not UTF-8.') });
+  test('is rejected if its body is not UTF-8', async () => {
+    const response = await system.post(Buffer.from('{"query":"{ user(handle: \\"\xff\\") { id } }"}', 'latin1'));
+    expect(response).toMatchObject({ status: 400, body: badInput('The body is not UTF-8.') });
   });
 
   test.each(['text/plain', 'application/x-www-form-urlencoded', 'multipart/form-data; boundary=x', 'application/graphql'])(
-    'because it is %s, as a page of another origin could send, is refused',
+    'is rejected if its content type is %s, which a cross-origin page could send',
     async (type) => {
-      const answer = await system.post(json({ query: 'mutation { logout { userErrors { code } } }' }), { 'content-type': type });
-      expect(answer).toMatchObject({ status: 415, body: badInput('Send JSON, with the header "Content-Type: application/json".') });
+      const response = await system.post(json({ query: 'mutation { logout { userErrors { code } } }' }), { 'content-type': type });
+      expect(response).toMatchObject({ status: 415, body: badInput('Send JSON, with the header "Content-Type: application/json".') });
     },
   );
 
-  test('because there is nothing at its path is refused', async () => {
+  test('gets 404 for an unknown path', async () => {
     const response = await fetch(`${system.url}/graphqll`, { method: 'POST' });
     expect([response.status, await response.json()]).toEqual([404, badInput('Not found. The GraphQL endpoint is /graphql.')]);
   });
 
-  test.each(['/%zz', '/graphql/%c3%28'])('because its path %s is no path is refused', async (path) => {
+  test.each(['/%zz', '/graphql/%c3%28'])('is rejected for the invalid path %s', async (path) => {
     const response = await fetch(`${system.url}${path}`);
     expect([response.status, await response.json()]).toEqual([400, badInput('The request is malformed.')]);
     expect(response.headers.get('x-content-type-options')).toBe('nosniff');
   });
 
-  test('because it is too large is refused, with the connection closed to what is left', async () => {
-    const answer = await system.post(json({ query: `{ viewer { id } } #${'x'.repeat(200_000)}` }));
-    expect(answer).toMatchObject({ status: 413, body: badInput('The request is too large. The limit is 131072 bytes.') });
+  test('gets 413 if its body is too large', async () => {
+    const response = await system.post(json({ query: `{ viewer { id } } #${'x'.repeat(200_000)}` }));
+    expect(response).toMatchObject({ status: 413, body: badInput('The request is too large. The limit is 131072 bytes.') });
   });
 
-  test('because it is no HTTP is closed', async () => {
-    const answered = await new Promise<string>((resolve, reject) => {
+  test('closes the connection if it is not HTTP', async () => {
+    const responseText = await new Promise<string>((resolve, reject) => {
       const socket = connect(Number(new URL(system.url).port), '127.0.0.1', () => socket.end('nonsense\r\n\r\n'));
       let text = '';
       socket.on('data', (data) => (text += data.toString()));
       socket.on('close', () => resolve(text));
       socket.on('error', reject);
     });
-    expect(answered).toMatch(/^HTTP\/1.1 400 Bad Request/);
+    expect(responseText).toMatch(/^HTTP\/1.1 400 Bad Request/);
   });
 });
 
-describe('a document that is wrong', () => {
+describe('an invalid document', () => {
   test.each([
     ['syntax', { query: '{ viewer { ' }, 'Syntax Error: Expected Name, found <EOF>.', { locations: [{ line: 1, column: 12 }] }],
     [
@@ -125,15 +127,15 @@ describe('a document that is wrong', () => {
     ],
     ['an unknown operation', { query: 'query A { viewer { id } }', operationName: 'B' }, 'Unknown operation named "B".', {}],
     [
-      'a JSON document for a document',
+      'a syntax tree in JSON',
       { query: '{"kind":"Document","definitions":[]}' },
       'Syntax Error: Expected Name, found String "kind".',
       { locations: [{ line: 1, column: 2 }] },
     ],
-  ])('for %s is told so, each time the same', async (_, body, message, place) => {
+  ])('always gets the same error: %s', async (_, body, message, location) => {
     for (let time = 0; time < 4; time++) {
-      const answer = await system.post(json(body));
-      expect({ status: answer.status, body: answer.body }).toEqual({ status: 400, body: badInput(message, place) });
+      const response = await system.post(json(body));
+      expect({ status: response.status, body: response.body }).toEqual({ status: 400, body: badInput(message, location) });
     }
   });
 
@@ -143,17 +145,17 @@ describe('a document that is wrong', () => {
     [{ handle: 'a', pasword: 'my secret' }, '; Field "password" of required type "String!" was not provided.'],
     [{ handle: 'a', password: ['my; secret: 1'] }, ' at "input.password"; String cannot represent a non string value.'],
     ['my secret', '; Expected type "RegisterInput" to be an object.'],
-  ])('does not show a password that it holds: %j', async (input, what) => {
+  ])('never has its password echoed in the error: %j', async (input, what) => {
     const query = 'mutation ($input: RegisterInput!) { register(input: $input) { token } }';
-    const answer = await system.post(json({ query, variables: { input } }));
-    expect(answer.status).toBe(400);
-    expect((answer.body as { errors: unknown[] }).errors[0]).toMatchObject({ message: `Variable "$input" got an invalid value${what}` });
-    expect(json(answer.body)).not.toContain('secret');
+    const response = await system.post(json({ query, variables: { input } }));
+    expect(response.status).toBe(400);
+    expect((response.body as { errors: unknown[] }).errors[0]).toMatchObject({ message: `Variable "$input" got an invalid value${what}` });
+    expect(json(response.body)).not.toContain('secret');
   });
 
-  test('a subscription over HTTP is told where to go', async () => {
-    const answer = await system.post(json({ query: 'subscription { homeTimeline { cursor } }' }));
-    expect({ status: answer.status, body: answer.body }).toEqual({
+  test('explains that a subscription needs a WebSocket', async () => {
+    const response = await system.post(json({ query: 'subscription { homeTimeline { cursor } }' }));
+    expect({ status: response.status, body: response.body }).toEqual({
       status: 400,
       body: badInput('Subscriptions require a WebSocket connection with the graphql-transport-ws protocol.'),
     });
@@ -162,10 +164,13 @@ describe('a document that is wrong', () => {
 
 describe('limits', () => {
   const tooComplex = async (body: unknown) => {
-    const answer = await system.post(json(body));
+    const response = await system.post(json(body));
     return [
-      answer.status,
-      (answer.body as { errors: { extensions: object; message: string }[] }).errors.map(({ extensions, message }) => [extensions, message]),
+      response.status,
+      (response.body as { errors: { extensions: object; message: string }[] }).errors.map(({ extensions, message }) => [
+        extensions,
+        message,
+      ]),
     ];
   };
   const code = { code: 'QUERY_TOO_COMPLEX' };
@@ -195,7 +200,7 @@ describe('limits', () => {
     expect((await system.post(json({ query: nested, variables: { n: 5 } }))).status).toBe(200);
   });
 
-  test('bound a batch, in number and as a whole', async () => {
+  test('bound the size and the total complexity of a batch', async () => {
     const viewer = { query: '{ viewer { id } }' };
     expect(await system.post(json(Array(10).fill(viewer)))).toMatchObject({
       status: 200,
@@ -214,7 +219,7 @@ describe('limits', () => {
     expect(outcomes.at(-1)).toEqual(code);
   });
 
-  test('a batch is carried out in order, and one bad operation spoils no other', async () => {
+  test('a batch executes in order, and an invalid operation does not affect the others', async () => {
     const { token } = await system.register('batcher');
     const post = (text: string) => ({
       query: 'mutation ($text: String!) { createPost(input: { text: $text }) { post { text author { postCount } } } }',
@@ -236,7 +241,7 @@ describe('limits', () => {
     ]);
   });
 
-  test('let tools introspect, but not thirty times at once', async () => {
+  test('allow introspection, but not thirty times in one request', async () => {
     const { getIntrospectionQuery } = await import('graphql');
     for (let time = 0; time < 4; time++) expect((await system.gql(getIntrospectionQuery())).__schema.types.length).toBeGreaterThan(30);
     const often = Array.from({ length: 30 }, (_, index) => `a${index}: __schema { types { name description } }`).join(' ');
@@ -248,17 +253,17 @@ describe('limits', () => {
     expect((batch.body as { data?: object }[]).filter(({ data }) => data).length).toBeLessThan(4);
   });
 
-  test('keep large documents from being compiled; they are answered in the same words, faults too', async () => {
+  test('prevent large documents from being compiled, without changing their results or errors', async () => {
     const { token } = await system.register('large_asker');
     const user = 'id handle name bio createdAt postCount followerCount followingCount viewerFollows followsViewer';
     const query = `query ($handle: String!) { home: homeTimeline(first: -1) { edges { cursor } }
       ${Array.from({ length: 25 }, (_, index) => `a${index}: user(handle: $handle) { ...u }`).join(' ')} } fragment u on User { ${user} }`;
-    const ask = (variables: object) =>
+    const send = (variables: object) =>
       system.ask(query.replace('home: homeTimeline(first: -1) { edges { cursor } }', ''), variables, token);
     for (let time = 0; time < 4; time++) {
-      const { data, errors } = await ask({ handle: 'large_asker' });
+      const { data, errors } = await send({ handle: 'large_asker' });
       expect([errors, Object.keys(data).length, data.a7.handle]).toEqual([[], 25, 'large_asker']);
-      expect(await ask({})).toMatchObject({
+      expect(await send({})).toMatchObject({
         status: 400,
         errors: [{ message: 'Variable "$handle" of required type "String!" was not provided.' }],
       });
@@ -271,7 +276,7 @@ describe('limits', () => {
   });
 });
 
-describe('a document that is asked for often, and therefore compiled', () => {
+describe('a frequent document, once it is compiled', () => {
   const page = 'pageInfo { hasNextPage hasPreviousPage startCursor endCursor position }';
   const post = 'id text createdAt author { id handle }';
   const person = 'id handle name bio createdAt postCount followerCount followingCount viewerFollows followsViewer';
@@ -284,27 +289,27 @@ describe('a document that is asked for often, and therefore compiled', () => {
     `user(handle: "often") { followers(first: 3) { ${page} edges { cursor followedAt node { id } } } following(first: 3) { edges { node { id } } } }`,
     `homeTimeline(first: 3) { ${page} edges { cursor node { ${post} } } }`,
     `publicTimeline(first: 3) { ${page} edges { cursor node { ${post} } } }`,
-  ])('gives every field as before: %s', async (fields) => {
+  ])('still resolves every field: %s', async (fields) => {
     const { token } = await system.register(`often_${fields.length}`);
     for (let time = 0; time < compiledAfter + 2; time++) expect((await system.ask(`{ ${fields} }`, {}, token)).errors).toEqual([]);
   });
 });
 
-test('wrong variables are told in the same words however often, and fifty at the most', async () => {
+test('invalid variables produce the same errors before and after compilation, limited to fifty', async () => {
   const query = 'mutation ($words: [String!]!) { launchTracker(input: { track: $words }) { userErrors { code } } }';
-  const answers = new Set<string>();
+  const responses = new Set<string>();
   for (let time = 0; time < compiledAfter + 2; time++) {
-    const answer = await system.post(json({ query, variables: { words: Array(2_000).fill(7) } }));
-    expect([answer.status, (answer.body as { errors: object[] }).errors.length]).toEqual([400, 51]);
-    answers.add(json(answer.body));
+    const response = await system.post(json({ query, variables: { words: Array(2_000).fill(7) } }));
+    expect([response.status, (response.body as { errors: object[] }).errors.length]).toEqual([400, 51]);
+    responses.add(json(response.body));
   }
-  expect(answers.size).toBe(1);
+  expect(responses.size).toBe(1);
 });
 
 describe('a variable with a default', () => {
   const often = Array.from({ length: compiledAfter + 2 });
 
-  test('may be left out, also where it must not be null and the document is asked for often', async () => {
+  test('can be omitted, even if it is non-null and the document is compiled', async () => {
     const query =
       'query ($first: Int! = 7, $handle: String! = "nobody_at_all") { publicTimeline(first: $first) { edges { cursor } } user(handle: $handle) { id } }';
     for (const _ of often) {
@@ -314,12 +319,12 @@ describe('a variable with a default', () => {
     }
   });
 
-  test.each(['toString', '__proto__'])('may be called what every object has: %s', async (name) => {
+  test.each(['toString', '__proto__'])('can be named after a property of Object.prototype: %s', async (name) => {
     const query = `query ($${name}: Int = 0) { publicTimeline(first: $${name}) { edges { cursor } } }`;
     for (const _ of often) expect((await system.post(json({ query }))).body).toEqual({ data: { publicTimeline: { edges: [] } } });
   });
 
-  test('that is null where only its default fits is the fault of the client', async () => {
+  test('causes BAD_USER_INPUT if it is null in a non-null position', async () => {
     const { token } = await system.register('null_giver');
     const query = 'mutation ($text: String = "") { createPost(input: { text: $text }) { userErrors { code } } }';
     for (const _ of often) {
@@ -329,29 +334,29 @@ describe('a variable with a default', () => {
   });
 });
 
-describe('the operation that is asked for', () => {
-  test('is the one that is carried out, however often and in whatever order', async () => {
+describe('operationName', () => {
+  test('selects the operation on every request', async () => {
     const query = 'query A { a: viewer { id } } query B { b: viewer { id } }';
     for (const operationName of ['A', 'B', 'A', 'B', 'B', 'A']) {
-      const answer = await system.post(json({ query, operationName }));
-      expect(answer.body).toEqual({ data: operationName === 'A' ? { a: null } : { b: null } });
+      const response = await system.post(json({ query, operationName }));
+      expect(response.body).toEqual({ data: operationName === 'A' ? { a: null } : { b: null } });
     }
   });
 
-  test.each(['B', '-', 'é'])('has to be there, also in a document that is compiled: %s', async (operationName) => {
+  test.each(['B', '-', 'é'])('must exist, even in a compiled document: %s', async (operationName) => {
     const query = `query A ($n: Int = 100) { publicTimeline(first: $n) { edges { node { author { posts(first: $n) { edges { node { author { id handle } } } } } } } } }
       # ${operationName}`;
     for (let time = 0; time < compiledAfter + 2; time++) {
       expect((await system.post(json({ query, variables: { n: 1 } }))).body).toMatchObject({ data: { publicTimeline: {} } });
     }
     expect((await system.post(json({ query }))).body).toMatchObject({ errors: [{ extensions: { code: 'QUERY_TOO_COMPLEX' } }] });
-    const answer = await system.post(json({ query, operationName }));
-    expect(answer).toMatchObject({ status: 400, body: badInput(`Unknown operation named "${operationName}".`) });
+    const response = await system.post(json({ query, operationName }));
+    expect(response).toMatchObject({ status: 400, body: badInput(`Unknown operation named "${operationName}".`) });
   });
 });
 
-describe('beside GraphQL', () => {
-  test('stand health and metrics', async () => {
+describe('the HTTP server', () => {
+  test('serves health checks and metrics', async () => {
     expect(await (await fetch(`${system.url}/healthz`)).json()).toEqual({ status: 'ok' });
     const ready = await fetch(`${system.url}/readyz`);
     expect([ready.status, await ready.json()]).toEqual([200, { status: 'ready' }]);
@@ -360,7 +365,7 @@ describe('beside GraphQL', () => {
     expect(metrics).toMatch(/starling_graphql_errors_total\{code="QUERY_TOO_COMPLEX"\} \d+/);
   });
 
-  test('health and metrics have one spelling, which a proxy can hide', async () => {
+  test('serves health checks and metrics only at their exact paths, so that a proxy can block them', async () => {
     for (const path of ['/%6detrics', '/metric%73', '/%72eadyz', '/healthz%23x', '//metrics'])
       expect((await fetch(`${system.url}${path}`)).status, path).toBe(404);
     expect((await fetch(`${system.url}/readyz?by=balancer`)).status).toBe(200);
@@ -369,7 +374,7 @@ describe('beside GraphQL', () => {
     expect((await client.setEncoding('utf8').toArray()).join('')).toMatch(/^HTTP\/1.1 404/);
   });
 
-  test('a node that is behind is not ready, and says what it waits for', async () => {
+  test('reports why a lagging node is not ready', async () => {
     const details = { projections: { network: { behindBy: 7 } } };
     const gateway = await createGateway(system.services, {
       schema: createSchema(networkApi),
@@ -381,7 +386,7 @@ describe('beside GraphQL', () => {
     await gateway.close();
   });
 
-  test('a port that is taken is named, with the cure', async () => {
+  test('explains what to do if its port is in use', async () => {
     const gateway = await createGateway(system.services, {
       schema: createSchema(networkApi),
       ready: async () => ({ ready: true, details: {} }),
@@ -393,7 +398,7 @@ describe('beside GraphQL', () => {
     await gateway.close();
   });
 
-  test('stands a page that loads nothing from outside', async () => {
+  test('serves GraphiQL without external resources', async () => {
     const response = await fetch(`${system.url}/graphiql`);
     expect(response.status).toBe(200);
     const policy = response.headers.get('content-security-policy')!;
@@ -408,7 +413,7 @@ describe('beside GraphQL', () => {
     }
   });
 
-  test('nothing is sent without its guards', async () => {
+  test('sends security headers', async () => {
     const { headers } = await system.post(json({ query: '{ viewer { id } }' }));
     expect(Object.fromEntries(headers)).toMatchObject({
       'content-type': 'application/json; charset=utf-8',
@@ -420,7 +425,7 @@ describe('beside GraphQL', () => {
   });
 });
 
-test('who sends a request slowly, or does not read its answer, is not waited for', async () => {
+test('sets timeouts for slow requests and unread responses', async () => {
   let timeouts: object = {};
   const gateway = await createGateway(system.services, {
     schema: createSchema(networkApi),
@@ -434,33 +439,33 @@ test('who sends a request slowly, or does not read its answer, is not waited for
   await gateway.close();
 });
 
-test('an answer that nobody reads is given up', async () => {
-  let given: Server | undefined;
+test('closes a connection whose client does not read the response', async () => {
+  let httpServer: Server | undefined;
   const gateway = await createGateway(system.services, {
     routes: networkRoutes(system.services),
     schema: createSchema(networkApi),
     ready: async () => ({ ready: true, details: {} }),
     attach(server) {
-      // Two minutes, for a test.
+      // Shorten the two-minute timeout for this test.
       expect(server.timeout).toBe(limits.connectionSilentMs);
       server.timeout = 100;
-      given = server;
+      httpServer = server;
       return { close: async () => undefined };
     },
   });
   const { port } = await gateway.listen({ host: '127.0.0.1', port: 0 });
-  const accepted = once(given!, 'connection');
+  const accepted = once(httpServer!, 'connection');
   const client = connect(port, '127.0.0.1').pause();
   await accepted;
-  // More than the buffers of the system hold.
+  // The responses exceed the kernel's socket buffers.
   client.write('GET /graphiql/graphiql.js HTTP/1.1\r\nHost: x\r\n\r\n'.repeat(50));
-  const connections = () => new Promise((resolve) => given!.getConnections((_, count) => resolve(count)));
+  const connections = () => new Promise((resolve) => httpServer!.getConnections((_, count) => resolve(count)));
   await eventually(async () => (await connections()) === 0, 'the client is cut off');
   client.destroy();
   await gateway.close();
 });
 
-test('a body in chunks of one byte each takes little memory, and is read', async () => {
+test('reads a body of one-byte chunks with little memory', async () => {
   let received = () => 0;
   const gateway = await createGateway(system.services, {
     schema: createSchema(networkApi),
@@ -479,12 +484,12 @@ test('a body in chunks of one byte each takes little memory, and is read', async
   const before = memoryAfterCollection().heapUsed;
   client.write(head + chunks);
   await eventually(() => received() === head.length + chunks.length, 'the gateway has read the chunks');
-  const taken = memoryAfterCollection().heapUsed - before;
-  const answer = readAll(client);
+  const usedBytes = memoryAfterCollection().heapUsed - before;
+  const response = readAll(client);
   client.write('0\r\n\r\n');
-  expect(await answer).toMatch(/^HTTP\/1.1 200 OK[^]*\{"data":\{"viewer":null\}\}/);
-  // Kept as they come, they take some 20 MB of the heap alone.
-  expect(taken).toBeLessThan(8_000_000);
+  expect(await response).toMatch(/^HTTP\/1.1 200 OK[^]*\{"data":\{"viewer":null\}\}/);
+  // Storing each chunk separately would take about 20 MB of heap.
+  expect(usedBytes).toBeLessThan(8_000_000);
   await gateway.close();
 });
 
@@ -494,18 +499,18 @@ async function readAll(stream: AsyncIterable<Buffer>): Promise<string> {
   return text;
 }
 
-/** A gateway in which `hashtagTimeline` waits to be let go. */
-async function startHeld() {
+/** Starts a gateway whose `publicTimeline` blocks until `release` is called. */
+async function startBlockingGateway() {
   let release: () => void = () => undefined;
-  let asked: () => void = () => undefined;
-  const begun = new Promise<void>((resolve) => (asked = resolve));
+  let onRequest: () => void = () => undefined;
+  const begun = new Promise<void>((resolve) => (onRequest = resolve));
   const held = new Promise<void>((resolve) => (release = resolve));
   const services = {
     ...system.services,
     timelinePages: {
       ...system.services.timelinePages,
       public: async (...args: Parameters<System['services']['timelinePages']['public']>) => {
-        asked();
+        onRequest();
         await held;
         return system.services.timelinePages.public(...args);
       },
@@ -516,9 +521,9 @@ async function startHeld() {
   return { gateway, url, port, begun, release };
 }
 
-test('a gateway that closes lets running requests finish', async () => {
-  const { gateway, url, begun, release } = await startHeld();
-  const answer = fetch(`${url}/graphql`, {
+test('a stopping gateway finishes the requests in flight', async () => {
+  const { gateway, url, begun, release } = await startBlockingGateway();
+  const response = fetch(`${url}/graphql`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: json({ query: '{ publicTimeline { edges { cursor } } }' }),
@@ -526,12 +531,12 @@ test('a gateway that closes lets running requests finish', async () => {
   await begun;
   const closed = gateway.close();
   release();
-  expect((await answer).status).toBe(200);
+  expect((await response).status).toBe(200);
   await closed;
   await expect(fetch(url)).rejects.toThrow();
 });
 
-test('a gateway that closes is not ready at once, and takes new connections until the balancer has noticed', async () => {
+test('a stopping gateway immediately reports that it is not ready, but accepts connections during the stop delay', async () => {
   const clock = createManualClock();
   const options = {
     schema: createSchema(networkApi),
@@ -546,24 +551,24 @@ test('a gateway that closes is not ready at once, and takes new connections unti
   };
   const gateway = await createGateway({ ...system.services, clock }, { ...options, attach });
   const { url } = await gateway.listen({ host: '127.0.0.1', port: 0 });
-  const ask = async (path: string) => (await fetch(`${url}${path}`, { headers: { connection: 'close' } })).status;
-  expect([await ask('/readyz'), keepAlive]).toEqual([200, 620_000]);
+  const send = async (path: string) => (await fetch(`${url}${path}`, { headers: { connection: 'close' } })).status;
+  expect([await send('/readyz'), keepAlive]).toEqual([200, 620_000]);
   const closed = gateway.close();
-  expect([await ask('/readyz'), await ask('/healthz')]).toEqual([503, 200]);
+  expect([await send('/readyz'), await send('/healthz')]).toEqual([503, 200]);
   await clock.advance(10_000);
   await closed;
-  await expect(ask('/healthz')).rejects.toThrow();
+  await expect(send('/healthz')).rejects.toThrow();
 });
 
-test('what still comes over a connection of a gateway that closes is answered like any other, and the connection ends', async () => {
-  const { gateway, url, port, begun, release } = await startHeld();
+test('a stopping gateway serves a further request on an open connection, and then closes it', async () => {
+  const { gateway, url, port, begun, release } = await startBlockingGateway();
   const client = connect({ host: '127.0.0.1', port });
-  const answers = client.setEncoding('utf8').toArray();
-  const ask = (query: string) => {
+  const responses = client.setEncoding('utf8').toArray();
+  const send = (query: string) => {
     const body = json({ query });
     client.write(`POST /graphql HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nContent-Length: ${body.length}\r\n\r\n${body}`);
   };
-  ask('{ publicTimeline { edges { cursor } } }');
+  send('{ publicTimeline { edges { cursor } } }');
   await begun;
   const closed = gateway.close();
   await expect
@@ -574,9 +579,9 @@ test('what still comes over a connection of a gateway that closes is answered li
       ),
     )
     .toBe('closed');
-  ask('{ viewer { id } }');
+  send('{ viewer { id } }');
   release();
-  const text = (await answers).join('');
+  const text = (await responses).join('');
   expect(text.match(/HTTP\/1.1 \d+/g)).toEqual(['HTTP/1.1 200', 'HTTP/1.1 200']);
   expect(text).toContain('{"data":{"viewer":null}}');
   await closed;

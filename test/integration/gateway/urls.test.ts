@@ -20,14 +20,14 @@ async function post(text: string) {
   return { id, url: url as string, path: new URL(url).pathname };
 }
 
-test('people and posts have addresses below the one that was asked, and a post is found by its own', async () => {
+test("user and post URLs use the request's origin, and postByUrl finds a post by its URL", async () => {
   const { id, url, path } = await post('Here I am');
   expect(url).toMatch(new RegExp(`^${system.url}/@ada/1\\d{17}$`));
   const found = { id, url, author: { url: `${system.url}/@ada` } };
-  for (const typed of [url, path, path.replace('ada', 'Ada')]) expect([typed, await find(typed)]).toEqual([typed, found]);
+  for (const input of [url, path, path.replace('ada', 'Ada')]) expect([input, await find(input)]).toEqual([input, found]);
 });
 
-test('no other address is one of a post', async () => {
+test('postByUrl returns null for any other URL', async () => {
   const { url, path } = await post('Not there');
   await system.register('ben');
   const number = path.split('/').at(-1)!;
@@ -44,7 +44,7 @@ test('no other address is one of a post', async () => {
   for (const other of others) expect([other, await find(other)]).toEqual([other, null]);
 });
 
-test('a block hides the post at its address too', async () => {
+test('postByUrl hides a post from a blocked user', async () => {
   const { path } = await post('Not for everybody');
   const cara = await system.register('cara');
   expect(await find(path, cara.token)).not.toBeNull();

@@ -21,12 +21,12 @@ import { createWriter } from '../integration/projections/writer.ts';
 const postgres = usePostgres({ own: true });
 const common = { clock: systemClock, logger: silentLogger, metrics: createMetrics() };
 
-/** The same database for a process that is stopped, at once after the transaction in which it has taken a lease, until it is let go on. */
-function stoppedAfterItsLease(database: Database) {
-  let goOn = () => {};
-  const going = new Promise<void>((resolve) => (goOn = resolve));
+/** Wraps a database to simulate a process that freezes right after it has acquired a lease, until `resume` is called. */
+function freezeAfterLease(database: Database) {
+  let resume = () => {};
+  const resumed = new Promise<void>((resolve) => (resume = resolve));
   let transactions = 0;
-  const whenRunning = async () => (transactions < 2 ? undefined : going);
+  const whenRunning = async () => (transactions < 2 ? undefined : resumed);
   const own: Database = {
     ...database,
     async query(query) {
@@ -40,7 +40,7 @@ function stoppedAfterItsLease(database: Database) {
       return result;
     },
   };
-  return { own, goOn };
+  return { own, resume };
 }
 
 async function start(
@@ -58,7 +58,7 @@ async function start(
 
 const statusOf = async (database: Database, log: EventLog) => (await readProjectionStatuses(database, log, projections))[0]!;
 
-test('a node that only runs jobs takes rows of another version, since the cure of those is a replay', async () => {
+test('a node that only runs jobs accepts an outdated read model, so that it can run the replay', async () => {
   const writer = createWriter();
   const { database, target } = await postgres.createDatabaseAt();
   await (await start({ ...networkProjection, version: 99 }, writer.log, database)).stop();
@@ -79,7 +79,7 @@ test('a node that only runs jobs takes rows of another version, since the cure o
   await expect(openReadSide(target, { ...ports, roles: ['projections'] }, stack)).rejects.toMatchObject({ code: 'PROJECTION_OUTDATED' });
 });
 
-test('a node that PostgreSQL refuses says so of DATABASE_URL, with the cure', async () => {
+test('a PostgreSQL connection error names DATABASE_URL and explains the fix', async () => {
   const { database, target } = await postgres.createDatabaseAt();
   await database.query({ text: 'create role guest login' });
   const stack = createShutdownStack(silentLogger);
@@ -99,13 +99,13 @@ test('a node that PostgreSQL refuses says so of DATABASE_URL, with the cure', as
   };
   const open = (user: string, name: string) =>
     openReadSide({ url: `postgresql:///${name}?user=${user}&host=${encodeURIComponent(target.host)}` }, ports, stack);
-  const cure = 'correct the address, or let that role create schemas in that database';
-  await expect(open('starling', 'nowhere')).rejects.toThrow(`DATABASE_URL: database "nowhere" does not exist: ${cure}`);
-  await expect(open('nobody', target.database)).rejects.toThrow(`DATABASE_URL: role "nobody" does not exist: ${cure}`);
+  const advice = 'correct the address, or let that role create schemas in that database';
+  await expect(open('starling', 'nowhere')).rejects.toThrow(`DATABASE_URL: database "nowhere" does not exist: ${advice}`);
+  await expect(open('nobody', target.database)).rejects.toThrow(`DATABASE_URL: role "nobody" does not exist: ${advice}`);
   await expect(open('guest', target.database)).rejects.toThrow(/^DATABASE_URL: permission denied for .*: correct the address, or let/);
 });
 
-test('a node opens no more connections than it is told to', async () => {
+test('a node opens no more connections than configured', async () => {
   const { database, target } = await postgres.createDatabaseAt();
   const stack = createShutdownStack(silentLogger);
   postgres.cleanUp(() => stack.stop());
@@ -140,7 +140,7 @@ test('a node opens no more connections than it is told to', async () => {
   expect(found.all).toBeLessThanOrEqual(10);
 });
 
-test('a node whose code no longer fits the rows leaves them to one whose code does', async () => {
+test('a node with an outdated projection version yields to a node with the current version', async () => {
   const writer = createWriter();
   const database = await postgres.createDatabase();
   const old = await start(networkProjection, writer.log, database, 'old');
@@ -150,15 +150,15 @@ test('a node whose code no longer fits the rows leaves them to one whose code do
   await replay({ ...common, projections: [newer], log: writer.log, database });
   await start(newer, writer.log, database, 'newer');
   await writer.post(1, 1);
-  await eventually(async () => (await statusOf(database, writer.log)).position?.commit === 2, 'the newer one goes on');
+  await eventually(async () => (await statusOf(database, writer.log)).position?.commit === 2, 'the newer node takes over');
   expect(await statusOf(database, writer.log)).toMatchObject({ heldBy: 'newer', stoppedBy: null });
   await eventually(async () => (await old.status()).heldBy === 'newer', 'the old one stands by');
 });
 
-test('a node that was stopped after it had taken the lease does not fence the one that leads now', async () => {
+test('a node that froze after acquiring the lease does not fence the current holder', async () => {
   const writer = createWriter();
   const database = await postgres.createDatabase();
-  const { own, goOn } = stoppedAfterItsLease(database);
+  const { own, resume } = freezeAfterLease(database);
   const starting = start(networkProjection, writer.log, own, 'stopped');
   await eventually(async () => (await statusOf(database, writer.log)).heldBy === 'stopped', 'it has the lease');
   const leading = await start(networkProjection, writer.log, database, 'leading');
@@ -168,27 +168,27 @@ test('a node that was stopped after it had taken the lease does not fence the on
   const epoch = async () =>
     (await database.query({ text: 'select epoch from starling.checkpoints where projection = $1', values: ['network5'] }))[0];
   const before = await epoch();
-  goOn();
+  resume();
   const stopped = await starting;
   await eventually(async () => (await stopped.status()).heldBy === 'leading', 'the one that was stopped stands by');
   expect(await epoch()).toEqual(before);
   expect(await statusOf(database, writer.log)).toMatchObject({ heldBy: 'leading', position: { commit: 1 } });
 });
 
-test('a lease that was renewed by a clock that ran ahead does not outlive its holder by more than usual', async () => {
+test('a lease that expires far in the future because of clock skew is still taken over', async () => {
   const writer = createWriter();
   const database = await postgres.createDatabase();
-  const { own, goOn } = stoppedAfterItsLease(database);
+  const { own, resume } = freezeAfterLease(database);
   const starting = start(networkProjection, writer.log, own, 'stopped');
   await eventually(async () => (await statusOf(database, writer.log)).heldBy === 'stopped', 'it has the lease');
   await database.query({ text: `update starling.leases set expires_at = clock_timestamp() + interval '8 hours'` });
   const leading = await start(networkProjection, writer.log, database, 'leading');
   await eventually(async () => (await leading.status()).heldBy === 'leading', 'another one leads');
-  goOn();
+  resume();
   await starting;
 });
 
-test('a node that does not hear the others leaves its projections to one that does, and takes none', async () => {
+test('a partitioned node gives up its projections, and acquires none until it reconnects', async () => {
   const writer = createWriter();
   const database = await postgres.createDatabase();
   let cutOff = false;
@@ -198,15 +198,15 @@ test('a node that does not hear the others leaves its projections to one that do
   cutOff = true;
   await eventually(async () => (await statusOf(database, writer.log)).heldBy === 'second', 'the second one takes over');
   await writer.register(1);
-  await eventually(async () => (await statusOf(database, writer.log)).position?.commit === 1, 'it applies what comes');
+  await eventually(async () => (await statusOf(database, writer.log)).position?.commit === 1, 'the second node applies new events');
   await second.stop();
   await writer.post(1, 1);
   expect((await first.status()).heldBy).not.toBe('first');
   cutOff = false;
-  await eventually(async () => (await first.status()).position?.commit === 2, 'the first one goes on when it hears again');
+  await eventually(async () => (await first.status()).position?.commit === 2, 'the first node resumes after reconnecting');
 });
 
-test('an event that cannot be decoded is named to all nodes, also where the lag has to be counted in the log', async () => {
+test('an undecodable event appears in the shared status, even if the log has sparse positions', async () => {
   const writer = createWriter();
   await writer.register(1);
   const bad = await writer.post(1, 1);
@@ -215,9 +215,9 @@ test('an event that cannot be decoded is named to all nodes, also where the lag 
     dense: false,
     async *subscribe(after, signal) {
       for await (const batch of writer.log.subscribe(after, signal)) {
-        const sound = batch.filter(({ commit }) => commit < bad.commit);
-        if (sound.length > 0) yield sound;
-        if (sound.length < batch.length) throw new LogCorrupt(`commit ${bad.commit} cannot be decoded`);
+        const intact = batch.filter(({ commit }) => commit < bad.commit);
+        if (intact.length > 0) yield intact;
+        if (intact.length < batch.length) throw new LogCorrupt(`commit ${bad.commit} cannot be decoded`);
       }
     },
   };
@@ -232,12 +232,12 @@ test('an event that cannot be decoded is named to all nodes, also where the lag 
   });
 });
 
-test('a stopped projection says stream and type, and goes on when sound rows are swapped in', async () => {
+test('a stopped projection reports the stream and event type, and resumes after a replay', async () => {
   const writer = createWriter();
   await writer.register(1);
   const database = await postgres.createDatabase();
   const running = await start(networkProjection, writer.log, database);
-  await eventually(async () => (await running.status()).position?.commit === 1, 'it has applied what there is');
+  await eventually(async () => (await running.status()).position?.commit === 1, 'the projection has caught up');
   await database.query({ text: 'alter table network5.posts add constraint damage check (false)' });
   const poison = await writer.post(1, 1);
   await eventually(async () => (await statusOf(database, writer.log)).stoppedBy !== null, 'the projection has stopped');
@@ -245,11 +245,11 @@ test('a stopped projection says stream and type, and goes on when sound rows are
     `commit ${poison.commit} of user-${writer.userId(1)} (PostCreated): new row for relation "posts" violates check constraint "damage"`,
   );
   await replay({ ...common, projections: [networkProjection], log: writer.log, database });
-  await eventually(async () => (await statusOf(database, writer.log)).position?.commit === poison.commit, 'it goes on');
-  await eventually(async () => (await statusOf(database, writer.log)).stoppedBy === null, 'it has told so');
+  await eventually(async () => (await statusOf(database, writer.log)).position?.commit === poison.commit, 'the projection resumes');
+  await eventually(async () => (await statusOf(database, writer.log)).stoppedBy === null, 'the error is cleared');
 });
 
-test('a table of leases that is away ends nothing: the projection goes on when it is back', async () => {
+test('a projection resumes after the lease table was temporarily unavailable', async () => {
   const writer = createWriter();
   const database = await postgres.createDatabase();
   const warnings: string[] = [];
@@ -266,13 +266,13 @@ test('a table of leases that is away ends nothing: the projection goes on when i
     return now!.past;
   }, 'some renewals have failed');
   expect(before).toBeDefined();
-  expect(warnings, 'it is said once, not with every try').toEqual(['waiting for the database']);
+  expect(warnings, 'the warning is logged once, not for every attempt').toEqual(['waiting for the database']);
   await database.query({ text: 'alter table starling.elsewhere rename to leases' });
   await writer.register(1);
-  await eventually(async () => (await statusOf(database, writer.log)).position?.commit === 1, 'it goes on');
+  await eventually(async () => (await statusOf(database, writer.log)).position?.commit === 1, 'the projection resumes');
 });
 
-test('a replay shows as rebuilding to all nodes, whichever runs it', async () => {
+test('all nodes report a replay as rebuilding, whichever node runs it', async () => {
   const writer = createWriter();
   await writer.register(1);
   const database = await postgres.createDatabase();
