@@ -14,7 +14,7 @@ import { eventStreamRoutes } from './mastodon/streaming/event-stream.ts';
 import { mastodonRoutes } from './mastodon/routes.ts';
 import { mediaRoutes } from './media/routes.ts';
 
-/** What the network serves beside GraphQL. `site`: the folder of the pages that were built. */
+/** All routes other than the GraphQL endpoint. `site` is the folder of the built web client. */
 export function networkRoutes(services: NetworkServices, site?: string, mediaUrl?: string): Routes {
   return async (app, gateway) => {
     const { clientInfoOf } = gateway;
@@ -24,8 +24,14 @@ export function networkRoutes(services: NetworkServices, site?: string, mediaUrl
     addManifestRoute(app, services.about);
     await addRestRoutes(app, services, gateway);
     await app.register(mediaRoutes(services, clientInfoOf));
-    const forApps = [...oauthRoutes, ...instanceRoutes, ...wellKnownRoutes, ...pushRoutes, ...eventStreamRoutes(app, services.siblings)];
-    await app.register(mastodonRoutes(services, gateway, forApps));
+    const extraRoutes = [
+      ...oauthRoutes,
+      ...instanceRoutes,
+      ...wellKnownRoutes,
+      ...pushRoutes,
+      ...eventStreamRoutes(app, services.siblings),
+    ];
+    await app.register(mastodonRoutes(services, gateway, extraRoutes));
     await addSiteRoutes(app, services, gateway, { folder: site, mediaUrl });
   };
 }

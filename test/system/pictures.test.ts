@@ -96,7 +96,7 @@ test('kill -9 of the S3 server loses no picture of a post, and text goes on mean
     503, 503, 200,
   ]);
   expect((await postPictures(url, token, [], { text: 'words' })).userErrors).toEqual([]);
-  expect(node.output()).toContain('a picture could not be stored or read');
+  expect(node.output()).toContain('could not store or read an image');
   expect(node.output()).not.toContain('secret');
   server.startAgain();
   await eventually(async () => (await download(early.url)).status === 200, 'S3 is back', 60_000, 100);

@@ -12,7 +12,7 @@ import { serverMessage } from '../../i18n/server-message.ts';
 import { features } from '../../network/registry.ts';
 import { createOwnExport } from '../../network/reporting/export/service.ts';
 
-/** `GET /export`, with a token: the viewer's data as a ZIP. `?language=de` says the language of its pages. */
+/** `GET /export` returns the authenticated user's data as a ZIP. `?language=de` sets the language of its HTML pages. */
 export function exportRoutes(services: NetworkServices, clientInfoOf: (request: IncomingMessage) => ClientInfo): FastifyPluginAsync {
   const { sessions, maskError } = services;
   const exportOwnAccount = createOwnExport(services, features);
@@ -26,8 +26,8 @@ export function exportRoutes(services: NetworkServices, clientInfoOf: (request: 
         const ended = new Promise((resolve) => finished(reply.raw, resolve));
         const { fileName, open } = await exportOwnAccount(context, { language: languageOfTag(String(query.language)), ended });
         const archive = open();
-        // Once the response has begun, the client only sees it break off.
-        archive.once('error', (error) => services.logger.warn({ err: error }, 'an export broke off'));
+        // Once the response has started, the client sees only an aborted download, so log the cause.
+        archive.once('error', (error) => services.logger.warn({ err: error }, 'account export failed'));
         return reply
           .headers({ 'content-disposition': `attachment; filename="${fileName}"`, 'cache-control': 'no-store' })
           .type('application/zip')
@@ -36,8 +36,8 @@ export function exportRoutes(services: NetworkServices, clientInfoOf: (request: 
     );
 
     app.setErrorHandler((error: Error, _, reply) => {
-      const told = error instanceof MediaStoreUnavailable ? apiError('OVERLOADED', serverMessage('error.exportInterrupted')) : error;
-      const masked = maskError(told);
+      const cause = error instanceof MediaStoreUnavailable ? apiError('OVERLOADED', serverMessage('error.exportInterrupted')) : error;
+      const masked = maskError(cause);
       const code = masked.extensions?.['code'];
       reply.removeHeader('content-disposition').type('application/json');
       return reply.code(code === 'NOT_CAUGHT_UP' ? 503 : statusOf(code)).send({ error: { code, ...serverMessageOf(masked) } });

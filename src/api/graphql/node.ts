@@ -19,7 +19,9 @@ type Fragments = Readonly<Record<string, FragmentDefinitionNode>>;
 
 export const node = {
   Query: {
-    /** Most ids are plain UUIDs: version 5 names a user, version 7 a post or a run. A notification has its number and its recipient. */
+    /**
+     * Most ids are UUIDs: version 5 for users, and version 7 for posts and runs. A notification id combines its number and its recipient.
+     */
     async node(_, { id, atLeast }, context, info): Promise<Node | null> {
       const postId = parsePostId(id);
       if (postId === undefined) {
@@ -47,7 +49,7 @@ export function typeOfNode(row: Node): string {
   return 'text' in row ? 'Post' : 'Run';
 }
 
-/** The projections that the selection can show something of. A selection of `id` alone is answered for posts and for runs. */
+/** Returns the projections that the selection needs. A selection of only `id` could match a post or a run, so it needs both. */
 function projectionsRead(info: GraphQLResolveInfo): readonly ProjectionName[] {
   const selections = info.fieldNodes.flatMap((field) => field.selectionSet?.selections ?? []);
   const types = new Set(selections.flatMap((selection) => typesOf(selection, info.fragments)));

@@ -1,11 +1,16 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { Kind, parse, print } from 'graphql';
 
-/** The contract as clients are given it: `schema.graphql` here and of each subject. Each type is in one piece, since tools stumble over `extend`. */
+/**
+ * Builds the published schema from every feature's `schema.graphql`. Type extensions are merged, because some tools do not support
+ * `extend`.
+ */
 export function readSchemaText(): string {
   const folder = new URL('../../network/', import.meta.url);
-  const ofSubjects = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('/schema.graphql'));
-  const texts = [...new Set(['model/schema.graphql', ...ofSubjects.toSorted()])].map((path) => readFileSync(new URL(path, folder), 'utf8'));
+  const featurePaths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('/schema.graphql'));
+  const texts = [...new Set(['model/schema.graphql', ...featurePaths.toSorted()])].map((path) =>
+    readFileSync(new URL(path, folder), 'utf8'),
+  );
   const all = parse(texts.join('\n'), { noLocation: true }).definitions;
   const extensions = all.filter((definition) => definition.kind === Kind.OBJECT_TYPE_EXTENSION);
   const definitions = all

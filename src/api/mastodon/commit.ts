@@ -6,7 +6,7 @@ import type { UserError, UserErrorCode } from '../../network/model/user-errors.t
 import { messageOf } from '../../network/errors.ts';
 import type { Failure, Success } from '../../network/model/result.ts';
 import type { Call } from './route.ts';
-import { invalid, notFound, Refusal } from './transport/refusal.ts';
+import { invalid, notFound, MastodonError } from './transport/errors.ts';
 
 const statuses: Partial<Record<UserErrorCode, number>> = {
   'account-suspended': 403,
@@ -19,21 +19,21 @@ const statuses: Partial<Record<UserErrorCode, number>> = {
 
 /**
  * Awaits a use case and then the read model, because apps cannot send `atLeast`. If `isLate` is set, the change is durable but cannot be read yet,
- * so build the response from the request. @throws {Refusal} if the use case fails.
+ * so build the response from the request. @throws {MastodonError} if the use case fails.
  */
 export async function commit<Value extends Success>(
   context: Context,
   pending: Promise<Value | Failure>,
 ): Promise<Value & { isLate: boolean }> {
   const result = await validating(() => pending);
-  if (!result.ok) throw refusalFor(result.error);
+  if (!result.ok) throw fromUserError(result.error);
   const { position } = result;
   const isLate = position !== undefined && !(await context.services.caughtUp.waitFor(['network'], position, limits.caughtUpTimeoutMs));
   if (position && !isLate) context.loaders.advanceTo(position);
   return { ...result, isLate };
 }
 
-/** What a person typed wrongly is 422 here. */
+/** Converts BAD_USER_INPUT to Mastodon's 422 validation error. */
 export async function validating<Result>(run: () => Result | Promise<Result>): Promise<Result> {
   try {
     return await run();
@@ -42,7 +42,7 @@ export async function validating<Result>(run: () => Result | Promise<Result>): P
   }
 }
 
-function refusalFor(error: UserError): Refusal {
+function fromUserError(error: UserError): MastodonError {
   const [code, message] = [error.code, messageOf(error)];
   if (code === 'already-voted') return invalid('You have already voted on this poll');
   if (code === 'poll-ended') return invalid('The poll has already ended');
@@ -53,13 +53,16 @@ function refusalFor(error: UserError): Refusal {
     return invalid(
       `Text character limit of ${limits.postGraphemesMax} exceeded. With links in full, the limit is ${limits.postBytesMax} bytes.`,
     );
-  return statuses[code] ? new Refusal(statuses[code], message) : invalid(message);
+  return statuses[code] ? new MastodonError(statuses[code], message) : invalid(message);
 }
 
-/** With the parameters: Phanpy keeps its key while a text is edited after a failure. */
+/**
+ * Derives a command id from `Idempotency-Key` and the parameters, because Phanpy reuses its key when the user edits the text after a
+ * failure.
+ */
 export function commandIdOf({ request, params }: Call): string | null {
   const key = request.headers['idempotency-key'];
-  // Swift writes the members of an object in another order each time.
+  // Sorted, because Swift serializes object keys in a different order each time.
   const fields = params.fields.toSorted(([a], [b]) => Number(a > b) - Number(a < b));
   return key
     ? createHash('sha256')

@@ -3,7 +3,7 @@ import type { Context } from '../../network/model/context.ts';
 import type { PostRow } from '../../network/model/post-row.ts';
 import type { UserRow } from '../../network/model/user-row.ts';
 import type { Call } from './route.ts';
-import { found } from './transport/refusal.ts';
+import { orNotFound } from './transport/errors.ts';
 import type { Position } from '../../events/position.ts';
 import { getEntryAt } from '../../network/content/posts/service/positions.ts';
 import { getAnyUserAt, getUserAt } from '../../network/identity/accounts/by-position.ts';
@@ -24,9 +24,9 @@ export async function postAt(number: string, context: Context): Promise<PostRow 
   return entry && context.loaders.posts.load(entry.id);
 }
 
-/** What the path names. @throws {Refusal} */
-export const userIn = async ({ params, context }: Call): Promise<UserRow> => found(await userAt(params.required('id'), context));
-export const postIn = async ({ params, context }: Call): Promise<PostRow> => found(await postAt(params.required('id'), context));
+/** Loads the entity in the route's `:id` parameter. @throws {MastodonError} */
+export const requireUser = async ({ params, context }: Call): Promise<UserRow> => orNotFound(await userAt(params.required('id'), context));
+export const requirePost = async ({ params, context }: Call): Promise<PostRow> => orNotFound(await postAt(params.required('id'), context));
 
 function byNumber<Row>(get: (context: Context, position: Position) => Promise<Row | null>) {
   return async (number: string, context: Context): Promise<Row | null> => {

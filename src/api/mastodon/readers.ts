@@ -6,16 +6,16 @@ import type { CursorKind } from '../../gateway/cursors.ts';
 import { limits } from '../../config/limits.ts';
 import type { Page, PageRange } from '../../projections/pages.ts';
 
-/** What was read of a list, newest first. */
-export interface Part<Row> {
+/** A slice of a list, newest first. */
+export interface Slice<Row> {
   readonly rows: readonly Row[];
   /** Where to continue reading. Undefined at the end of the list. */
   readonly continuesAt: Position | undefined;
 }
 
-export type Reader<Row> = (range: PageRange) => Promise<Part<Row>>;
+export type Reader<Row> = (range: PageRange) => Promise<Slice<Row>>;
 
-export interface Placed {
+export interface Positioned {
   readonly position: Position;
   readonly createdAt?: number;
   readonly entry?: { readonly position: Position };
@@ -24,9 +24,9 @@ export interface Placed {
 /** The most reads for one filtered page. After that the page stays short, and its link continues after the last row examined. */
 const readsMax = 20;
 
-export const positionIn = ({ entry, position }: Placed) => entry?.position ?? position;
+export const positionIn = ({ entry, position }: Positioned) => entry?.position ?? position;
 
-export function fromPages<Row extends Placed>(read: (range: PageRange) => Promise<Page<Row>>): Reader<Row> {
+export function fromPages<Row extends Positioned>(read: (range: PageRange) => Promise<Page<Row>>): Reader<Row> {
   return async (range) => {
     const { rows, hasNextPage, hasPreviousPage } = await read(range);
     const last = range.take === 'first' ? hasNextPage && rows.at(-1) : hasPreviousPage && rows[0];
@@ -46,35 +46,35 @@ export function fromConnection<Row>(kind: CursorKind, read: (args: PageArguments
 }
 
 /** Applies a filter that no index supports, reading more rows until the page is full. */
-export function filterReader<Row extends Placed>(read: Reader<Row>, isWanted: (row: Row) => boolean): Reader<Row> {
+export function filterReader<Row extends Positioned>(read: Reader<Row>, isWanted: (row: Row) => boolean): Reader<Row> {
   return async (range) => {
     // The reader's order is kept, since imported history is not ordered by position.
     const inReadingOrder = (rows: Row[]) => (range.take === 'first' ? rows : rows.toReversed());
-    let part = await read(range);
-    const rows = inReadingOrder(part.rows.filter(isWanted));
-    for (let reads = 1; rows.length < range.count && part.continuesAt && reads < readsMax; reads += 1) {
-      part = await read({ ...range, count: limits.pageSizeMax, [range.take === 'first' ? 'after' : 'before']: part.continuesAt });
-      rows.push(...inReadingOrder(part.rows.filter(isWanted)));
+    let slice = await read(range);
+    const rows = inReadingOrder(slice.rows.filter(isWanted));
+    for (let reads = 1; rows.length < range.count && slice.continuesAt && reads < readsMax; reads += 1) {
+      slice = await read({ ...range, count: limits.pageSizeMax, [range.take === 'first' ? 'after' : 'before']: slice.continuesAt });
+      rows.push(...inReadingOrder(slice.rows.filter(isWanted)));
     }
-    const kept = rows.slice(0, range.count);
-    return { rows: inReadingOrder(kept), continuesAt: rows.length > kept.length ? positionIn(kept.at(-1)!) : part.continuesAt };
+    const page = rows.slice(0, range.count);
+    return { rows: inReadingOrder(page), continuesAt: rows.length > page.length ? positionIn(page.at(-1)!) : slice.continuesAt };
   };
 }
 
-/** Several lists as one, each entry once. */
-export function merged<Row extends Placed>(readers: readonly Reader<Row>[]): Reader<Row> {
-  return async (range) => cut(await Promise.all(readers.map((read) => read(range))), range);
+/** Merges several lists and removes duplicates. */
+export function mergeReaders<Row extends Positioned>(readers: readonly Reader<Row>[]): Reader<Row> {
+  return async (range) => mergeSlices(await Promise.all(readers.map((read) => read(range))), range);
 }
 
-function cut<Row extends Placed>(parts: readonly Part<Row>[], { take, count }: PageRange): Part<Row> {
+function mergeSlices<Row extends Positioned>(slices: readonly Slice<Row>[], { take, count }: PageRange): Slice<Row> {
   const order = (a: Position, b: Position) => (take === 'first' ? comparePositions(b, a) : comparePositions(a, b));
-  const byPlace = (a: Row, b: Row) => order(positionIn(a), positionIn(b));
+  const byPosition = (a: Row, b: Row) => order(positionIn(a), positionIn(b));
   // Beyond this position, one of the lists has unread entries.
-  const [end] = parts.flatMap(({ continuesAt }) => continuesAt ?? []).toSorted(order);
-  const all = parts
+  const [end] = slices.flatMap(({ continuesAt }) => continuesAt ?? []).toSorted(order);
+  const all = slices
     .flatMap(({ rows }) => rows)
-    .toSorted(byPlace)
-    .filter((row, at, sorted) => (at === 0 || byPlace(sorted[at - 1]!, row) !== 0) && (!end || order(positionIn(row), end) <= 0));
+    .toSorted(byPosition)
+    .filter((row, at, sorted) => (at === 0 || byPosition(sorted[at - 1]!, row) !== 0) && (!end || order(positionIn(row), end) <= 0));
   const rows = all.slice(0, count);
   return { rows: take === 'first' ? rows : rows.toReversed(), continuesAt: all.length > count ? positionIn(rows.at(-1)!) : end };
 }

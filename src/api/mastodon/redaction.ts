@@ -2,14 +2,14 @@ import type { Context } from '../../network/model/context.ts';
 import type { PostRow } from '../../network/model/post-row.ts';
 import { emptyContent } from './entities/status.ts';
 import type { Scope } from './route.ts';
-import { allows } from './transport/access.ts';
-import { Refusal } from './transport/refusal.ts';
+import { hasScope } from './transport/access.ts';
+import { MastodonError } from './transport/errors.ts';
 
 // Writes return the status that they changed, and ids are easy to guess. A token without `read:statuses` can still act on a followers-only post, as
 // write-only bots do, but it must not learn the content that way.
 
 export function isOutsideScopes(post: PostRow, { session }: Context): boolean {
-  return post.followersOnly === true && session !== null && !allows(session, 'read:statuses');
+  return post.followersOnly === true && session !== null && !hasScope(session, 'read:statuses');
 }
 
 /** Removes the content from the response to a write, if the token may not read the post. */
@@ -17,8 +17,8 @@ export function redactStatus<Status extends object>(status: Status, post: PostRo
   return isOutsideScopes(post, context) ? { ...status, ...emptyContent, text: '', filtered: [] } : status;
 }
 
-/** Keeps a token from reading a post by adding it to a list that `listScope` opens. @throws {Refusal} */
-export function checkMayAddToList(post: PostRow, listScope: Scope, context: Context): void {
-  if (isOutsideScopes(post, context) && allows(context.session!, listScope))
-    throw new Refusal(403, 'This action is outside the authorized scopes: it needs "read:statuses" for a followers-only post.');
+/** Prevents a token from reading a post by adding it to a list that it can read with `listScope`. @throws {MastodonError} */
+export function assertCanAddToList(post: PostRow, listScope: Scope, context: Context): void {
+  if (isOutsideScopes(post, context) && hasScope(context.session!, listScope))
+    throw new MastodonError(403, 'This action is outside the authorized scopes: it needs "read:statuses" for a followers-only post.');
 }

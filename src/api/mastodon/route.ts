@@ -8,33 +8,32 @@ export type Scope = `${'read' | 'write'}:${string}` | 'push' | 'profile';
 export interface Route {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   readonly path: string;
-  /** What the token must allow. Null: no token is looked at, and there is no viewer. */
+  /** The required OAuth scope. If null, the token is ignored and there is no viewer. */
   readonly scope: Scope | null;
-  /** Answers also without a token. */
-  readonly open?: true;
-  /** Stays open for long, so it takes no place among the requests that run. */
-  readonly lasting?: true;
-  /** Takes a file of a multipart body. What it gives is the value of that parameter. */
-  readonly takeFile?: (name: string, file: Readable, context: Context) => Promise<string>;
-  /** Gives the answer, which is sent as JSON, or `reply` once it has answered by itself. @throws {Refusal} and what resolvers throw. */
+  readonly allowsAnonymous?: true;
+  /** Exempts a streaming response from admission control. */
+  readonly isLongLived?: true;
+  /** Consumes a file from a multipart body. The result becomes the value of that parameter. */
+  readonly onFile?: (name: string, file: Readable, context: Context) => Promise<string>;
+  /** Returns the JSON response body, or `reply` if it has sent the response itself. @throws {MastodonError} and the errors of use cases. */
   readonly run: (call: Call) => unknown;
 }
 
 export interface Call {
   readonly context: Context;
-  /** Of path, body and query alike. */
+  /** The merged path, body and query parameters. */
   readonly params: Params;
   readonly request: FastifyRequest;
   readonly reply: FastifyReply;
 }
 
-/** `line`: such as `GET timelines/home`. A path stands below `/api/v1/` unless it begins with a slash. */
+/** Declares a route such as `GET timelines/home`. Paths without a leading slash are relative to `/api/v1/`. */
 export function route(line: `${Route['method']} ${string}`, scope: Route['scope'], run: Route['run']): Route {
   const [method, path] = line.split(' ') as [Route['method'], string];
   return { method, path: path.startsWith('/') ? path : `/api/v1/${path}`, scope, run };
 }
 
-/** One that answers also without a token. */
-export function openRoute(...declared: Parameters<typeof route>): Route {
-  return { ...route(...declared), open: true };
+/** Declares a route that also accepts anonymous requests. */
+export function publicRoute(...declared: Parameters<typeof route>): Route {
+  return { ...route(...declared), allowsAnonymous: true };
 }

@@ -6,14 +6,14 @@ import type { NetworkServices } from '../../network/model/context.ts';
 
 /** Smaller numbers, such as 0 and 1, just mean "from the start". */
 const earliestTime = Date.UTC(1971, 0);
-/** Places below this are ids without asking the log. As times they span less than five hours. */
-const surelyPlaceMax = 2n ** 40n;
+/** Positions below this are treated as ids without checking the log. Read as times, they span less than five hours. */
+const unambiguousPositionMax = 2n ** 40n;
 
 /** The time that a pagination id stands for, in milliseconds since the epoch. Undefined for Starling's own ids. */
 export async function timeOfId(id: string | undefined, services: NetworkServices): Promise<number | undefined> {
   if (id === undefined || !/^\d{1,18}$/.test(id)) return undefined;
   const position = positionOfNumber(services.logId, id);
-  if (position && placeOf(position) < surelyPlaceMax) return undefined;
+  if (position && placeOf(position) < unambiguousPositionMax) return undefined;
   // Twice the tail, which may have been read from a server that is behind.
   if (position && position.commit <= 2 * ((await services.logTail())?.commit ?? 0)) return undefined;
   const time = Number(BigInt(id) >> 16n);

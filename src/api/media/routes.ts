@@ -22,15 +22,15 @@ type ClientInfoOf = Parameters<Routes>[1]['clientInfoOf'];
 
 const retryAfterMsDefault = 5_000;
 
-/** `POST /media` takes a picture, and `GET /media/ID/original` and `/small` serve it. */
+/** `POST /media` uploads an image. `GET /media/ID/original` and `GET /media/ID/small` serve it. */
 export function mediaRoutes(services: NetworkServices, clientInfoOf: ClientInfoOf): FastifyPluginAsync {
   return async (app) => {
-    // The route reads the body itself, once it knows who sends it.
+    // The route reads its own body, after authentication.
     app.removeAllContentTypeParsers();
     app.addContentTypeParser('*', (_, __, done) => done(null));
     handleErrors(app, services);
     addUpload(app, services, clientInfoOf);
-    addFiles(app, services);
+    addDownload(app, services);
   };
 }
 
@@ -39,22 +39,22 @@ function addUpload(app: FastifyInstance, services: NetworkServices, clientInfoOf
   app.post('/media', { config: { slowBody: true } }, async ({ raw, headers }, reply) => {
     const session = await findSession(sessions, headers.authorization);
     if (session === null) throw apiError('UNAUTHENTICATED');
-    const picture = await uploadImage(createNetworkContext(services, session, clientInfoOf(raw)), {
+    const image = await uploadImage(createNetworkContext(services, session, clientInfoOf(raw)), {
       send: async (path) => parseFields(await receiveForm(raw, path)),
       isWaiting: () => !reply.raw.destroyed,
     });
-    const { id, description = null, focus = null } = picture;
+    const { id, description = null, focus = null } = image;
     const link = (variant: Variant) => `${images.urlOf(id, variant, publicUrlOf(raw, publicUrl))}?signature=${images.signatures.sign(id)}`;
-    return { ...picture, description, focus, url: link('original'), previewUrl: link('small') };
+    return { ...image, description, focus, url: link('original'), previewUrl: link('small') };
   });
 }
 
 function parseFields(fields: ReadonlyMap<string, string>) {
   const purpose = fields.get('purpose') || 'post';
   if (!Object.hasOwn(crops, purpose)) throw new MediaRefused('media-field-invalid', '"purpose" must be "post", "avatar" or "header".');
-  const typed = fields.get('focus');
-  const [, x, y] = /^([^,]+),([^,]+)$/.exec(typed ?? '') ?? [];
-  const focus = typed ? { x: Number(x), y: Number(y) } : undefined;
+  const rawFocus = fields.get('focus');
+  const [, x, y] = /^([^,]+),([^,]+)$/.exec(rawFocus ?? '') ?? [];
+  const focus = rawFocus ? { x: Number(x), y: Number(y) } : undefined;
   try {
     return { purpose: purpose as Purpose, ...parseCaption({ description: fields.get('description'), focus }) };
   } catch (error) {
@@ -62,7 +62,7 @@ function parseFields(fields: ReadonlyMap<string, string>) {
   }
 }
 
-function addFiles(app: FastifyInstance, services: NetworkServices): void {
+function addDownload(app: FastifyInstance, services: NetworkServices): void {
   const { images } = services;
   const serve = createFileServer(() => images.requireStorage().store);
   const authorize = createDownloadAuthorizer(services);
@@ -108,7 +108,7 @@ function handleErrors(app: FastifyInstance, { clock, logger, metrics, maskError 
 
   app.setErrorHandler((error: Error, { method }, reply): FastifyReply => {
     const { status, code, reason, cause, retryAfterMs = retryAfterMsDefault } = describe(error);
-    if (cause !== undefined) rarely((skipped) => logger.warn({ error: cause, skipped }, 'a picture could not be stored or read'));
+    if (cause !== undefined) rarely((skipped) => logger.warn({ error: cause, skipped }, 'could not store or read an image'));
     if (method === 'POST') metrics.mediaUploads.inc({ outcome: code });
     if (status === 503 || status === 429) reply.header('retry-after', Math.ceil(Number(retryAfterMs) / 1_000));
     if (status === 401) reply.header('www-authenticate', 'Bearer');

@@ -10,10 +10,10 @@ import type { UserError, UserErrorCode } from '../../network/model/user-errors.t
 import { route } from '../mastodon/route.ts';
 import { bearerOf } from '../mastodon/transport/bearer.ts';
 import type { Params } from '../mastodon/transport/params.ts';
-import { invalid, invalidToken, Refusal } from '../mastodon/transport/refusal.ts';
+import { invalid, invalidToken, MastodonError } from '../mastodon/transport/errors.ts';
 import { tokenOf } from './token-routes.ts';
 
-/** What an app does before it has a user. */
+/** Routes that an app uses before a user has authorized it. */
 export const appRoutes = [
   route('POST apps', null, async ({ context, params }) => {
     const app = await registerApp(context, parseApp(params));
@@ -32,8 +32,8 @@ export const appRoutes = [
     const app = await findAppToken(context, bearerOf(call));
     if (!app) throw invalidToken();
     if (!covers(app.scopes, 'write:accounts'))
-      throw new Refusal(403, 'This action is outside the authorized scopes: it needs "write:accounts".');
-    if (!params.flag('agreement')) throw invalidField('agreement', 'ERR_ACCEPTED', 'The rules have to be accepted.');
+      throw new MastodonError(403, 'This action is outside the authorized scopes: it needs "write:accounts".');
+    if (!params.flag('agreement')) throw invalidField('agreement', 'ERR_ACCEPTED', 'You must accept the server rules.');
     const input = {
       handle: params.text('username') ?? '',
       password: params.text('password') ?? '',
@@ -54,15 +54,15 @@ function parseApp(params: Params): Omit<App, 'id'> {
     .text('client_name')
     ?.replaceAll(/[\s\p{Cc}\p{Bidi_Control}]+/gu, ' ')
     .trim();
-  if (!name || name.length > appNameLengthMax) throw invalid(`"client_name" has 1 to ${appNameLengthMax} characters.`);
+  if (!name || name.length > appNameLengthMax) throw invalid(`"client_name" must be 1 to ${appNameLengthMax} characters long.`);
   const website = params.text('website') ?? null;
   const redirectUris = params.list('redirect_uris').flatMap((text) => text.match(/\S+/g) ?? []);
   if ([website, ...redirectUris].join(' ').length > appAddressesLengthMax)
-    throw invalid(`"website" and "redirect_uris" have at most ${appAddressesLengthMax} characters together.`);
+    throw invalid(`"website" and "redirect_uris" can have at most ${appAddressesLengthMax} characters in total.`);
   if (redirectUris.length === 0 || !redirectUris.every(isRedirectUri))
-    throw invalid('"redirect_uris" are absolute addresses of the web or of an app, without "#", or urn:ietf:wg:oauth:2.0:oob.');
+    throw invalid('"redirect_uris" must contain absolute web or app URIs without a fragment, or urn:ietf:wg:oauth:2.0:oob.');
   const scopes = parseScopes(params.list('scopes').join(' '));
-  if (scopes === undefined) throw invalid(`"scopes" are some of: ${knownScopes.join(' ')}.`);
+  if (scopes === undefined) throw invalid(`"scopes" must be one or more of: ${knownScopes.join(' ')}.`);
   return { name, website, redirectUris, scopes };
 }
 
@@ -79,11 +79,11 @@ const fieldErrors: Partial<Record<UserErrorCode, readonly [field: string, error:
   'reason-needed': ['reason', 'ERR_BLANK'],
 };
 
-function registrationError(error: UserError): Refusal {
-  const [about, message] = [fieldErrors[error.code], messageOf(error)];
-  return about ? invalidField(...about, message) : new Refusal(403, message);
+function registrationError(error: UserError): MastodonError {
+  const [fieldError, message] = [fieldErrors[error.code], messageOf(error)];
+  return fieldError ? invalidField(...fieldError, message) : new MastodonError(403, message);
 }
 
-function invalidField(field: string, error: string, description: string): Refusal {
-  return new Refusal(422, invalid(description).message, { details: { [field]: [{ error, description }] } });
+function invalidField(field: string, error: string, description: string): MastodonError {
+  return new MastodonError(422, invalid(description).message, { details: { [field]: [{ error, description }] } });
 }

@@ -2,17 +2,17 @@ import { viewerOf } from '../../gateway/context.ts';
 import { loadViewer } from '../../network/model/viewer.ts';
 import { accountOf } from '../mastodon/entities/account.ts';
 import { route } from '../mastodon/route.ts';
-import { found } from '../mastodon/transport/refusal.ts';
+import { orNotFound } from '../mastodon/transport/errors.ts';
 import { appRoutes } from './app-routes.ts';
 import { knownScopes } from '../../network/identity/oauth/scopes.ts';
 import { tokenRoutes } from './token-routes.ts';
 
-/** OAuth as Mastodon's apps know it. `/oauth/authorize` is a page of the site. */
+/** Mastodon-compatible OAuth routes. The web client serves `/oauth/authorize`. */
 export const oauthRoutes = [
   ...appRoutes,
   ...tokenRoutes,
   route('GET /oauth/userinfo', 'profile', async ({ context }) => {
-    const viewer = found(await loadViewer({ ...context, viewerId: viewerOf(context) }));
+    const viewer = orNotFound(await loadViewer({ ...context, viewerId: viewerOf(context) }));
     const { uri, url, avatar } = await accountOf(viewer, context);
     return {
       iss: `${context.clientInfo.publicUrl}/`,

@@ -8,22 +8,22 @@ import { revokeToken } from '../../network/identity/oauth/service.ts';
 import type { Context } from '../../network/model/context.ts';
 import { route } from '../mastodon/route.ts';
 import type { Call } from '../mastodon/route.ts';
-import { Refusal } from '../mastodon/transport/refusal.ts';
+import { MastodonError } from '../mastodon/transport/errors.ts';
 
 export const tokenRoutes = [
   route('POST /oauth/token', null, async (call) => {
     const type = call.params.text('grant_type');
     if (type === 'authorization_code') return tokenOf(await grantByCode(call, await authenticate(call)), call.context);
     if (type === 'client_credentials') return tokenOf(await grantToApp(call, await authenticate(call)), call.context);
-    throw refusal(400, 'unsupported_grant_type', '"grant_type" is authorization_code or client_credentials.');
+    throw oauthError(400, 'unsupported_grant_type', '"grant_type" must be authorization_code or client_credentials.');
   }),
 
   route('POST /oauth/revoke', null, async (call) => {
     const { context, params } = call;
     const app = await authenticate(call);
     const token = params.text('token');
-    if (token === undefined) throw refusal(400, 'invalid_request', '"token" is missing.');
-    if (!(await revokeToken(context, app, token))) throw refusal(403, 'unauthorized_client', 'An app can revoke only its own tokens.');
+    if (token === undefined) throw oauthError(400, 'invalid_request', '"token" is missing.');
+    if (!(await revokeToken(context, app, token))) throw oauthError(403, 'unauthorized_client', 'An app can revoke only its own tokens.');
     return {};
   }),
 ];
@@ -40,16 +40,20 @@ async function grantByCode({ context, params }: Call, app: App): Promise<Granted
     verifier: params.text('code_verifier'),
   });
   if (granted) return granted;
-  throw refusal(400, 'invalid_grant', 'The code is used or too old, or is for another app, redirect_uri or code_verifier. Log in again.');
+  throw oauthError(
+    400,
+    'invalid_grant',
+    'The code has expired, was already used, or does not match this app, redirect_uri or code_verifier. Log in again.',
+  );
 }
 
 async function grantToApp({ context, params }: Call, app: App): Promise<Granted> {
   const scopes = parseScopes(params.text('scope') ?? app.scopes.join(' '), app.scopes);
-  if (scopes === undefined) throw refusal(400, 'invalid_scope', `The app has registered only: ${app.scopes.join(' ')}.`);
+  if (scopes === undefined) throw oauthError(400, 'invalid_scope', `The app is registered only for these scopes: ${app.scopes.join(' ')}.`);
   return { token: await createAppToken(context, { ...app, scopes }), scopes };
 }
 
-/** By HTTP Basic, or else by parameters. */
+/** Authenticates the app with HTTP Basic, or else with the `client_id` and `client_secret` parameters. */
 async function authenticate({ context, params, request, reply }: Call): Promise<App> {
   const basic = /^basic +(\S+)$/i.exec(request.headers.authorization ?? '')?.[1];
   const [id, secret] = basic
@@ -59,9 +63,9 @@ async function authenticate({ context, params, request, reply }: Call): Promise<
   if (app) return app;
   // The challenge must name the scheme that the client used (RFC 6749, 5.2). Other clients get no Basic challenge, which makes browsers prompt.
   if (basic) reply.header('www-authenticate', 'Basic realm="OAuth"');
-  throw refusal(401, 'invalid_client', 'No app has this client_id and client_secret. Register it again.');
+  throw oauthError(401, 'invalid_client', 'Invalid client_id or client_secret. Register the app again.');
 }
 
-function refusal(status: number, code: string, sentence: string): Refusal {
-  return new Refusal(status, code, { error_description: sentence });
+function oauthError(status: number, code: string, description: string): MastodonError {
+  return new MastodonError(status, code, { error_description: description });
 }

@@ -8,7 +8,7 @@ import type { PageContent } from './site-page.ts';
 import { shortened } from './text.ts';
 import type { About } from '../../network/instance/about/about.ts';
 
-// What the site says of itself to readers without JavaScript, and in previews of links.
+// Server-rendered information pages, for visitors without JavaScript and for link previews.
 
 export function frontPage({ name, description, language }: About): PageContent {
   const t = translatorOf(language);
@@ -45,11 +45,11 @@ export function aboutPage(about: About): PageContent {
 
 export function privacyPage(about: About): PageContent {
   const t = translatorOf(about.language);
-  const kept = privacyParagraphs.map((text) => paragraph(t(text)));
+  const policy = privacyParagraphs.map((text) => paragraph(t(text)));
   return {
     title: `${t('privacy.title')} · ${about.name}`,
     body: html`<h1>${t('privacy.title')}</h1>
-      ${paragraph(about.privacy)} ${section(t('privacy.heading'), kept)} ${contactOf(about)}`,
+      ${paragraph(about.privacy)} ${section(t('privacy.heading'), policy)} ${contactOf(about)}`,
   };
 }
 

@@ -31,7 +31,7 @@ async function article(context: Context, language: Language, post: PostRow): Pro
     words && html`<p class="text" dir="auto">${isolateMentions(words)}</p>`,
     quoted && html`<p>❝ <a href="${quoted}" dir="ltr">${quoted}</a></p>`,
   ];
-  const pictures = media.map(
+  const images = media.map(
     (each) => html`<a href="${imageUrl(context, each, 'original')}">${image(context, each, 'small', t('media.undescribed'))}</a>`,
   );
   const warning = contentWarning ?? (post.sensitive && media.length > 0 ? t('posts.sensitive') : null);
@@ -47,10 +47,10 @@ async function article(context: Context, language: Language, post: PostRow): Pro
     ${contentWarning === null && text}
     ${
       warning === null
-        ? pictures
+        ? images
         : html`<details>
             <summary dir="auto">${warning}</summary>
-            ${contentWarning !== null && text} ${pictures}
+            ${contentWarning !== null && text} ${images}
           </details>`
     }
   </article>`;

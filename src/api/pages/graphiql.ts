@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { FastifyInstance } from 'fastify';
 
-/** Where the build puts what the page loads: nothing comes from elsewhere. */
+/** The build copies GraphiQL's assets here, so the page loads nothing from third parties. */
 const folder = new URL('../../../dist/graphiql/', import.meta.url);
 const types: Readonly<Record<string, string>> = {
   'react.js': 'text/javascript',
@@ -12,13 +12,13 @@ const types: Readonly<Record<string, string>> = {
   'graphiql.css': 'text/css',
 };
 
-/** GET /graphiql: a page to write queries, mutations and subscriptions in. */
+/** Serves the GraphiQL IDE at /graphiql. */
 export function addGraphiqlRoutes(app: FastifyInstance): void {
   const page = readFileSync(new URL('graphiql.html', import.meta.url), 'utf8');
   const policy = contentSecurityPolicy(page);
   app.get('/graphiql', (_, reply) => reply.header('content-security-policy', policy).type('text/html; charset=utf-8').send(page));
   for (const [name, type] of Object.entries(types)) {
-    // Read when somebody opens the page. Most nodes never show it.
+    // Loaded on first request, because most nodes never serve it.
     let content: Buffer | undefined;
     app.get(`/graphiql/${name}`, (_, reply) => {
       content ??= readFileSync(new URL(name, folder));
@@ -27,7 +27,7 @@ export function addGraphiqlRoutes(app: FastifyInstance): void {
   }
 }
 
-/** Scripts come from our own files, and from the page if the hash fits. The editor sets styles in the page. */
+/** Allows our own script files, and the inline script by its hash. The editor needs inline styles. */
 function contentSecurityPolicy(page: string): string {
   const script = /<script>([\s\S]*?)<\/script>/.exec(page)?.[1] ?? '';
   const hash = createHash('sha256').update(script).digest('base64');

@@ -8,9 +8,9 @@ import type { Html } from '../../platform/html.ts';
 import type { PreviewImage } from './site-page.ts';
 import { nameOf } from './text.ts';
 
-export function image(context: Context, picture: Attachment, variant: Variant, fallbackAlt: string): Html {
-  const { width, height, description } = picture;
-  const source = imageUrl(context, picture, variant);
+export function image(context: Context, attachment: Attachment, variant: Variant, fallbackAlt: string): Html {
+  const { width, height, description } = attachment;
+  const source = imageUrl(context, attachment, variant);
   return html`<img src="${source}" width="${width}" height="${height}" alt="${description || fallbackAlt}" />`;
 }
 
@@ -18,9 +18,9 @@ export function avatarOf(context: Context, { avatar }: UserRow): Html | null {
   return avatar ? html`<img class="face" src="${imageUrl(context, avatar, 'small')}" width="32" height="32" alt="" />` : null;
 }
 
-export function previewOf(context: Context, picture: Attachment): PreviewImage {
-  const { width, height, description = null } = picture;
-  return { url: imageUrl(context, picture, 'original'), width, height, description };
+export function previewOf(context: Context, attachment: Attachment): PreviewImage {
+  const { width, height, description = null } = attachment;
+  return { url: imageUrl(context, attachment, 'original'), width, height, description };
 }
 
 export function avatarPreview(context: Context, user: UserRow): PreviewImage | undefined {

@@ -1,9 +1,9 @@
 import type { FastifyInstance } from 'fastify';
 import type { AboutSite } from '../../network/instance/about/about.ts';
 
-const ground = '#fbf9f5';
+const backgroundColor = '#fbf9f5';
 
-/** What lets a phone install the site. Its addresses are relative, so they hold below a path of a proxy too. */
+/** Serves the web app manifest, which makes the site installable. Its URLs are relative, so they work behind a path prefix. */
 export function addManifestRoute(app: FastifyInstance, about: Pick<AboutSite, 'read'>): void {
   app.get('/manifest.webmanifest', async (_, reply) => {
     const { name, description, language } = await about.read();
@@ -14,8 +14,8 @@ export function addManifestRoute(app: FastifyInstance, about: Pick<AboutSite, 'r
       start_url: './',
       scope: './',
       display: 'standalone',
-      background_color: ground,
-      theme_color: ground,
+      background_color: backgroundColor,
+      theme_color: backgroundColor,
       icons: [
         { src: 'icon.svg', type: 'image/svg+xml', sizes: 'any' },
         ...[192, 512].map((size) => ({ src: `icon-${size}.png`, type: 'image/png', sizes: `${size}x${size}`, purpose: 'any maskable' })),

@@ -21,7 +21,7 @@ export async function postPage(context: Context, language: Language, url: string
   const [above, chosen, below] = await Promise.all([ancestors, [post], replies].map((posts) => articles(context, language, posts)));
   const t = translatorOf(language);
   const media = attachmentsOf(post);
-  // A link preview cannot hide a picture behind a warning.
+  // A link preview cannot hide an image behind a content warning.
   const shown = post.sensitive || post.contentWarning !== null ? undefined : media[0];
   return {
     title: nameOf(post.author),

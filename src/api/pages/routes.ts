@@ -18,19 +18,19 @@ import { createNetworkContext } from '../context.ts';
 import { postPage } from './post.ts';
 import { profilePage } from './profile.ts';
 
-/** Scripts and styles come from our own files alone. */
-const policyOf = (mediaUrl: string | undefined) =>
+/** Allows scripts and styles only from our own origin. */
+const contentSecurityPolicy = (mediaUrl: string | undefined) =>
   [
     "default-src 'none'",
     ...['script', 'style', 'font', 'connect', 'manifest'].map((kind) => `${kind}-src 'self'`),
-    // The site shows what somebody has chosen before it is sent.
+    // `blob:` and `data:` let the web client preview images before they are uploaded.
     `img-src 'self' blob: data:${mediaUrl === undefined ? '' : ` ${new URL(mediaUrl).origin}`}`,
     "base-uri 'self'",
     "form-action 'self'",
     "frame-ancestors 'none'",
   ].join('; ');
 
-/** Places of the site that say nothing to readers without JavaScript. What they show, the scripts in `web/` decide. */
+/** Routes that only the web client in `web/` renders. */
 const clientRoutes = [
   'everyone',
   'search',
@@ -70,16 +70,12 @@ type DynamicPage = (context: Context, language: Language) => Promise<PageContent
 type ProfileRoute = { Params: { handle: string }; Querystring: { after?: unknown } };
 
 export interface SiteOptions {
-  /** As the build made it. Without one, `/` leads to the page for queries. */
+  /** The built web client. Without it, `/` redirects to GraphiQL. */
   readonly folder: string | undefined;
   readonly mediaUrl?: string | undefined;
 }
 
-/**
- * The site that people see.
- *
- * Each address gives the same page with the same scripts. Those of people and posts also say in plain HTML what they are about.
- */
+/** Serves the website. Every route returns the same single-page app. Profile and post pages also include server-rendered HTML. */
 export async function addSiteRoutes(
   app: FastifyInstance,
   services: NetworkServices,
@@ -87,47 +83,47 @@ export async function addSiteRoutes(
   { folder = '', mediaUrl }: SiteOptions,
 ): Promise<void> {
   const { about, publicUrl, maskError } = services;
-  const policy = policyOf(mediaUrl ?? publicUrl);
+  const policy = contentSecurityPolicy(mediaUrl ?? publicUrl);
   const hasSite = existsSync(join(folder, 'index.html'));
   // Crawlers that run scripts need `/graphql`, as the pages do.
   app.get('/robots.txt', (_, reply) => reply.type('text/plain; charset=utf-8').send('User-agent: *\nDisallow: /rest\n'));
   app.get('/', (request, reply) => {
-    // Links to queries go on working. Relative, so that they do below a path of a proxy too.
+    // Keep old `/?query=` links working. The redirect is relative, so it works behind a path prefix.
     const { search } = new URL(request.url, 'http://localhost');
     const isQuery = new URLSearchParams(search).has('query');
     return isQuery || !hasSite ? reply.redirect(`./graphiql${search}`) : send(request, reply, 200, frontPage);
   });
   if (!hasSite) return;
 
-  const makePage = createSitePage(readFileSync(join(folder, 'index.html'), 'utf8'));
+  const renderPage = createSitePage(readFileSync(join(folder, 'index.html'), 'utf8'));
   await app.register(fastifyStatic, {
     root: resolve(folder),
-    // Only what is there now: no path leads out of the folder.
+    // Register only the files that exist at startup, which rules out path traversal.
     wildcard: false,
     index: false,
     globIgnore: ['**/*.{html,br,gz}'],
     preCompressed: true,
     cacheControl: false,
     decorateReply: false,
-    // The names of assets change with what is in them.
+    // Asset file names contain a content hash.
     setHeaders: (reply, path) =>
       void reply.header('cache-control', dirname(path).endsWith('assets') ? 'public, max-age=31536000, immutable' : 'no-cache'),
   });
-  // Pages of their own, beside that of the network.
+  // Standalone HTML pages, separate from the main app.
   for (const page of readdirSync(folder)) {
     const [, name] = /^([\w-]+)\.html$/.exec(page) ?? [];
     if (name === undefined || name === 'index') continue;
     const text = readFileSync(join(folder, page), 'utf8');
     app.get(`/${name}`, (_, reply) => sendPage(reply, 200, text, policy));
   }
-  const show = (request: FastifyRequest, reply: FastifyReply) => send(request, reply, 200, frontPage);
+  const sendApp = (request: FastifyRequest, reply: FastifyReply) => send(request, reply, 200, frontPage);
   await app.register(async (site) => {
     site.addHook('onRequest', redirectTrailingSlash);
-    for (const route of clientRoutes) site.get(`/${route}`, show).get(`/${route}/:part`, show);
-    site.get('/oauth/authorize', show);
+    for (const route of clientRoutes) site.get(`/${route}`, sendApp).get(`/${route}/:part`, sendApp);
+    site.get('/oauth/authorize', sendApp);
     site.get('/about', (request, reply) => send(request, reply, 200, aboutPage));
     site.get('/privacy', (request, reply) => send(request, reply, 200, privacyPage));
-    for (const list of ['followers', 'following']) site.get(`/@:handle/${list}`, show);
+    for (const list of ['followers', 'following']) site.get(`/@:handle/${list}`, sendApp);
     site.get<ProfileRoute>('/@:handle', { onRequest: admit }, (request, reply) => {
       const after = typeof request.query.after === 'string' ? request.query.after : null;
       return render(request, reply, (context, language) => profilePage(context, language, request.params.handle, after));
@@ -136,10 +132,10 @@ export async function addSiteRoutes(
       render(request, reply, (context, language) => postPage(context, language, pathOf(request))),
     );
 
-    // Where password managers send people.
+    // The well-known URL that password managers open.
     site.get('/.well-known/change-password', (_, reply) => reply.redirect('../settings'));
 
-    // Programs are told in JSON.
+    // Clients that do not ask for HTML get a JSON 404.
     site.get('/*', (request, reply) =>
       request.headers.accept?.includes('text/html') ? send(request, reply, 404, notFoundPage) : reply.callNotFound(),
     );
@@ -167,10 +163,10 @@ export async function addSiteRoutes(
   ): Promise<FastifyReply> {
     const site = await siteFor(request);
     void reply.header('vary', 'Origin, Accept-Language');
-    return sendPage(reply, status, makePage(pathOf(request), contentOf(site), publicUrlOf(request.raw, publicUrl), site), policy);
+    return sendPage(reply, status, renderPage(pathOf(request), contentOf(site), publicUrlOf(request.raw, publicUrl), site), policy);
   }
 
-  /** In the reader's language, else in its own. Browsers name the most wanted first. */
+  /** Uses the visitor's preferred language, or else the site's default. Browsers list languages in order of preference. */
   async function siteFor({ headers }: FastifyRequest): Promise<About> {
     const site = await about.read();
     const accepted = (headers['accept-language'] ?? '').split(/[\s,;]+/).map(languageOfTag);
@@ -178,7 +174,7 @@ export async function addSiteRoutes(
   }
 }
 
-/** People and programs write a slash at the end of an address. Relative, so that it works below a path of a proxy too. */
+/** The redirect is relative, so it works behind a path prefix. */
 async function redirectTrailingSlash(request: FastifyRequest, reply: FastifyReply): Promise<void> {
   const path = pathOf(request);
   if (!path.endsWith('/')) return;

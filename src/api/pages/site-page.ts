@@ -4,17 +4,17 @@ import type { About } from '../../network/instance/about/about.ts';
 import { html } from '../../platform/html.ts';
 import type { Content, Html } from '../../platform/html.ts';
 
-/** What a page says to readers without JavaScript, and to programs that show a preview of a link. */
+/** A page's server-rendered content, for visitors without JavaScript and for link previews. */
 export interface PageContent {
   readonly title: string;
-  /** For previews, at most some 200 characters. */
+  /** For link previews. At most about 200 characters. */
   readonly description?: string;
-  /** The one address of this page. */
+  /** The canonical URL. */
   readonly url?: string;
   readonly kind?: 'profile' | 'article';
-  /** For previews. Without one, they show that of the site. */
+  /** For link previews. Defaults to the site's image. */
   readonly image?: PreviewImage | undefined;
-  /** Search engines shall not list it. */
+  /** Adds `noindex` for search engines. */
   readonly unlisted?: boolean;
   readonly body: Html;
 }
@@ -24,19 +24,19 @@ export interface PreviewImage {
   readonly description: string | null;
   readonly width?: number;
   readonly height?: number;
-  /** It is what the page is about, and no sign beside its title. */
+  /** Shows the image as a large card instead of a thumbnail. */
   readonly isLarge?: boolean;
 }
 
-/** Makes pages out of the site's own `index.html`, whose scripts take over where there are any. */
+/** Renders pages from the web client's `index.html`. The client takes over if JavaScript is enabled. */
 export function createSitePage(index: string): (path: string, content: PageContent, publicUrl: string, site: About) => string {
   const title = /<title>[^<]*<\/title>/;
   return (path, content, publicUrl, site) => {
-    // Addresses in the page are relative to the root of the site, which may stand below a path of a proxy.
+    // URLs in the page are relative to the site's root, which may be behind a path prefix.
     const depth = path.split('/').length - 2;
-    // Without a base, those in the page as it stands, such as the icon, would move with each place that the scripts go to.
+    // Without `<base>`, relative URLs such as the icon's would change with client-side navigation.
     const base = html`<base href="${'../'.repeat(depth) || './'}" />`.markup;
-    const unscripted = html`<noscript><main class="plain">${content.body}${footerOf(site)}</main></noscript>`.markup;
+    const noscript = html`<noscript><main class="plain">${content.body}${footerOf(site)}</main></noscript>`.markup;
     const image = content.image ?? {
       url: `${publicUrl}/preview.png`,
       description: translatorOf(site.language)('page.previewAlt'),
@@ -45,7 +45,7 @@ export function createSitePage(index: string): (path: string, content: PageConte
       .replace('<html lang="en"', `<html lang="${site.language}" dir="${directionOf(site.language)}"`)
       .replace(title, () => headOf(content, image, site).markup)
       .replace('<head>', (head) => head + base)
-      .replace('<body>', (body) => body + unscripted);
+      .replace('<body>', (body) => body + noscript);
   };
 }
 

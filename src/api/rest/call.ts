@@ -37,7 +37,7 @@ function readInput(endpoint: Endpoint, body: Fields, query: Fields): Fields {
     } else if (isList) {
       input[name] = readList(name, value);
     } else {
-      if (typeof value !== 'string') throw malformed(`"${name}" has to be one text.`);
+      if (typeof value !== 'string') throw malformed(`"${name}" must be a single string.`);
       check?.(value);
       input[name] = value;
     }
@@ -47,7 +47,7 @@ function readInput(endpoint: Endpoint, body: Fields, query: Fields): Fields {
 
 function readList(name: string, value: unknown): readonly string[] {
   const items: unknown[] = Array.isArray(value) ? value : [value];
-  if (!items.every((item) => typeof item === 'string')) throw malformed(`"${name}" has to be a list of texts.`);
+  if (!items.every((item) => typeof item === 'string')) throw malformed(`"${name}" must be a list of strings.`);
   if (items.length > limits.requestFieldsMax) throw malformed(`"${name}" has too many items.`);
   return items;
 }
@@ -55,7 +55,7 @@ function readList(name: string, value: unknown): readonly string[] {
 function readPage({ isList }: Endpoint, { limit, after }: Fields): Call['page'] {
   if (!isList) return { first: limitDefault };
   const first = limit === undefined ? limitDefault : Number(limit);
-  if (!Number.isInteger(first) || first < 1 || first > limitMax) throw malformed(`"limit" is a number from 1 to ${limitMax}.`);
-  if (after !== undefined && typeof after !== 'string') throw malformed('"after" has to be one text.');
+  if (!Number.isInteger(first) || first < 1 || first > limitMax) throw malformed(`"limit" must be an integer from 1 to ${limitMax}.`);
+  if (after !== undefined && typeof after !== 'string') throw malformed('"after" must be a single string.');
   return { first, ...(after !== undefined && { after }) };
 }

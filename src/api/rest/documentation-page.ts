@@ -12,15 +12,15 @@ h2 { margin: 2.5rem 0 0; font-size: 1.1rem }
 h2 span { display: inline-block; min-width: 4.5rem; opacity: 0.6 }
 p { margin: 0.5rem 0 }`;
 
-/** The endpoints for people. `site`: where people reach this gateway. `policy`: the page's own style, and nothing else. */
+/** Renders the HTML reference. `site` is the public URL. The returned Content Security Policy allows only the page's inline style. */
 export function createDocumentationPage(site: string): { readonly html: string; readonly policy: string } {
   return {
     html: `<!doctype html>
 <html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
-<title>Starling for scripts</title><style>${style}</style>
-<h1>Starling for scripts</h1>
-<p>Bodies are JSON or forms, answers are JSON. Sign in, then send the token along. An <code>Idempotency-Key</code> makes a request safe to repeat.
-Errors have a <code>status</code>, a stable <code>code</code> and a <code>message</code>. Programs read <a href="openapi.json">the OpenAPI document</a>.</p>
+<title>Starling REST API</title><style>${style}</style>
+<h1>Starling REST API</h1>
+<p>Send request bodies as JSON or forms. Responses are JSON. Log in to get a bearer token. An <code>Idempotency-Key</code> header makes a request safe to retry.
+Errors have a <code>status</code>, a stable <code>code</code> and a <code>message</code>. For a machine-readable description, see <a href="openapi.json">the OpenAPI document</a>.</p>
 ${endpoints.map((endpoint) => sectionOf(endpoint, site)).join('\n')}
 ${uploadSection(site)}
 </html>`,
@@ -43,7 +43,7 @@ function uploadSection(site: string): string {
 <pre>${escaped(`${curl}\n\n${JSON.stringify(mediaExample, undefined, 2)}`)}</pre>`;
 }
 
-/** A command to try it with. */
+/** Builds an example curl command. */
 function curlOf({ method, path, signedIn, input = {} }: Endpoint, site: string): string {
   const given = Object.entries(input)
     .filter(([, { required }]) => required)

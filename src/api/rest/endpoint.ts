@@ -9,7 +9,7 @@ export interface Endpoint {
   readonly description: string;
   /** For the documentation. The use case enforces it. */
   readonly signedIn: boolean;
-  /** Clients may still send their old token when they sign in or register. */
+  /** Clients may still send their old token when they log in or register. */
   readonly ignoresInvalidToken?: true;
   readonly input?: Inputs;
   /** An example of the response, or of one entry in a list. It also determines the OpenAPI schema. */

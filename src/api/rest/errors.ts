@@ -67,6 +67,6 @@ export function fromThrown(thrown: unknown, maskError: ErrorMask, commandId: str
     ...((code === 'TIMEOUT' || code === 'NOT_CAUGHT_UP') && commandId !== null && { idempotency_key: commandId }),
   };
   if (code !== 'NOT_CAUGHT_UP') return new RestError(statusOf(code), String(code), message, details);
-  const written = 'It was written, but cannot be read yet. Repeat it with this Idempotency-Key for the answer.';
+  const written = 'The change was saved, but cannot be read yet. Retry with this Idempotency-Key to get the result.';
   return new RestError(503, code, commandId === null ? message : written, details);
 }

@@ -3,12 +3,12 @@ import { imageUrl } from '../../network/instance/media/urls.ts';
 import type { Attachment } from '../../network/instance/media/urls.ts';
 import type { Context } from '../../network/model/context.ts';
 
-// All clients upload files to `POST /media`. The REST API only documents that route, and formats pictures the same way.
+// All clients upload files to `POST /media`. The REST API only documents that route, and formats images the same way.
 
-export function formatMedia(context: Context, picture: Attachment): object {
-  const { id, width, height, animated, description = null, focus = null, blurhash } = picture;
-  const url = imageUrl(context, picture, 'original');
-  const previewUrl = imageUrl(context, picture, 'small');
+export function formatMedia(context: Context, image: Attachment): object {
+  const { id, width, height, animated, description = null, focus = null, blurhash } = image;
+  const url = imageUrl(context, image, 'original');
+  const previewUrl = imageUrl(context, image, 'small');
   return { id, url, previewUrl, width, height, animated, description, focus, blurhash };
 }
 
@@ -25,11 +25,14 @@ export const mediaExample = {
 };
 
 export const upload = {
-  description: 'Takes a picture. Within a day, give its id to POST /rest/tweet as "media_ids".',
+  description: 'Uploads an image. To attach it, pass its id in "media_ids" to POST /rest/tweet within a day.',
   fields: {
     file: { type: 'string', format: 'binary', description: `JPEG, PNG, WebP, GIF or AVIF, up to ${limits.mediaBytesMax / 2 ** 20} MiB.` },
-    description: { type: 'string', description: 'For those who cannot see it.' },
-    focus: { type: 'string', description: 'What stays in sight when it is cropped: "x,y", from -1 (left, bottom) to 1.' },
+    description: { type: 'string', description: 'Alt text for people who cannot see the image.' },
+    focus: {
+      type: 'string',
+      description: 'The focal point to keep visible when cropping, as "x,y". Each value is from -1 (left, bottom) to 1.',
+    },
   },
-  errorExample: { error: { code: 'media-unreadable', message: 'This file is no picture, …' } },
+  errorExample: { error: { code: 'media-unreadable', message: 'This file is not an image, …' } },
 };

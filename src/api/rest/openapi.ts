@@ -4,35 +4,35 @@ import { endpoints } from './endpoints/all.ts';
 import { mediaExample, upload } from './media.ts';
 import { userInput } from './users.ts';
 
-const tweetInPath: Input = { description: 'The id of a tweet.', required: true, example: '0196a2…' };
+const tweetInPath: Input = { description: 'The id of a post.', required: true, example: '0196a2…' };
 
 const errorSchema = {
   type: 'object',
   required: ['status', 'code', 'message'],
   properties: {
     status: { type: 'integer', example: 404 },
-    code: { type: 'string', description: 'Stable, for programs: the codes of the GraphQL API.', example: 'user-not-found' },
-    message: { type: 'string', description: 'For people, in English.', example: 'There is no such user.' },
-    retryAfterMs: { type: 'integer', description: 'When to try again.' },
-    idempotency_key: { type: 'string', description: 'Repeat the request with this Idempotency-Key: it has no second effect.' },
+    code: { type: 'string', description: 'A stable, machine-readable code, shared with the GraphQL API.', example: 'user-not-found' },
+    message: { type: 'string', description: 'A human-readable message in English.', example: 'User not found.' },
+    retryAfterMs: { type: 'integer', description: 'How long to wait before retrying, in milliseconds.' },
+    idempotency_key: { type: 'string', description: 'Send this as the Idempotency-Key header to retry safely.' },
   },
 };
 
-/** The OpenAPI document. It is made of the endpoints, so it is never out of date. `site`: where people reach this gateway. */
-export function describeEndpoints(site: string): object {
+/** Generates the OpenAPI document from the endpoint definitions. `site` is the public URL. */
+export function createOpenApiDocument(site: string): object {
   return {
     openapi: '3.1.1',
     info: {
       title: 'Starling',
       version: readVersion().version,
-      description: 'For scripts. The GraphQL API at /graphql has the same rules and more to offer.',
+      description: 'A REST API for scripts. The GraphQL API at /graphql enforces the same rules and has more features.',
       license: { name: 'Apache-2.0', url: 'https://www.apache.org/licenses/LICENSE-2.0' },
     },
-    // Not `.`: some clients would ask for `/rest//user`.
-    servers: [{ url: '../rest', description: 'Where this document is.' }],
+    // With `.`, some clients would request `/rest//user`.
+    servers: [{ url: '../rest', description: 'This server.' }],
     paths: { ...pathsOf(endpoints), '/media': uploadPath(site) },
     components: {
-      securitySchemes: { token: { type: 'http', scheme: 'bearer', description: 'The token of POST /session.' } },
+      securitySchemes: { token: { type: 'http', scheme: 'bearer', description: 'A token from POST /session.' } },
       schemas: { Error: errorSchema },
     },
   };
@@ -50,24 +50,24 @@ function pathsOf(all: readonly Endpoint[]): Readonly<Record<string, object>> {
 function uploadPath(site: string): object {
   const schema = { type: 'object', required: ['file'], properties: upload.fields };
   return {
-    // Not `..`: some clients would ask for `//media`.
-    servers: [{ url: site, description: 'Beside /rest.' }],
+    // With `..`, some clients would request `//media`.
+    servers: [{ url: site, description: 'This endpoint is not under /rest.' }],
     post: {
       operationId: 'postMedia',
       summary: upload.description,
       security: [{ token: [] }],
       requestBody: { required: true, content: { 'multipart/form-data': { schema } } },
-      responses: { 200: response('Done.', schemaOf(mediaExample)), default: response('What went wrong.', schemaOf(upload.errorExample)) },
+      responses: { 200: response('Success.', schemaOf(mediaExample)), default: response('An error.', schemaOf(upload.errorExample)) },
     },
   };
 }
 
 const statusOperation = {
   operationId: 'getStatus',
-  summary: 'Is the system ready?',
+  summary: 'Checks whether the server is ready.',
   responses: {
-    200: response('It is.', { type: 'object', properties: { status: { type: 'string', example: 'ready' } } }),
-    503: response('Not yet, or not any more. What is behind stands beside it.', {
+    200: response('The server is ready.', { type: 'object', properties: { status: { type: 'string', example: 'ready' } } }),
+    503: response('The server is not ready. Additional fields explain why.', {
       type: 'object',
       properties: { status: { type: 'string', example: 'not ready' } },
     }),
@@ -80,40 +80,44 @@ function operationOf(endpoint: Endpoint): object {
   const inputs = Object.entries(endpoint.input ?? {});
   const row = schemaOf(example);
   const names = [...path.matchAll(/:(\w+)/g)].map(([, name]) => parameter(name!, name === 'tweet_id' ? tweetInPath : userInput, 'path'));
-  const ofBody = method === 'POST' ? inputs : inputs.filter(([, { secret }]) => secret);
-  const ofQuery = method === 'POST' ? [] : inputs.filter(([, { secret }]) => !secret);
+  const bodyInputs = method === 'POST' ? inputs : inputs.filter(([, { secret }]) => secret);
+  const queryInputs = method === 'POST' ? [] : inputs.filter(([, { secret }]) => !secret);
   return {
     operationId: `${method.toLowerCase()}${path.split('/')[1]!.replace(/^./, (letter) => letter.toUpperCase())}`,
     summary: description,
     ...(signedIn && { security: [{ token: [] }] }),
     parameters: [
       ...names,
-      ...ofQuery.map(([name, input]) => parameter(name, input, 'query')),
+      ...queryInputs.map(([name, input]) => parameter(name, input, 'query')),
       ...(isList ? listParameters : []),
       ...(method === 'GET' || endpoint.ignoresKey ? [] : [idempotencyKey]),
     ],
-    ...(ofBody.length > 0 && { requestBody: bodyOf(ofBody) }),
+    ...(bodyInputs.length > 0 && { requestBody: bodyOf(bodyInputs) }),
     responses: {
-      200: response(isList ? 'A page. The header Link leads to the next one.' : 'Done.', isList ? { type: 'array', items: row } : row),
+      200: response(
+        isList ? 'A page of results. The Link header points to the next page.' : 'Success.',
+        isList ? { type: 'array', items: row } : row,
+      ),
       default: errorOf(),
     },
   };
 }
 
 const listParameters = [
-  { name: 'limit', in: 'query', description: 'How many.', schema: { type: 'integer', minimum: 1, maximum: 100, default: 10 } },
-  { name: 'after', in: 'query', description: 'From the header Link of the page before.', schema: { type: 'string' } },
+  { name: 'limit', in: 'query', description: 'The page size.', schema: { type: 'integer', minimum: 1, maximum: 100, default: 10 } },
+  { name: 'after', in: 'query', description: "The pagination cursor from the previous page's Link header.", schema: { type: 'string' } },
 ];
 
 const idempotencyKey = {
   name: 'Idempotency-Key',
   in: 'header',
-  description: 'Any text of yours. A request that is repeated with it has no second effect, and gets the same answer.',
+  description:
+    'A unique string that you choose. Repeating a request with the same key returns the original result and has no further effect.',
   schema: { type: 'string' },
 };
 
-function parameter(name: string, { description, required, example }: Input, place: 'path' | 'query'): object {
-  return { name, in: place, required: required ?? false, description, schema: { type: 'string', example } };
+function parameter(name: string, { description, required, example }: Input, location: 'path' | 'query'): object {
+  return { name, in: location, required: required ?? false, description, schema: { type: 'string', example } };
 }
 
 function bodyOf(inputs: readonly (readonly [string, Input])[]): object {
@@ -129,15 +133,15 @@ function bodyOf(inputs: readonly (readonly [string, Input])[]): object {
 }
 
 /** Response fields, at any depth. */
-const mayBeAbsent = new Set(['answer', 'avatar_url', 'header_url']);
-const mayBeNull = new Set(['description', 'focus']);
+const optionalFields = new Set(['answer', 'avatar_url', 'header_url']);
+const nullableFields = new Set(['description', 'focus']);
 
 function schemaOf(example: Example[string], name = ''): object {
   if (Array.isArray(example)) return { type: 'array', items: schemaOf(example[0] as Example) };
-  const type = mayBeNull.has(name) ? [typeof example, 'null'] : typeof example;
+  const type = nullableFields.has(name) ? [typeof example, 'null'] : typeof example;
   if (typeof example !== 'object') return { type, example };
   const properties = Object.fromEntries(Object.entries(example).map(([field, value]) => [field, schemaOf(value, field)]));
-  return { type, required: Object.keys(example).filter((field) => !mayBeAbsent.has(field)), properties };
+  return { type, required: Object.keys(example).filter((field) => !optionalFields.has(field)), properties };
 }
 
 function response(description: string, schema: object): object {
@@ -145,5 +149,5 @@ function response(description: string, schema: object): object {
 }
 
 function errorOf(): object {
-  return response('What went wrong.', { $ref: '#/components/schemas/Error' });
+  return response('An error.', { $ref: '#/components/schemas/Error' });
 }

@@ -9,7 +9,7 @@ import { createDocumentationPage } from './documentation-page.ts';
 import { RestPage } from './endpoint.ts';
 import { RestError, fromThrown } from './errors.ts';
 import { endpoints } from './endpoints/all.ts';
-import { describeEndpoints } from './openapi.ts';
+import { createOpenApiDocument } from './openapi.ts';
 import { describeRequestError } from '../../gateway/http/request-errors.ts';
 import { readText } from '../../gateway/http/bodies.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
@@ -42,7 +42,7 @@ export async function addRestRoutes(
       acceptJsonAndForms(rest);
       rest.setErrorHandler((error, _request, reply) => sendError(reply, toRestError(error, services)));
       rest.setNotFoundHandler((_request, reply) =>
-        sendError(reply, new RestError(404, 'BAD_USER_INPUT', 'There is nothing here. What there is stands at /rest/docs.')),
+        sendError(reply, new RestError(404, 'BAD_USER_INPUT', 'Endpoint not found. See /rest/docs for the available endpoints.')),
       );
       for (const endpoint of endpoints) {
         rest.route<RestRoute>({
@@ -56,7 +56,7 @@ export async function addRestRoutes(
         const { ready: isReady, details } = await ready();
         return reply.code(isReady ? 200 : 503).send({ status: isReady ? 'ready' : 'not ready', ...details });
       });
-      rest.get('/openapi.json', (request) => describeEndpoints(publicUrlOf(request.raw, services.publicUrl)));
+      rest.get('/openapi.json', (request) => createOpenApiDocument(publicUrlOf(request.raw, services.publicUrl)));
       rest.get('/docs', (request, reply) => {
         const { html, policy } = createDocumentationPage(publicUrlOf(request.raw, services.publicUrl));
         return reply.header('content-security-policy', policy).type('text/html; charset=utf-8').send(html);
@@ -124,7 +124,7 @@ function sendResponse(reply: FastifyReply, request: FastifyRequest, response: Re
 function toRestError(thrown: unknown, { maskError }: NetworkServices): RestError {
   if (thrown instanceof RestError) return thrown;
   if (thrown instanceof errorCodes.FST_ERR_CTP_INVALID_MEDIA_TYPE)
-    return new RestError(415, 'BAD_USER_INPUT', 'Send JSON or a form, with the header "Content-Type: application/json".');
+    return new RestError(415, 'BAD_USER_INPUT', 'The Content-Type must be application/json or application/x-www-form-urlencoded.');
   const { error, status } = describeRequestError(thrown);
   const { message, extensions: { code } = {} } = maskError(error);
   return new RestError(status ?? statusOf(code), String(code), message);

@@ -19,7 +19,7 @@ export function formatTweet(context: Context, post: PostRow): object {
     ...formatUser(context, post.author),
     tweet: post.text,
     created_at: new Date(timeOfPost(post.id, post.createdAt)).toISOString(),
-    media: attachmentsOf(post).map((picture) => formatMedia(context, picture)),
+    media: attachmentsOf(post).map((image) => formatMedia(context, image)),
     ...(visibilityOf(post) === 'FOLLOWERS' && { visibility: 'followers' }),
   };
 }

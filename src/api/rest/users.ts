@@ -36,5 +36,5 @@ export async function requireSelf(context: Context, idOrHandle: string): Promise
   const viewer = await getViewer(context);
   if (viewer === null) throw apiError('UNAUTHENTICATED');
   if (idOrHandle !== viewer.id && parseHandleInput(idOrHandle) !== viewer.handle)
-    throw new RestError(403, 'FORBIDDEN', `This works for yourself alone, and you are signed in as ${viewer.handle}.`);
+    throw new RestError(403, 'FORBIDDEN', `You can only do this for your own account. You are logged in as ${viewer.handle}.`);
 }

@@ -376,19 +376,19 @@ describe("as another's app", () => {
     ['POST statuses', { status: 'a'.repeat(501) }, /^422 .*limit of 500 exceeded/],
     ['POST statuses', { status: 'a', spoiler_text: 'a'.repeat(501) }, /^422 .*content warning/],
     ['POST statuses', { status: 'a', visibility: 'mutuals' }, /^422 .*visibility/],
-    ['POST statuses', { status: 'a', visibility: ['private'] }, /^400 .*one value/],
-    ['POST statuses', { status: 'a', scheduled_at: '2031-01-01' }, /^422 This server has no scheduled posts/],
+    ['POST statuses', { status: 'a', visibility: ['private'] }, /^400 .*a single value/],
+    ['POST statuses', { status: 'a', scheduled_at: '2031-01-01' }, /^422 This server does not support scheduled posts/],
     ['POST statuses', { status: 'a', ...direct }, /^422 .*Mention who/],
     ['POST statuses', { status: '@amy @nobody', ...direct }, /^422 .*no @nobody/],
-    ['POST statuses', { status: '@amy', poll: { options: ['a', 'b'] }, ...direct }, /^422 This server has no polls/],
-    ['POST lists', { title: 'a', exclusive: true }, /^422 This server has no lists that/],
+    ['POST statuses', { status: '@amy', poll: { options: ['a', 'b'] }, ...direct }, /^422 This server does not support polls/],
+    ['POST lists', { title: 'a', exclusive: true }, /^422 This server does not support exclusive lists/],
     ['POST statuses', { status: 'a\0' }, /^400 .*NUL/],
     ['POST statuses', '{"status": "a", "in_reply_to_id": 1e17}', /^400 .*as a string/],
     ['POST statuses', '{"status"', /^400 .*JSON/],
     ['POST statuses', formOf(sample('location.jpg')), /^422 No file/],
-    ['POST statuses/1/reblog', { visibility: 'private' }, /^422 This server has no boosts/],
+    ['POST statuses/1/reblog', { visibility: 'private' }, /^422 This server does not support followers-only boosts/],
     ['POST /api/v2/filters', { title: 'a', context: ['garden'] }, /^422 .*one or more of home/],
-    ['PATCH accounts/update_credentials', { fields_attributes: [{ name: 'a' }] }, /^422 This server has no profile fields/],
+    ['PATCH accounts/update_credentials', { fields_attributes: [{ name: 'a' }] }, /^422 This server does not support profile fields/],
     ['GET timelines/home?max_id=abc', undefined, /^400 .*digits/],
     ['GET /api/v3/unheard/of', undefined, /^404 This server/],
     ['POST collections', {}, /^422 This server/],
@@ -478,7 +478,9 @@ describe('the whole surface', () => {
 
   it('has empty lists and sentences for what is lacking', async () => {
     for (const { method, path } of routes.filter(({ scope }) => scope === null))
-      expect(await ada.refusal(method, path.replaceAll(/:\w+/g, amy.id))).toMatch(method === 'GET' ? /^200/ : /^422 This server has no /);
+      expect(await ada.refusal(method, path.replaceAll(/:\w+/g, amy.id))).toMatch(
+        method === 'GET' ? /^200/ : /^422 This server does not support /,
+      );
   });
 
   it('was walked: every other route has given a good answer', async () => {

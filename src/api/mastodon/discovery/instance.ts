@@ -12,8 +12,8 @@ import { readSiteInfo } from './site-info.ts';
 import type { SiteInfo } from './site-info.ts';
 import { linkLengthMax } from '../../../text/text-length.ts';
 
-/** From 4.3 on, and from version 2 of the API, apps would ask for grouped notifications. */
-const claimed = { version: '4.2.0', api: 1 };
+/** The Mastodon version that we report. With 4.3 or API version 2, apps would request grouped notifications. */
+const reported = { version: '4.2.0', api: 1 };
 
 export const instanceRoutes = [
   route('GET /api/v2/instance', null, async ({ context }) => instanceV2(await readSiteInfo(context))),
@@ -36,10 +36,10 @@ export const instanceRoutes = [
 function instanceV2(site: SiteInfo) {
   const { root, counts, isOpen, needsApproval } = site;
   return {
-    ...bothOf(site),
+    ...commonFields(site),
     domain: new URL(root).host,
     source_url: `${root}/about`,
-    api_versions: { mastodon: claimed.api },
+    api_versions: { mastodon: reported.api },
     usage: { users: { active_month: counts.activeUsers } },
     thumbnail: { url: `${root}/preview.png`, blurhash: null, versions: {} },
     icon: [192, 512].map((size) => ({ src: `${root}/icon-${size}.png`, size: `${size}x${size}` })),
@@ -57,12 +57,12 @@ function instanceV2(site: SiteInfo) {
 
 function instanceV1(site: SiteInfo) {
   const { root, about, counts, isOpen, needsApproval } = site;
-  const both = bothOf(site);
+  const common = commonFields(site);
   return {
-    ...both,
+    ...common,
     uri: new URL(root).host,
     short_description: about.description,
-    urls: { streaming_api: both.configuration.urls.streaming },
+    urls: { streaming_api: common.configuration.urls.streaming },
     stats: { user_count: counts.users, status_count: counts.posts, domain_count: 1 },
     thumbnail: `${root}/preview.png`,
     registrations: isOpen,
@@ -73,21 +73,21 @@ function instanceV1(site: SiteInfo) {
   };
 }
 
-function bothOf({ about, root, version, pushKey }: SiteInfo) {
+function commonFields({ about, root, version, pushKey }: SiteInfo) {
   const pages = { about: `${root}/about`, privacy_policy: `${root}/privacy`, status: null, terms_of_service: null };
   return {
     title: about.name,
     description: about.description,
-    version: `${claimed.version} (compatible; Starling ${version})`,
+    version: `${reported.version} (compatible; Starling ${version})`,
     languages: [about.language],
     rules: rulesOf(about),
-    configuration: { urls: { streaming: root.replace(/^http/, 'ws'), ...pages }, vapid: { public_key: pushKey }, ...abilities },
+    configuration: { urls: { streaming: root.replace(/^http/, 'ws'), ...pages }, vapid: { public_key: pushKey }, ...capabilities },
   };
 }
 
 const open = { local: 'public', remote: 'public' };
 
-const abilities = {
+const capabilities = {
   statuses: {
     max_characters: limits.postGraphemesMax,
     max_media_attachments: limits.mediaPerPostMax,
@@ -106,7 +106,7 @@ const abilities = {
     supported_mime_types: ['image/jpeg', 'image/png', 'image/webp', 'image/gif', 'image/avif'],
     description_limit: limits.mediaDescriptionGraphemesMax,
     image_size_limit: limits.mediaBytesMax,
-    // Apps shrink a picture to this, and it holds for every kind.
+    // Apps downscale images to this size. It covers progressive images too. Only AVIF has a lower limit.
     image_matrix_limit: limits.mediaProgressivePixelsMax,
     video_size_limit: 0,
     video_frame_rate_limit: 0,
@@ -127,12 +127,12 @@ function rulesOf({ rules }: About) {
   return rules.map((text, index) => ({ id: String(index + 1), text, hint: '' }));
 }
 
-/** Apps need an address. Where the operator names none, it is one that reaches nobody (RFC 2606). */
+/** Apps require an email address. If the operator has not given one, use a reserved domain (RFC 2606). */
 function emailOf({ about }: SiteInfo): string {
   return about.contact.split(/[\s<>(),]+/).find(mailtoOf) ?? 'nobody@contact.invalid';
 }
 
-/** When the site was described is not kept, and apps need a time. */
+/** Apps require `updated_at`. `About` has no timestamp, so the current time is used. */
 function page(paragraphsOf: (about: About) => string[]) {
   return async ({ context: { services, clientInfo } }: Call) => ({
     content: htmlOf(

@@ -6,16 +6,16 @@ import { readVersion } from '../../../platform/version.ts';
 export type SiteInfo = Awaited<ReturnType<typeof readSiteInfo>>;
 let version: string | undefined;
 
-/** What the documents about this server say, each in its own way. */
+/** The data shared by the instance and NodeInfo documents. */
 export async function readSiteInfo(context: Context) {
   const { services, clientInfo } = context;
-  const [about, way, counts, pushKey] = await Promise.all([
+  const [about, mode, counts, pushKey] = await Promise.all([
     services.about.read(),
     getRegistrationMode(context),
     recentCounts(services),
     services.webPush.publicKey(),
   ]);
   version ??= readVersion().version;
-  const joining = { isOpen: way === 'OPEN' || way === 'APPROVAL', needsApproval: way === 'APPROVAL' };
-  return { about, counts, pushKey, version, root: clientInfo.publicUrl, ...joining };
+  const registration = { isOpen: mode === 'OPEN' || mode === 'APPROVAL', needsApproval: mode === 'APPROVAL' };
+  return { about, counts, pushKey, version, root: clientInfo.publicUrl, ...registration };
 }

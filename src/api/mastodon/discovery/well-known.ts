@@ -1,10 +1,10 @@
 import { getUser } from '../../../network/identity/accounts/service/profile.ts';
 import { html } from '../../../platform/html.ts';
 import { route } from '../route.ts';
-import { found } from '../transport/refusal.ts';
+import { orNotFound } from '../transport/errors.ts';
 import { readSiteInfo } from './site-info.ts';
 
-/** How programs find out what runs here, and who lives here. Nothing points to ActivityPub: Starling does not federate. */
+/** Server and account discovery: NodeInfo, host-meta and WebFinger. There are no ActivityPub links, because Starling does not federate. */
 export const wellKnownRoutes = [
   route('GET /health', null, ({ reply }) => reply.type('text/plain; charset=utf-8').send('OK')),
 
@@ -21,7 +21,7 @@ export const wellKnownRoutes = [
       services: { inbound: [], outbound: [] },
       usage: { users: { total: counts.users, activeMonth: counts.activeUsers }, localPosts: counts.posts },
       openRegistrations: isOpen,
-      // megalodon refuses software that it does not know, unless `upstream` names an API that it does.
+      // megalodon rejects unknown software unless `upstream` names an API that it supports.
       metadata: { nodeName: about.name, nodeDescription: about.description, upstream: { name: 'mastodon' } },
     };
   }),
@@ -35,8 +35,8 @@ export const wellKnownRoutes = [
 
   route('GET /.well-known/webfinger', null, async ({ context, params, reply }) => {
     const root = context.clientInfo.publicUrl;
-    const asked = nameIn(params.required('resource'), root) ?? '';
-    const { handle } = found(await getUser(context, { handle: asked }));
+    const requested = handleOfResource(params.required('resource'), root) ?? '';
+    const { handle } = orNotFound(await getUser(context, { handle: requested }));
     return reply.type('application/jrd+json; charset=utf-8').send({
       subject: `acct:${handle}@${new URL(root).host}`,
       aliases: [`${root}/@${handle}`, `${root}/users/${handle}`],
@@ -45,8 +45,8 @@ export const wellKnownRoutes = [
   }),
 ];
 
-/** Of `acct:ada@HOST`, or of one of its aliases. */
-function nameIn(resource: string, root: string): string | undefined {
+/** Extracts the handle from `acct:ada@HOST` or a profile URL. */
+function handleOfResource(resource: string, root: string): string | undefined {
   if (resource.startsWith(root)) return /^\/(?:@|users\/)(\w+)$/.exec(resource.slice(root.length))?.[1];
   const [, name, host] = /^(?:acct:)?@?(\w+)@(.+)$/.exec(resource.toLowerCase()) ?? [];
   return host === new URL(root).host ? name : undefined;

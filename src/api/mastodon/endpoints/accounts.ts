@@ -11,62 +11,66 @@ import type { UserRow } from '../../../network/model/user-row.ts';
 import { accountOf } from '../entities/account.ts';
 import { relationshipOf } from '../entities/relationship.ts';
 import { timeOrNull } from '../entities/time.ts';
-import { postIn, userAt, userIn } from '../ids.ts';
-import { respondWithPage, limitOf, present } from '../paging.ts';
+import { requirePost, userAt, requireUser } from '../ids.ts';
+import { respondWithPage, limitOf, awaitNonNull } from '../pagination.ts';
 import { fromPages } from '../readers.ts';
-import { openRoute, route } from '../route.ts';
+import { publicRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
-import { found, invalid } from '../transport/refusal.ts';
+import { orNotFound, invalid } from '../transport/errors.ts';
 
-type Show = (user: UserRow, context: Context) => Promise<object>;
+type Serializer = (user: UserRow, context: Context) => Promise<object>;
 
-const viewerIn = async ({ context }: Call) => ({ id: viewerOf(context) });
+const requireViewer = async ({ context }: Call) => ({ id: viewerOf(context) });
 
 export const accountRoutes = [
-  openRoute('GET accounts/:id', 'read:accounts', async (call) => accountOf(await userIn(call), call.context)),
-  openRoute('GET accounts/lookup', 'read:accounts', async ({ params, context }) =>
-    accountOf(found(await getUser(context, { handle: withoutHost(params.required('acct'), context) })), context),
+  publicRoute('GET accounts/:id', 'read:accounts', async (call) => accountOf(await requireUser(call), call.context)),
+  publicRoute('GET accounts/lookup', 'read:accounts', async ({ params, context }) =>
+    accountOf(orNotFound(await getUser(context, { handle: withoutHost(params.required('acct'), context) })), context),
   ),
-  openRoute('GET accounts', 'read:accounts', several(40, accountOf)),
-  route('GET accounts/relationships', 'read:follows', several(200, relationshipOf)),
+  publicRoute('GET accounts', 'read:accounts', byIdsHandler(40, accountOf)),
+  route('GET accounts/relationships', 'read:follows', byIdsHandler(200, relationshipOf)),
   route('GET accounts/familiar_followers', 'read:follows', ({ params }) => params.list('id').map((id) => ({ id, accounts: [] }))),
-  openRoute('GET accounts/:id/followers', 'read:accounts', listed('followers', userIn)),
-  openRoute('GET accounts/:id/following', 'read:accounts', listed('following', userIn)),
-  openRoute('GET statuses/:id/favourited_by', 'read:accounts', listed('likedBy', postIn)),
-  openRoute('GET statuses/:id/reblogged_by', 'read:accounts', listed('repostedBy', postIn)),
-  route('GET follow_requests', 'read:follows', listed('requests', viewerIn)),
-  route('GET blocks', 'read:blocks', listed('blocked', viewerIn)),
-  route('GET mutes', 'read:mutes', listed('muted', viewerIn, mutedAccountOf)),
+  publicRoute('GET accounts/:id/followers', 'read:accounts', userListHandler('followers', requireUser)),
+  publicRoute('GET accounts/:id/following', 'read:accounts', userListHandler('following', requireUser)),
+  publicRoute('GET statuses/:id/favourited_by', 'read:accounts', userListHandler('likedBy', requirePost)),
+  publicRoute('GET statuses/:id/reblogged_by', 'read:accounts', userListHandler('repostedBy', requirePost)),
+  route('GET follow_requests', 'read:follows', userListHandler('requests', requireViewer)),
+  route('GET blocks', 'read:blocks', userListHandler('blocked', requireViewer)),
+  route('GET mutes', 'read:mutes', userListHandler('muted', requireViewer, mutedAccountOf)),
   route('GET /api/v2/suggestions', 'read:accounts', suggested),
   route('GET suggestions', 'read:accounts', async (call) => (await suggested(call)).map(({ account }) => account)),
 ];
 
-/** Of `name@HOST` the name, if that host is ours. */
-export function withoutHost(typed: string, { clientInfo }: Context): string {
+/** Strips the host from `name@HOST` if it is this server. */
+export function withoutHost(input: string, { clientInfo }: Context): string {
   const { host, hostname } = new URL(clientInfo.publicUrl);
-  const [, name, at = ''] = /^(@?[^@]+)@(.+)$/.exec(typed) ?? [];
-  return name && [host, hostname].includes(at.toLowerCase()) ? name : typed;
+  const [, name, at = ''] = /^(@?[^@]+)@(.+)$/.exec(input) ?? [];
+  return name && [host, hostname].includes(at.toLowerCase()) ? name : input;
 }
 
-/** @throws {Refusal} */
-export function idsIn({ params }: Call, max: number, name = 'id'): string[] {
+/** @throws {MastodonError} */
+export function parseIds({ params }: Call, max: number, name = 'id'): string[] {
   const ids = [...new Set(params.list(name))];
-  if (ids.length > max) throw invalid(`"${name}" takes at most ${max} ids.`);
+  if (ids.length > max) throw invalid(`"${name}" accepts at most ${max} ids.`);
   return ids;
 }
 
-function several(max: number, show: Show) {
+function byIdsHandler(max: number, serialize: Serializer) {
   return async (call: Call) => {
-    const known = await present(idsIn(call, max).map((id) => userAt(id, call.context)));
-    return Promise.all(known.map((user) => show(user, call.context)));
+    const known = await awaitNonNull(parseIds(call, max).map((id) => userAt(id, call.context)));
+    return Promise.all(known.map((user) => serialize(user, call.context)));
   };
 }
 
-function listed(list: UserList, ownerIn: (call: Call) => Promise<{ readonly id: UserId | PostId }>, show: Show = accountOf) {
+function userListHandler(
+  list: UserList,
+  requireOwner: (call: Call) => Promise<{ readonly id: UserId | PostId }>,
+  serialize: Serializer = accountOf,
+) {
   return async (call: Call) => {
-    const { id } = await ownerIn(call);
+    const { id } = await requireOwner(call);
     const read = fromPages((range) => readUserList(call.context, list, id, range));
-    return respondWithPage(call, { read, size: 40, show: ({ user }) => show(user, call.context) });
+    return respondWithPage(call, { read, size: 40, serialize: ({ user }) => serialize(user, call.context) });
   };
 }
 

@@ -1,8 +1,8 @@
 import type { Route } from '../route.ts';
 import { accountRoutes } from './accounts.ts';
-import { alsoForMessages, conversationRoutes } from './conversations.ts';
+import { withMessageFallback, conversationRoutes } from './conversations.ts';
 import { filterRoutes } from './filters.ts';
-import { lackingRoutes } from './lacking.ts';
+import { unsupportedRoutes } from './unsupported.ts';
 import { linkRoutes } from './links.ts';
 import { listRoutes } from './lists.ts';
 import { markerRoutes } from './markers.ts';
@@ -23,7 +23,7 @@ export const endpoints: readonly Route[] = [
   ...accountRoutes,
   ...conversationRoutes,
   ...filterRoutes,
-  ...lackingRoutes,
+  ...unsupportedRoutes,
   ...linkRoutes,
   ...listRoutes,
   ...markerRoutes,
@@ -39,4 +39,4 @@ export const endpoints: readonly Route[] = [
   ...statusRoutes,
   ...tagRoutes,
   ...timelineRoutes,
-].map(alsoForMessages);
+].map(withMessageFallback);

@@ -18,12 +18,12 @@ import { accountOf } from '../entities/account.ts';
 import { conversationOf, directStatusOf } from '../entities/direct.ts';
 import { hexOfNumber } from '../../../network/model/numeric-ids.ts';
 import { messageAt } from '../messages.ts';
-import { respondWithPage } from '../paging.ts';
-import { fromPages, merged } from '../readers.ts';
+import { respondWithPage } from '../pagination.ts';
+import { fromPages, mergeReaders } from '../readers.ts';
 import { route } from '../route.ts';
 import type { Call, Route } from '../route.ts';
-import { allows } from '../transport/access.ts';
-import { found, lacking, notFound } from '../transport/refusal.ts';
+import { hasScope } from '../transport/access.ts';
+import { orNotFound, unsupported, notFound } from '../transport/errors.ts';
 import { commit } from '../commit.ts';
 import { attachmentsForRedraft } from './media.ts';
 
@@ -31,18 +31,18 @@ export const conversationRoutes = [
   route('GET conversations', 'read:statuses', list),
   route('GET timelines/direct', 'read:statuses', timeline),
   route('POST conversations/:id/read', 'write:conversations', async (call) => {
-    const [{ context }, id] = [call, await conversationIn(call)];
+    const [{ context }, id] = [call, await requireConversationId(call)];
     await commit(context, markConversationRead(context, { id }));
-    const read = await conversationOf(found(await loadConversation(context, id)), context);
-    return mayRead(context) ? read : { ...read, last_status: null };
+    const read = await conversationOf(orNotFound(await loadConversation(context, id)), context);
+    return canRead(context) ? read : { ...read, last_status: null };
   }),
   route('DELETE conversations/:id', 'write:conversations', async (call) => {
-    await commit(call.context, archiveConversation(call.context, { id: await conversationIn(call) }));
+    await commit(call.context, archiveConversation(call.context, { id: await requireConversationId(call) }));
     return {};
   }),
 ];
 
-/** What the routes below `statuses/:id` do where that is a message. */
+/** Handlers for the `statuses/:id` routes when the id belongs to a direct message. */
 const onMessage: Readonly<Record<string, (message: MessageRow, context: Context) => unknown>> = {
   'GET /context': thread,
   'GET /source': async (message, context) => ({
@@ -61,18 +61,18 @@ const onMessage: Readonly<Record<string, (message: MessageRow, context: Context)
   'DELETE ': remove,
 };
 
-/** To apps a message is a status. It is looked for where a route has found no post. */
-export function alsoForMessages(declared: Route): Route {
-  const [, below] = /\/statuses\/:id(.*)/.exec(declared.path) ?? [];
-  if (below === undefined) return declared;
+/** Apps treat direct messages as statuses, so a status route that finds no post falls back to messages. */
+export function withMessageFallback(declared: Route): Route {
+  const [, suffix] = /\/statuses\/:id(.*)/.exec(declared.path) ?? [];
+  if (suffix === undefined) return declared;
   async function run(call: Call): Promise<unknown> {
     try {
       return await declared.run(call);
     } catch (error) {
       const message = (error as { status?: number }).status === 404 && (await messageAt(call.params.required('id'), call.context));
-      if (!message || !mayRead(call.context)) throw error;
-      const handler = onMessage[`${declared.method} ${below}`];
-      if (handler === undefined) throw lacking('boosts, bookmarks, pins or edits of direct messages');
+      if (!message || !canRead(call.context)) throw error;
+      const handler = onMessage[`${declared.method} ${suffix}`];
+      if (handler === undefined) throw unsupported('boosting, bookmarking, pinning or editing direct messages');
       return handler(message, call.context);
     }
   }
@@ -80,23 +80,27 @@ export function alsoForMessages(declared: Route): Route {
 }
 
 /** An app with only write scopes must not learn the content of a message from a response. */
-const mayRead = ({ session }: Context) => allows(session!, 'read:statuses');
+const canRead = ({ session }: Context) => hasScope(session!, 'read:statuses');
 
 /** Includes message requests, because apps have no other place for them. */
 function list(call: Call) {
   const { context } = call;
   const readers = [false, true].map((requests) => fromPages((range) => pageConversations(context, requests, range)));
-  return respondWithPage<ListedConversation>(call, { read: merged(readers), size: 20, show: (row) => conversationOf(row, context) });
+  return respondWithPage<ListedConversation>(call, {
+    read: mergeReaders(readers),
+    size: 20,
+    serialize: (row) => conversationOf(row, context),
+  });
 }
 
 function timeline(call: Call) {
   const { context } = call;
   const read = fromPages((range) => pageInbox(context, 'accepted', range));
-  return respondWithPage(call, { read, size: 20, isTimeline: true, show: (row) => directStatusOf(row, context) });
+  return respondWithPage(call, { read, size: 20, isTimeline: true, serialize: (row) => directStatusOf(row, context) });
 }
 
-async function conversationIn({ params, context }: Call): Promise<ConversationId> {
-  return found(await expandConversationId(context, found(hexOfNumber(params.required('id')))));
+async function requireConversationId({ params, context }: Call): Promise<ConversationId> {
+  return orNotFound(await expandConversationId(context, orNotFound(hexOfNumber(params.required('id')))));
 }
 
 /** Apps build a tree from the context and may drop what does not attach to it. So here each message replies to the one before it. */

@@ -9,7 +9,7 @@ import { filterOf, keywordOf, v1FilterOf } from '../entities/filter.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
-import { found, invalid } from '../transport/refusal.ts';
+import { orNotFound, invalid } from '../transport/errors.ts';
 import { commit } from '../commit.ts';
 
 type KeywordOfFilter = readonly [Filter, Keyword];
@@ -20,43 +20,45 @@ const sameExpiryMs = 60_000;
 export const filterRoutes = [
   route('GET /api/v2/filters', 'read:filters', async (call) => (await filtersOf(call)).map(filterOf)),
   route('POST /api/v2/filters', 'write:filters', async (call) => filterOf(await create(call, readFilter(call.params)))),
-  route('GET /api/v2/filters/:id', 'read:filters', async (call) => filterOf(await filterIn(call))),
+  route('GET /api/v2/filters/:id', 'read:filters', async (call) => filterOf(await requireFilter(call))),
   route('PUT /api/v2/filters/:id', 'write:filters', async (call) =>
     filterOf(await update(call, call.params.required('id'), readFilter(call.params))),
   ),
   route('DELETE /api/v2/filters/:id', 'write:filters', (call) => remove(call, call.params.required('id'))),
-  route('GET /api/v2/filters/:id/keywords', 'read:filters', async (call) => (await filterIn(call)).keywords.map(keywordOf)),
-  route('POST /api/v2/filters/:id/keywords', 'write:filters', async (call) => saveKeyword(call, await filterIn(call))),
-  route('GET /api/v2/filters/keywords/:id', 'read:filters', async (call) => keywordOf((await keywordIn(call))[1])),
-  route('PUT /api/v2/filters/keywords/:id', 'write:filters', async (call) => saveKeyword(call, ...(await keywordIn(call)))),
-  route('DELETE /api/v2/filters/keywords/:id', 'write:filters', async (call) => removeKeyword(call, ...(await keywordIn(call)))),
+  route('GET /api/v2/filters/:id/keywords', 'read:filters', async (call) => (await requireFilter(call)).keywords.map(keywordOf)),
+  route('POST /api/v2/filters/:id/keywords', 'write:filters', async (call) => saveKeyword(call, await requireFilter(call))),
+  route('GET /api/v2/filters/keywords/:id', 'read:filters', async (call) => keywordOf((await requireKeyword(call))[1])),
+  route('PUT /api/v2/filters/keywords/:id', 'write:filters', async (call) => saveKeyword(call, ...(await requireKeyword(call)))),
+  route('DELETE /api/v2/filters/keywords/:id', 'write:filters', async (call) => removeKeyword(call, ...(await requireKeyword(call)))),
 
   route('GET filters', 'read:filters', async (call) => (await keywordsOf(call)).map((pair) => v1FilterOf(...pair))),
   route('POST filters', 'write:filters', createV1),
-  route('GET filters/:id', 'read:filters', async (call) => v1FilterOf(...(await keywordIn(call)))),
+  route('GET filters/:id', 'read:filters', async (call) => v1FilterOf(...(await requireKeyword(call)))),
   route('PUT filters/:id', 'write:filters', updateV1),
   route('DELETE filters/:id', 'write:filters', async (call) => {
-    const [filter, keyword] = await keywordIn(call);
+    const [filter, keyword] = await requireKeyword(call);
     return filter.keywords.length > 1 ? removeKeyword(call, filter, keyword) : remove(call, filter.id);
   }),
 ];
 
 const filtersOf = ({ context }: Call): Promise<Filter[]> => getFilters(context);
-const filterIn = async (call: Call): Promise<Filter> => found((await filtersOf(call)).find(({ id }) => id === call.params.text('id')));
+const requireFilter = async (call: Call): Promise<Filter> =>
+  orNotFound((await filtersOf(call)).find(({ id }) => id === call.params.text('id')));
 
 const keywordsOf = async (call: Call): Promise<KeywordOfFilter[]> =>
   (await filtersOf(call)).flatMap((filter) => filter.keywords.map((keyword) => [filter, keyword] as const));
-const keywordIn = async (call: Call): Promise<KeywordOfFilter> =>
-  found((await keywordsOf(call)).find(([, { id }]) => id === call.params.text('id')));
+const requireKeyword = async (call: Call): Promise<KeywordOfFilter> =>
+  orNotFound((await keywordsOf(call)).find(([, { id }]) => id === call.params.text('id')));
 
 async function create({ context }: Call, input: FilterInput): Promise<Filter> {
-  // Mastodon's default is to warn, and it requires contexts. A client that names neither was written for the Starling in which all filters hid posts.
+  // Mastodon defaults to `warn` and requires contexts. A client that sends neither targets an earlier Starling version, in which all
+  // filters hid posts.
   const action = input.action ?? (input.contexts && !isUpgrading(context.services) ? 'warn' : 'hide');
-  return found((await commit(context, createFilter(context, { ...input, action }))).filter);
+  return orNotFound((await commit(context, createFilter(context, { ...input, action }))).filter);
 }
 
 async function update({ context }: Call, id: string, input: FilterInput): Promise<Filter> {
-  return found((await commit(context, updateFilter(context, id, input))).filter);
+  return orNotFound((await commit(context, updateFilter(context, id, input))).filter);
 }
 
 async function remove({ context }: Call, id: string): Promise<object> {
@@ -76,7 +78,7 @@ async function removeKeyword(call: Call, filter: Filter, { id }: Keyword): Promi
 
 function findSaved({ keywords }: Filter, input: KeywordInput): Keyword {
   const pattern = patternOf(input.keyword ?? '');
-  return found(keywords.find(({ id }) => id === input.id) ?? keywords.find(({ keyword }) => patternOf(keyword) === pattern));
+  return orNotFound(keywords.find(({ id }) => id === input.id) ?? keywords.find(({ keyword }) => patternOf(keyword) === pattern));
 }
 
 async function createV1(call: Call): Promise<object> {
@@ -86,7 +88,7 @@ async function createV1(call: Call): Promise<object> {
 }
 
 async function updateV1(call: Call): Promise<object> {
-  const [before, old] = await keywordIn(call);
+  const [before, old] = await requireKeyword(call);
   const [settings, keyword] = [readV1Settings(call), readKeyword(call.params, 'phrase', old)];
   if (before.keywords.length > 1 && changesSettings(before, settings, call.context.services.clock.now()))
     throw invalid('These settings apply to several keywords. Change them on the website or in a newer app.');
@@ -119,7 +121,7 @@ function readFilter(params: Params): FilterInput {
 }
 
 function readV1Settings({ params, context }: Call): FilterInput {
-  // Older nodes ignore this flag, and what they accept must also work beside them.
+  // Older nodes ignore this flag, and requests that they accept must keep working during a rolling upgrade.
   const hides = isUpgrading(context.services) ? undefined : params.flag('irreversible');
   return { action: hides === undefined ? undefined : hides ? 'hide' : 'warn', contexts: readContexts(params), seconds: readExpiry(params) };
 }
@@ -129,7 +131,7 @@ function readKeyword(params: Params, name: string, old?: Keyword): KeywordInput 
 }
 
 function readContexts(params: Params): readonly FilterContext[] | undefined {
-  if (!params.names('context')) return undefined;
+  if (!params.wasSent('context')) return undefined;
   const contexts = params.list('context');
   if (areFilterContexts(contexts)) return contexts;
   throw invalid(`"context" needs one or more of ${filterContexts.join(', ')}.`);

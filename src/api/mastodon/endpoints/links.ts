@@ -3,9 +3,9 @@ import { getPost } from '../../../network/content/posts/service/read.ts';
 import { getUser } from '../../../network/identity/accounts/service/profile.ts';
 import { profileUrl } from '../../../network/model/user-row.ts';
 import { route } from '../route.ts';
-import { found } from '../transport/refusal.ts';
+import { orNotFound } from '../transport/errors.ts';
 
-/** PNG: a head and shoulders, and a plain grey. */
+/** Placeholder PNGs: a silhouette avatar and a plain gray header. */
 const missing = {
   avatars: `
     iVBORw0KGgoAAAANSUhEUgAAAMgAAADIAQMAAACXljzdAAAABlBMVEWLlKbm6fAC+Ix2AAABZElEQVR42u3VTW6DMBCG4VgsWHIEH4WjmaNxFB+BJQvkaYoQ9c+8JDhN
@@ -17,7 +17,7 @@ const missing = {
     iVBORw0KGgoAAAANSUhEUgAAABgAAAAIAQMAAADZb60gAAAABlBMVEWLlKbm6fAC+Ix2AAAAC0lEQVR42mNgwA8AACAAAaf/1IYAAAAASUVORK5CYII=`,
 };
 
-/** Where the addresses in entities lead, unless the site has them. */
+/** Serves the URLs that appear in entities but are not pages of the website. */
 export const linkRoutes = [
   ...Object.entries(missing).map(([folder, png]) =>
     route(`GET /${folder}/original/missing.png`, null, ({ reply }) =>
@@ -25,11 +25,11 @@ export const linkRoutes = [
     ),
   ),
   route('GET /users/:handle', null, async ({ params, context, reply }) => {
-    const user = found(await getUser(context, { handle: params.required('handle') }));
+    const user = orNotFound(await getUser(context, { handle: params.required('handle') }));
     return reply.redirect(profileUrl(context.clientInfo.publicUrl, user));
   }),
   route('GET /objects/:id', null, async ({ params, context, reply }) => {
-    const post = found(await getPost(context, { id: params.required('id') }));
+    const post = orNotFound(await getPost(context, { id: params.required('id') }));
     return reply.redirect(postUrl(context, post));
   }),
 ];

@@ -14,44 +14,44 @@ import { getListTimeline, getLists, listMembers } from '../../../network/feeds/l
 import type { Context } from '../../../network/model/context.ts';
 import { numberOfHex } from '../../../network/model/numeric-ids.ts';
 import { accountOf } from '../entities/account.ts';
-import { userAt, userIn } from '../ids.ts';
-import { respondWithPage } from '../paging.ts';
+import { userAt, requireUser } from '../ids.ts';
+import { respondWithPage } from '../pagination.ts';
 import { fromConnection, fromPages } from '../readers.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
-import { found, invalid, lacking } from '../transport/refusal.ts';
+import { orNotFound, invalid, unsupported } from '../transport/errors.ts';
 import { commit } from '../commit.ts';
-import { idsIn } from './accounts.ts';
+import { parseIds } from './accounts.ts';
 import { respondWithStatuses } from './timelines.ts';
 
 export const listRoutes = [
   route('GET lists', 'read:lists', async ({ context }) => (await getLists(context)).map(listOf)),
   route('GET accounts/:id/lists', 'read:lists', async (call) =>
-    (await getLists(call.context, { with: (await userIn(call)).handle })).map(listOf),
+    (await getLists(call.context, { with: (await requireUser(call)).handle })).map(listOf),
   ),
-  route('GET lists/:id', 'read:lists', async (call) => listOf(await listIn(call))),
+  route('GET lists/:id', 'read:lists', async (call) => listOf(await requireList(call))),
   route('POST lists', 'write:lists', async (call) => {
-    const { title = '', replyPolicy = defaultReplyPolicy } = settingsIn(call);
+    const { title = '', replyPolicy = defaultReplyPolicy } = parseSettings(call);
     const { listId } = await commit(call.context, createList(call.context, { title, replyPolicy }));
     return listOf({ id: listId, title, replyPolicy });
   }),
   route('PUT lists/:id', 'write:lists', async (call) => {
-    const { id, ...before } = await listIn(call);
-    const { title = before.title, replyPolicy = before.replyPolicy } = settingsIn(call);
+    const { id, ...before } = await requireList(call);
+    const { title = before.title, replyPolicy = before.replyPolicy } = parseSettings(call);
     await commit(call.context, renameList(call.context, { id, title }));
-    // Apps send the unchanged policy with every rename, which must also work beside nodes that do not know this command.
+    // Apps resend the unchanged policy with every rename. Skip it, so that renaming still works with older nodes that lack this command.
     if (replyPolicy !== before.replyPolicy) await commit(call.context, setListReplyPolicy(call.context, { id, replyPolicy }));
     return listOf({ id, title, replyPolicy });
   }),
   route('DELETE lists/:id', 'write:lists', async (call) => {
-    await commit(call.context, deleteList(call.context, await listIn(call)));
+    await commit(call.context, deleteList(call.context, await requireList(call)));
     return {};
   }),
   route('GET lists/:id/accounts', 'read:lists', members),
   route('POST lists/:id/accounts', 'write:lists', (call) => changeMembers(addToList, call)),
   route('DELETE lists/:id/accounts', 'write:lists', (call) => changeMembers(removeFromList, call)),
   route('GET timelines/list/:id', 'read:lists', async (call) => {
-    const { id } = await listIn(call);
+    const { id } = await requireList(call);
     const read = fromConnection('home', (args) => getListTimeline(call.context, { ...args, id }));
     return respondWithStatuses(call, read);
   }),
@@ -61,33 +61,33 @@ export async function listAt(number: string, context: Context): Promise<ListRow 
   return (await getLists(context)).find((list) => listOf(list).id === number);
 }
 
-const listIn = async ({ params, context }: Call) => found(await listAt(params.required('id'), context));
+const requireList = async ({ params, context }: Call) => orNotFound(await listAt(params.required('id'), context));
 
-/** The random part of its id is the end. */
+/** The numeric id uses the end of the UUID, which is its random part. */
 function listOf({ id, title, replyPolicy }: Omit<ListRow, 'memberCount'>) {
   return { id: numberOfHex(id.slice(-15)), title, replies_policy: replyPolicy, exclusive: false };
 }
 
-function settingsIn({ params }: Call): { title: string | undefined; replyPolicy: ReplyPolicy | undefined } {
-  if (params.flag('exclusive')) throw lacking('lists that take their members out of home');
-  const named = params.text('replies_policy');
-  const replyPolicy = parseReplyPolicy(named);
-  if (named !== undefined && !replyPolicy) throw invalid(`"replies_policy" must be one of ${replyPolicies.join(', ')}.`);
+function parseSettings({ params }: Call): { title: string | undefined; replyPolicy: ReplyPolicy | undefined } {
+  if (params.flag('exclusive')) throw unsupported('exclusive lists, which hide their members from the home timeline');
+  const requested = params.text('replies_policy');
+  const replyPolicy = parseReplyPolicy(requested);
+  if (requested !== undefined && !replyPolicy) throw invalid(`"replies_policy" must be one of ${replyPolicies.join(', ')}.`);
   return { title: params.raw('title')?.trim(), replyPolicy };
 }
 
-/** `limit=0` asks for all. */
+/** `limit=0` returns all members. */
 async function members(call: Call) {
   const { context, params } = call;
-  const list = await listIn(call);
+  const list = await requireList(call);
   const whole = params.count('limit') === 0 && { count: limits.listMembersMax };
   const read = fromPages((range) => listMembers(context, list, { ...range, ...whole }));
-  return respondWithPage(call, { read, size: 40, show: ({ user }) => accountOf(user, context) });
+  return respondWithPage(call, { read, size: 40, serialize: ({ user }) => accountOf(user, context) });
 }
 
 async function changeMembers(useCase: typeof addToList, call: Call) {
-  const { id } = await listIn(call);
-  const users = await Promise.all(idsIn(call, limits.pageSizeMax, 'account_ids').map((number) => userAt(number, call.context)));
-  for (const { handle } of users.map(found)) await commit(call.context, useCase(call.context, { id, handle }));
+  const { id } = await requireList(call);
+  const users = await Promise.all(parseIds(call, limits.pageSizeMax, 'account_ids').map((number) => userAt(number, call.context)));
+  for (const { handle } of users.map(orNotFound)) await commit(call.context, useCase(call.context, { id, handle }));
   return {};
 }

@@ -3,42 +3,42 @@ import { getReadMarker, markNotificationsRead } from '../../../network/feeds/not
 import { appStateOf } from '../../../network/identity/oauth/app-state.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { timeOf } from '../entities/time.ts';
-import { markOf } from '../paging.ts';
+import { parseBound } from '../pagination.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 
-/** Elk fails where a marker is missing. */
+/** The default marker. Elk fails if one is missing. */
 const neverRead = { last_read_id: '0', version: 0, updated_at: timeOf(0) };
 const markers = appStateOf<typeof neverRead>('marker');
 const timelines = ['home', 'notifications'];
 
 export const markerRoutes = [
   route('GET markers', 'read:statuses', ({ params, context }) => markersOf(params.list('timeline'), context)),
-  route('POST markers', 'write:statuses', move),
+  route('POST markers', 'write:statuses', saveMarkers),
 ];
 
-/** That of notifications is the site's read mark. */
+/** The notifications marker is shared with the website. */
 async function markersOf(names: readonly string[], context: Context) {
-  const [kept, read] = await Promise.all([markers.read(context), getReadMarker(context)]);
+  const [stored, read] = await Promise.all([markers.read(context), getReadMarker(context)]);
   const markerOf = (name: string) => ({
-    ...(kept.get(name) ?? neverRead),
+    ...(stored.get(name) ?? neverRead),
     ...(name === 'notifications' && read.commit > 0 && { last_read_id: numberOf(read) }),
   });
   return Object.fromEntries(timelines.filter((name) => names.includes(name)).map((name) => [name, markerOf(name)]));
 }
 
-async function move(call: Call) {
+async function saveMarkers(call: Call) {
   const { context } = call;
   const { services } = context;
-  const named = timelines.filter((name) => markOf(`${name}[last_read_id]`, call));
-  const [kept, tail] = await Promise.all([markers.read(context), services.logTail()]);
-  for (const name of named) {
-    const mark = markOf(`${name}[last_read_id]`, call)!;
-    // A read mark never goes back, so one of the future would silence all that is to come.
+  const requested = timelines.filter((name) => parseBound(`${name}[last_read_id]`, call));
+  const [stored, tail] = await Promise.all([markers.read(context), services.logTail()]);
+  for (const name of requested) {
+    const mark = parseBound(`${name}[last_read_id]`, call)!;
+    // Clamp to the end of the log. Read markers never move back, so one in the future would mark new notifications as read.
     const position = tail && comparePositions(mark, tail) > 0 ? tail : mark;
     if (name === 'notifications') await markNotificationsRead(context, position);
-    const version = (kept.get(name)?.version ?? 0) + 1;
+    const version = (stored.get(name)?.version ?? 0) + 1;
     await markers.set(context, name, { last_read_id: numberOf(position), version, updated_at: timeOf(services.clock.now()) });
   }
-  return markersOf(named, context);
+  return markersOf(requested, context);
 }

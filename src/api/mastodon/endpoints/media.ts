@@ -13,29 +13,29 @@ import { hexOfNumber, numberOfHex } from '../../../network/model/numeric-ids.ts'
 import { route } from '../route.ts';
 import type { Call, Route } from '../route.ts';
 import type { Params } from '../transport/params.ts';
-import { found, invalid } from '../transport/refusal.ts';
+import { orNotFound, invalid } from '../transport/errors.ts';
 import { commit } from '../commit.ts';
-import { idsIn } from './accounts.ts';
+import { parseIds } from './accounts.ts';
 import { mediaErrors } from '../../../network/instance/media/errors.ts';
 import type { Upload } from '../../../network/instance/media/uploads.ts';
 
 export const mediaRoutes = [
   ...['v1', 'v2'].map((version) => ({
     ...route(`POST /api/${version}/media`, 'write:media', upload),
-    takeFile: takePictures({ file: 'post' }),
+    onFile: imageUploadHandler({ file: 'post' }),
   })),
-  route('GET media/:id', 'write:media', async (call) => showUpload(await uploadIn(call), call.context)),
-  route('PUT media/:id', 'write:media', async (call) => describe(await uploadIn(call), call)),
+  route('GET media/:id', 'write:media', async (call) => serializeUpload(await requireUpload(call), call.context)),
+  route('PUT media/:id', 'write:media', async (call) => describe(await requireUpload(call), call)),
   route('DELETE media/:id', 'write:media', async (call) => {
-    await commit(call.context, deleteUpload(call.context, await uploadIn(call)));
+    await commit(call.context, deleteUpload(call.context, await requireUpload(call)));
     return {};
   }),
 ];
 
-/** `purposes`: by the names of the parts. Such a parameter then holds the id of the picture. */
-export function takePictures(purposes: Readonly<Record<string, Purpose>>): NonNullable<Route['takeFile']> {
+/** Creates a handler that uploads file parts. `purposes` is keyed by part name. Each part's parameter is then set to the image id. */
+export function imageUploadHandler(purposes: Readonly<Record<string, Purpose>>): NonNullable<Route['onFile']> {
   return async (name, file, context) => {
-    if (!Object.hasOwn(purposes, name)) throw invalid(`Send a picture as "${Object.keys(purposes).join('" or "')}".`);
+    if (!Object.hasOwn(purposes, name)) throw invalid(`Send the image in the "${Object.keys(purposes).join('" or "')}" field.`);
     const { id } = await uploadImage(context, {
       async send(path) {
         await pipeline(file, createWriteStream(path, { mode: 0o600 })).catch((cause: Error) => Promise.reject(diskFailure(cause)));
@@ -46,15 +46,15 @@ export function takePictures(purposes: Readonly<Record<string, Purpose>>): NonNu
   };
 }
 
-/** The pictures that `media_ids` names. `attached` are those of the post that is being edited. @throws {Refusal} */
-export function mediaIn(call: Call, attached: readonly Image[] = []): Promise<MediaInput[]> {
+/** Resolves `media_ids` to images. `attached` lists the current images of the post being edited. @throws {MastodonError} */
+export function resolveMedia(call: Call, attached: readonly Image[] = []): Promise<MediaInput[]> {
   const captions = call.params.records('media_attributes');
   return Promise.all(
-    idsIn(call, limits.mediaPerPostMax, 'media_ids').map(async (number) => {
-      const picture = attached.find(({ id }) => numberOfHex(id) === number) ?? (await uploadAt(number, call.context))?.picture;
-      if (picture === undefined) throw invalid(mediaErrors['media-not-found'].message);
+    parseIds(call, limits.mediaPerPostMax, 'media_ids').map(async (number) => {
+      const image = attached.find(({ id }) => numberOfHex(id) === number) ?? (await uploadAt(number, call.context))?.picture;
+      if (image === undefined) throw invalid(mediaErrors['media-not-found'].message);
       const caption = captions.find((each) => each.text('id') === number);
-      return { id: picture.id, ...(caption && captionIn(caption, picture)) };
+      return { id: image.id, ...(caption && parseCaptionParams(caption, image)) };
     }),
   );
 }
@@ -62,29 +62,29 @@ export function mediaIn(call: Call, attached: readonly Image[] = []): Promise<Me
 async function upload(call: Call) {
   const id = call.params.text('file') ?? '';
   if (!isImageId(id)) throw new MediaRefused('media-file-missing');
-  return describe(found(await uploadAt(numberOfHex(id), call.context)), call);
+  return describe(orNotFound(await uploadAt(numberOfHex(id), call.context)), call);
 }
 
 async function describe(before: Upload, { params, context }: Call) {
-  return showUpload(await commit(context, describeUpload(context, before, captionIn(params, before.picture))), context);
+  return serializeUpload(await commit(context, describeUpload(context, before, parseCaptionParams(params, before.picture))), context);
 }
 
 /** The attachments of a deleted status, ready to be posted again. */
-export async function attachmentsForRedraft(pictures: readonly Image[], context: Context): Promise<object[]> {
-  await keepForRedraft(context, pictures);
-  return pictures.map((picture) => redraftAttachmentOf(picture, context));
+export async function attachmentsForRedraft(images: readonly Image[], context: Context): Promise<object[]> {
+  await keepForRedraft(context, images);
+  return images.map((image) => redraftAttachmentOf(image, context));
 }
 
-function showUpload({ picture, isShown, wasShown }: Upload, context: Context): object {
-  return wasShown && !isShown ? redraftAttachmentOf(picture, context) : attachmentOf({ ...picture, signed: true }, context);
+function serializeUpload({ picture: image, isShown, wasShown }: Upload, context: Context): object {
+  return wasShown && !isShown ? redraftAttachmentOf(image, context) : attachmentOf({ ...image, signed: true }, context);
 }
 
-function captionIn(params: Params, before: Image) {
+function parseCaptionParams(params: Params, before: Image) {
   const [x, y = NaN] = params.text('focus')?.split(',').map(Number) ?? [];
   return { description: params.raw('description') ?? before.description, focus: x === undefined ? before.focus : { x, y } };
 }
 
-const uploadIn = async ({ params, context }: Call) => found(await uploadAt(params.required('id'), context));
+const requireUpload = async ({ params, context }: Call) => orNotFound(await uploadAt(params.required('id'), context));
 
 async function uploadAt(number: string, context: Context): Promise<Upload | undefined> {
   const idPrefix = hexOfNumber(number);

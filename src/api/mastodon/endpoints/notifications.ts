@@ -11,17 +11,17 @@ import { directNotificationOf } from '../entities/direct.ts';
 import { notificationOf } from '../entities/notification.ts';
 import { userAt } from '../ids.ts';
 import { notifyingMessageAt, notifyingMessages } from '../messages.ts';
-import { respondWithPage, limitOf } from '../paging.ts';
-import { fromPages, merged, filterReader } from '../readers.ts';
+import { respondWithPage, limitOf } from '../pagination.ts';
+import { fromPages, mergeReaders, filterReader } from '../readers.ts';
 import type { Reader } from '../readers.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
-import { found, lacking, notFound } from '../transport/refusal.ts';
+import { orNotFound, unsupported, notFound } from '../transport/errors.ts';
 import { commit } from '../commit.ts';
 
-type Told = NotificationRow | MessageRow;
+type NotificationSource = NotificationRow | MessageRow;
 
-/** By their ids; under "all" the one up to which all were cleared. The site goes on showing them. */
+/** Dismissed notifications by id. The key "all" holds the id up to which everything was cleared. The website still shows them. */
 const dismissals = appStateOf<string>('dismissed');
 
 const fixedPolicy = {
@@ -33,12 +33,12 @@ const fixedPolicy = {
 
 export const notificationRoutes = [
   route('GET notifications', 'read:notifications', async (call) =>
-    respondWithPage(call, { read: await readerOf(call), size: 40, isTimeline: true, show: (row) => show(row, call.context) }),
+    respondWithPage(call, { read: await readerOf(call), size: 40, isTimeline: true, serialize: (row) => serialize(row, call.context) }),
   ),
-  route('GET notifications/:id', 'read:notifications', notificationIn),
+  route('GET notifications/:id', 'read:notifications', requireNotification),
   route('GET notifications/unread_count', 'read:notifications', countUnread),
   route('POST notifications/:id/dismiss', 'write:notifications', async (call) => {
-    await dismissals.set(call.context, (await notificationIn(call)).id, '');
+    await dismissals.set(call.context, (await requireNotification(call)).id, '');
     return {};
   }),
   route('POST notifications/clear', 'write:notifications', clear),
@@ -47,31 +47,35 @@ export const notificationRoutes = [
   route('PUT /api/v2/notifications/policy', 'write:notifications', changePolicy),
 ];
 
-const show = (row: Told, context: Context) => ('sender' in row ? directNotificationOf(row, context) : notificationOf(row, context));
+const serialize = (row: NotificationSource, context: Context) =>
+  'sender' in row ? directNotificationOf(row, context) : notificationOf(row, context);
 
-async function readerOf({ params, context }: Call): Promise<Reader<Told>> {
+async function readerOf({ params, context }: Call): Promise<Reader<NotificationSource>> {
   const { logId } = context.services;
   const [only, except, from] = [params.list('types'), params.list('exclude_types'), params.text('account_id')];
   const types = Object.values(typeOfKind).filter((type) => (only.length === 0 || only.includes(type)) && !except.includes(type));
   const [dismissed, actor] = await Promise.all([dismissals.read(context), from === undefined ? undefined : userAt(from, context)]);
-  if (types.length === 0 || actor === null) return merged([]);
+  if (types.length === 0 || actor === null) return mergeReaders([]);
   const list = types.every((type) => type === 'mention') ? 'MENTIONS' : 'ALL';
   const lists = params.flag('include_filtered') ? ([list, 'STRANGERS'] as const) : ([list] as const);
   const readers = lists.map((each) => fromPages((range) => listNotifications(context, range, { only: each })));
-  const read = filterReader(merged<Told>([...readers, ...(types.includes('mention') ? [notifyingMessages(context)] : [])]), (row) => {
-    const [isAsked, by] = 'sender' in row ? [true, row.sender] : [types.includes(typeOfKind[row.kind]), row.actor];
-    return isAsked && (!actor || actor.id === by.id) && !dismissed.has(numberOf(row.position));
-  });
+  const read = filterReader(
+    mergeReaders<NotificationSource>([...readers, ...(types.includes('mention') ? [notifyingMessages(context)] : [])]),
+    (row) => {
+      const [matchesType, by] = 'sender' in row ? [true, row.sender] : [types.includes(typeOfKind[row.kind]), row.actor];
+      return matchesType && (!actor || actor.id === by.id) && !dismissed.has(numberOf(row.position));
+    },
+  );
   const cleared = positionOfNumber(logId, dismissed.get('all') ?? '');
   return (range) => read(cleared && (!range.before || comparePositions(range.before, cleared) < 0) ? { ...range, before: cleared } : range);
 }
 
-async function notificationIn({ params, context }: Call) {
+async function requireNotification({ params, context }: Call) {
   const id = params.required('id');
   const dismissed = await dismissals.read(context);
   if (dismissed.has(id) || id <= (dismissed.get('all') ?? '')) throw notFound();
   const row = (await getNotification(context, `${id}-${context.viewerId}`)) ?? (await notifyingMessageAt(id, context));
-  return found(row && (await show(row, context)));
+  return orNotFound(row && (await serialize(row, context)));
 }
 
 async function countUnread(call: Call) {
@@ -80,7 +84,7 @@ async function countUnread(call: Call) {
 }
 
 async function clear({ context }: Call) {
-  const tail = found(await context.services.logTail());
+  const tail = orNotFound(await context.services.logTail());
   await dismissals.remove(context);
   await dismissals.set(context, 'all', numberOf(tail));
   await markNotificationsRead(context, tail);
@@ -94,9 +98,9 @@ async function policyOf(context: Context) {
 
 async function changePolicy({ params, context }: Call) {
   const policy = params.text('for_not_following');
-  const asksForMore = Object.entries(fixedPolicy).some(([name, value]) => (params.text(name) ?? value) !== value);
-  if (asksForMore || !['accept', 'filter', undefined].includes(policy))
-    throw lacking('policy for notifications but to filter those of people whom you do not follow');
+  const changesFixedPolicy = Object.entries(fixedPolicy).some(([name, value]) => (params.text(name) ?? value) !== value);
+  if (changesFixedPolicy || !['accept', 'filter', undefined].includes(policy))
+    throw unsupported('notification policies other than filtering people you do not follow');
   const choices = { strangersApart: policy === 'filter' };
   if (policy) await commit(context, changePrivacySettings(context, choices));
   return policyOf(context);

@@ -1,17 +1,17 @@
 import type { Context } from '../../../network/model/context.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 import { originalOf } from '../entities/status.ts';
-import { postAt, postIn } from '../ids.ts';
+import { postAt, requirePost } from '../ids.ts';
 import { fromMastodonLanguage } from '../languages.ts';
 import { messageAt } from '../messages.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
-import { found, invalid, lacking, notFound } from '../transport/refusal.ts';
+import { orNotFound, invalid, unsupported, notFound } from '../transport/errors.ts';
 import { commandIdOf, commit } from '../commit.ts';
-import { mediaIn } from './media.ts';
+import { resolveMedia } from './media.ts';
 import { defaultsOf } from './profile.ts';
-import { sendDirect } from './sending.ts';
+import { sendDirect } from './send-direct.ts';
 import { editPost } from '../../../network/content/edits/service/edit.ts';
 import type { EditPostInput } from '../../../network/content/edits/service/edit.ts';
 import type { PostVisibility } from '../../../network/content/posts/input.ts';
@@ -29,51 +29,51 @@ export const postingRoutes = [route('POST statuses', 'write:statuses', create), 
 
 async function create(call: Call) {
   const { params, context } = call;
-  if (params.has('scheduled_at')) throw lacking('scheduled posts');
+  if (params.has('scheduled_at')) throw unsupported('scheduled posts');
   const [repliedTo, quoted] = [params.text('in_reply_to_id'), params.text('quoted_status_id')];
-  const parent = repliedTo ? found((await postAt(repliedTo, context)) ?? (await messageAt(repliedTo, context))) : undefined;
-  if (params.text('visibility') === 'direct' || (parent && 'sender' in parent)) return sendDirect(call, contentIn(params).text, parent);
+  const parent = repliedTo ? orNotFound((await postAt(repliedTo, context)) ?? (await messageAt(repliedTo, context))) : undefined;
+  if (params.text('visibility') === 'direct' || (parent && 'sender' in parent)) return sendDirect(call, parseContent(params).text, parent);
   const input: CreatePostInput = {
-    ...contentIn(params),
+    ...parseContent(params),
     inReplyTo: parent?.id ?? null,
     visibility: await visibilityOf(params.text('visibility'), parent, context),
-    media: await mediaIn(call),
-    quote: quoted ? found(await postAt(quoted, context)).id : null,
-    poll: pollIn(params),
+    media: await resolveMedia(call),
+    quote: quoted ? orNotFound(await postAt(quoted, context)).id : null,
+    poll: parsePoll(params),
     commandId: commandIdOf(call),
   };
   const { postId, position, isLate } = await commit(context, createPost(context, input));
   const post = await (isLate && position ? getOwnPostFromLog(context, position) : context.loaders.posts.load(postId));
-  return originalOf(found(post), context);
+  return originalOf(orNotFound(post), context);
 }
 
 /** Apps send the whole post, so whatever they omit is removed. */
 async function edit(call: Call) {
   const { params, context } = call;
-  const post = await postIn(call);
+  const post = await requirePost(call);
   if (post.author.id !== context.viewerId) throw notFound();
   const before = await originalOf(post, context);
   if ((params.text('visibility') ?? before.visibility) !== before.visibility)
-    throw lacking('way to change who sees a post: delete and redraft');
-  const poll = pollIn(params);
+    throw unsupported("changing a post's visibility. Delete and redraft the post instead");
+  const poll = parsePoll(params);
   if (Boolean(poll) !== Boolean(post.poll) || Boolean(poll?.multiple) !== Boolean(post.poll?.multiple))
-    throw lacking('way to add or remove a poll, or to change its type: delete and redraft');
-  const { language, ...content } = contentIn(params);
+    throw unsupported('adding or removing a poll, or changing its type. Delete and redraft the post instead');
+  const { language, ...content } = parseContent(params);
   const input: EditPostInput = {
     ...content,
     // Apps receive the language without its region, which an edit must not drop.
     ...(language && language !== before.language && { language }),
     id: post.id,
-    media: await mediaIn(call, post.media),
+    media: await resolveMedia(call, post.media),
     ...(poll && { poll: { options: poll.options, seconds: poll.seconds, repeatsDuration: true } }),
     commandId: commandIdOf(call),
   };
   const { isLate } = await commit(context, editPost(context, input));
   const { text, contentWarning } = content;
-  return originalOf(isLate ? { ...post, text, contentWarning } : found(await context.loaders.posts.load(post.id)), context);
+  return originalOf(isLate ? { ...post, text, contentWarning } : orNotFound(await context.loaders.posts.load(post.id)), context);
 }
 
-function contentIn(params: Params) {
+function parseContent(params: Params) {
   return {
     text: params.raw('status') ?? '',
     contentWarning: params.text('spoiler_text')?.trim() || null,
@@ -82,7 +82,7 @@ function contentIn(params: Params) {
   };
 }
 
-function pollIn(params: Params) {
+function parsePoll(params: Params) {
   if (!params.has('poll[options]')) return null;
   return {
     options: params.list('poll[options]'),
@@ -93,9 +93,9 @@ function pollIn(params: Params) {
 }
 
 /** Null leaves the default to `createPost`. */
-async function visibilityOf(named: string | undefined, parent: PostRow | undefined, context: Context) {
-  if (named !== undefined && !visibilities.has(named)) throw invalid('A visibility is public, unlisted, private or direct.');
-  if (named !== undefined || parent?.followersOnly) return visibilities.get(named) ?? null;
+async function visibilityOf(requested: string | undefined, parent: PostRow | undefined, context: Context) {
+  if (requested !== undefined && !visibilities.has(requested)) throw invalid('"visibility" must be public, unlisted, private or direct.');
+  if (requested !== undefined || parent?.followersOnly) return visibilities.get(requested) ?? null;
   const { privacy } = await defaultsOf(context);
   return privacy === 'public' ? null : visibilities.get(privacy)!;
 }

@@ -11,22 +11,22 @@ import { accountOf } from '../entities/account.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
-import { found, invalid, lacking } from '../transport/refusal.ts';
+import { orNotFound, invalid, unsupported } from '../transport/errors.ts';
 import { commit } from '../commit.ts';
-import { takePictures } from './media.ts';
+import { imageUploadHandler } from './media.ts';
 
-/** What apps fill their composer with. */
+/** The defaults for an app's composer. */
 const postingDefaults = appStateOf<string | boolean | null>('posting');
 
 export const profileRoutes = [
   route('GET accounts/verify_credentials', 'profile', ({ context }) => credentialsOf(context)),
   {
     ...route('PATCH accounts/update_credentials', 'write:accounts', update),
-    takeFile: takePictures({ avatar: 'avatar', header: 'header' }),
+    onFile: imageUploadHandler({ avatar: 'avatar', header: 'header' }),
   },
-  ...['avatar', 'header'].map((face) =>
-    route(`DELETE profile/${face}`, 'write:accounts', async ({ context }) => {
-      await commit(context, updateProfile(context, { [face]: null }));
+  ...['avatar', 'header'].map((kind) =>
+    route(`DELETE profile/${kind}`, 'write:accounts', async ({ context }) => {
+      await commit(context, updateProfile(context, { [kind]: null }));
       return credentialsOf(context);
     }),
   ),
@@ -42,7 +42,7 @@ export const profileRoutes = [
   }),
 ];
 
-export const loadOwnUser = async (context: Context) => found(await getViewer(context));
+export const loadOwnUser = async (context: Context) => orNotFound(await getViewer(context));
 
 async function credentialsOf(context: Context) {
   const user = await loadOwnUser(context);
@@ -81,12 +81,12 @@ export async function defaultsOf(context: Context) {
   };
 }
 
-/** Apps send the whole form, so only what differs counts. */
+/** Apps send the whole form, so only changed values are applied. */
 async function update({ params, context }: Call) {
-  refuseWhatIsLacking(params);
+  rejectUnsupported(params);
   const before = await credentialsOf(context);
   const [locked = before.locked, discoverable = before.discoverable] = [params.flag('locked'), params.flag('discoverable')];
-  const defaults = defaultsIn(params);
+  const defaults = parseDefaults(params);
   const [avatar, header] = [params.text('avatar'), params.text('header')];
   const texts = { name: params.raw('display_name') ?? null, bio: params.raw('note')?.replaceAll('\r\n', '\n') ?? null };
   await commit(context, updateProfile(context, { ...texts, ...(avatar && { avatar }), ...(header && { header }) }));
@@ -104,18 +104,19 @@ async function update({ params, context }: Call) {
   return credentialsOf(context);
 }
 
-function defaultsIn(params: Params) {
+function parseDefaults(params: Params) {
   const [visibility, language] = [params.text('source[privacy]'), params.raw('source[language]')];
   if (visibility && !['public', 'unlisted', 'private'].includes(visibility))
-    throw invalid('Posts are public, unlisted or private by default.');
-  if (language && !/^[a-z]{2,3}(?:-\w{2,8})?$/i.test(language)) throw invalid('A language is a code such as "en".');
+    throw invalid('The default visibility must be public, unlisted or private.');
+  if (language && !/^[a-z]{2,3}(?:-\w{2,8})?$/i.test(language)) throw invalid('The language must be a code such as "en".');
   return { privacy: visibility, sensitive: params.flag('source[sensitive]'), language };
 }
 
-function refuseWhatIsLacking(params: Params): void {
-  if (params.has('fields_attributes')) throw lacking('profile fields: write that into your bio');
-  if (params.flag('bot')) throw lacking('mark for bots: say so in your bio');
-  if (params.flag('hide_collections')) throw lacking('way to hide who follows whom');
-  if (params.flag('indexable') === false) throw lacking('way to keep public posts out of its search: post unlisted');
-  if ((params.text('source[quote_policy]') ?? 'public') !== 'public') throw lacking('rule for who may quote: revoke a quote instead');
+function rejectUnsupported(params: Params): void {
+  if (params.has('fields_attributes')) throw unsupported('profile fields. Add the information to your bio instead');
+  if (params.flag('bot')) throw unsupported('the bot flag. Mention it in your bio instead');
+  if (params.flag('hide_collections')) throw unsupported('hiding your followers and follows');
+  if (params.flag('indexable') === false) throw unsupported('excluding public posts from search. Use unlisted posts instead');
+  if ((params.text('source[quote_policy]') ?? 'public') !== 'public')
+    throw unsupported('quote policies. You can revoke individual quotes instead');
 }

@@ -7,18 +7,18 @@ import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { bearerOf } from '../transport/bearer.ts';
 import type { Params } from '../transport/params.ts';
-import { found, invalid } from '../transport/refusal.ts';
+import { orNotFound, invalid } from '../transport/errors.ts';
 
 const types = [...new Set(Object.values(typeOfKind))];
-/** Apps turn on all that Mastodon has. The answer says that these stay off. */
-const lackingTypes = ['status', 'admin.sign_up', 'admin.report'];
+/** Apps enable every Mastodon alert type. The response reports these as disabled. */
+const unsupportedTypes = ['status', 'admin.sign_up', 'admin.report'];
 const policies = ['all', 'followed', 'follower', 'none'] as const;
 
-/** A token has one subscription, which ends with it. */
+/** Each token has one subscription, which is deleted when the token is revoked. */
 export const pushRoutes = [
   route('POST push/subscription', 'push', async (call) => {
     const { context, params, request } = call;
-    // They come in both alphabets of base64, with and without padding.
+    // Apps send keys in base64 or base64url, with or without padding.
     const key = (name: string) =>
       Buffer.from(params.required(`subscription[keys][${name}]`).replaceAll(' ', '+'), 'base64').toString('base64url');
     await subscribeToPush(context, {
@@ -36,7 +36,7 @@ export const pushRoutes = [
         sealedToken: sealedTokenOf(call),
       }),
     });
-    return show(context);
+    return subscriptionOf(context);
   }),
 
   route('GET push/subscription', 'push', async (call) => {
@@ -44,7 +44,7 @@ export const pushRoutes = [
     // This repairs subscriptions from before the site had its current key: apps check theirs more often than they replace it.
     const sealedToken = sealedTokenOf(call);
     if (sealedToken) await replaceSealedToken(context, sealedToken);
-    return show(context);
+    return subscriptionOf(context);
   }),
 
   route('PUT push/subscription', 'push', async (call) => {
@@ -54,7 +54,7 @@ export const pushRoutes = [
       ...before,
       app: parseAlerts(params, { ...before.app, sealedToken: sealedTokenOf(call) ?? before.app.sealedToken }),
     });
-    return show(context);
+    return subscriptionOf(context);
   }),
 
   route('DELETE push/subscription', 'push', async ({ context }) => {
@@ -67,29 +67,29 @@ const sealedTokenOf = (call: Call): string | undefined =>
   sealAccessToken(call.context.services.siteKey, call.context.session!, bearerOf(call));
 
 function parseAlerts(params: Params, before: AppAlerts): AppAlerts {
-  const wanted = params.text('data[policy]') ?? params.text('policy') ?? before.policy;
-  const policy = policies.find((each) => each === wanted);
-  if (policy === undefined) throw invalid(`"policy" is one of ${policies.join(', ')}.`);
+  const requested = params.text('data[policy]') ?? params.text('policy') ?? before.policy;
+  const policy = policies.find((each) => each === requested);
+  if (policy === undefined) throw invalid(`"policy" must be one of ${policies.join(', ')}.`);
   return {
     ...before,
     policy,
-    types: params.names('data[alerts]') ? types.filter((type) => params.flag(`data[alerts][${type}]`)) : before.types,
+    types: params.wasSent('data[alerts]') ? types.filter((type) => params.flag(`data[alerts][${type}]`)) : before.types,
   };
 }
 
 const keyOf = ({ session }: Context) => Buffer.from(session!.sessionId, 'base64url');
 
-const read = async (context: Context) => found(await getAppSubscription(context));
+const read = async (context: Context) => orNotFound(await getAppSubscription(context));
 
-async function show(context: Context) {
+async function subscriptionOf(context: Context) {
   const { endpoint, app } = await read(context);
   return {
-    // Apps read it as a number of 31 bits, and never send it back.
+    // Apps parse this as a signed 32-bit integer, and never send it back.
     id: keyOf(context).readUInt32BE() >>> 1,
     endpoint,
     standard: app.standard,
     policy: app.policy,
-    alerts: Object.fromEntries([...types, ...lackingTypes].map((type) => [type, app.types.includes(type)])),
+    alerts: Object.fromEntries([...types, ...unsupportedTypes].map((type) => [type, app.types.includes(type)])),
     server_key: await context.services.webPush.publicKey(),
   };
 }

@@ -1,10 +1,10 @@
 import { positionOfNumber } from '../../../events/position.ts';
 import { originalOf, repostOf } from '../entities/status.ts';
-import { postAt, postIn } from '../ids.ts';
-import { checkMayAddToList, redactStatus } from '../redaction.ts';
+import { postAt, requirePost } from '../ids.ts';
+import { assertCanAddToList, redactStatus } from '../redaction.ts';
 import { route } from '../route.ts';
 import type { Call, Scope } from '../route.ts';
-import { found, lacking } from '../transport/refusal.ts';
+import { orNotFound, unsupported } from '../transport/errors.ts';
 import { commit } from '../commit.ts';
 import { pinPost, unpinPost } from '../../../network/content/pins/service.ts';
 import type { PostActionInput } from '../../../network/content/posts/input.ts';
@@ -38,7 +38,10 @@ export const reactionRoutes = [
   route('POST statuses/:quoted/quotes/:id/revoke', 'write:statuses', revoke),
 ];
 
-/** `outcome` is added to the response if the read model is late. `listScope` opens the list that the post is added to. */
+/**
+ * `outcome` is added to the response if the read model is lagging. `listScope` is the scope that can read the list to which the post is
+ * added.
+ */
 function react(action: PostAction, outcome: object, listScope?: Scope) {
   return async (call: Call) => {
     const { post, isLate } = await change(action, call, listScope);
@@ -52,8 +55,8 @@ async function revoke(call: Call) {
   if (await postAt(params.required('id'), context)) return react(revokeQuote, { quote: { state: 'revoked' } })(call);
   const quoted = await postAt(params.required('quoted'), context);
   // Followers-only posts cannot be quoted, and a write scope must not reveal them.
-  const status = await originalOf(found(quoted?.followersOnly ? null : quoted), context);
-  const position = found(positionOfNumber(context.services.logId, params.required('id')));
+  const status = await originalOf(orNotFound(quoted?.followersOnly ? null : quoted), context);
+  const position = orNotFound(positionOfNumber(context.services.logId, params.required('id')));
   await commit(context, revokeQuoteAt(context, position));
   return status;
 }
@@ -61,16 +64,16 @@ async function revoke(call: Call) {
 /** Responds with the repost, which contains the original post. */
 async function reblog(call: Call) {
   const { context, params } = call;
-  if (!['public', 'unlisted'].includes(params.text('visibility') ?? 'public')) throw lacking('boosts for followers alone');
+  if (!['public', 'unlisted'].includes(params.text('visibility') ?? 'public')) throw unsupported('followers-only boosts');
   const { post, position } = await change(repost, call);
   const entry = { position: (await getOwnRepostPosition(context, post)) ?? position!, repostedBy: context.viewerId };
-  const status = found(await repostOf({ ...post, entry }, context));
+  const status = orNotFound(await repostOf({ ...post, entry }, context));
   return { ...status, reblogged: true, reblog: { ...status.reblog, reblogged: true } };
 }
 
 async function change(action: PostAction, call: Call, listScope?: Scope) {
-  const before = await postIn(call);
-  if (listScope) checkMayAddToList(before, listScope, call.context);
+  const before = await requirePost(call);
+  if (listScope) assertCanAddToList(before, listScope, call.context);
   const written = await commit(call.context, action(call.context, { id: before.id }));
   return { ...written, post: (await call.context.loaders.posts.load(before.id)) ?? before };
 }

@@ -5,10 +5,10 @@ import { setPrivateNote } from '../../../network/graph/private-notes/service.ts'
 import type { ChangeRelationship } from '../../../network/graph/relationships/service.ts';
 import { accountOf } from '../entities/account.ts';
 import { relationshipOf } from '../entities/relationship.ts';
-import { anyUserAt, userIn } from '../ids.ts';
+import { anyUserAt, requireUser } from '../ids.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
-import { found, lacking } from '../transport/refusal.ts';
+import { orNotFound, unsupported } from '../transport/errors.ts';
 import { commit } from '../commit.ts';
 
 const notFollowing = { following: false, requested: false };
@@ -30,7 +30,7 @@ export const relationshipRoutes = [
 /** `outcome` goes into the response if the read model is behind. */
 function change(useCase: ChangeRelationship, outcome: object) {
   return async (call: Call) => {
-    const user = found(await anyUserAt(call.params.required('id'), call.context));
+    const user = orNotFound(await anyUserAt(call.params.required('id'), call.context));
     const { isLate } = await commit(call.context, useCase(call.context, { handle: user.handle }));
     return { ...(await relationshipOf(user, call.context)), ...(isLate && outcome) };
   };
@@ -38,22 +38,22 @@ function change(useCase: ChangeRelationship, outcome: object) {
 
 async function follow(call: Call) {
   const { params, context } = call;
-  const user = await userIn(call);
+  const user = await requireUser(call);
   const [{ locked }, relation] = await Promise.all([accountOf(user, context), context.loaders.relations.load(user.id)]);
-  // With a first follow, apps send their defaults. Later a person has asked for it.
+  // On a new follow, these options are just the app's defaults. On an existing follow, the user chose them and should see an error.
   if (relation.follows && (params.flag('reblogs') === false || params.flag('notify') || params.has('languages')))
-    throw lacking('settings for a follow: it brings all posts and boosts, without notifications');
+    throw unsupported('per-follow settings. Following an account shows all its posts and boosts, without notifications');
   return change(followUser, locked && !relation.follows ? { requested: true } : { following: true })(call);
 }
 
 async function setNote({ params, context }: Call) {
-  const user = found(await anyUserAt(params.required('id'), context));
+  const user = orNotFound(await anyUserAt(params.required('id'), context));
   const { text } = await commit(context, setPrivateNote(context, { handle: user.handle, text: params.text('comment') ?? '' }));
   return { ...(await relationshipOf(user, context)), note: text };
 }
 
 function mute(call: Call) {
-  if (call.params.flag('notifications') === false) throw lacking('mutes that let notifications through: mute those too');
+  if (call.params.flag('notifications') === false) throw unsupported('muting an account without also muting its notifications');
   const seconds = call.params.count('duration') || null;
   return change((context, input) => muteUser(context, { ...input, seconds }), { muting: true })(call);
 }

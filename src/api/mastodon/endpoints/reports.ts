@@ -7,19 +7,19 @@ import { timeOf } from '../entities/time.ts';
 import { anyUserAt, postAt } from '../ids.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
-import { found } from '../transport/refusal.ts';
+import { orNotFound } from '../transport/errors.ts';
 import { commit } from '../commit.ts';
-import { idsIn } from './accounts.ts';
+import { parseIds } from './accounts.ts';
 
-/** Each is a report of its own, and counts against the reporter's allowance. */
+/** Each status becomes a separate report, and counts against the reporter's rate limit. */
 const statusesMax = 10;
 
 export const reportRoutes = [route('POST reports', 'write:reports', report)];
 
 async function report(call: Call) {
   const { params, context } = call;
-  const user = found(await anyUserAt(params.required('account_id'), context));
-  const [numbers, rules, comment = ''] = [idsIn(call, statusesMax, 'status_ids'), params.list('rule_ids'), params.text('comment')];
+  const user = orNotFound(await anyUserAt(params.required('account_id'), context));
+  const [numbers, rules, comment = ''] = [parseIds(call, statusesMax, 'status_ids'), params.list('rule_ids'), params.text('comment')];
   const category = ['spam', 'legal', 'violation'].find((each) => each === params.text('category')) ?? 'other';
   const items = await Promise.all(numbers.map((number) => itemAt(number, context)));
   const filing = reportItems(context, {

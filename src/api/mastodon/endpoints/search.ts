@@ -11,25 +11,25 @@ import type { PostRow } from '../../../network/model/post-row.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
 import { accountOf } from '../entities/account.ts';
 import { statusOf } from '../entities/status.ts';
-import { tagOf } from '../entities/words.ts';
+import { tagOf } from '../entities/tag.ts';
 import { userAt } from '../ids.ts';
-import { boundedByIds, limitOf, present } from '../paging.ts';
+import { boundedByIds, limitOf, awaitNonNull } from '../pagination.ts';
 import { fromConnection } from '../readers.ts';
 import { isOutsideScopes } from '../redaction.ts';
-import { openRoute, route } from '../route.ts';
+import { publicRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
-import { found, Refusal } from '../transport/refusal.ts';
+import { orNotFound, MastodonError } from '../transport/errors.ts';
 import { withoutHost } from './accounts.ts';
 
-/** All before an offset is read, so the results end there. */
+/** Capped because every result before the offset has to be read. */
 const offsetMax = 1_000;
 
 export const searchRoutes = [
-  openRoute('GET /api/v2/search', 'read:search', searchAll),
+  publicRoute('GET /api/v2/search', 'read:search', searchAll),
   route('GET accounts/search', 'read:accounts', async (call) => {
-    const people = await findPeople(call.params.text('q')?.trim() ?? '', call);
+    const users = await findUsers(call.params.text('q')?.trim() ?? '', call);
     const offset = call.params.count('offset') ?? 0;
-    return Promise.all(people.slice(offset, offset + limitOf(call, 40)).map((user) => accountOf(user, call.context)));
+    return Promise.all(users.slice(offset, offset + limitOf(call, 40)).map((user) => accountOf(user, call.context)));
   }),
 ];
 
@@ -37,57 +37,57 @@ async function searchAll(call: Call) {
   const { params, context } = call;
   const [text, type] = [params.text('q')?.trim() ?? '', params.text('type')];
   const offset = type ? (params.count('offset') ?? 0) : 0;
-  if (offset > 0 && context.viewerId === null) throw new Refusal(401, 'Log in to see further results.');
+  if (offset > 0 && context.viewerId === null) throw new MastodonError(401, 'Log in to see more results.');
   const end = offset + limitOf(call, 20);
 
   async function results<Row>(
     name: string,
     find: () => Promise<readonly Row[]>,
-    show: (row: Row, context: Context) => Promise<object | null>,
+    serialize: (row: Row, context: Context) => Promise<object | null>,
   ) {
     if (text === '' || offset > offsetMax || (type ?? name) !== name) return [];
-    return present((await find()).slice(offset, end).map((row) => show(row, context)));
+    return awaitNonNull((await find()).slice(offset, end).map((row) => serialize(row, context)));
   }
 
-  const findTags = async () => (isUrl(text) ? [] : (await best(searchForHashtags, text, context)).map(({ tag }) => tag));
+  const findTags = async () => (isUrl(text) ? [] : (await topResults(searchForHashtags, text, context)).map(({ tag }) => tag));
   const [accounts, statuses, hashtags] = await Promise.all([
-    results('accounts', () => findPeople(text, call), accountOf),
+    results('accounts', () => findUsers(text, call), accountOf),
     results('statuses', () => findPosts(text, end, call), statusOf),
     results('hashtags', findTags, tagOf),
   ]);
   return { accounts, statuses, hashtags };
 }
 
-async function findPeople(text: string, { params, context }: Call): Promise<readonly UserRow[]> {
+async function findUsers(text: string, { params, context }: Call): Promise<readonly UserRow[]> {
   if (isUrl(text)) {
     const [, handle = ''] = /^\/(?:@|users\/)(\w+)$/.exec(ownPathOf(text, context)) ?? [];
-    return present([getUser(context, { handle })]);
+    return awaitNonNull([getUser(context, { handle })]);
   }
   const name = withoutHost(text, context);
   // Apps look a user up this way before they unblock or unmute them, with or without the @.
   const query = parseHandleInput(name) ? `@${parseHandleInput(name)}` : name;
-  // A namesake here must not be taken for somebody of another server.
-  const people = /\w@\w/.test(name) ? [] : await best(searchForUsers, query, context);
-  if (!params.flag('following') || context.viewerId === null) return people;
-  return present(people.map(async (user) => ((await context.loaders.relations.load(user.id)).follows ? user : null)));
+  // A remote address must not match a local user with the same name.
+  const users = /\w@\w/.test(name) ? [] : await topResults(searchForUsers, query, context);
+  if (!params.flag('following') || context.viewerId === null) return users;
+  return awaitNonNull(users.map(async (user) => ((await context.loaders.relations.load(user.id)).follows ? user : null)));
 }
 
-async function findPosts(typed: string, count: number, call: Call): Promise<readonly PostRow[]> {
+async function findPosts(query: string, count: number, call: Call): Promise<readonly PostRow[]> {
   const { params, context } = call;
-  if (isUrl(typed)) {
-    const url = ownPathOf(typed, context);
+  if (isUrl(query)) {
+    const url = ownPathOf(query, context);
     const [, id] = /^\/objects\/(.+)/.exec(url) ?? [];
     const post = await (id ? getPost(context, { id }) : getPostByUrl(context, { url }));
     return post && !isOutsideScopes(post, context) ? [post] : [];
   }
   const author = params.text('account_id');
-  const local = typed.replaceAll(/(?<=from:)\S+/g, (handle) => withoutHost(handle, context));
-  const text = author ? `${local} from:@${found(await userAt(author, context)).handle}` : local;
+  const local = query.replaceAll(/(?<=from:)\S+/g, (handle) => withoutHost(handle, context));
+  const text = author ? `${local} from:@${orNotFound(await userAt(author, context)).handle}` : local;
   const matches = fromConnection(searchCursorKind('POSTS', text), (args) => searchForPosts(context, { ...args, text }));
   const read = await boundedByIds(matches, call);
   const rows: PostRow[] = [];
   let after: Position | undefined;
-  for (let asked = 0; asked < count && (asked === 0 || after); asked += limits.pageSizeMax) {
+  for (let requested = 0; requested < count && (requested === 0 || after); requested += limits.pageSizeMax) {
     const part = await read({
       take: 'first',
       count: Math.min(count, limits.pageSizeMax),
@@ -99,13 +99,13 @@ async function findPosts(typed: string, count: number, call: Call): Promise<read
   return rows;
 }
 
-async function best<Row>(find: (context: Context, input: SearchInput) => Promise<Connection<Row>>, text: string, context: Context) {
+async function topResults<Row>(find: (context: Context, input: SearchInput) => Promise<Connection<Row>>, text: string, context: Context) {
   return (await find(context, { text, first: limits.pageSizeMax })).edges.map(({ node }) => node);
 }
 
 const isUrl = (text: string) => /^https?:\/\/\S+$/.test(text);
 
-/** Empty for an address elsewhere: nothing is fetched. */
+/** Returns an empty string for external URLs, which are never fetched. */
 function ownPathOf(url: string, { clientInfo: { publicUrl } }: Context): string {
   return url.startsWith(`${publicUrl}/`) ? url.slice(publicUrl.length).replace(/\/?(?:[?#].*)?$/, '') : '';
 }

@@ -9,15 +9,15 @@ import { htmlOf } from '../entities/html.ts';
 import { timeOf } from '../entities/time.ts';
 import { messageAt } from '../messages.ts';
 import { originalOf, statusOf } from '../entities/status.ts';
-import { entryAt, postIn } from '../ids.ts';
+import { entryAt, requirePost } from '../ids.ts';
 import { fromConnection } from '../readers.ts';
-import { present } from '../paging.ts';
+import { awaitNonNull } from '../pagination.ts';
 import { redactStatus } from '../redaction.ts';
-import { openRoute, route } from '../route.ts';
+import { publicRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
-import { found, notFound } from '../transport/refusal.ts';
+import { orNotFound, notFound } from '../transport/errors.ts';
 import { commit } from '../commit.ts';
-import { idsIn } from './accounts.ts';
+import { parseIds } from './accounts.ts';
 import { respondWithStatuses } from './timelines.ts';
 import { listPostVersions } from '../../../network/content/edits/service/read.ts';
 import { deletePost } from '../../../network/content/posts/service/delete.ts';
@@ -30,13 +30,15 @@ import { attachmentsForRedraft } from './media.ts';
 const threadMax = { signedIn: [4_096, 4_096], signedOut: [40, 60] } as const;
 
 export const statusRoutes = [
-  openRoute('GET statuses/:id', 'read:statuses', async ({ params, context }) => found(await statusAt(params.required('id'), context))),
-  openRoute('GET statuses', 'read:statuses', (call) => present(idsIn(call, 20).map((id) => statusAt(id, call.context)))),
-  openRoute('GET statuses/:id/context', 'read:statuses', thread),
+  publicRoute('GET statuses/:id', 'read:statuses', async ({ params, context }) =>
+    orNotFound(await statusAt(params.required('id'), context)),
+  ),
+  publicRoute('GET statuses', 'read:statuses', (call) => awaitNonNull(parseIds(call, 20).map((id) => statusAt(id, call.context)))),
+  publicRoute('GET statuses/:id/context', 'read:statuses', thread),
   route('GET statuses/:id/source', 'read:statuses', source),
-  openRoute('GET statuses/:id/history', 'read:statuses', history),
-  openRoute('GET statuses/:id/quotes', 'read:statuses', async (call) => {
-    const post = await postIn(call);
+  publicRoute('GET statuses/:id/history', 'read:statuses', history),
+  publicRoute('GET statuses/:id/quotes', 'read:statuses', async (call) => {
+    const post = await requirePost(call);
     const read = fromConnection(`quotes/${post.id}`, (args) => listQuotes(call.context, post, args));
     return respondWithStatuses(call, read, false);
   }),
@@ -52,15 +54,15 @@ async function statusAt(number: string, context: Context): Promise<object | null
 
 async function thread(call: Call) {
   const { context } = call;
-  const post = await postIn(call);
-  const [above, below] = context.viewerId ? threadMax.signedIn : threadMax.signedOut;
-  const parts = await Promise.all([listAncestors(context, post, above), listDescendants(context, post, { first: below })]);
-  const [ancestors, descendants] = await Promise.all(parts.map((rows) => Promise.all(rows.map((row) => lineOf(row, context)))));
+  const post = await requirePost(call);
+  const [ancestorsMax, descendantsMax] = context.viewerId ? threadMax.signedIn : threadMax.signedOut;
+  const parts = await Promise.all([listAncestors(context, post, ancestorsMax), listDescendants(context, post, { first: descendantsMax })]);
+  const [ancestors, descendants] = await Promise.all(parts.map((rows) => Promise.all(rows.map((row) => threadStatusOf(row, context)))));
   return { ancestors, descendants };
 }
 
 /** A content warning is the only way to make every app collapse a hidden reply. */
-async function lineOf(post: PostRow, context: Context) {
+async function threadStatusOf(post: PostRow, context: Context) {
   const [status, { hidden }] = await Promise.all([originalOf(post, context), getLine(context, post.id)]);
   if (!hidden) return status;
   const t = translatorOf((await context.services.about.read()).language);
@@ -68,14 +70,14 @@ async function lineOf(post: PostRow, context: Context) {
 }
 
 async function source(call: Call) {
-  const { position, text, contentWarning } = await postIn(call);
+  const { position, text, contentWarning } = await requirePost(call);
   return { id: numberOf(position), text, spoiler_text: contentWarning ?? '' };
 }
 
-/** The oldest version first. */
+/** Oldest version first. */
 async function history(call: Call) {
   const { context } = call;
-  const post = await postIn(call);
+  const post = await requirePost(call);
   const { content, spoiler_text, sensitive, created_at, account, media_attachments, emojis, poll } = await originalOf(post, context);
   const unchanged = { account, emojis, ...(poll && { poll }) };
   if (!post.edited) return [{ ...unchanged, content, spoiler_text, sensitive, created_at, media_attachments }];
@@ -86,13 +88,13 @@ async function history(call: Call) {
     sensitive: version.sensitive,
     ...(poll && { poll: { ...poll, options: version.pollOptions.map((title, at) => ({ ...poll.options[at], title })) } }),
     created_at: timeOf(version.createdAt),
-    media_attachments: version.media.map((picture) => attachmentOf(picture, context)),
+    media_attachments: version.media.map((image) => attachmentOf(image, context)),
   }));
 }
 
-/** With `text`, for "delete and redraft". */
+/** The response includes `text`, for "delete and redraft". */
 async function remove({ params, context }: Call) {
-  const post = found(await entryAt(params.required('id'), context));
+  const post = orNotFound(await entryAt(params.required('id'), context));
   if ((post.entry?.repostedBy ?? post.author.id) !== context.viewerId) throw notFound();
   const status = await statusOf(post, context);
   if (post.entry) {

@@ -1,26 +1,26 @@
 import { followTag, listFollowedTags, unfollowTag } from '../../../network/graph/followed-tags/service.ts';
 import { parseHashtag } from '../../../text/entities.ts';
-import { tagOf } from '../entities/words.ts';
-import { openRoute, route } from '../route.ts';
+import { tagOf } from '../entities/tag.ts';
+import { publicRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
-import { found } from '../transport/refusal.ts';
+import { orNotFound } from '../transport/errors.ts';
 import { commit } from '../commit.ts';
 
 export const tagRoutes = [
-  openRoute('GET tags/:name', 'read:follows', (call) => tagOf(tagIn(call), call.context)),
+  publicRoute('GET tags/:name', 'read:follows', (call) => tagOf(requireTag(call), call.context)),
   route('POST tags/:name/follow', 'write:follows', (call) => change(true, call)),
   route('POST tags/:name/unfollow', 'write:follows', (call) => change(false, call)),
-  // They are few enough for one page.
+  // Not paginated, because the list is short.
   route('GET followed_tags', 'read:follows', async ({ params, context }) => {
     const names = params.has('max_id') ? [] : await listFollowedTags(context);
     return Promise.all(names.map((name) => tagOf(name, context)));
   }),
 ];
 
-const tagIn = ({ params }: Call) => found(parseHashtag(params.required('name'))).name;
+const requireTag = ({ params }: Call) => orNotFound(parseHashtag(params.required('name'))).name;
 
 async function change(following: boolean, call: Call) {
-  const tag = tagIn(call);
+  const tag = requireTag(call);
   await commit(call.context, (following ? followTag : unfollowTag)(call.context, { tag }));
   return { ...(await tagOf(tag, call.context)), following };
 }

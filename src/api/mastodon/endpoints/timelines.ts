@@ -3,24 +3,24 @@ import type { Hashtag } from '../../../text/entities.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 import { getHashtagTimeline, getHomeTimeline, getPublicTimeline, getUserTimeline } from '../../../network/feeds/timelines/service.ts';
 import { statusOf } from '../entities/status.ts';
-import { userIn } from '../ids.ts';
-import { respondWithPage, limitOf, present } from '../paging.ts';
-import { fromConnection, merged, filterReader } from '../readers.ts';
+import { requireUser } from '../ids.ts';
+import { respondWithPage, limitOf, awaitNonNull } from '../pagination.ts';
+import { fromConnection, mergeReaders, filterReader } from '../readers.ts';
 import type { Reader } from '../readers.ts';
-import { openRoute, route } from '../route.ts';
+import { publicRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
-import { invalid } from '../transport/refusal.ts';
+import { invalid } from '../transport/errors.ts';
 import { listPinnedPosts } from '../../../network/content/pins/service.ts';
 import { listBookmarkedPosts, listLikedPosts } from '../../../network/content/reactions/service.ts';
 
 /** Mastodon's limit for each of `any`, `all` and `none`. */
-const furtherTagsMax = 4;
+const extraTagsMax = 4;
 
 export const timelineRoutes = [
   route('GET timelines/home', 'read:statuses', home),
-  openRoute('GET timelines/public', 'read:statuses', publicTimeline),
-  openRoute('GET timelines/tag/:name', 'read:statuses', tagged),
-  openRoute('GET accounts/:id/statuses', 'read:statuses', profile),
+  publicRoute('GET timelines/public', 'read:statuses', publicTimeline),
+  publicRoute('GET timelines/tag/:name', 'read:statuses', tagged),
+  publicRoute('GET accounts/:id/statuses', 'read:statuses', profile),
   route('GET favourites', 'read:favourites', (call) => reactedPosts('likes', call)),
   route('GET bookmarks', 'read:bookmarks', (call) => reactedPosts('bookmarks', call)),
 ];
@@ -28,7 +28,7 @@ export const timelineRoutes = [
 export async function respondWithStatuses(call: Call, all: Reader<PostRow>, isTimeline = true): Promise<object[]> {
   if (call.params.flag('remote')) return [];
   const read = call.params.flag('only_media') ? filterReader(all, ({ media }) => Boolean(media?.length)) : all;
-  return respondWithPage(call, { read, size: 20, isTimeline, show: (row) => statusOf(row, call.context) });
+  return respondWithPage(call, { read, size: 20, isTimeline, serialize: (row) => statusOf(row, call.context) });
 }
 
 function home(call: Call) {
@@ -42,23 +42,23 @@ function publicTimeline(call: Call) {
 }
 
 function tagged(call: Call) {
-  const [all, none] = [tagsIn('all', call), tagsIn('none', call)];
-  const readers = [...tagsIn('name', call), ...tagsIn('any', call)]
+  const [all, none] = [parseTags('all', call), parseTags('none', call)];
+  const readers = [...parseTags('name', call), ...parseTags('any', call)]
     .filter((tag) => tag !== undefined)
     .map(({ name }) => fromConnection(`tag/${name}`, (page) => getHashtagTimeline(call.context, { ...page, tag: name })));
   const isWanted = (post: PostRow) => all.every((tag) => hasTag(post, tag)) && !none.some((tag) => hasTag(post, tag));
-  return respondWithStatuses(call, filterReader(merged(readers), isWanted));
+  return respondWithStatuses(call, filterReader(mergeReaders(readers), isWanted));
 }
 
 async function profile(call: Call) {
   const { context, params } = call;
-  const user = await userIn(call);
-  const tags = tagsIn('tagged', call);
+  const user = await requireUser(call);
+  const tags = parseTags('tagged', call);
   const isWanted = (post: PostRow) => tags.every((tag) => hasTag(post, tag));
   if (params.flag('pinned')) {
-    // They have an order of their own, and no second page.
+    // Pinned posts have their own order and are not paginated.
     const pinned = params.has('max_id') ? [] : (await listPinnedPosts(context, user.id)).slice(0, limitOf(call, 20));
-    return present(pinned.filter(isWanted).map((post) => statusOf(post, context)));
+    return awaitNonNull(pinned.filter(isWanted).map((post) => statusOf(post, context)));
   }
   const isOwnOnly = params.flag('exclude_reblogs') || params.flag('only_media') || tags.length > 0;
   const replies = params.flag('exclude_replies') ? 'to-self' : true;
@@ -73,10 +73,10 @@ function reactedPosts(kind: 'likes' | 'bookmarks', call: Call) {
 }
 
 /** An invalid hashtag is undefined, and matches no post. */
-function tagsIn(name: string, { params }: Call): (Hashtag | undefined)[] {
-  const typed = params.list(name);
-  if (typed.length > furtherTagsMax) throw invalid(`"${name}" takes at most ${furtherTagsMax} hashtags.`);
-  return typed.map(parseHashtag);
+function parseTags(name: string, { params }: Call): (Hashtag | undefined)[] {
+  const values = params.list(name);
+  if (values.length > extraTagsMax) throw invalid(`"${name}" accepts at most ${extraTagsMax} hashtags.`);
+  return values.map(parseHashtag);
 }
 
 const hasTag = ({ text }: PostRow, tag: Hashtag | undefined) => entitiesOf(text).hashtags.some(({ key }) => key === tag?.key);

@@ -12,13 +12,13 @@ import { numberOfPlace } from '../ids.ts';
 import { htmlOf } from './html.ts';
 import { dayOf } from './time.ts';
 
-export type Account = ReturnType<typeof shape>;
+export type Account = ReturnType<typeof serialize>;
 
-/** Made once for each user of an answer. */
+/** Batched, and cached per user for the request. */
 export function accountOf(user: UserRow, context: Context): Promise<Account> {
   async function read(users: readonly UserRow[]): Promise<Account[]> {
     const summaries = await getAccountSummaries(context, users);
-    return users.map((each, at) => shape(each, summaries[at]!, context));
+    return users.map((each, at) => serialize(each, summaries[at]!, context));
   }
   return context.loaders.once('accounts', () => new DataLoader<UserRow, Account, UserId>(read, { cacheKeyFn: ({ id }) => id })).load(user);
 }
@@ -28,13 +28,13 @@ export async function unavailableAccountOf(id: UserId, context: Context): Promis
   const t = translatorOf((await context.services.about.read()).language);
   const counts = { followerCount: 0, followingCount: 0, postCount: 0 };
   const user: UserRow = { id, handle: '-' as Handle, name: t('profile.unavailable'), bio: '', createdAt: 0, ...counts };
-  return { ...shape(user, { place: '0', locked: false, posted_at: null }, context), id: numberOfHex(id) };
+  return { ...serialize(user, { place: '0', locked: false, posted_at: null }, context), id: numberOfHex(id) };
 }
 
-function shape(user: UserRow, summary: AccountSummary, context: Context) {
+function serialize(user: UserRow, summary: AccountSummary, context: Context) {
   const root = context.clientInfo.publicUrl;
-  const [avatar, avatarStill] = linksTo('avatar', user, context);
-  const [header, headerStill] = linksTo('header', user, context);
+  const [avatar, avatarStill] = imageUrlsOf('avatar', user, context);
+  const [header, headerStill] = imageUrlsOf('header', user, context);
   return {
     id: numberOfPlace(summary.place, context),
     username: user.handle,
@@ -65,8 +65,8 @@ function shape(user: UserRow, summary: AccountSummary, context: Context) {
   };
 }
 
-/** Apps know the ending `missing.png` as "none". */
-function linksTo(face: 'avatar' | 'header', { [face]: picture }: UserRow, context: Context): [whole: string, still: string] {
-  const url = picture ? imageUrl(context, picture, 'original') : `${context.clientInfo.publicUrl}/${face}s/original/missing.png`;
-  return [url, picture?.animated ? imageUrl(context, picture, 'small') : url];
+/** Apps treat a URL that ends in `missing.png` as no image. */
+function imageUrlsOf(kind: 'avatar' | 'header', { [kind]: image }: UserRow, context: Context): [original: string, still: string] {
+  const url = image ? imageUrl(context, image, 'original') : `${context.clientInfo.publicUrl}/${kind}s/original/missing.png`;
+  return [url, image?.animated ? imageUrl(context, image, 'small') : url];
 }

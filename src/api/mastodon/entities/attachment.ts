@@ -7,15 +7,15 @@ import type { Attachment } from '../../../network/instance/media/urls.ts';
 /** Pixels on the longer side of `Media.previewUrl`. */
 const previewSideMax = 640;
 
-export function attachmentOf(picture: Attachment, context: Context) {
-  const { id, width, height, description = null, focus = { x: 0, y: 0 }, blurhash } = picture;
+export function attachmentOf(image: Attachment, context: Context) {
+  const { id, width, height, description = null, focus = { x: 0, y: 0 }, blurhash } = image;
   const shrunk = (side: number) => Math.max(1, Math.round(side * Math.min(1, previewSideMax / Math.max(width, height))));
   return {
     id: numberOfHex(id),
-    // Also one that moves: `gifv` would be a video.
+    // Animated images also use this type, because `gifv` means a video file.
     type: 'image',
-    url: imageUrl(context, picture, 'original'),
-    preview_url: imageUrl(context, picture, 'small'),
+    url: imageUrl(context, image, 'original'),
+    preview_url: imageUrl(context, image, 'small'),
     remote_url: null,
     meta: { original: sizeOf(width, height), small: sizeOf(shrunk(width), shrunk(height)), focus },
     description,
@@ -23,10 +23,10 @@ export function attachmentOf(picture: Attachment, context: Context) {
   };
 }
 
-/** For the owner of a picture whose post was deleted. Every link that readers were given has stopped working by then. */
-export function redraftAttachmentOf(picture: Image, context: Context) {
-  const attachment = attachmentOf(picture, context);
-  const query = `?signature=${context.services.images.signatures.sign(forRedraft(picture.id))}`;
+/** For the owner of an image whose post was deleted. All other URLs of the image have stopped working by then. */
+export function redraftAttachmentOf(image: Image, context: Context) {
+  const attachment = attachmentOf(image, context);
+  const query = `?signature=${context.services.images.signatures.sign(forRedraft(image.id))}`;
   return { ...attachment, url: attachment.url + query, preview_url: attachment.preview_url + query };
 }
 

@@ -7,8 +7,8 @@ import { loadLastMessage, loadParent } from '../../../network/messaging/direct-m
 import type { Context } from '../../../network/model/context.ts';
 import { numberOfHex } from '../../../network/model/numeric-ids.ts';
 import { numberOfPlace } from '../ids.ts';
-import { present } from '../paging.ts';
-import { found } from '../transport/refusal.ts';
+import { awaitNonNull } from '../pagination.ts';
+import { orNotFound } from '../transport/errors.ts';
 import { accountOf, unavailableAccountOf } from './account.ts';
 import { attachmentOf } from './attachment.ts';
 import { htmlOf } from './html.ts';
@@ -20,12 +20,12 @@ export async function directStatusOf(message: MessageRow, context: Context, conv
   const root = context.clientInfo.publicUrl;
   const [account, { otherIds, muted }, parent] = await Promise.all([
     accountOf(message.sender, context),
-    conversation ?? loadConversationOf(context, message).then(found),
+    conversation ?? loadConversationOf(context, message).then(orNotFound),
     loadParent(context, message),
   ]);
   const parentAuthor = parent && (await context.loaders.users.load(parent.authorId));
   const recipients = [viewerOf(context), ...otherIds].filter((user) => user !== message.sender.id);
-  const mentions = await mentionsOf(await present(recipients.map((user) => context.loaders.users.load(user))), context);
+  const mentions = await mentionsOf(await awaitNonNull(recipients.map((user) => context.loaders.users.load(user))), context);
   const [id, url] = [numberOf(message.position), `${root}/messages/${message.conversationId}`];
   return {
     id,
@@ -50,7 +50,7 @@ export async function directStatusOf(message: MessageRow, context: Context, conv
     poll: null,
     quote: null,
     application: null,
-    media_attachments: message.media.map((picture) => attachmentOf({ ...picture, signed: true }, context)),
+    media_attachments: message.media.map((image) => attachmentOf({ ...image, signed: true }, context)),
     emojis: [],
     mentions,
     tags: [],
@@ -73,14 +73,14 @@ export async function conversationOf(conversation: ConversationRow, context: Con
     loadMembers(context, conversation.otherIds),
     loadLastMessage(context, conversation.id),
   ]);
-  // Apps take the first one without looking, also when all others have left.
-  const people = others.length > 0 ? others : await present([context.loaders.users.load(viewerOf(context))]);
+  // Apps assume that `accounts` is not empty, so fall back to the viewer if all other members are inactive.
+  const members = others.length > 0 ? others : await awaitNonNull([context.loaders.users.load(viewerOf(context))]);
   // Without placeholders, a group could look like a conversation of two.
   const placeholders = conversation.otherIds.length > 1 ? unavailableIds.map((id) => unavailableAccountOf(id, context)) : [];
   return {
     id: numberOfHex(conversation.id),
     unread: conversation.unread > 0 && !conversation.muted,
-    accounts: await Promise.all([...people.map((user) => accountOf(user, context)), ...placeholders]),
+    accounts: await Promise.all([...members.map((user) => accountOf(user, context)), ...placeholders]),
     last_status: last ? await directStatusOf(last, context) : null,
   };
 }

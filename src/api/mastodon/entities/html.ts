@@ -3,12 +3,15 @@ import type { TextPart } from '../../../text/text-parts.ts';
 import { html } from '../../../platform/html.ts';
 import { hrefOf } from '../../../network/model/linked-text.ts';
 
-/** Characters of a link that apps show. */
+/** The number of characters of a URL that apps display. */
 const linkShownMax = 30;
 
 const escape = (text: string) => (/[&<>"']/.test(text) ? html`${text}`.markup : text);
 
-/** Plain text with the classes by which apps find mentions, hashtags and links. `isKnown`: does this handle name somebody? */
+/**
+ * Converts plain text to HTML, with the classes that apps use to find mentions, hashtags and links. Only handles that pass `isKnown` are
+ * linked.
+ */
 export function htmlOf(text: string, root: string, isKnown: (handle: string) => boolean = () => true): string {
   if (text === '') return '';
   const parts = textParts(text.trim()).map((part) =>
@@ -17,7 +20,7 @@ export function htmlOf(text: string, root: string, isKnown: (handle: string) => 
   return `<p>${parts.join('').replaceAll(/\r?\n((?:\r?\n)*)/g, (_, more) => (more ? '</p><p>' : '<br />'))}</p>`;
 }
 
-/** For apps that know no quotes. The others hide it by its class. */
+/** A fallback link for apps without quote support. Other apps hide it by its class. */
 export function quoteLineOf(url: string): string {
   return `<p class="quote-inline">RE: ${anchorOf({ type: 'link', text: url, href: url }, '')}</p>`;
 }

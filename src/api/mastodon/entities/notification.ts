@@ -6,7 +6,7 @@ import { typeOfKind } from '../../../network/feeds/web-push/apps/notification-ty
 import { originalOf } from './status.ts';
 import { timeOf } from './time.ts';
 
-/** Null if its post has gone: apps fail over one without. */
+/** Returns null if the post is no longer available, because apps fail on a notification without its status. */
 export async function notificationOf({ position, kind, createdAt, actor, postId }: NotificationRow, context: Context) {
   const [account, status] = await Promise.all([
     accountOf(actor, context),

@@ -4,7 +4,7 @@ import type { PostRow } from '../../../network/model/post-row.ts';
 import { timeOf } from './time.ts';
 import { getPollResults } from '../../../network/content/polls/service.ts';
 
-/** It has the id of its post. */
+/** A poll has the same id as its post. */
 export async function pollOf(post: PostRow, context: Context) {
   const poll = await getPollResults(context, post);
   if (!poll) return null;
@@ -14,7 +14,7 @@ export async function pollOf(post: PostRow, context: Context) {
     expires_at: timeOf(poll.endsAt),
     expired: poll.ended,
     multiple: poll.multiple,
-    // While totals are hidden, only the voters are known.
+    // While totals are hidden, only the number of voters is known.
     votes_count: votes || poll.voterCount,
     voters_count: poll.voterCount,
     options: poll.options.map(({ text, voteCount }) => ({ title: text, votes_count: voteCount })),

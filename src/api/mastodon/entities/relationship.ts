@@ -2,18 +2,18 @@ import { getMuteExpiry } from '../../../network/graph/blocks/service.ts';
 import { getPrivateNote } from '../../../network/graph/private-notes/service.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
-import { allows } from '../transport/access.ts';
+import { hasScope } from '../transport/access.ts';
 import { accountOf } from './account.ts';
 import { timeOrNull } from './time.ts';
 
 export async function relationshipOf(user: UserRow, context: Context) {
   // Writes also respond with a relationship, which must not reveal the note to a write-only token.
-  const mayReadNote = context.session !== null && allows(context.session, 'read:follows');
+  const canReadNote = context.session !== null && hasScope(context.session, 'read:follows');
   const [{ id }, relation, mutedUntil, note] = await Promise.all([
     accountOf(user, context),
     context.loaders.relations.load(user.id),
     getMuteExpiry(context, user.id),
-    mayReadNote ? getPrivateNote(context, user.id) : null,
+    canReadNote ? getPrivateNote(context, user.id) : null,
   ]);
   return {
     id,
@@ -23,7 +23,7 @@ export async function relationshipOf(user: UserRow, context: Context) {
     languages: null,
     followed_by: relation.followedBy,
     blocking: relation.blocks,
-    // As in GraphQL, nobody is told of being blocked.
+    // As in GraphQL, users cannot see who has blocked them.
     blocked_by: false,
     muting: relation.mutes,
     muting_notifications: relation.mutes,

@@ -11,7 +11,7 @@ import { filterResultOf } from './filter.ts';
 import { htmlOf, quoteLineOf } from './html.ts';
 import { pollOf } from './poll.ts';
 import { timeOf, timeOrNull } from './time.ts';
-import { tagLinkOf } from './words.ts';
+import { tagLinkOf } from './tag.ts';
 import { attachmentsOf, postUrl } from '../../../network/content/posts/presentation.ts';
 import { listMentionedUsers, getPostSummary } from '../../../network/content/posts/service/read.ts';
 import { getQuote } from '../../../network/content/quotes/service.ts';
@@ -19,7 +19,7 @@ import { timeOfPost } from '../../../network/model/post-id.ts';
 import { getPostPositions } from '../../../network/content/posts/service/positions.ts';
 import { getRepostTime } from '../../../network/content/reactions/service.ts';
 
-/** A post that the viewer may see, or the repost that its `entry` names. Null if the reposter's account is inactive. The rows of a page share their statements. */
+/** Serializes a visible post, or the repost in its `entry`. Returns null if the reposter is inactive. Queries are batched across a page. */
 export function statusOf(row: PostRow, context: Context): Promise<object | null> {
   return row.entry?.repostedBy ? repostOf(row, context) : originalOf(row, context);
 }
@@ -62,11 +62,11 @@ export async function originalOf(post: PostRow, context: Context, isQuoted = fal
     quote: quoted?.quote ?? null,
     quote_approval: post.followersOnly ? notQuotable : quotable,
     application: null,
-    media_attachments: attachmentsOf(post).map((picture) => attachmentOf(picture, context)),
+    media_attachments: attachmentsOf(post).map((image) => attachmentOf(image, context)),
     emojis: [],
     mentions,
     tags: hashtags.map(({ name }) => tagLinkOf(name, context)),
-    // What is undefined is left out: apps fail over null here.
+    // These must be omitted rather than null, or apps fail.
     favourited: viewerState?.liked,
     reblogged: viewerState?.reposted,
     bookmarked: viewerState?.bookmarked,
@@ -95,7 +95,7 @@ export const emptyContent = {
 const quotable = { automatic: ['public'], manual: [], current_user: 'automatic' };
 const notQuotable = { automatic: [], manual: [], current_user: 'denied' };
 
-/** A quote in a quote is `shallow`: it has the id alone. */
+/** A nested quote is `shallow`, and contains only the quoted post's id. */
 async function quoteOf(post: PostRow, context: Context, shallow: boolean): Promise<{ readonly quote: object; readonly line?: string }> {
   const { state, post: quoted } = (await getQuote(context, post))!;
   if (!quoted) return { quote: { state: state === 'REVOKED' ? 'revoked' : 'deleted', quoted_status: null } };

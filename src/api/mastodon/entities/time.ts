@@ -1,4 +1,4 @@
-/** With exactly three decimals: Ice Cubes takes any other form for "now". */
+/** Must have exactly three fractional digits. Ice Cubes parses any other format as the current time. */
 export const timeOf = (ms: number): string => new Date(ms).toISOString();
 
 export const timeOrNull = (ms: number | null | undefined): string | null => (typeof ms === 'number' ? timeOf(ms) : null);

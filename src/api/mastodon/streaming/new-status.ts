@@ -6,9 +6,9 @@ import { statusOf } from '../entities/status.ts';
 import { filterResultOf } from '../entities/filter.ts';
 
 /** Keyed by the row, which all subscribers to a post share. */
-const made = new WeakMap<PostRow, { readonly root: string; readonly status: Promise<object | null> }>();
+const cache = new WeakMap<PostRow, { readonly root: string; readonly status: Promise<object | null> }>();
 
-const untouched = { favourited: false, reblogged: false, bookmarked: false, muted: false };
+const noReactions = { favourited: false, reblogged: false, bookmarked: false, muted: false };
 
 /** Renders a new post. If it looks the same to every viewer, it is rendered once and needs no query per viewer. */
 export async function newStatusOf(post: PostRow, context: Context): Promise<object | null> {
@@ -16,8 +16,8 @@ export async function newStatusOf(post: PostRow, context: Context): Promise<obje
   const differsByReader =
     post.entry?.repostedBy || post.inReplyTo || post.followersOnly || post.quotedId || post.poll || /[@＠]/.test(post.text);
   if (differsByReader || post.author.id === viewerId) return statusOf(post, context);
-  if (made.get(post)?.root !== clientInfo.publicUrl)
-    made.set(post, { root: clientInfo.publicUrl, status: statusOf(post, createNetworkContext(services, null, clientInfo)) });
-  const [status, filters] = await Promise.all([made.get(post)!.status, matchingFilters(post, context)]);
-  return { ...status, ...untouched, filtered: filters.map(filterResultOf) };
+  if (cache.get(post)?.root !== clientInfo.publicUrl)
+    cache.set(post, { root: clientInfo.publicUrl, status: statusOf(post, createNetworkContext(services, null, clientInfo)) });
+  const [status, filters] = await Promise.all([cache.get(post)!.status, matchingFilters(post, context)]);
+  return { ...status, ...noReactions, filtered: filters.map(filterResultOf) };
 }

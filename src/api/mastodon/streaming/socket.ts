@@ -9,15 +9,15 @@ import { limits } from '../../../config/limits.ts';
 import type { NetworkServices } from '../../../network/model/context.ts';
 import { parseJsonFields } from '../transport/json-fields.ts';
 import { Params } from '../transport/params.ts';
-import { Refusal, refusalOf } from '../transport/refusal.ts';
+import { MastodonError, toMastodonError } from '../transport/errors.ts';
 import { openStream, parseStream } from './streams.ts';
 import type { StreamName } from './streams.ts';
 import { createNetworkContext } from '../../context.ts';
 
-/** "Policy violation" of RFC 6455. */
+/** The close code "Policy Violation" (RFC 6455). */
 const tokenEndedCode = 1008;
 
-/** Streaming by WebSocket. A page can send no header, so masto.js offers its token as the subprotocol; the gateway echoes that. */
+/** Streaming over WebSocket. Browsers cannot set headers, so masto.js sends its token as the subprotocol, which the gateway echoes. */
 export function streamingSocket(services: NetworkServices): SocketRoute {
   const admit = createConnectionLimit('app WebSockets', limits.appStreamsPerUserMax, services.siblings);
   return {
@@ -28,25 +28,25 @@ export function streamingSocket(services: NetworkServices): SocketRoute {
         const token = query.text('access_token') ?? headers['sec-websocket-protocol'];
         const session = await findScopedSession(services.sessions, headers.authorization ?? (token && `Bearer ${token}`));
         if (session === null) return 401;
-        return (await admit(session.userId, whenClosed(socket))) ? (client) => converse(services, client, session, query) : 429;
+        return (await admit(session.userId, whenClosed(socket))) ? (client) => createHandler(services, client, session, query) : 429;
       } catch (error) {
-        return refusalOf(error, services.maskError).status;
+        return toMastodonError(error, services.maskError).status;
       }
     },
   };
 }
 
-function converse(services: NetworkServices, client: Client, session: SignedIn, query: Params): SocketHandler {
-  /** By the JSON of their names. */
+function createHandler(services: NetworkServices, client: Client, session: SignedIn, query: Params): SocketHandler {
+  /** Keyed by the stream name as JSON. */
   const open = new Map<string, AbortController>();
-  /** Also those that were given up meanwhile: they still cost work. */
+  /** Includes streams that were canceled while opening, because they still consume resources. */
   let opening = 0;
-  const forgetSession = services.sessions.onEnd(session, () => client.socket.close(tokenEndedCode, 'The access token is invalid'));
-  const comeAgain = () => client.socket.close(tryAgainCode, 'Try again');
+  const unwatchSession = services.sessions.onEnd(session, () => client.socket.close(tokenEndedCode, 'The access token is invalid'));
+  const requestReconnect = () => client.socket.close(tryAgainCode, 'Try again');
 
-  async function obey(type: string | undefined, params: Params): Promise<void> {
+  async function handleMessage(type: string | undefined, params: Params): Promise<void> {
     if (type !== 'subscribe' && type !== 'unsubscribe')
-      throw new Refusal(400, 'A message is short JSON whose "type" is subscribe or unsubscribe.');
+      throw new MastodonError(400, 'Send a short JSON object with "type" set to "subscribe" or "unsubscribe".');
     const name = parseStream(params.text('stream') ?? '', params);
     const key = JSON.stringify(name);
     if (type === 'unsubscribe') open.get(key)?.abort();
@@ -55,46 +55,47 @@ function converse(services: NetworkServices, client: Client, session: SignedIn, 
 
   async function subscribe(name: StreamName, key: string): Promise<void> {
     const max = limits.subscriptionsPerSocketMax;
-    if (open.size >= max || opening >= max) throw new Refusal(429, `A socket has at most ${max} streams. Unsubscribe from one first.`);
-    const ending = new AbortController();
-    open.set(key, ending);
-    ending.signal.addEventListener('abort', () => open.delete(key));
+    if (open.size >= max || opening >= max)
+      throw new MastodonError(429, `A connection can have at most ${max} streams. Unsubscribe from one first.`);
+    const controller = new AbortController();
+    open.set(key, controller);
+    controller.signal.addEventListener('abort', () => open.delete(key));
     opening += 1;
     try {
       await openStream(name, {
         context: createNetworkContext(services, session, client.clientInfo),
-        signal: ending.signal,
+        signal: controller.signal,
         whenWritable: () => client.whenWritable(),
         send: (event, payload) => client.write(JSON.stringify({ stream: name, event, payload })),
-        fail: comeAgain,
+        fail: requestReconnect,
       });
     } catch (error) {
-      ending.abort();
+      controller.abort();
       throw error;
     } finally {
       opening -= 1;
     }
   }
 
-  function tell(error: unknown): void {
-    const { message, status } = refusalOf(error, services.maskError);
+  function sendError(error: unknown): void {
+    const { message, status } = toMastodonError(error, services.maskError);
     client.writeOrClose(JSON.stringify({ error: message, status }));
-    // No app subscribes again on a socket that stays open.
-    if (status >= 500) comeAgain();
+    // Apps resubscribe only after reconnecting, so close the socket.
+    if (status >= 500) requestReconnect();
   }
 
   async function read(data: Buffer): Promise<void> {
     const fields = data.length <= limits.subscribeBytesMax ? parseJsonFields(data.toString()) : undefined;
     const params = new Params(fields ?? []);
-    if (client.isOpen) await obey(params.text('type'), params);
+    if (client.isOpen) await handleMessage(params.text('type'), params);
   }
 
-  if (query.has('stream')) obey('subscribe', query).catch(tell);
+  if (query.has('stream')) handleMessage('subscribe', query).catch(sendError);
   return {
-    receive: (data) => read(data).catch(tell),
+    receive: (data) => read(data).catch(sendError),
     async closed() {
-      forgetSession();
-      for (const ending of open.values()) ending.abort();
+      unwatchSession();
+      for (const controller of open.values()) controller.abort();
     },
   };
 }

@@ -19,17 +19,17 @@ import { watchFilterChanges } from '../../../network/graph/filters/service/watch
 /** One stream of one client. */
 export interface Listener {
   readonly context: Context;
-  /** Ends all its sources. */
+  /** Aborting it ends all of the stream's sources. */
   readonly signal: AbortSignal;
-  /** As `Sink.whenWritable`. */
+  /** See `Sink.whenWritable`. */
   whenWritable(): Promise<void> | undefined;
-  /** `payload`: JSON, or a bare id. */
+  /** `payload` is JSON or a bare id. */
   send(event: string, payload: string): void;
   /** A source ended unexpectedly. The client must reconnect and fetch what it missed. */
   fail(): void;
 }
 
-/** Without a payload it is not sent. */
+/** Events without a payload are skipped. */
 type Event = readonly [name: string, payload: object | string | null | undefined];
 
 export function relayPosts<Item extends FeedItem>(listener: Listener, field: string, stream: LiveStream<Item>, onlyMedia = false): void {
@@ -66,7 +66,7 @@ export function relayFilterChanges(listener: Listener): void {
   watchFilterChanges(context, signal, (position) => void announce(position).catch(() => listener.fail()));
 }
 
-/** `field`: of the Subscription type, for the metrics. */
+/** `field` is the equivalent GraphQL subscription field, used as a metric label. */
 export function relay<Item extends LiveItem>(
   listener: Listener,
   field: string,
@@ -80,7 +80,7 @@ export function relay<Item extends LiveItem>(
   stream.attach({
     whenWritable: () => listener.whenWritable(),
     async deliver(item, isWanted) {
-      // A new context each time, since loaders remember what they have read.
+      // Use a new context for each item, because loaders cache what they read.
       for (const [name, payload] of await eventsOf(item, createNetworkContext(services, session, clientInfo))) {
         if (!payload || !isWanted()) continue;
         listener.send(name, typeof payload === 'string' ? payload : JSON.stringify(payload));

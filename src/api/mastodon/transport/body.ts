@@ -8,59 +8,60 @@ import { limits } from '../../../config/limits.ts';
 import { MediaRefused } from '../../../media/image.ts';
 import { parseJsonFields } from './json-fields.ts';
 import type { Field, NullableField } from './params.ts';
-import { Refusal } from './refusal.ts';
+import { MastodonError } from './errors.ts';
 
-type TakeFile = (name: string, file: Readable) => Promise<string>;
+type FileHandler = (name: string, file: Readable) => Promise<string>;
 
 /** An avatar and a header. */
 const filesMax = 2;
 
-const broken = () => new Refusal(400, 'The body is no complete multipart form.');
+const malformedForm = () => new MastodonError(400, 'The multipart body is malformed or incomplete.');
 
-/** JSON, multipart, and all else as a urlencoded form. @throws {Refusal} */
-export async function readBody(request: IncomingMessage, takeFile?: TakeFile): Promise<NullableField[]> {
+/** Parses JSON and multipart bodies. Anything else is treated as a URL-encoded form. @throws {MastodonError} */
+export async function readBody(request: IncomingMessage, onFile?: FileHandler): Promise<NullableField[]> {
   const { 'content-type': type = '', 'content-length': length = '0', 'transfer-encoding': chunked } = request.headers;
   if (length === '0' && chunked === undefined) return [];
-  // The client has left while its token was looked up, and no event would tell of that any more.
-  if (request.destroyed) throw new Refusal(400, 'The body broke off.');
-  if (/^multipart\/form-data/i.test(type)) return readMultipart(request, type, takeFile);
+  // If the client disconnected during authentication, the stream will emit no more events.
+  if (request.destroyed) throw new MastodonError(400, 'The request body is incomplete.');
+  if (/^multipart\/form-data/i.test(type)) return readMultipart(request, type, onFile);
   const text = await readText(request);
   const isJson = text.startsWith('{') || (text !== '' && /^application\/json/i.test(type));
   const fields = isJson ? parseJsonFields(text) : parseForm(text);
-  if (fields === undefined) throw isJson ? new Refusal(400, 'The body is not a JSON object.') : new Refusal(413, tooManyFields);
+  if (fields === undefined) throw isJson ? new MastodonError(400, 'The body is not a JSON object.') : new MastodonError(413, tooManyFields);
   return fields;
 }
 
-async function readMultipart(request: IncomingMessage, type: string, takeFile: TakeFile | undefined): Promise<Field[]> {
+async function readMultipart(request: IncomingMessage, type: string, onFile: FileHandler | undefined): Promise<Field[]> {
   const form = parserOf(type);
   const fields: Field[] = [];
   const files: Readable[] = [];
-  const taking: Promise<unknown>[] = [];
-  let bytesLeft = limits.bodyBytesMax + (takeFile ? filesMax * limits.mediaBytesMax : 0);
+  const uploads: Promise<unknown>[] = [];
+  let bytesLeft = limits.bodyBytesMax + (onFile ? filesMax * limits.mediaBytesMax : 0);
   try {
     await new Promise((resolve, reject) => {
-      const tooLarge = () => reject(new Refusal(413, 'The form is too large, or has too many parts.'));
-      const brokeOff = () => reject(broken());
-      form.on('field', (name: string | undefined, value, _, isCut) => (isCut ? tooLarge() : fields.push([name ?? '', value])));
+      const tooLarge = () => reject(new MastodonError(413, 'The form is too large, or has too many parts.'));
+      const onError = () => reject(malformedForm());
+      form.on('field', (name: string | undefined, value, _, isTruncated) => (isTruncated ? tooLarge() : fields.push([name ?? '', value])));
       form.on('file', (name, file, fileName) => {
-        files.push(file.on('error', brokeOff).on('limit', () => reject(new MediaRefused('media-file-too-large'))));
-        // So browsers send a field in which no file was chosen.
+        files.push(file.on('error', onError).on('limit', () => reject(new MediaRefused('media-file-too-large'))));
+        // Browsers send an empty file name if no file was chosen.
         if (fileName === '') file.resume();
-        else if (takeFile === undefined) reject(new Refusal(422, 'No file is taken here. Upload pictures to /api/v2/media.'));
-        else taking.push(takeFile(name, file).then((value) => fields.push([name, value]), reject));
+        else if (onFile === undefined)
+          reject(new MastodonError(422, 'This endpoint does not accept files. Upload images to /api/v2/media.'));
+        else uploads.push(onFile(name, file).then((value) => fields.push([name, value]), reject));
       });
-      form.on('filesLimit', tooLarge).on('partsLimit', tooLarge).on('error', brokeOff);
-      form.on('finish', () => void Promise.all(taking).then(resolve));
+      form.on('filesLimit', tooLarge).on('partsLimit', tooLarge).on('error', onError);
+      form.on('finish', () => void Promise.all(uploads).then(resolve));
       request.on('data', (chunk: Buffer) => (bytesLeft -= chunk.length) < 0 && tooLarge());
-      finished(request).catch(brokeOff);
+      finished(request).catch(onError);
       request.pipe(form);
     });
     return fields;
   } finally {
-    // Browsers read no answer before they have sent all.
+    // Drain the request, because browsers do not read the response until they have finished sending.
     request.unpipe(form).resume();
-    // With an error: otherwise who begins to read one later waits for ever.
-    for (const file of files) file.destroy(broken());
+    // Destroy with an error, or a handler that starts reading later would hang.
+    for (const file of files) file.destroy(malformedForm());
   }
 }
 
@@ -69,6 +70,6 @@ function parserOf(type: string) {
     const bounds = { files: filesMax, parts: 64, fileSize: limits.mediaBytesMax, fieldSize: 2 * limits.mediaDescriptionBytesMax };
     return new Busboy({ headers: { 'content-type': type }, limits: bounds });
   } catch {
-    throw broken();
+    throw malformedForm();
   }
 }

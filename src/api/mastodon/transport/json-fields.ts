@@ -2,7 +2,7 @@ import { tooManyFields } from '../../../gateway/http/forms.ts';
 import { parseRecord } from '../../../platform/json.ts';
 import { limits } from '../../../config/limits.ts';
 import type { NullableField } from './params.ts';
-import { Refusal } from './refusal.ts';
+import { MastodonError } from './errors.ts';
 
 const depthMax = 5;
 /** No parameter has a longer key, and every value nested below one would repeat it. */
@@ -11,7 +11,7 @@ const keyLengthMax = 64;
 /** Strings are matched only to skip them. This takes linear time in valid JSON, where every string ends. */
 const stringOrLongInteger = /"[^"\\]*(?:\\.[^"\\]*)*"|(?<![\d.eE+-])(-?\d{16,})(?![\d.eE])/g;
 
-/** Flattens a JSON object into the fields that a form would have. Returns undefined for any other text. @throws {Refusal} */
+/** Flattens a JSON object into the fields that a form would have. Returns undefined for any other text. @throws {MastodonError} */
 export function parseJsonFields(text: string): NullableField[] | undefined {
   if (text.trim() === 'null') return [];
   const record = parseRecord(text);
@@ -25,11 +25,11 @@ export function parseJsonFields(text: string): NullableField[] | undefined {
 function checkSize(record: object): void {
   let count = 0;
   function visit(value: unknown, depth: number): void {
-    if (depth > depthMax) throw new Refusal(400, 'The body is nested too deeply.');
+    if (depth > depthMax) throw new MastodonError(400, 'The body is nested too deeply.');
     if (typeof value !== 'object' || value === null) return;
     const children: readonly unknown[] = Array.isArray(value) ? value : Object.values(value);
     count += children.length;
-    if (count > limits.requestFieldsMax) throw new Refusal(413, tooManyFields);
+    if (count > limits.requestFieldsMax) throw new MastodonError(413, tooManyFields);
     for (const child of children) visit(child, depth + 1);
   }
   visit(record, 0);
@@ -39,7 +39,8 @@ function flatten(value: unknown, name?: string): NullableField[] {
   const field = (text: string | null): NullableField[] => [[name ?? '', text]];
   if (value === null || typeof value === 'string') return field(value);
   // A float such as 1e17 has lost its last digits, and might be the id of something else.
-  if (typeof value === 'number' && value > Number.MAX_SAFE_INTEGER) throw new Refusal(400, `Send "${name}" as a string or an integer.`);
+  if (typeof value === 'number' && value > Number.MAX_SAFE_INTEGER)
+    throw new MastodonError(400, `Send "${name}" as a string or an integer.`);
   if (typeof value !== 'object') return field(JSON.stringify(value));
   if (Array.isArray(value) && value.length === 0) return field('');
   return Object.entries(value).flatMap(([key, child]) =>

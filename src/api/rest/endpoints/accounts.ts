@@ -11,14 +11,14 @@ import type { Endpoint } from '../endpoint.ts';
 import { fromUserError, unwrap } from '../errors.ts';
 import { formatUser, requireUser, userExample, userInput } from '../users.ts';
 
-const name = { description: 'The handle: 1 to 30 of a-z, 0-9 and _.', required: true, example: 'ada' } as const;
+const name = { description: 'The handle: 1 to 30 characters from a-z, 0-9 and _.', required: true, example: 'ada' } as const;
 const password = { description: 'At least 8 characters.', required: true, secret: true, example: 'correct horse' } as const;
 
 export const accountEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'POST',
     path: '/session',
-    description: 'Signs in. The token goes into the header "Authorization: Bearer TOKEN" of all other requests.',
+    description: 'Logs in and returns a token. Send it with other requests in the header "Authorization: Bearer TOKEN".',
     ignoresKey: true,
     signedIn: false,
     ignoresInvalidToken: true,
@@ -33,7 +33,7 @@ export const accountEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'DELETE',
     path: '/session',
-    description: 'Signs out: the token is refused from then on.',
+    description: 'Logs out and revokes the token.',
     ignoresKey: true,
     signedIn: true,
     example: { ended: true },
@@ -45,7 +45,7 @@ export const accountEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'GET',
     path: '/user',
-    description: 'Finds a user. Here and elsewhere, "avatar_url" and "header_url" are absent without such a picture.',
+    description: 'Returns a user. All responses omit "avatar_url" and "header_url" if the user has no such image.',
     signedIn: false,
     input: { user_id: userInput },
     example: { ...userExample, display_name: 'Ada Lovelace', bio: '', header_url: 'https://example.org/media/e82a…/original' },
@@ -62,14 +62,17 @@ export const accountEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'POST',
     path: '/user',
-    description: 'Opens an account. Sign in with POST /rest/session.',
+    description: 'Creates an account. To get a token, log in with POST /rest/session.',
     signedIn: false,
     ignoresInvalidToken: true,
     input: {
       name,
       password,
-      invitation: { description: 'The code of an invitation, where one is needed.', secret: true, example: '7kq2m9x4c1vb8n5t' },
-      reason: { description: 'Where accounts need approval. Until then the answer is "application-pending".', example: 'I watch birds.' },
+      invitation: { description: 'An invitation code, if the site requires one.', secret: true, example: '7kq2m9x4c1vb8n5t' },
+      reason: {
+        description: 'Why you want to join, if the site requires approval. You get the error "application-pending" until you are approved.',
+        example: 'I watch birds.',
+      },
     },
     example: userExample,
     async run(context, { input, commandId }) {
@@ -81,7 +84,7 @@ export const accountEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'DELETE',
     path: '/user',
-    description: 'Deletes your account: within a second it is gone everywhere. The name is never given again.',
+    description: 'Deletes your account. It disappears everywhere within a second, and its handle cannot be registered again.',
     ignoresKey: true,
     signedIn: true,
     input: { password },

@@ -9,12 +9,12 @@ import { unwrap } from '../errors.ts';
 import { requireAccount, userInput } from '../users.ts';
 
 export const followRequestEndpoints: readonly Endpoint[] = [
-  changeLock('POST', 'Makes your account private: a follow is a request, and tweets are for followers by default.'),
-  changeLock('DELETE', 'Ends that, and accepts all who wait.'),
+  changeLock('POST', 'Makes your account private. New followers need your approval, and your posts are followers-only by default.'),
+  changeLock('DELETE', 'Makes your account public, and accepts all pending follow requests.'),
   defineEndpoint({
     method: 'GET',
     path: '/follow_requests',
-    description: 'Who waits to follow you, the latest first.',
+    description: 'Lists pending requests to follow you, newest first.',
     signedIn: true,
     isList: true,
     example: { user_id: '5f0c2d4e-…', name: 'ada' },
@@ -22,8 +22,8 @@ export const followRequestEndpoints: readonly Endpoint[] = [
       return toPage(await ownUserConnection(context, 'requests', page), ({ id, handle }) => ({ user_id: id, name: handle }));
     },
   }),
-  changeFollower('POST', acceptFollower, 'Accepts a request.'),
-  changeFollower('DELETE', removeFollower, 'Refuses a request, or removes a follower.'),
+  changeFollower('POST', acceptFollower, 'Accepts a follow request.'),
+  changeFollower('DELETE', removeFollower, 'Rejects a follow request, or removes a follower.'),
 ];
 
 function changeLock(method: 'POST' | 'DELETE', description: string): Endpoint {

@@ -11,7 +11,7 @@ export const followEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'GET',
     path: '/follow/:follower_id',
-    description: 'Whom a user follows, the latest first.',
+    description: 'Lists the accounts that a user follows, most recently followed first.',
     signedIn: false,
     isList: true,
     example: userExample,
@@ -20,8 +20,12 @@ export const followEndpoints: readonly Endpoint[] = [
       return toPage(await userConnection(context, 'following', id, page), (user) => formatUser(context, user));
     },
   }),
-  changeFollow('POST', followUser, 'Follows a user. A private account is asked: the answer then has "requested": true.'),
-  changeFollow('DELETE', unfollowUser, 'Ends a follow, or a request.'),
+  changeFollow(
+    'POST',
+    followUser,
+    'Follows a user. For a private account, this sends a follow request and the response includes "requested": true.',
+  ),
+  changeFollow('DELETE', unfollowUser, 'Unfollows a user, or cancels a follow request.'),
 ];
 
 function changeFollow(method: 'POST' | 'DELETE', change: ChangeRelationship, description: string): Endpoint {

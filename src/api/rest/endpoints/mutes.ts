@@ -7,13 +7,13 @@ import { malformed, unwrap } from '../errors.ts';
 import { requireAccount, userInput } from '../users.ts';
 
 const word = { description: 'A word, phrase, hashtag or emoji.', required: true, example: 'spoiler' } as const;
-const seconds = { description: 'For how long, from "60" on. Without it: for good.', example: '86400' };
+const seconds = { description: 'The duration in seconds, at least "60". Omit it to mute indefinitely.', example: '86400' };
 
 export const muteEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'POST',
     path: '/mutes',
-    description: 'Takes somebody out of your timeline.',
+    description: 'Mutes a user, which hides their posts from your timeline.',
     signedIn: true,
     input: { user_id: userInput, seconds },
     example: { muted: true },
@@ -27,7 +27,7 @@ export const muteEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'DELETE',
     path: '/mutes',
-    description: 'Ends that.',
+    description: 'Unmutes a user.',
     signedIn: true,
     input: { user_id: userInput },
     example: { muted: false },
@@ -41,7 +41,7 @@ export const muteEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'POST',
     path: '/muted_words',
-    description: 'Takes posts with a word out of your timeline.',
+    description: 'Mutes a word, which hides posts that contain it from your timeline.',
     signedIn: true,
     input: { word, seconds: { ...seconds, check: readSeconds } },
     example: { muted: true },
@@ -54,7 +54,7 @@ export const muteEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'DELETE',
     path: '/muted_words',
-    description: 'Ends that.',
+    description: 'Unmutes a word.',
     signedIn: true,
     input: { word },
     example: { muted: false },
@@ -67,7 +67,7 @@ export const muteEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'GET',
     path: '/muted_words',
-    description: 'Your muted words, the latest first. Those for good have no "until".',
+    description: 'Lists your muted words, newest first. "until" is omitted if the mute does not expire.',
     signedIn: true,
     example: { words: [{ word: 'spoiler', until: '2026-01-01T12:00:00.000Z' }] },
     async run(context) {
@@ -81,6 +81,6 @@ export const muteEndpoints: readonly Endpoint[] = [
 
 function readSeconds(text: string | undefined): number | null {
   if (!text) return null;
-  if (!/^\d{1,9}$/.test(text)) throw malformed('"seconds" is a whole number, such as 86400 for a day.');
+  if (!/^\d{1,9}$/.test(text)) throw malformed('"seconds" must be an integer, such as 86400 for one day.');
   return Number(text);
 }

@@ -17,7 +17,7 @@ export const postEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'GET',
     path: '/tweet/:user_id',
-    description: 'What a user has written, the latest first.',
+    description: "Lists a user's posts, newest first.",
     signedIn: false,
     isList: true,
     example: tweetExample,
@@ -30,23 +30,24 @@ export const postEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'POST',
     path: '/tweet/:user_id',
-    description: 'Writes something. Tweets for followers come with "visibility". With pictures in "media_ids" it needs no text.',
+    description:
+      'Creates a post. The text is optional if "media_ids" is set. Responses include "visibility" only for followers-only posts.',
     signedIn: true,
     input: {
       tweet: {
-        description: '1 to 500 characters, unless there are "media_ids". A link counts as at most 23.',
+        description: 'The text, up to 500 characters. Required unless "media_ids" is set. A link counts as at most 23 characters.',
         required: true,
         unless: 'media_ids',
         example: 'Hello, sky',
       },
-      media_ids: { description: `Up to ${limits.mediaPerPostMax} ids that POST /media gave.`, isList: true, example: mediaExample.id },
+      media_ids: { description: `Up to ${limits.mediaPerPostMax} image ids from POST /media.`, isList: true, example: mediaExample.id },
       in_reply_to: {
-        description: 'The id of the tweet that it answers. Who was told of that one is told of this one.',
+        description: 'The id of the post to reply to. Everyone who was notified about that post is also notified about this reply.',
         example: '0196a2…',
       },
       who_may_answer: replyRuleInput,
       visibility: {
-        description: 'public, unlisted or followers. The last is the default for a private account, and for an answer to such a tweet.',
+        description: 'public, unlisted or followers. Defaults to followers for private accounts and for replies to followers-only posts.',
         example: 'public',
       },
     },
@@ -72,9 +73,9 @@ export const postEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'DELETE',
     path: '/tweet/:user_id',
-    description: 'Deletes something that one has written.',
+    description: 'Deletes one of your posts.',
     signedIn: true,
-    input: { tweet_id: { description: 'The id of the tweet.', required: true, example: '0196a2…' } },
+    input: { tweet_id: { description: 'The id of the post.', required: true, example: '0196a2…' } },
     example: { tweet_id: '0196a2…' },
     async run(context, { path, input, commandId }) {
       await requireSelf(context, path.user_id);
@@ -87,7 +88,7 @@ export const postEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'GET',
     path: '/feed/:user_id',
-    description: 'The latest of all whom one follows, without what one has written.',
+    description: 'Lists posts from the accounts that you follow, newest first. Your own posts are excluded.',
     signedIn: true,
     isList: true,
     example: tweetExample,
@@ -101,6 +102,6 @@ export const postEndpoints: readonly Endpoint[] = [
 
 function readVisibility(text: string): PostVisibility {
   const visibility = (['PUBLIC', 'UNLISTED', 'FOLLOWERS'] as const).find((name) => name.toLowerCase() === text);
-  if (visibility === undefined) throw malformed('"visibility" is public, unlisted or followers.');
+  if (visibility === undefined) throw malformed('"visibility" must be public, unlisted or followers.');
   return visibility;
 }

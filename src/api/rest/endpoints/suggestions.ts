@@ -6,7 +6,7 @@ export const suggestionEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'GET',
     path: '/suggestions',
-    description: 'Whom you might follow: one page.',
+    description: 'Suggests accounts to follow. There is only one page of results.',
     signedIn: true,
     isList: true,
     example: { user_id: '5f0c2d4e-…', name: 'ada', reason: 'FRIENDS' },

@@ -13,20 +13,21 @@ import { fromUserError, malformed, unwrap } from '../errors.ts';
 import { formatTweet, tweetExample } from '../tweets.ts';
 
 const rules = 'everybody, followed, mentioned or nobody';
-export const replyRuleInput = { description: `Who may answer in the thread: ${rules}.`, example: 'everybody' };
+export const replyRuleInput = { description: `Who can reply in the thread: ${rules}.`, example: 'everybody' };
 
 export const threadEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'GET',
     path: '/answers/:tweet_id',
-    description: 'The answers below a tweet, each behind what it answers. One that is deleted, or not shown to you, has no "answer".',
+    description:
+      'Lists the replies to a post, each after its parent. "answer" contains the reply, and is omitted if it was deleted or you cannot see it.',
     signedIn: false,
     isList: true,
     example: { tweet_id: '0196a2…', in_reply_to: '0196a1…', deleted: false, hidden: false, answer: tweetExample },
     async run(context, { path, page }) {
       const post = await getPost(context, { id: path.tweet_id });
       if (post === null) throw fromUserError({ code: 'post-not-found' });
-      // The extra line shows whether there is a next page.
+      // Fetch one extra row to detect whether there is a next page.
       const found = await listDescendantLines(context, post, { ...page, first: page.first + 1 });
       const lines = found.slice(0, page.first);
       const entries = await Promise.all(lines.map((line) => formatLine(context, line)));
@@ -36,7 +37,7 @@ export const threadEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'POST',
     path: '/answers/:tweet_id',
-    description: 'Changes who may answer in a thread that you began.',
+    description: 'Changes who can reply in a thread that you started.',
     signedIn: true,
     input: { who_may_answer: { ...replyRuleInput, required: true, check: readReplyRule } },
     example: { tweet_id: '0196a2…' },
@@ -47,13 +48,13 @@ export const threadEndpoints: readonly Endpoint[] = [
       return { tweet_id: path.tweet_id };
     },
   }),
-  changeHidden('POST', hideReply, 'Hides an answer below a tweet of yours.'),
-  changeHidden('DELETE', unhideReply, 'Shows an answer again that you have hidden.'),
+  changeHidden('POST', hideReply, 'Hides a reply below one of your posts.'),
+  changeHidden('DELETE', unhideReply, 'Unhides a reply.'),
 ];
 
 export function readReplyRule(text: string): ReplyRule {
   const rule = parseReplyRule(text);
-  if (rule === undefined) throw malformed(`"who_may_answer" is ${rules}.`);
+  if (rule === undefined) throw malformed(`"who_may_answer" must be ${rules}.`);
   return rule;
 }
 

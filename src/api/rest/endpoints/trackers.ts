@@ -9,7 +9,7 @@ export const trackerEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'POST',
     path: '/launch',
-    description: 'Launches a tracker: from now on it keeps each public post with one of these words.',
+    description: 'Starts a tracker, which collects every new public post that contains one of the keywords.',
     signedIn: true,
     input: { track: { description: 'Words, phrases or hashtags.', required: true, isList: true, example: 'moth' } },
     example: { process_started: true },
@@ -21,7 +21,7 @@ export const trackerEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'GET',
     path: '/statistics',
-    description: 'How many messages all of your trackers have kept, in how many seconds, and how fast.',
+    description: 'Returns totals for all your trackers: messages collected, running time in seconds, and messages per second.',
     signedIn: true,
     example: { amount: 1_200, speed: 0.5, elapsed_time: 2_400 },
     async run(context) {

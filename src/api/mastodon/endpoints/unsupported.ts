@@ -1,7 +1,7 @@
 import { route } from '../route.ts';
-import { lacking } from '../transport/refusal.ts';
+import { unsupported } from '../transport/errors.ts';
 
-/** On a 404 apps show errors, or do not start. */
+/** These return empty lists, because a 404 makes apps show errors or fail to start. */
 const emptyLists = [
   'accounts/:id/endorsements',
   'accounts/:id/featured_tags',
@@ -22,20 +22,22 @@ const emptyLists = [
   'trends/tags',
 ];
 
-/** By what "this server has no". */
-const refused: Readonly<Record<string, readonly Parameters<typeof route>[0][]>> = {
+/** Each key completes the message "This server does not support …". */
+const routesByFeature: Readonly<Record<string, readonly Parameters<typeof route>[0][]>> = {
   'featured profiles': ['POST accounts/:id/pin', 'POST accounts/:id/unpin', 'POST accounts/:id/endorse', 'POST accounts/:id/unendorse'],
   'featured hashtags': ['POST featured_tags', 'DELETE featured_tags/:id', 'POST tags/:name/feature', 'POST tags/:name/unfeature'],
-  'ties to other servers, so there is no domain to block': ['POST domain_blocks', 'DELETE domain_blocks'],
-  'filters for single posts: mute the conversation or a word': ['POST /api/v2/filters/:id/statuses'],
-  'rule for who may quote: revoke a quote instead': ['PUT statuses/:id/interaction_policy'],
+  'domain blocks, because it does not federate': ['POST domain_blocks', 'DELETE domain_blocks'],
+  'filtering individual posts. Mute the thread or a word instead': ['POST /api/v2/filters/:id/statuses'],
+  'quote policies. You can revoke individual quotes instead': ['PUT statuses/:id/interaction_policy'],
   'scheduled posts': ['PUT scheduled_statuses/:id', 'DELETE scheduled_statuses/:id'],
   translations: ['POST statuses/:id/translate'],
-  'way to dismiss a suggestion: whom you mute is not suggested': ['DELETE suggestions/:id'],
+  'dismissing suggestions. Mute an account to stop it from being suggested': ['DELETE suggestions/:id'],
 };
 
-export const lackingRoutes = [
+export const unsupportedRoutes = [
   ...emptyLists.map((path) => route(`GET ${path}`, null, () => [])),
   route('GET statuses/:id/card', null, () => ({})),
-  ...Object.entries(refused).flatMap(([what, lines]) => lines.map((line) => route(line, null, () => Promise.reject(lacking(what))))),
+  ...Object.entries(routesByFeature).flatMap(([feature, lines]) =>
+    lines.map((line) => route(line, null, () => Promise.reject(unsupported(feature)))),
+  ),
 ];

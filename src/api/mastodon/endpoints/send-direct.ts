@@ -9,24 +9,24 @@ import { findUserId } from '../../../network/model/lookups.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 import { entitiesOf } from '../../../text/entities.ts';
 import { directStatusOf } from '../entities/direct.ts';
-import { present } from '../paging.ts';
+import { awaitNonNull } from '../pagination.ts';
 import type { Call } from '../route.ts';
-import { found, invalid, lacking } from '../transport/refusal.ts';
+import { orNotFound, invalid, unsupported } from '../transport/errors.ts';
 import { commandIdOf, commit } from '../commit.ts';
-import { mediaIn } from './media.ts';
+import { resolveMedia } from './media.ts';
 import { loadOwnUser } from './profile.ts';
 import { postUrl } from '../../../network/content/posts/presentation.ts';
 
-/** A status with the visibility `direct`. */
-export async function sendDirect(call: Call, typed: string, parent: PostRow | MessageRow | undefined) {
+/** Sends a status with `direct` visibility as a direct message. */
+export async function sendDirect(call: Call, input: string, parent: PostRow | MessageRow | undefined) {
   const { params, context } = call;
-  if ((params.text('visibility') ?? 'direct') !== 'direct') throw invalid('An answer to a direct message is direct too.');
-  const media = await mediaIn(call);
-  if (params.has('poll') || params.has('quoted_status_id')) throw lacking('polls or quotes in direct messages');
-  const { handles } = entitiesOf(normalizeText(typed, context));
+  if ((params.text('visibility') ?? 'direct') !== 'direct') throw invalid('A reply to a direct message must also be a direct message.');
+  const media = await resolveMedia(call);
+  if (params.has('poll') || params.has('quoted_status_id')) throw unsupported('polls or quotes in direct messages');
+  const { handles } = entitiesOf(normalizeText(input, context));
   const recipients = await (parent && 'sender' in parent ? recipientsOfReply(handles, parent, context) : mentioned(handles, context));
   // A message is not part of a thread, so it links to the post that it replies to.
-  const text = parent && 'author' in parent ? `${typed}\n\n${postUrl(context, parent)}` : typed;
+  const text = parent && 'author' in parent ? `${input}\n\n${postUrl(context, parent)}` : input;
   const sending = sendMessage(context, {
     ...recipients,
     text,
@@ -37,25 +37,26 @@ export async function sendDirect(call: Call, typed: string, parent: PostRow | Me
     commandId: commandIdOf(call),
   });
   const { position, isLate, messageId } = await commit(context, sending);
-  return isLate ? statusInLog(position!, context) : directStatusOf(found(await loadMessage(context, messageId)), context);
+  return isLate ? statusInLog(position!, context) : directStatusOf(orNotFound(await loadMessage(context, messageId)), context);
 }
 
 async function mentioned(handles: readonly string[], context: Context) {
-  if (handles.length === 0) throw invalid('Mention who shall get this direct message.');
+  if (handles.length === 0) throw invalid('Mention at least one recipient in your direct message.');
   for (const handle of handles) if (!(await findUserId(handle, context))) throw invalid(`There is no @${handle} on this server.`);
   return { to: [...handles] };
 }
 
 /** A mention in a reply adds no recipient, but removing a member's mention leaves that member out. */
 async function recipientsOfReply(handles: readonly string[], parent: MessageRow, context: Context) {
-  const { id, otherIds } = found(await loadConversationOf(context, parent));
-  const others = await present(otherIds.map((user) => context.loaders.users.load(user)));
+  const { id, otherIds } = orNotFound(await loadConversationOf(context, parent));
+  const others = await awaitNonNull(otherIds.map((user) => context.loaders.users.load(user)));
   const to = others.map(({ handle }) => handle).filter((handle) => handles.includes(handle));
-  if (handles.length > 0 && to.length === 0) throw invalid('Mention who of this conversation shall get the answer. To others, write anew.');
+  if (handles.length > 0 && to.length === 0)
+    throw invalid('Mention at least one member of this conversation. To write to someone else, start a new direct message.');
   return to.length > 0 && to.length < others.length ? { to } : { conversationId: id };
 }
 
 async function statusInLog(position: Position, context: Context) {
-  const { message, conversation } = found(await loadOwnMessageFromLog(context, position));
+  const { message, conversation } = orNotFound(await loadOwnMessageFromLog(context, position));
   return directStatusOf({ ...message, sender: await loadOwnUser(context) }, context, conversation);
 }
