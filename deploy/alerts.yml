@@ -31,7 +31,7 @@ groups:
       - alert: StarlingPicturesRefused
         expr: sum(increase(starling_media_uploads_total{outcome="media-unavailable"}[15m])) > 3
         annotations:
-          summary: 'Image uploads are failing: the media storage is full or unavailable, or too many uploads are queued'
+          summary: 'Image uploads are failing: the media store is full or unavailable, or too many uploads are queued'
       - alert: StarlingPicturesSpared
         expr: max(starling_media_spared) > 0
         annotations:
