@@ -58,7 +58,7 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/running/authent
     await new Promise<void>((resolve) => product.listen(0, '127.0.0.1', resolve));
     site = proxy.url.replace('127.0.0.1', 'localhost');
     app = `http://127.0.0.1:${(product.address() as AddressInfo).port}`;
-    manual = (readPage('docs/running/authentication.md') + readPage('docs/building/authentication.md'))
+    manual = readPage('docs/running/authentication.md')
       .replaceAll('https://social.example.org', site)
       .replaceAll('https://app.example.org', app)
       .replace('https://starling:SECRET@id.example.org', provider.address);

@@ -4,6 +4,8 @@ import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { findExample, outputPattern } from '../support/code-blocks.ts';
+import { readPage } from '../support/page-links.ts';
 import { neutralEnvironment } from '../support/starling-process.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
@@ -65,6 +67,7 @@ test.skipIf(!hasMininet)('cuts an actor node off in silence, on links as they we
   const sizes = ['--clients', '8', '--hosts', '8', '--duration', '16', '--delay', '30', '--jitter', '20', '--cpu', '50'];
   const { exitCode, output } = await lab('cut-actors', ...sizes, '--out', out);
   expect(exitCode, output).toBe(0);
+  expect(output).toMatch(outputPattern(findExample(readPage('README.md'), 'cut-actors').output));
   expect(readdirSync('/sys/fs/cgroup', { recursive: true, encoding: 'utf8' }).filter((name) => name.includes('starling-lab'))).toEqual([]);
   const { network, faults, verified, cpu, toLast } = await resultIn(out);
   expect(Math.max(...cpu.map((second: Record<string, number>) => second['gateways'] ?? 0))).toBeLessThan(1.2);

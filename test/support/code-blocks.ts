@@ -56,3 +56,15 @@ export function startCommand(command: string, { cwd, env }: ShellOptions = {}) {
   onTestFinished(kill);
   return { output: () => output, kill };
 }
+
+/** Converts documented output to a pattern in which `…` matches any text, and numbers and spacing may differ. */
+export function outputPattern(output: string): RegExp {
+  const escaped = output.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+  return new RegExp(
+    escaped
+      .replaceAll(/\s*…\s*/g, '.*')
+      .replaceAll(/\d+/g, '\\d+')
+      .replaceAll(/ +/g, ' +'),
+    's',
+  );
+}

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { referencePages } from '../../scripts/reference/pages.ts';
 import type { Run } from '../../bench/harness.ts';
 import { allResults } from '../../bench/results-page.ts';
-import { readPage } from '../support/page-links.ts';
+import { translationsOf } from '../../src/i18n/catalogue.ts';
+import { findPages, readPage } from '../support/page-links.ts';
 
 // The pages say what the code says.
 
@@ -13,4 +14,10 @@ test.each(Object.entries(referencePages))('%s says what the code says (after a c
 test('the table of the bench shows its newest results', () => {
   const run = JSON.parse(readPage('bench/results/results.json')) as Run;
   expect(readPage('bench/results/results.md')).toBe(allResults(run));
+});
+
+test.each(findPages('docs/using'))('%s quotes in bold only labels that the website has', (page) => {
+  const labels = new Set(Object.values(translationsOf('en')));
+  const quoted = [...readPage(page).matchAll(/\*\*(.+?)\*\*/g)].flatMap(([, path]) => path!.split(' → '));
+  expect(quoted.filter((label) => !labels.has(label))).toEqual([]);
 });
