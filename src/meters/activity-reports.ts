@@ -4,13 +4,14 @@ import type { Metrics } from '../platform/metrics.ts';
 import { metersSubject } from '../transport/subjects.ts';
 import type { Message, Stop, Transport } from '../transport/transport.ts';
 
-// What each node has done since its start, out of its metrics, for the machine room of every gateway. Sums can be lost or come twice without harm.
+// Each node publishes a summary of its metrics for the operations dashboard on every gateway. The values are cumulative, so lost or
+// duplicate reports are harmless.
 
-/** What a command passes, in this order. */
+/** The stages that a command passes through, in order. */
 export const stages = ['gateway', 'transport', 'actor', 'log', 'projection', 'push'] as const;
 export type Stage = (typeof stages)[number];
 
-/** How long a stage took: how often, together how many seconds, and how often at most `bounds[n]` seconds. */
+/** A cumulative latency histogram. `within[n]` is the number of observations of at most `bounds[n]` seconds. */
 export interface StageSums {
   readonly count: number;
   readonly seconds: number;
@@ -23,16 +24,16 @@ export type ActivityKind = (typeof activityKinds)[number];
 
 export interface Activity {
   readonly nodeId: string;
-  /** By type: of the command, the read model, or the subscription. */
+  /** Keyed by command type, projection name and subscription field, respectively. */
   readonly counts: { readonly [kind in ActivityKind]: Readonly<Record<string, number>> };
   readonly times: { readonly [stage in Stage]: StageSums };
-  /** How long all requests of people took together, by any API. Older nodes do not tell it. */
+  /** The total duration of client requests across all APIs, excluding probes. Older nodes omit it. */
   readonly servedSeconds?: number;
-  /** Events that the replay in this process has read, and how many there are; null while none runs. */
+  /** The progress of a replay in this process, in events, or null if none is running. */
   readonly replay: { readonly done: number; readonly total: number } | null;
 }
 
-/** What machines ask all day. */
+/** Monitoring endpoints, which do not count as user traffic. */
 const probes: ReadonlySet<unknown> = new Set(['/healthz', '/readyz', '/metrics']);
 
 const reportEveryMs = 1_000;
@@ -50,7 +51,7 @@ interface Measured {
 
 export async function readActivity(metrics: Metrics, nodeId: string): Promise<Activity> {
   const { commands, projectedEvents, pushes, replayEvents } = metrics;
-  const [ofCommands, ofProjections, ofPushes] = await Promise.all([
+  const [commandCounts, projectedCounts, pushCounts] = await Promise.all([
     countsBy('command', commands),
     countsBy('projection', projectedEvents),
     countsBy('field', pushes),
@@ -63,12 +64,12 @@ export async function readActivity(metrics: Metrics, nodeId: string): Promise<Ac
     sumsOf(metrics.projectionSeconds, (labels) => labels['projection'] !== 'statistics'),
     sumsOf(metrics.pushSeconds),
   ]);
-  // A sample of the throughput is no entry: an idle system must not seem to work because somebody watches it.
-  delete ofPushes['throughput'];
+  // Exclude the throughput subscription, so that watching an idle site does not make it look busy.
+  delete pushCounts['throughput'];
   const { done = 0, total = 0 } = await countsBy('are', replayEvents);
   return {
     nodeId,
-    counts: { commands: ofCommands, projected: ofProjections, pushes: ofPushes },
+    counts: { commands: commandCounts, projected: projectedCounts, pushes: pushCounts },
     times: { gateway, transport, actor, log, projection, push },
     servedSeconds: (await sumsOf(metrics.httpSeconds, ({ route }) => !probes.has(route))).seconds,
     replay: total === 0 ? null : { done, total },
@@ -96,7 +97,7 @@ async function sumsOf(histogram: Measured, counts: (labels: Sums['labels']) => b
   return { count, seconds, bounds: [...within.keys()], within: [...within.values()] };
 }
 
-/** Tells the gateways what this node has done, while that changes. */
+/** Publishes this node's activity to the gateways whenever it has changed. */
 export function startActivityReports(options: {
   readonly transport: Transport;
   readonly space: string;
@@ -107,13 +108,13 @@ export function startActivityReports(options: {
   const { transport, space, nodeId, clock, metrics } = options;
   const stopping = new AbortController();
   const run = async () => {
-    let told = '';
+    let lastPublished = '';
     while (!stopping.signal.aborted) {
       await clock.sleep(reportEveryMs, stopping.signal);
       const body = await readActivity(metrics, nodeId);
-      const tells = JSON.stringify(body);
-      if (tells !== told) transport.publish(metersSubject(space), { type, format, body });
-      told = tells;
+      const serialized = JSON.stringify(body);
+      if (serialized !== lastPublished) transport.publish(metersSubject(space), { type, format, body });
+      lastPublished = serialized;
     }
   };
   const running = run();

@@ -3,15 +3,15 @@ import { isRecord } from '../platform/json.ts';
 import { metersSubject } from '../transport/subjects.ts';
 import type { Message, Stop, Transport } from '../transport/transport.ts';
 
-/** How often a node reports its counts while they change: the shortest sample that a client may ask for. */
+/** How often a node reports nonzero counts. This is the shortest sampling interval that a client can request. */
 const meterReportIntervalMs = 100;
 
-/** What nodes count for the live throughput. Events need no report, since every gateway follows the log. */
+/** The counters behind the live throughput. Appended events need no report, because every gateway subscribes to the log. */
 export const meterKinds = ['commandsAnswered', 'eventsProjected', 'entriesPushed'] as const;
 export type MeterKind = (typeof meterKinds)[number];
 export type MeterCounts = { readonly [kind in MeterKind]: number };
 
-/** What one node counted since its last report. */
+/** One node's counts since its previous report. */
 export interface MeterReport extends MeterCounts {
   readonly nodeId: string;
   /** Milliseconds since the epoch, by the node's own clock. */
@@ -19,34 +19,34 @@ export interface MeterReport extends MeterCounts {
 }
 
 export interface Meters {
-  /** Cheap: adds to a number that the next report carries. */
+  /** Adds to a counter for the next report. Cheap enough for hot paths. */
   count(kind: MeterKind, amount: number): void;
-  /** Sends what is left. */
+  /** Sends a final report and stops. */
   stop: Stop;
 }
 
 const type = 'MeterReport';
 const format = 1;
 
-/** Publishes the counts of this node to the others, while they change. */
+/** Publishes this node's counts whenever they are nonzero. */
 export function startMeters(options: { transport: Transport; space: string; nodeId: string; clock: Clock }): Meters {
   const { transport, space, nodeId, clock } = options;
   const stopping = new AbortController();
-  let counts = none();
+  let counts = zeroCounts();
   let wake = () => {};
 
   async function run(): Promise<void> {
     while (!stopping.signal.aborted) {
-      if (isNone(counts)) await new Promise<void>((resolve) => (wake = resolve));
+      if (isZero(counts)) await new Promise<void>((resolve) => (wake = resolve));
       await clock.sleep(meterReportIntervalMs, stopping.signal);
       report();
     }
   }
 
   function report(): void {
-    if (isNone(counts)) return;
+    if (isZero(counts)) return;
     const body: MeterReport = { nodeId, at: clock.now(), ...counts };
-    counts = none();
+    counts = zeroCounts();
     transport.publish(metersSubject(space), { type, format, body });
   }
 
@@ -80,5 +80,5 @@ function parseReport(message: Message): MeterReport | undefined {
 }
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 0;
-const none = (): Record<MeterKind, number> => ({ commandsAnswered: 0, eventsProjected: 0, entriesPushed: 0 });
-const isNone = (counts: MeterCounts) => meterKinds.every((kind) => counts[kind] === 0);
+const zeroCounts = (): Record<MeterKind, number> => ({ commandsAnswered: 0, eventsProjected: 0, entriesPushed: 0 });
+const isZero = (counts: MeterCounts) => meterKinds.every((kind) => counts[kind] === 0);

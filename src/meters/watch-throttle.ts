@@ -4,7 +4,7 @@ import type { Throttle } from '../platform/throttle.ts';
 import type { Stop, Transport } from '../transport/transport.ts';
 import { subscribeActivity } from './activity-reports.ts';
 
-/** The pace for jobs, by what all gateways report: they share the log and the database with this node. */
+/** Throttles jobs based on the load that all gateways report, because they share the log and the database with this node. */
 export async function watchThrottle(ports: {
   readonly transport: Transport;
   readonly space: string;

@@ -7,7 +7,7 @@ import { newestGeneration } from '../events/codec.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import type { Application } from './application.ts';
 
-/** Makes this node known to the others. @throws {NodeOutdated} when they may have written what it cannot read. */
+/** Announces this node to the cluster. @throws {NodeOutdated} if the other nodes may have written events that it cannot read. */
 export async function joinCluster(
   { eventTypes, decider, projections }: Application,
   ports: Omit<MembershipPorts, 'understands'>,
@@ -17,12 +17,12 @@ export async function joinCluster(
   const understands = { events: newestGeneration(eventTypes), messages: newestFormat(decider.formats), tables: projections[0].version };
   const membership = await startMembership({ ...ports, understands });
   stack.push('membership', () => membership.stop());
-  // In one process there are no others. A node without roles runs a job, and writes no events of its own.
+  // A standalone node has no peers to check. A node without roles only runs a job, and writes no events itself.
   if (transport.name !== 'local' && node.roles.length > 0) {
     await membership.settled();
     checkVersion(membership, understands);
   }
-  // A node with actors takes its share of the users once they run.
+  // An actor node starts serving later, once its actor host is running.
   if (!node.roles.includes('actors')) membership.serve();
   return membership;
 }

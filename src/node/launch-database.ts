@@ -9,20 +9,20 @@ import type { DatabaseTarget } from '../config/addresses/database.ts';
 import type { Role } from '../config/settings.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 
-/** The PostgreSQL of a node that is starting. */
+/** A PostgreSQL server that may still be starting. */
 export interface LaunchedDatabase {
-  /** Resolves when it takes connections. */
+  /** Resolves when the server accepts connections. */
   readonly target: Promise<DatabaseTarget>;
 }
 
-/** Actors need no database. A node that only runs a job in a cluster has the one of the cluster, if it was told where that is. */
+/** Actors need no database. A node that only runs a job against a cluster uses the cluster's database if DATABASE_URL is set. */
 export function needsDatabase({ logEngine, databaseUrl }: Config, roles: readonly Role[]): boolean {
   return roles.length === 0 ? logEngine === 'lmdb' || databaseUrl !== undefined : roles.some((role) => role !== 'actors');
 }
 
 /**
- * The PostgreSQL of the configuration, or an embedded one, which is started. Resolves when only its own process is at work: whoever then loads
- * the rest of Starling, which takes as long, holds nothing up.
+ * Uses the configured PostgreSQL, or starts the embedded one. Resolves as soon as its process has been spawned, so that the caller can load
+ * the rest of Starling, which takes about as long, in parallel.
  */
 export function launchDatabase(
   config: Config,
@@ -39,10 +39,10 @@ export function launchDatabase(
       environment: readProgramSearch(),
       onLaunch,
     });
-    // Pushed before it runs: whoever fails in the meantime still stops it.
+    // Register it before it is ready, so that it is stopped even if another component fails first.
     stack.push('PostgreSQL', async () => (await starting.catch(() => undefined))?.stop());
     const target = starting.then(({ connection }) => connection);
-    // Whoever awaits the target hears of it.
+    // On failure, resolve anyway. The caller gets the error when it awaits `target`.
     target.catch(onLaunch);
   });
 }

@@ -18,21 +18,21 @@ import type { ShutdownStack } from './shutdown-stack.ts';
 import type { Application } from './application.ts';
 import type { DataDirectory } from '../platform/disk/data-directory.ts';
 
-/** Does a node with these roles write files that the next start needs? */
-export function keepsFiles({ logEngine, databaseUrl }: Config, roles: readonly Role[]): boolean {
+/** Returns whether a node with these roles needs a persistent data directory. */
+export function needsPersistentDirectory({ logEngine, databaseUrl }: Config, roles: readonly Role[]): boolean {
   return logEngine === 'lmdb' || (databaseUrl === undefined && roles.some((role) => role !== 'actors'));
 }
 
 export interface LaunchOptions {
   readonly roles: readonly Role[];
   readonly logger: Logger;
-  /** A program that calls `runWorker` with the same application. Without it, all stays in this process. */
+  /** A script that calls `runWorker` with the same application. Without it, the node runs as a single process. */
   readonly workerProgram?: URL | undefined;
-  /** Called when the tables are up to date, before anybody is served. */
+  /** Called after the database has been migrated and before any request is served. */
   readonly beforeServing?: (directory: DataDirectory, database: Database, log: EventLog) => Promise<void>;
 }
 
-/** Starts a node in this process, with its data directory and PostgreSQL. To stop `stack` ends them all. */
+/** Starts a node in this process, including its data directory and PostgreSQL. Call `stack.stop()` to shut everything down. */
 export async function launchNode(
   loadApplication: () => Promise<Application>,
   config: Config,
@@ -40,18 +40,20 @@ export async function launchNode(
 ): Promise<{ readonly node: Node; readonly directory: DataDirectory; readonly stack: ShutdownStack }> {
   const plan = workerProgram && planProcesses(config);
   const directory =
-    keepsFiles(config, roles) || config.dataDirectoryGiven ? await openDataDirectory(config.dataDirectory) : await openTemporaryDirectory();
+    needsPersistentDirectory(config, roles) || config.dataDirectoryGiven
+      ? await openDataDirectory(config.dataDirectory)
+      : await openTemporaryDirectory();
   const stack = createShutdownStack(logger);
   stack.push('data directory', () => directory.release());
   try {
-    if (keepsFiles(config, roles)) await warnOfNetwork(directory.path, logger);
+    if (needsPersistentDirectory(config, roles)) await warnIfNetworkFileSystem(directory.path, logger);
     if (roles.includes('gateway')) await assertCanListen(config);
     if (config.siteKey && roles.includes('gateway')) await ensureSiteKey(config.siteKey, systemRandom);
     const database = needsDatabase(config, roles)
       ? await launchDatabase(config, directory, { logger, clock: systemClock }, stack)
       : undefined;
     const workers = plan && (await import('./cores/workers.ts')).forkWorkers(workerProgram, plan, config, systemClock, stack);
-    // Loaded only now: the checks above answer at once, and PostgreSQL starts while the modules load.
+    // Import lazily, so that the checks above fail fast and PostgreSQL starts while the modules load.
     const [{ startNode }, application] = await Promise.all([import('./node.ts'), loadApplication()]);
     const node = await startNode(application, config, {
       roles,
@@ -69,8 +71,8 @@ export async function launchNode(
   }
 }
 
-/** The lock of the directory is only seen on this machine, and a sync may not reach a disk. */
-async function warnOfNetwork(path: string, logger: Logger): Promise<void> {
+/** On a network file system, the directory lock does not protect against other machines, and a sync may not reach the disk. */
+async function warnIfNetworkFileSystem(path: string, logger: Logger): Promise<void> {
   const fileSystem = await networkFileSystemOf(path);
   if (fileSystem === undefined) return;
   const message = 'the data directory is on a network file system, which may lose or damage it: use a local disk';

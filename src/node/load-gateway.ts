@@ -4,9 +4,9 @@ import { readProjectionStatuses } from '../projections/runner/statuses.ts';
 import type { Application, GatewayPorts } from './application.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 
-/** Loads the modules of a gateway, which take longest of all. Returns what starts it. */
+/** Imports the gateway's modules, which are the slowest to load, and returns a function that starts it. */
 export async function loadGateway(application: Application) {
-  const [{ startGateway }, face] = await Promise.all([import('./start-gateway.ts'), application.loadApi()]);
+  const [{ startGateway }, apiModule] = await Promise.all([import('./start-gateway.ts'), application.loadApi()]);
   return (ports: Omit<GatewayPorts, 'cluster'> & { readonly membership: MembersView }, config: Config, stack: ShutdownStack) => {
     const { membership, transport, database, log } = ports;
     const cluster = {
@@ -16,6 +16,6 @@ export async function loadGateway(application: Application) {
       eventLog: config.logEngine,
       projections: () => readProjectionStatuses(database, log, application.projections),
     };
-    return startGateway(face, { ...ports, cluster }, config, stack);
+    return startGateway(apiModule, { ...ports, cluster }, config, stack);
   };
 }

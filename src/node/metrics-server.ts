@@ -5,13 +5,13 @@ import type { Readiness } from '../gateway/http/server.ts';
 import type { Metrics } from '../platform/metrics.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 
-/** Serves `/metrics`, `/healthz` and `/readyz` on a port of their own: for nodes without a gateway, and to keep them off the public port. */
+/** Serves `/metrics`, `/healthz` and `/readyz` on a separate port, for nodes without a gateway or to keep them off the public port. */
 export async function startMetricsServer(
-  at: { readonly host: string; readonly port: number },
+  address: { readonly host: string; readonly port: number },
   { metrics, ready }: { readonly metrics: Metrics; readonly ready: () => Promise<Readiness> },
   stack: ShutdownStack,
 ): Promise<void> {
-  const pages: Readonly<Record<string, (response: ServerResponse) => Promise<void>>> = {
+  const routes: Readonly<Record<string, (response: ServerResponse) => Promise<void>>> = {
     '/metrics': async (response) => void response.setHeader('content-type', metrics.contentType).end(await metrics.text()),
     '/healthz': async (response) => send(response, 200, { status: 'ok' }),
     async '/readyz'(response) {
@@ -20,13 +20,13 @@ export async function startMetricsServer(
     },
   };
   const server = createServer((request, response) => {
-    const page = request.method === 'GET' ? pages[request.url ?? ''] : undefined;
-    if (page === undefined) return send(response, 404, { status: 'not found' });
-    page(response).catch((error: unknown) => send(response, 500, { status: String(error) }));
+    const route = request.method === 'GET' ? routes[request.url ?? ''] : undefined;
+    if (route === undefined) return send(response, 404, { status: 'not found' });
+    route(response).catch((error: unknown) => send(response, 500, { status: String(error) }));
   });
   await new Promise<void>((resolve, reject) => {
-    server.once('error', (cause) => reject(listenFailure(at.host, at.port, cause)));
-    server.listen(at.port, at.host, resolve);
+    server.once('error', (cause) => reject(listenFailure(address.host, address.port, cause)));
+    server.listen(address.port, address.host, resolve);
   });
   stack.push('metrics server', async () => {
     server.closeAllConnections();

@@ -44,7 +44,7 @@ import { createSiteKey } from '../platform/site-key.ts';
 import type { ApiModule, GatewayPorts, StartedApi } from './application.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 
-/** Where the build puts the pages of `web/`. */
+/** The build output of the web client. */
 const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
 
 export async function loadNetworkApiModule(): Promise<ApiModule> {
@@ -61,10 +61,10 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
   stack.push('dependency health', () => health.close());
   const dashboard = startDashboard(ports, stack);
   const mutedWords = new MutedWords(database, ports.clock);
-  const rates = startRateLimiter({ ...ports, decider }, config);
-  stack.push('rates', () => rates.stop());
+  const rateLimiter = startRateLimiter({ ...ports, decider }, config);
+  stack.push('rate limiter', () => rateLimiter.stop());
   const messageWatchers = new MessageWatchers(ports);
-  stack.push('watchers of messages', () => messageWatchers.close());
+  stack.push('message watchers', () => messageWatchers.close());
   const shareOf = (megabytes: number) => Math.floor((megabytes * 1024 ** 2) / siblings.count);
   const { timelinePages, liveFeed, close } = startTimelines({
     ...ports,
@@ -82,8 +82,8 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
   const readMarkers = createReadMarkers(database);
   const webPush = startWebPush({ ...ports, about, health, siteKey, readMarkers }, config.pushServices);
   stack.push('Web Push', () => webPush.close());
-  const pictures = await startImages({ ...ports, health }, config);
-  stack.push('pictures', () => pictures.close());
+  const images = await startImages({ ...ports, health }, config);
+  stack.push('images', () => images.close());
   const services: NetworkServices = {
     ...engineServices,
     about,
@@ -98,11 +98,11 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
     mail,
     messageWatchers,
     accountStatusWatchers: new AccountStatusWatchers(database),
-    images: pictures,
+    images,
     timelinePages,
     mutedWords,
-    gate: rates.gate,
-    limitUpload: rates.limitUpload,
+    gate: rateLimiter.gate,
+    limitUpload: rateLimiter.limitUpload,
     suggested: config.suggested,
     popular: new PopularityCache(database, ports.clock),
     dashboard,
@@ -115,20 +115,20 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
     provider: config.oidc && createProvider(config.oidc, config.origins, ports.logger, health),
     trackerSources: createSources(config.sources, ports),
   };
-  const readingAhead = services.popular.preload();
-  stack.push('popular users and hashtags', () => readingAhead);
+  const preloading = services.popular.preload();
+  stack.push('popular users and hashtags', () => preloading);
   if (siblings.isFirst) {
     await applyOperatorChanges(services);
-    const sweeper = startSweeper({ ...ports, images: pictures }, config);
-    stack.push('sweeper of pictures', () => sweeper.stop());
-    if (pictures.storage) stack.push('rebuild of uploads', startRebuildingUploads(ports, pictures.storage.store));
+    const sweeper = startSweeper({ ...ports, images }, config);
+    stack.push('image sweeper', () => sweeper.stop());
+    if (images.storage) stack.push('upload rebuild', startRebuildingUploads(ports, images.storage.store));
     stack.push('registration mode', await startRegistrationSync(services.registrationMode, ports));
-    stack.push('migration of default visibilities', startVisibilityMigration(services));
-    stack.push('ends of mutes', startMuteExpiry(services));
-    stack.push('ends of polls', startEndingPolls(services));
-    stack.push('ends of measures', startMeasureExpiry(services));
+    stack.push('default visibility migration', startVisibilityMigration(services));
+    stack.push('mute expiry', startMuteExpiry(services));
+    stack.push('poll expiry', startEndingPolls(services));
+    stack.push('moderation action expiry', startMeasureExpiry(services));
   }
-  // A rate would miss the first event of a series that does not begin with 0.
+  // Initialize the series to 0, because a Prometheus rate would otherwise miss the first increment.
   for (const field of ['homeTimeline', 'userTimeline', 'publicTimeline', 'hashtagTimeline', 'throughput']) {
     metrics.pushes.inc({ field }, 0);
     metrics.subscribers.inc({ field }, 0);
@@ -140,22 +140,24 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
     async ready() {
       const { ready, details } = await ports.ready();
       if (liveFeed.stoppedBy === null) return { ready, details: { ...details, liveFeed: 'running' } };
-      const problems = [...(details.problems ?? []), 'the log is damaged, so nothing is pushed to subscribers'];
+      const problems = [...(details.problems ?? []), 'the event log is damaged, so subscriptions receive no events'];
       return { ready: false, details: { ...details, problems, liveFeed: 'stopped' } };
     },
   };
 }
 
 function startDashboard(ports: GatewayPorts, stack: ShutdownStack): Dashboard {
-  const room = new Dashboard(ports);
+  const dashboard = new Dashboard(ports);
   const stopping = new AbortController();
-  const watching = room.nodeEvents.watch(stopping.signal);
-  const reports = subscribeActivity(ports, (activity) => room.activities.record(activity));
-  reports.catch((error: unknown) => ports.logger.warn({ err: error }, 'no reports of the nodes come: the machine room lacks them'));
-  stack.push('machine room', async () => {
+  const watching = dashboard.nodeEvents.watch(stopping.signal);
+  const reports = subscribeActivity(ports, (activity) => dashboard.activities.record(activity));
+  reports.catch((error: unknown) =>
+    ports.logger.warn({ err: error }, 'cannot subscribe to node reports; the operations dashboard will be incomplete'),
+  );
+  stack.push('operations dashboard', async () => {
     stopping.abort();
     await watching;
     await reports.then((stop) => stop()).catch(() => undefined);
   });
-  return room;
+  return dashboard;
 }

@@ -6,7 +6,7 @@ import { startTrackerWorker } from '../network/reporting/trackers/worker.ts';
 import type { Application } from './application.ts';
 import { stateMigrations, projections } from '../network/tables.ts';
 
-/** The network, as the engine takes it. */
+/** The social network, packaged as an application for the engine. */
 export const network: Application = {
   eventTypes,
   decider,

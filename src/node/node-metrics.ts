@@ -13,20 +13,20 @@ interface MeasuredNode extends Pick<Application, 'decider' | 'projections'> {
   readonly metrics: Metrics;
   readonly roles: readonly Role[];
   readonly log: EventLog;
-  /** Undefined where the log is on servers. */
+  /** Undefined if the log is on external servers. */
   readonly logDirectory: string | undefined;
   readonly membership: Membership;
   readonly ready: () => Promise<Readiness>;
 }
 
-/** Fills the metrics of a node, and serves them on a port of their own where one is configured. */
-export async function showMetrics({ host, metricsPort: port }: Config, node: MeasuredNode, stack: ShutdownStack): Promise<void> {
+/** Sets up a node's metrics, and serves them on a separate port if one is configured. */
+export async function startMetrics({ host, metricsPort: port }: Config, node: MeasuredNode, stack: ShutdownStack): Promise<void> {
   await declareSeries(node);
-  node.metrics.beforeScrape(() => lookUp(node));
+  node.metrics.beforeScrape(() => sampleGauges(node));
   if (port !== undefined) await startMetricsServer({ host, port }, node, stack);
 }
 
-/** Creates each series with 0. Otherwise a rate would miss its first event. */
+/** Initializes each series to 0, because a Prometheus rate would otherwise miss the first increment. */
 async function declareSeries({ metrics, roles, decider, projections }: MeasuredNode): Promise<void> {
   const { commands, graphqlErrors, logInAttempts, projectedEvents } = metrics;
   if (roles.includes('actors')) {
@@ -34,21 +34,21 @@ async function declareSeries({ metrics, roles, decider, projections }: MeasuredN
   }
   if (roles.includes('projections')) for (const { name: projection } of projections) projectedEvents.inc({ projection }, 0);
   if (!roles.includes('gateway')) return;
-  // Loaded only here: it brings GraphQL.
+  // Imported lazily because it loads GraphQL.
   const { errorCodes } = await import('../gateway/errors.ts');
   for (const code of errorCodes) graphqlErrors.inc({ code }, 0);
   for (const outcome of ['succeeded', 'wrong-credentials', 'rate-limited']) logInAttempts.inc({ outcome }, 0);
 }
 
-/** Values that nobody counts. They are looked up for each page. */
-async function lookUp({ metrics, membership, ready, log, logDirectory }: MeasuredNode): Promise<void> {
+/** Updates the gauges that are sampled on each scrape. */
+async function sampleGauges({ metrics, membership, ready, log, logDirectory }: MeasuredNode): Promise<void> {
   const own = membership.members().find(({ id }) => id === membership.nodeId);
   metrics.shards.set(own?.shards.length ?? 0);
   metrics.ready.set((await ready()).ready ? 1 : 0);
-  // A log that does not answer says nothing new.
-  const [tail, copies] = await Promise.all([log.tail().catch(() => undefined), log.replicas?.().catch(() => undefined)]);
+  // An unavailable log must not fail the scrape.
+  const [tail, replicas] = await Promise.all([log.tail().catch(() => undefined), log.replicas?.().catch(() => undefined)]);
   if (tail !== undefined) metrics.logCommits.set(tail.position.commit);
-  if (copies !== undefined) metrics.logCopies.set(copies.all);
-  metrics.logCopiesAnswering.set(copies === undefined ? 0 : copies.all - copies.silent.length);
+  if (replicas !== undefined) metrics.logCopies.set(replicas.all);
+  metrics.logCopiesAnswering.set(replicas === undefined ? 0 : replicas.all - replicas.silent.length);
   if (logDirectory !== undefined) metrics.logBytes.set(await folderBytes(logDirectory));
 }

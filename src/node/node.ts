@@ -30,8 +30,8 @@ import type { Workers } from './cores/workers.ts';
 import { joinCluster } from './join-cluster.ts';
 import type { LaunchedDatabase } from './launch-database.ts';
 import { loadGateway } from './load-gateway.ts';
-import { LogEnd } from './log-end.ts';
-import { showMetrics } from './node-metrics.ts';
+import { LogLossGuard } from './log-loss-guard.ts';
+import { startMetrics } from './node-metrics.ts';
 import { openLog } from './open-log.ts';
 import { openTransport } from './open-transport.ts';
 import type { ReadSide } from './read-side.ts';
@@ -153,12 +153,12 @@ export async function startNode(application: Application, config: Config, option
 
   if (roles.includes('actors')) actors = await startActors(config, directory, ports, stack);
   // Only an external log needs to be checked continuously for lost commits. An embedded log was compared with the database at startup.
-  const logEnd = readSide && !embeddedLog ? new LogEnd({ ...ports, database: readSide.database }) : undefined;
-  const commands = createCommandClient({ ...ports, ...(logEnd && { canAppend: () => logEnd.canAppend() }) });
-  const ready = createReadiness({ ...ports, readSide, logEnd });
+  const lossGuard = readSide && !embeddedLog ? new LogLossGuard({ ...ports, database: readSide.database }) : undefined;
+  const commands = createCommandClient({ ...ports, ...(lossGuard && { canAppend: () => lossGuard.canAppend() }) });
+  const ready = createReadiness({ ...ports, readSide, lossGuard });
 
   const node = { ...ports, id, roles, startedAt, embeddedLog, logStopped, readSide, actors, commands, ready };
-  await showMetrics(config, { ...ports, roles, ready, logDirectory: embeddedLog && directory.inside(logFolder) }, stack);
+  await startMetrics(config, { ...ports, roles, ready, logDirectory: embeddedLog && directory.inside(logFolder) }, stack);
   const gateway = loadingGateway
     ? readSide && (await (await loadingGateway)({ ...node, ...readSide }, config, stack))
     : target && (await workers?.startGateways(target, { ready, metrics: metrics.text, announce: membership.serve }, ports));

@@ -12,15 +12,15 @@ import type { EventTypes } from '../events/event-types.ts';
 
 export interface OpenedLog {
   readonly log: EventLog;
-  /** The same log, where it is in the data directory. */
+  /** The same object as `log` if the log is stored in the data directory. */
   readonly embeddedLog: LmdbEventLog | undefined;
-  /** Resolves when the log has stopped for good: only a new start of the process helps. */
+  /** Resolves if the log fails permanently. The process must then be restarted. */
   readonly logStopped: Promise<Error>;
-  /** Separates the subjects of this system from those of others. */
+  /** The prefix that separates this site's transport subjects from those of other sites. */
   readonly space: string;
 }
 
-/** Opens the event log that the configuration names. Its adapter is loaded only here, since each brings a large client. */
+/** Opens the configured event log. Adapters are imported lazily, because each loads a large client library. */
 export async function openLog(
   config: Config,
   directory: DataDirectory,

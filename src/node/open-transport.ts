@@ -7,7 +7,7 @@ import { createLocalTransport } from '../transport/local-transport.ts';
 import type { Transport } from '../transport/transport.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 
-/** NATS where the configuration names its servers. Otherwise all parts run in this node. */
+/** Connects to NATS if it is configured, and otherwise creates an in-process transport. */
 export async function openTransport(
   { natsUrl, natsFiles }: Config,
   ports: { nodeId: string; clock: Clock; random: Random; logger: Logger; metrics: Metrics },
@@ -16,7 +16,7 @@ export async function openTransport(
   const transport =
     natsUrl === undefined
       ? createLocalTransport(ports)
-      : // Loaded only here: it brings a large client.
+      : // Imported lazily because the NATS client is large.
         await (
           await import('../transport/nats-transport.ts')
         ).connectNats({

@@ -3,61 +3,62 @@ import { limits } from '../config/limits.ts';
 import type { ProjectionName } from '../projections/projection.ts';
 import type { ProjectionStatus } from '../projections/runner/statuses.ts';
 
-// WHEN A READ MODEL MAY BE SHOWN, whichever node fills it. It must be complete once: it has every event that the log had when somebody first looked. From
-// then on it may be a moment behind. Where it falls back, as after a restore of the database, it is a new one and must be complete again.
+// Decides whether a read model is ready to serve, regardless of which node builds it. It must first catch up to the end of the log as of
+// the first readiness check. After that, it may lag slightly. If its checkpoint moves backwards, as after a database restore, it must catch
+// up again.
 
-interface Seen {
-  /** The last commit that it had. */
+interface Progress {
+  /** The last applied commit at the previous check. */
   readonly commit: number;
-  /** The commit with which it is complete; null when it was. */
+  /** The commit that completes the initial catch-up, or null once it has been reached. */
   readonly completeAt: number | null;
-  /** Since when it has not moved, though the log has more. On the monotonic clock. */
-  readonly stillSince: number;
+  /** When the read model last advanced or had no lag, on the monotonic clock. */
+  readonly progressedAt: number;
 }
 
 export class ReadModelsReady {
   readonly #clock: Pick<Clock, 'monotonicMs'>;
-  readonly #seen = new Map<ProjectionName, Seen>();
+  readonly #progress = new Map<ProjectionName, Progress>();
 
   constructor(clock: Pick<Clock, 'monotonicMs'>) {
     this.#clock = clock;
   }
 
-  /** Was every read model complete when somebody last looked? */
+  /** True if every read model had finished its initial catch-up at the last check. */
   get areComplete(): boolean {
-    return this.#seen.size > 0 && [...this.#seen.values()].every(({ completeAt }) => completeAt === null);
+    return this.#progress.size > 0 && [...this.#progress.values()].every(({ completeAt }) => completeAt === null);
   }
 
-  /** Why this read model may not be shown, for operators. `end`: the last commit of the log. */
+  /** Explains to operators why a read model is not ready, or returns undefined if it is. `end` is the log's last commit number. */
   problemOf(status: ProjectionStatus, end: number): string | undefined {
     const { name, position, lagEvents, stoppedBy } = status;
-    // The database has just gone away, so nothing is known.
+    // This is the empty status that is returned when the database has just become unavailable.
     if (position === null && lagEvents === 0 && end > 0) return undefined;
-    const { completeAt, stillSince } = this.#look(status, end);
-    if (stoppedBy !== null) return `the read model "${name}" has stopped: "starling status" names the event`;
-    const lacks = `the read model "${name}" lacks ${lagEvents.toLocaleString('en-US')} ${lagEvents === 1 ? 'event' : 'events'}`;
-    if (completeAt !== null || lagEvents > limits.readyLagCommitsMax) return `${lacks}${reasonOf(status)}`;
-    if (this.#clock.monotonicMs() - stillSince > limits.readyStillMs) return `${lacks} and stands still${reasonOf(status)}`;
+    const { completeAt, progressedAt } = this.#update(status, end);
+    if (stoppedBy !== null) return `the read model "${name}" has stopped: run "starling status" to see which event caused it`;
+    const behind = `the read model "${name}" is behind by ${lagEvents.toLocaleString('en-US')} ${lagEvents === 1 ? 'event' : 'events'}`;
+    if (completeAt !== null || lagEvents > limits.readyLagCommitsMax) return `${behind}${reasonOf(status)}`;
+    if (this.#clock.monotonicMs() - progressedAt > limits.readyStillMs) return `${behind} and has stalled${reasonOf(status)}`;
     return undefined;
   }
 
-  #look({ name, position, lagEvents }: ProjectionStatus, end: number): Seen {
-    const before = this.#seen.get(name);
+  #update({ name, position, lagEvents }: ProjectionStatus, end: number): Progress {
+    const before = this.#progress.get(name);
     const commit = position?.commit ?? 0;
     const isNew = before === undefined || commit < before.commit;
     const completeAt = isNew ? end : before.completeAt;
     const hasMoved = isNew || commit > before.commit || lagEvents === 0;
-    const seen = {
+    const progress = {
       commit,
       completeAt: lagEvents === 0 || completeAt === null || commit >= completeAt ? null : completeAt,
-      stillSince: hasMoved ? this.#clock.monotonicMs() : before.stillSince,
+      progressedAt: hasMoved ? this.#clock.monotonicMs() : before.progressedAt,
     };
-    this.#seen.set(name, seen);
-    return seen;
+    this.#progress.set(name, progress);
+    return progress;
   }
 }
 
 function reasonOf({ heldBy, waitsFor }: ProjectionStatus): string {
   if (waitsFor !== null) return `: ${waitsFor}`;
-  return heldBy === null ? ', and no node of this version fills it: start one with the role projections' : '';
+  return heldBy === null ? ', and no node of this version is building it: start one with the role projections' : '';
 }

@@ -25,20 +25,23 @@ import type { ShutdownStack } from './shutdown-stack.ts';
 import type { Positions } from '../projections/runner/checkpoints.ts';
 import type { StateTableSql } from '../projections/migrate.ts';
 
-/** A projection gives up a batch without an answer for this long. It holds thousands of rows, and a busy server may need some time. */
-const batchAnswerMs = 30_000;
+/** The response timeout for a projection batch. It is long because a batch has thousands of rows and the server may be busy. */
+const batchTimeoutMs = 30_000;
 
-/** What can be read, and what keeps it up to date. A node that only has actors does without. */
+/** The read models, and the projections that update them. A node that runs only actors has no read side. */
 export interface ReadSide {
   readonly database: Database;
   readonly positions: Positions;
   readonly caughtUp: CaughtUp;
   readonly projections: readonly Projection[];
-  /** Those that this node runs. */
+  /** The projections that this node runs. */
   readonly running: readonly Pick<RunningProjection, 'name' | 'status'>[];
 }
 
-/** How far each read model is. Of those that it fills itself a node knows more. @throws {DatabaseUnavailable} @throws {LogUnavailable} */
+/**
+ * Returns the status of each projection, preferring the more detailed status of local runners. @throws {DatabaseUnavailable} @throws
+ * {LogUnavailable}
+ */
 export async function readStatuses({ database, projections, running: own }: ReadSide, log: EventLog): Promise<readonly ProjectionStatus[]> {
   return own.length > 0 ? Promise.all(own.map((projection) => projection.status())) : readProjectionStatuses(database, log, projections);
 }
@@ -49,27 +52,30 @@ export interface ReadSidePorts {
   readonly projections: readonly Projection[];
   readonly stateMigrations?: readonly StateTableSql[];
   readonly roles: readonly Role[];
-  /** The most connections to PostgreSQL. */
+  /** The maximum number of PostgreSQL connections. */
   readonly databaseConnections: number;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly throttle?: Throttle;
-  /** Told how many events a projection has just applied. */
+  /** Called with the number of events in each applied batch. */
   readonly onApplied: (events: number) => void;
-  /** No other node serves requests. */
+  /** True if no other node serves requests. */
   readonly isAlone: boolean;
-  /** Where requests wait in other processes of this node. */
+  /** Reports whether requests in this node's other processes are waiting for a projection. */
   readonly isAwaited?: CaughtUp['isAwaited'];
-  /** This node does not hear the others just now. */
+  /** Returns whether this node is partitioned from the cluster. */
   readonly isCutOff: () => boolean;
-  /** Every node reads the tables of this version, or later ones. */
+  /** Returns whether every node uses this read model version or a later one. */
   readonly isClusterUpToDate: () => boolean;
-  /** Called when the database is up to date and before anybody is served. */
+  /** Called after the database has been migrated and before any request is served. */
   readonly beforeServing?: (database: Database, log: EventLog) => Promise<void>;
 }
 
-/** Opens the database, brings it up to date, and runs the projections where that is this node's role. @throws {DatabaseUnavailable} with the cure. */
+/**
+ * Opens and migrates the database, and starts the projections if this node has that role. @throws {DatabaseUnavailable} with a suggested
+ * fix.
+ */
 export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts, stack: ShutdownStack): Promise<ReadSide> {
   const { log, projections, stateMigrations = [], roles, clock, logger } = ports;
   const share = shareConnections(ports);
@@ -78,30 +84,31 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
   await migrate(database, stateMigrations).catch((cause: unknown) => {
     throw 'url' in target ? explainDatabaseUrlError(cause) : cause;
   });
-  // A replay is the cure of rows that are ahead, so a node that only runs jobs takes them.
+  // A node that only runs a job accepts read models that are ahead of the log, because a replay is how they are repaired.
   if (roles.includes('actors') || roles.includes('projections')) await assertSameHistory(database, log, projections);
   else await assertDatabaseOfLog(database, log.id);
-  // A gateway may be there before whoever fills the tables. A replay is the cure of rows of another version too.
+  // A gateway may start before any projection node, so it creates the tables too. Jobs skip this, so that a replay can upgrade outdated
+  // tables.
   if (roles.length > 0) for (const projection of projections) await ensureLive(database, projection, log.id);
   if (roles.includes('projections') && ports.isClusterUpToDate()) await dropOutdated(database, projections);
   await ports.beforeServing?.(database, log);
   const positions = positionsOf(database, log.id, projections);
   const caughtUp = createCaughtUp({ readModel: positions, clock });
-  stack.push('waiting for read models', () => caughtUp.close());
-  // Who waits on another node is not known here.
+  stack.push('read model waiters', () => caughtUp.close());
+  // In a cluster, assume that a request on another node is always waiting.
   const isAwaited = ports.isAlone ? (ports.isAwaited ?? caughtUp.isAwaited) : () => true;
   const running = roles.includes('projections')
     ? await startProjections(target, { ...ports, caughtUp, isAwaited, poolSize: share.projections }, stack)
     : [];
   const restore = async () => roles.length > 0 && recreateMissingTables(database, { projections, stateMigrations, logId: log.id, logger });
   const watch = await watchDatabase({ database, clock, logger, caughtUp, projections: running, restore });
-  stack.push('watch of the database', () => watch.stop());
+  stack.push('database monitor', () => watch.stop());
   return { database, positions, caughtUp, projections, running };
 }
 
 /**
- * One connection listens. Projections have their own, because others see by their name whether this node lives: one each, and one at the least to
- * renew the leases beside.
+ * Divides the connection budget. One connection is reserved for LISTEN. Projections get a separate pool, whose application name shows other
+ * nodes that this node is alive. It has one connection per projection, plus at least one for renewing leases.
  */
 function shareConnections({ databaseConnections: all, roles, projections }: ReadSidePorts): {
   readonly requests: number;
@@ -124,9 +131,9 @@ async function startProjections(
     applicationName: sessionName(nodeId),
     poolSize,
     idleInTransactionMs: leaseIdleInTransactionMs,
-    responseTimeoutMs: batchAnswerMs,
+    responseTimeoutMs: batchTimeoutMs,
   });
-  stack.push('database of the projections', () => own.close());
+  stack.push('projection database pool', () => own.close());
   return Promise.all(
     projections.map(async (projection) => {
       const started = await startProjection({ ...ports, projection, log, database: own });

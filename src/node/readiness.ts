@@ -4,95 +4,97 @@ import type { EventLog } from '../events/event-log.ts';
 import type { Logger } from '../platform/logger.ts';
 import { findMissingPrivilege } from '../projections/owner.ts';
 import type { Transport } from '../transport/transport.ts';
-import type { LogEnd } from './log-end.ts';
+import type { LogLossGuard } from './log-loss-guard.ts';
 import { ReadModelsReady } from './read-models-ready.ts';
 import { readStatuses } from './read-side.ts';
 import type { ReadSide } from './read-side.ts';
 
-/** How long a look waits for read models that were never complete: after a start they mostly lack a moment. */
-const completeMs = 500;
+/** How long a check waits for the initial catch-up. After a restart, the read models are usually only slightly behind. */
+const catchUpWaitMs = 500;
 
-/** The parts that must work before a load balancer sends clients here. */
+/** The components that must be healthy before a load balancer routes clients to this node. */
 export interface ReadinessParts {
   readonly log: EventLog;
   readonly transport: Pick<Transport, 'connected'>;
   /** Undefined for a node without read models. */
   readonly readSide: ReadSide | undefined;
-  readonly logEnd: Pick<LogEnd, 'look'> | undefined;
+  readonly lossGuard: Pick<LogLossGuard, 'check'> | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
 }
 
 /**
- * A node is ready when all parts answer, its log takes commands, and the read models that it shows are up to date, whichever node fills them.
- * Everybody may read what comes: nothing personal, and no address.
+ * A node is ready when its dependencies respond, the log is writable and the read models are up to date.
+ * The result is public, so it must not contain personal data or server addresses.
  */
-export function createReadiness({ log, transport, readSide, logEnd, clock, logger }: ReadinessParts): () => Promise<Readiness> {
+export function createReadiness({ log, transport, readSide, lossGuard, clock, logger }: ReadinessParts): () => Promise<Readiness> {
   const readModels = new ReadModelsReady(clock);
 
-  /** Undefined while it does not answer. A log that does not know what is on disk has stopped. It refuses everything until the process is started again. */
-  async function lookAtLog() {
+  /**
+   * Returns undefined if the log is unavailable, which includes a log that has stopped permanently after a write with an unknown outcome.
+   */
+  async function checkLog() {
     try {
-      const [tail, refusal] = await Promise.all([log.tail(), log.readOnlyReason?.()]);
-      return { tail: tail?.position, refusal };
+      const [tail, readOnlyReason] = await Promise.all([log.tail(), log.readOnlyReason?.()]);
+      return { tail: tail?.position, readOnlyReason };
     } catch {
       return undefined;
     }
   }
-  type LogSeen = Awaited<ReturnType<typeof lookAtLog>>;
+  type LogStatus = Awaited<ReturnType<typeof checkLog>>;
 
-  /** Undefined while it does not answer, or has no tables. */
-  async function lookAtRights({ database, positions, projections }: ReadSide) {
+  /** Returns undefined if the database is unavailable or has no tables. */
+  async function checkPrivileges({ database, positions, projections }: ReadSide) {
     try {
       const [missing] = await Promise.all([findMissingPrivilege(database, projections), positions.position(projections[0]!.name)]);
       if (missing !== undefined)
-        logger.error({ ...missing }, 'this role may not read a table: a replay by its owner or a superuser cures it');
+        logger.error({ ...missing }, 'the database role cannot access a table; run a replay as its owner or as a superuser');
       return { missing };
     } catch {
       return undefined;
     }
   }
 
-  /** Nothing can be said while the log or the database is away. */
-  async function lookAtReadModels(reading: ReadSide, seen: LogSeen) {
-    if (seen === undefined) return [];
-    if (!readModels.areComplete && seen.tail)
+  /** Returns no results while the log or the database is unavailable. */
+  async function checkReadModels(reading: ReadSide, logStatus: LogStatus) {
+    if (logStatus === undefined) return [];
+    if (!readModels.areComplete && logStatus.tail)
       await reading.caughtUp.waitFor(
         reading.projections.map(({ name }) => name),
-        seen.tail,
-        completeMs,
+        logStatus.tail,
+        catchUpWaitMs,
       );
     const statuses = await readStatuses(reading, log).catch(() => []);
-    return statuses.map((status) => ({ status, problem: readModels.problemOf(status, seen.tail?.commit ?? 0) }));
+    return statuses.map((status) => ({ status, problem: readModels.problemOf(status, logStatus.tail?.commit ?? 0) }));
   }
 
   return async () => {
-    const seen = await lookAtLog();
-    const [rights, shown, lostEnd] = await Promise.all([
-      readSide && lookAtRights(readSide),
-      readSide ? lookAtReadModels(readSide, seen) : [],
-      logEnd?.look().catch(() => undefined),
+    const logStatus = await checkLog();
+    const [privileges, readModelResults, lostEnd] = await Promise.all([
+      readSide && checkPrivileges(readSide),
+      readSide ? checkReadModels(readSide, logStatus) : [],
+      lossGuard?.check().catch(() => undefined),
     ]);
     const connected = transport.connected();
     const problems = [
-      seen === undefined && 'the event log does not answer',
-      seen?.refusal !== undefined && `the event log takes nothing: ${seen.refusal}`,
+      logStatus === undefined && 'the event log is not responding',
+      logStatus?.readOnlyReason !== undefined && `the event log is not writable: ${logStatus.readOnlyReason}`,
       lostEnd,
-      readSide !== undefined && rights === undefined && 'the database does not answer',
-      rights?.missing && `this node may not read ${rights.missing.table}`,
-      !connected && 'this node is not connected to the others',
-      ...shown.map(({ problem }) => problem),
+      readSide !== undefined && privileges === undefined && 'the database is not responding',
+      privileges?.missing && `this node may not read ${privileges.missing.table}`,
+      !connected && 'this node is not connected to the cluster',
+      ...readModelResults.map(({ problem }) => problem),
     ].filter((problem) => typeof problem === 'string');
     return {
       ready: problems.length === 0,
       details: {
         ...(problems.length > 0 && { problems }),
-        log: seen === undefined ? 'down' : 'up',
-        database: readSide !== undefined && rights === undefined ? 'down' : 'up',
-        ...(rights?.missing && { noRightToRead: rights.missing.table }),
+        log: logStatus === undefined ? 'down' : 'up',
+        database: readSide !== undefined && privileges === undefined ? 'down' : 'up',
+        ...(privileges?.missing && { noRightToRead: privileges.missing.table }),
         transport: connected ? 'up' : 'down',
         projections: Object.fromEntries(
-          shown.map(({ status: { name, lagEvents, stoppedBy, rebuilding } }) => [
+          readModelResults.map(({ status: { name, lagEvents, stoppedBy, rebuilding } }) => [
             name,
             { lagCommits: lagEvents, state: stoppedBy !== null ? 'stopped' : rebuilding ? 'rebuilding' : 'running' },
           ]),

@@ -1,9 +1,9 @@
 import type { Logger } from '../platform/logger.ts';
 
-/** The parts that were started, to stop them in reverse order. */
+/** Records components as they start, so that they can be stopped in reverse order. */
 export interface ShutdownStack {
   push(name: string, stop: () => Promise<unknown> | void): void;
-  /** Stops all parts, the last one first. A failure is logged, and the others still stop. Calling it again returns the same promise. */
+  /** Stops all components, newest first. A failure is logged and does not affect the others. Repeated calls return the same promise. */
   stop(): Promise<void>;
 }
 

@@ -8,7 +8,7 @@ import type { ShutdownStack } from './shutdown-stack.ts';
 
 type Ports = Omit<ActorHostPorts, 'snapshots'>;
 
-/** Starts the actors of this node's share of the users, as a part of the run that the configuration names. */
+/** Joins a run with the configured label, and starts hosting the actors of this node's shards. */
 export async function startActors(config: Config, directory: DataDirectory, ports: Ports, stack: ShutdownStack): Promise<ActorHost> {
   const run = await joinRun({ ...ports, label: config.label });
   stack.push('run', () => run.stop());
@@ -18,7 +18,9 @@ export async function startActors(config: Config, directory: DataDirectory, port
   return host;
 }
 
-/** Snapshots must be where every node finds them that may take over an actor: in JetStream, or in the data directory of the only node. */
+/**
+ * Any node that may take over an actor needs its snapshot. A cluster therefore uses JetStream, and a standalone node its data directory.
+ */
 async function openSnapshots(config: Config, directory: DataDirectory, ports: Ports, stack: ShutdownStack): Promise<SnapshotStore> {
   const { natsUrl, natsFiles: files, logEngine, logReplicas: replicas } = config;
   if (logEngine !== 'lmdb' && natsUrl !== undefined) {
@@ -31,7 +33,7 @@ async function openSnapshots(config: Config, directory: DataDirectory, ports: Po
       // With the log in EventStoreDB, NATS need not have JetStream.
       ports.logger.warn(
         { err: error },
-        'there is no JetStream for snapshots of actors: this node keeps its own, and others read whole streams',
+        'JetStream is unavailable for actor snapshots; storing them locally, so other nodes must replay whole streams',
       );
     }
   }

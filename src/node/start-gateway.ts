@@ -16,18 +16,18 @@ import { subscribeMeters } from '../meters/meter-reports.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import type { ApiModule, GatewayPorts } from './application.ts';
 
-/** The wiring of the gateway: a file of its own, so that its many modules are loaded while PostgreSQL starts. */
+/** Wires up the gateway. This is a separate file so that its many imports can load while PostgreSQL starts. */
 export async function startGateway(
-  face: ApiModule,
+  apiModule: ApiModule,
   ports: GatewayPorts,
   config: Config,
   stack: ShutdownStack,
 ): Promise<{ readonly url: string }> {
   const { log, database, clock, siblings } = ports;
-  const sessions = createPostgresSessions({ ...ports, isRevoked: face.isSessionEnded });
+  const sessions = createPostgresSessions({ ...ports, isRevoked: apiModule.isSessionEnded });
   stack.push('sessions', () => sessions.close());
   const throughput = startThroughput(ports, stack);
-  const machine: GatewayServices = {
+  const engineServices: GatewayServices = {
     ...ports,
     publicUrl: config.publicUrl,
     logId: log.id,
@@ -41,8 +41,13 @@ export async function startGateway(
     passwords: createPasswords(),
     attempts: createPostgresAttemptLimits({ database, clock, siblings, namespace: log.namespace }),
   };
-  const { services = machine, routes, socketRoute, ready = ports.ready } = (await face.start?.(machine, ports, config, stack)) ?? {};
-  const schema = createSchema(face.api);
+  const {
+    services = engineServices,
+    routes,
+    socketRoute,
+    ready = ports.ready,
+  } = (await apiModule.start?.(engineServices, ports, config, stack)) ?? {};
+  const schema = createSchema(apiModule.api);
   const trustedProxies = parseTrustedProxies(config.trustedProxies);
   const origins = new Origins(config);
   const gateway = await createGateway(services, {
@@ -60,11 +65,13 @@ export async function startGateway(
   return gateway.listen(config);
 }
 
-/** Does not wait for the transport: without the reports of other nodes the gateway can do all else. */
+/** Does not wait for the subscription, because the rest of the gateway works without reports from other nodes. */
 function startThroughput(ports: GatewayPorts, stack: ShutdownStack): Throughput {
   const throughput = new Throughput(ports);
   const reports = subscribeMeters(ports, (report) => throughput.countReport(report));
-  reports.catch((error: unknown) => ports.logger.warn({ err: error }, 'no reports of the nodes come: the live throughput lacks them'));
+  reports.catch((error: unknown) =>
+    ports.logger.warn({ err: error }, 'cannot subscribe to node reports; the live throughput will be incomplete'),
+  );
   stack.push('throughput', async () => {
     throughput.close();
     await reports.then((stop) => stop()).catch(() => undefined);

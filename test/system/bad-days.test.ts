@@ -247,7 +247,7 @@ test.skipIf(!canMount())(
       },
     ]);
     expect((await fetch(`${node.url}/healthz`)).status).toBe(200);
-    const cause = 'the event log takes nothing: its disk is full. Free some space, and writes will resume';
+    const cause = 'the event log is not writable: its disk is full. Free some space, and writes will resume';
     const readiness = await fetch(`${node.url}/readyz`);
     expect([readiness.status, await readiness.json()]).toEqual([
       503,
@@ -256,7 +256,7 @@ test.skipIf(!canMount())(
     const status = await runStarling(['status', '--data', data]);
     expect(status).toMatchObject({
       exitCode: 1,
-      output: expect.stringMatching(/NOT WELL\n {2}the event log takes nothing: its disk is full/),
+      output: expect.stringMatching(/NOT WELL\n {2}the event log is not writable: its disk is full/),
     });
 
     await rm(ballast);

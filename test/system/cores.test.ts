@@ -111,7 +111,7 @@ test('kill -9 leaves no worker, and loses nothing that was acknowledged', async 
 test('when a worker dies, the node stops in order and says why', async () => {
   process.kill(workers[1]!, 'SIGKILL');
   expect(await node.ended).toBe(1);
-  expect(node.output()).toContain('the process of a gateway ended with SIGKILL');
+  expect(node.output()).toContain('a gateway worker ended with SIGKILL');
   expect([await areGone(), await postgresPidOf(dataDirectory)]).toEqual([true, undefined]);
 });
 

@@ -30,7 +30,7 @@ function startNode(began: Partial<ProjectionStatus> & { end: number; at: number 
       caughtUp: { waitFor: async () => false },
     },
     transport: { connected: () => true },
-    logEnd: undefined,
+    lossGuard: undefined,
     clock,
     logger: silentLogger,
   } as unknown as ReadinessParts);
@@ -50,23 +50,23 @@ test('a node is ready when everything answers', async () => {
 
 test('a node whose log was stopped is not ready: no command can succeed until it is started again', async () => {
   const stopped = startNode({ end: 7, at: 7 }, { tail: () => Promise.reject(new LogUnavailable('the log was stopped')) });
-  expect(await stopped.look()).toBe('the event log does not answer');
+  expect(await stopped.look()).toBe('the event log is not responding');
 });
 
 test('a node whose log takes nothing names the cause', async () => {
   const full = startNode({ end: 7, at: 7 }, { readOnlyReason: async () => 'its disk is full' });
-  expect(await full.look()).toBe('the event log takes nothing: its disk is full');
+  expect(await full.look()).toBe('the event log is not writable: its disk is full');
 });
 
 test('read models must be complete once, whichever node fills them; then they may be a moment behind', async () => {
   const node = startNode({ end: 900, at: 0, heldBy: null });
   expect(await node.look()).toBe(
-    'the read model "network" lacks 900 events, and no node of this version fills it: start one with the role projections',
+    'the read model "network" is behind by 900 events, and no node of this version is building it: start one with the role projections',
   );
-  expect(await node.look({ heldBy: 'another', at: 899, end: 1_000 })).toBe('the read model "network" lacks 101 events');
+  expect(await node.look({ heldBy: 'another', at: 899, end: 1_000 })).toBe('the read model "network" is behind by 101 events');
   // Under load the log is always ahead: what counts is where it ended at the first look.
   expect(await node.look({ at: 900, end: 900 + limits.readyLagCommitsMax })).toBe(true);
-  expect(await node.look({ end: 901 + limits.readyLagCommitsMax })).toBe('the read model "network" lacks 5,001 events');
+  expect(await node.look({ end: 901 + limits.readyLagCommitsMax })).toBe('the read model "network" is behind by 5,001 events');
 });
 
 test('a read model that falls back must be complete again, as after a restore of the database', async () => {
@@ -74,8 +74,8 @@ test('a read model that falls back must be complete again, as after a restore of
   expect(await node.look()).toBe(true);
   // While the database is away, nothing is known.
   await node.look({ at: 0, lagEvents: 0 });
-  expect(await node.look({ at: 10, lagEvents: 890 })).toBe('the read model "network" lacks 890 events');
-  expect(await node.look({ at: 899, lagEvents: 1 })).toBe('the read model "network" lacks 1 event');
+  expect(await node.look({ at: 10, lagEvents: 890 })).toBe('the read model "network" is behind by 890 events');
+  expect(await node.look({ at: 899, lagEvents: 1 })).toBe('the read model "network" is behind by 1 event');
   expect(await node.look({ at: 900, lagEvents: 0 })).toBe(true);
 });
 
@@ -85,13 +85,13 @@ test('a read model that lacks events may not stand still for long', async () => 
   expect(await node.look({ end: 901, heldBy: null })).toBe(true);
   await node.clock.advance(limits.readyStillMs + 1);
   expect(await node.look()).toBe(
-    'the read model "network" lacks 1 event and stands still, and no node of this version fills it: start one with the role projections',
+    'the read model "network" is behind by 1 event and has stalled, and no node of this version is building it: start one with the role projections',
   );
-  expect(await node.look({ waitsFor: 'no room' })).toBe('the read model "network" lacks 1 event and stands still: no room');
+  expect(await node.look({ waitsFor: 'no room' })).toBe('the read model "network" is behind by 1 event and has stalled: no room');
   expect(await node.look({ at: 901 })).toBe(true);
 });
 
 test('a read model that has stopped may not be shown', async () => {
   const node = startNode({ end: 7, at: 6, stoppedBy: 'commit 7 cannot be read' });
-  expect(await node.look()).toBe('the read model "network" has stopped: "starling status" names the event');
+  expect(await node.look()).toBe('the read model "network" has stopped: run "starling status" to see which event caused it');
 });

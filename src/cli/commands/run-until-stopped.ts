@@ -23,8 +23,11 @@ export async function runUntilStopped(
   const config: Config = wantsDemo ? { ...configured, operators: 'everybody' } : configured;
   requireClusterSettings(config);
   const logger = createLogger(config.logLevel);
-  const [{ keepsFiles }, { runNode }] = await Promise.all([import('../../node/launch.ts'), import('../../operations/run-node.ts')]);
-  terminal.say(`Starting Starling${keepsFiles(config, config.roles) ? ` on ${config.dataDirectory}` : ''} …`);
+  const [{ needsPersistentDirectory }, { runNode }] = await Promise.all([
+    import('../../node/launch.ts'),
+    import('../../operations/run-node.ts'),
+  ]);
+  terminal.say(`Starting Starling${needsPersistentDirectory(config, config.roles) ? ` on ${config.dataDirectory}` : ''} …`);
   const plan = config.roles.includes('gateway') ? describePlan(config) : undefined;
   if (plan !== undefined) terminal.say(plan);
   const running = await runNode(config, config.roles, logger);

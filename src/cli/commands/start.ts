@@ -1,7 +1,7 @@
 import { readConfig } from '../../config/config.ts';
 import { collectLargeHeapRarely, defaultTimelineMemoryMb } from '../../platform/machine-memory.ts';
-import { coresOfMachine } from '../../node/cores/machine.ts';
-import { maySpread, planProcesses } from '../../node/cores/plan.ts';
+import { usableCores } from '../../node/cores/machine.ts';
+import { canUseWorkers, planProcesses } from '../../node/cores/plan.ts';
 import { serverSettings } from '../../config/settings.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import type { CommandContext } from '../command.ts';
@@ -48,7 +48,7 @@ export const spec: CommandSpec = {
 
 export async function run(given: Arguments, context: CommandContext): Promise<number> {
   const config = readConfig(given.flags);
-  const cores = config.cores ?? (maySpread(config) ? coresOfMachine() : 1);
+  const cores = config.cores ?? (canUseWorkers(config) ? usableCores() : 1);
   // Each gateway process has its own heap, so the default budget can be larger with several gateways.
   const timelineMemory = String(defaultTimelineMemoryMb(planProcesses({ ...config, cores })?.gateways || 1));
   const { timelineMemoryMb } = readConfig(given.flags, undefined, undefined, { timelineMemory });

@@ -3,7 +3,7 @@ import type { ProjectionName } from '../../projections/projection.ts';
 import type { CaughtUp } from '../../projections/runner/caught-up.ts';
 import type { Transport } from '../../transport/transport.ts';
 
-// While no request waits for a projection, it gathers larger batches, which cost less. So the other processes tell it when one does.
+// A projection uses larger, cheaper batches while no request is waiting for it. The node's other processes notify it when one is.
 
 interface Ports {
   readonly transport: Transport;
@@ -11,28 +11,28 @@ interface Ports {
 }
 
 const subject = 'node.awaited';
-const [tellEveryMs, holdsMs] = [25, 50];
+const [publishEveryMs, ttlMs] = [25, 50];
 
-export function tellAwaited(caughtUp: CaughtUp, { transport, clock }: Ports): CaughtUp {
-  const toldAt = new Map<ProjectionName, number>();
-  const telling: Pick<CaughtUp, 'waitFor'> = {
+export function publishAwaited(caughtUp: CaughtUp, { transport, clock }: Ports): CaughtUp {
+  const publishedAt = new Map<ProjectionName, number>();
+  const overrides: Pick<CaughtUp, 'waitFor'> = {
     waitFor(projections, ...rest) {
       const [waiting, now] = [caughtUp.waitFor(projections, ...rest), clock.monotonicMs()];
       for (const name of projections) {
-        if (now - (toldAt.get(name) ?? -Infinity) < tellEveryMs || !caughtUp.isAwaited(name)) continue;
-        toldAt.set(name, now);
+        if (now - (publishedAt.get(name) ?? -Infinity) < publishEveryMs || !caughtUp.isAwaited(name)) continue;
+        publishedAt.set(name, now);
         transport.publish(subject, { type: 'Awaited', format: 1, body: name });
       }
       return waiting;
     },
   };
-  // No copy, whose fields would stay as they are now.
-  return Object.setPrototypeOf(telling, caughtUp) as CaughtUp;
+  // Inherit instead of copying, because `caughtUp` has fields that change.
+  return Object.setPrototypeOf(overrides, caughtUp) as CaughtUp;
 }
 
-/** It listens until the transport closes. */
-export async function hearAwaited({ transport, clock }: Ports): Promise<CaughtUp['isAwaited']> {
-  const heardAt = new Map<unknown, number>();
-  await transport.subscribe(subject, ({ body }) => heardAt.set(body, clock.monotonicMs()));
-  return (name) => clock.monotonicMs() - (heardAt.get(name) ?? -Infinity) < holdsMs;
+/** The subscription lasts until the transport closes. */
+export async function subscribeAwaited({ transport, clock }: Ports): Promise<CaughtUp['isAwaited']> {
+  const receivedAt = new Map<unknown, number>();
+  await transport.subscribe(subject, ({ body }) => receivedAt.set(body, clock.monotonicMs()));
+  return (name) => clock.monotonicMs() - (receivedAt.get(name) ?? -Infinity) < ttlMs;
 }

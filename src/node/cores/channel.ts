@@ -2,20 +2,20 @@ import { AssertionError } from 'node:assert';
 import * as log from '../../events/event-log.ts';
 import * as transport from '../../transport/transport.ts';
 
-/** Functions of one argument. What they take and give travels as JSON. */
+/** A set of single-argument functions. Arguments and results are serialized as JSON. */
 type Service = Record<string, (given: never) => unknown>;
 
-/** A service as the other end sees it. */
+/** The client-side proxy of a service. */
 export type Remote<S extends Service> = {
   readonly [Name in keyof S]: (...given: Parameters<S[Name]>) => Promise<Awaited<ReturnType<S[Name]>>>;
 };
 
 export type Frame =
-  /** Without an id, nobody waits for an answer. */
+  /** A call, with its argument in `given`. A call without an id expects no reply. */
   | { readonly id?: number; readonly service: string; readonly name: string; readonly given: unknown }
   | { readonly id: number; readonly result?: unknown; readonly failure?: Failure };
 
-/** One end of the line between two processes of a node. Each end serves and calls. Calls begin in the order in which they were made. */
+/** One end of a bidirectional RPC channel between two processes of a node. Calls start in the order in which they were made. */
 export class Channel {
   readonly #send: (frames: readonly Frame[]) => void;
   readonly #services = new Map<string, Service>();
@@ -38,24 +38,24 @@ export class Channel {
     return new Proxy({} as Remote<S>, { get: (_, name: string) => (given: unknown) => this.#call(service, name, given) });
   }
 
-  /** For calls that cannot fail and need no answer, which would wake this process once more. */
+  /** Returns a proxy for calls that cannot fail and need no reply, which saves waking this process again. */
   oneWay<S extends Service>(service: string): { readonly [Name in keyof S]: (...given: Parameters<S[Name]>) => void } {
     return new Proxy({} as never, { get: (_, name: string) => (given: unknown) => this.#post({ service, name, given }) });
   }
 
   receive(frames: readonly Frame[]): void {
     for (const frame of frames) {
-      if ('service' in frame) void this.#answer(frame);
+      if ('service' in frame) void this.#handleCall(frame);
       else {
         const pending = this.#pending.get(frame.id);
         this.#pending.delete(frame.id);
-        if (frame.failure) pending?.reject(errorOf(frame.failure));
+        if (frame.failure) pending?.reject(deserializeError(frame.failure));
         else pending?.resolve(frame.result);
       }
     }
   }
 
-  /** The other end is gone: all calls fail with `reason`. */
+  /** Fails all pending and future calls with `reason`. Called when the other process has exited. */
   close(reason: Error): void {
     this.#closing.abort(reason);
     for (const pending of this.#pending.values()) pending.reject(reason);
@@ -71,17 +71,17 @@ export class Channel {
     });
   }
 
-  async #answer({ id, service, name, given }: Extract<Frame, { service: string }>): Promise<void> {
+  async #handleCall({ id, service, name, given }: Extract<Frame, { service: string }>): Promise<void> {
     try {
       const result = await this.#services.get(service)![name]!(given as never);
       if (id !== undefined) this.#post({ id, result });
     } catch (error) {
       if (id === undefined) throw error;
-      this.#post({ id, failure: failureOf(error) });
+      this.#post({ id, failure: serializeError(error) });
     }
   }
 
-  /** A write costs more than all else here, so the frames of one turn of the event loop share it. */
+  /** Writes are the most expensive step, so all frames from one event loop iteration are sent together. */
   #post(frame: Frame): void {
     if (this.#unsent.push(frame) > 1) return;
     setImmediate(() => {
@@ -92,7 +92,7 @@ export class Channel {
   }
 }
 
-/** Errors that callers tell apart, subclasses first. */
+/** The error classes that survive serialization. Subclasses must precede their base classes. */
 const errorClasses = [
   log.WrongExpectedVersion,
   log.AppendOutcomeUnknown,
@@ -113,13 +113,13 @@ interface Failure {
   readonly fields: object;
 }
 
-function failureOf(thrown: unknown): Failure {
+function serializeError(thrown: unknown): Failure {
   const error = thrown instanceof Error ? thrown : new Error(String(thrown));
   const texts = Object.fromEntries(Object.entries(error).filter(([, value]) => typeof value === 'string'));
   const { name, message, stack } = error;
   return { kind: errorClasses.findIndex((each) => error instanceof each), fields: { ...texts, name, message, stack } };
 }
 
-function errorOf({ kind, fields }: Failure): Error {
+function deserializeError({ kind, fields }: Failure): Error {
   return Object.assign(Object.setPrototypeOf(new Error(), errorClasses[kind]!.prototype) as Error, fields);
 }

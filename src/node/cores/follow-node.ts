@@ -14,7 +14,10 @@ interface Ports {
   readonly clock: Clock;
 }
 
-/** A worker is no member: it listens to the heartbeats of its node, which is the only one and outlives it. Resolves at the first. */
+/**
+ * Builds a worker's membership view from the main process's heartbeats, and resolves after the first one. The view never changes, because a
+ * node with workers is the only node, and outlives them.
+ */
 export function followNode({ nodeId, transport, space, clock }: Ports): Promise<MembersView> {
   const table = new MemberTable({ id: 'only listens', clockOffset: clocksOf(clock) });
   const never = new AbortController().signal;
@@ -30,12 +33,12 @@ export function followNode({ nodeId, transport, space, clock }: Ports): Promise<
     nextChange: () => never,
   };
   return new Promise((resolve, reject) => {
-    const hearing = transport.subscribe(membersSubject(space), (message) => {
+    const subscribing = transport.subscribe(membersSubject(space), (message) => {
       const [heartbeat, now] = [parseHeartbeat(message)!, clock.monotonicMs()];
       table.receive(heartbeat, { monotonicMs: heartbeat.clocks.monotonicMs - now, wallMs: heartbeat.clocks.wallMs - now }, now);
       table.place(false);
       resolve(view);
     });
-    hearing.catch(reject);
+    subscribing.catch(reject);
   });
 }

@@ -6,13 +6,13 @@ import { Channel } from './channel.ts';
 import type { Frame, Remote } from './channel.ts';
 import type { WorkerRole, WorkerService } from './worker.ts';
 
-/** A worker process, as the main one holds it. */
+/** The main process's handle to a worker process. */
 export interface Forked {
   readonly channel: Channel;
   readonly worker: Remote<WorkerService>;
-  /** Resolves when it takes calls, or has ended. */
+  /** Resolves when the worker accepts calls, or has exited. */
   readonly loaded: Promise<unknown>;
-  /** Resolves when it has ended, with how. */
+  /** Resolves with the reason when the worker exits. */
   readonly ended: Promise<WorkerEnded>;
   end(): Promise<void>;
 }
@@ -22,29 +22,34 @@ export class WorkerEnded extends Error {
   override readonly name = 'WorkerEnded';
 }
 
-/** A worker that is silent for so long is ended: its clients would wait for ever, while the others say that all is well. */
-const silentSecondsMax = 60;
+/**
+ * A worker that is unresponsive for this long is killed. Its clients would otherwise wait forever while the other processes pass health
+ * checks.
+ */
+const pingTimeoutSeconds = 60;
 const pingEveryMs = 5_000;
 const exitMs = 2_000;
 
 export function forkWorker(program: URL, role: WorkerRole, clock: Clock): Forked {
-  // Left to the system, most connections would go to the same few gateways.
+  // Use round robin, because the operating system would send most connections to the same few gateways.
   cluster.schedulingPolicy = cluster.SCHED_RR;
   cluster.setupPrimary({ exec: fileURLToPath(program), args: [role], stdio: ['ignore', 'inherit', 'inherit', 'ipc'] });
   const forked = cluster.fork();
   const child = forked.process;
-  // A write fails only when the process has ended, which is told below.
+  // A write fails only if the process has exited, which is handled below.
   const channel = new Channel((frames) => child.send(frames, () => undefined));
   child.on('message', (frames: Frame[]) => channel.receive(frames));
   const worker = channel.remote<WorkerService>('worker');
   const kill = () => void child.kill('SIGKILL');
-  let hangs = false;
+  let isHung = false;
 
   const ended = new Promise<string>((resolve) => {
-    child.once('exit', (code, signal) => resolve(hangs ? `hung for ${silentSecondsMax} s` : `ended with ${signal ?? `exit code ${code}`}`));
+    child.once('exit', (code, signal) =>
+      resolve(isHung ? `hung for ${pingTimeoutSeconds} s` : `ended with ${signal ?? `exit code ${code}`}`),
+    );
     forked.on('error', (error) => child.pid === undefined && resolve(`could not be started: ${error.message}`));
-  }).then((how) => {
-    const error = new WorkerEnded(`the process of ${role === 'gateway' ? 'a gateway' : 'the read models'} ${how}`);
+  }).then((reason) => {
+    const error = new WorkerEnded(`${role === 'gateway' ? 'a gateway' : 'the projection'} worker ${reason}`);
     channel.close(error);
     return error;
   });
@@ -52,11 +57,11 @@ export function forkWorker(program: URL, role: WorkerRole, clock: Clock): Forked
 
   async function watch(): Promise<void> {
     while (!channel.closed.aborted) {
-      const answer = worker.ping();
-      // Counted in steps, so that the time does not count in which all processes were suspended.
-      for (let seconds = 1; !(await settlesWithin(1_000, answer, clock)); seconds++) {
-        hangs = seconds >= silentSecondsMax;
-        if (hangs) return kill();
+      const pong = worker.ping();
+      // Count in one-second steps, so that time during which the whole node was suspended is ignored.
+      for (let seconds = 1; !(await settlesWithin(1_000, pong, clock)); seconds++) {
+        isHung = seconds >= pingTimeoutSeconds;
+        if (isHung) return kill();
       }
       await clock.sleep(pingEveryMs, channel.closed);
     }

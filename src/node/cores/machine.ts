@@ -2,21 +2,21 @@ import cluster from 'node:cluster';
 import { readFileSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
 
-/** A small container on a large machine has no room for many processes. */
+/** Also limit by memory, because a small container on a large machine cannot hold one process per core. */
 const bytesPerCore = 500e6;
 
-/** The cores that a node can make use of here. */
-export function coresOfMachine(): number {
-  // A process manager has made us a worker, and those can have none.
+/** Returns the number of cores that a node can use on this machine. */
+export function usableCores(): number {
+  // A process manager started this process as a cluster worker, and cluster workers cannot fork workers.
   if (cluster.isWorker) return 1;
   const bytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
   return Math.max(1, Math.floor(Math.min(availableParallelism(), cpuQuota(readOrEmpty), bytes / bytesPerCore)));
 }
 
-/** The cores that the cgroups of this process allow, of version 1 or 2. Node 20 does not look at them. */
+/** Returns the CPU quota of this process's cgroups (v1 or v2), in cores. Node 20 ignores it. */
 export function cpuQuota(read: (path: string) => string): number {
   const quotas = [...read('/proc/self/cgroup').matchAll(/^\d+:([^:]*):(.*)$/gm)].flatMap(([, controllers = '', group = '']) => {
-    // The quota of each group above holds too. A container may see its own group as the root.
+    // The quotas of all ancestor groups apply too. A container may see its own group as the root.
     const groups = group.split('/').map((_, index, names) => names.slice(0, index + 1).join('/'));
     if (controllers === '') return groups.map((each) => read(`/sys/fs/cgroup${each}/cpu.max`).split(' '));
     if (!controllers.split(',').includes('cpu')) return [];

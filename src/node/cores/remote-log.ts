@@ -7,14 +7,15 @@ import type { Position } from '../../events/position.ts';
 import { createInFlight } from '../../platform/in-flight.ts';
 import type { Channel } from './channel.ts';
 
-// The log of the main process, for a worker. A reader asks for each batch, so one that is slow costs no memory on either side.
+// Gives workers access to the main process's event log. Readers pull one batch at a time, so a slow reader causes no buffering on either
+// side.
 
 type Source = { readonly after: Position | 'start' } | { readonly stream: StreamName; readonly fromVersion: number | undefined };
-type Sent = readonly [commit: number, envelope: unknown];
+type SerializedCommit = readonly [commit: number, envelope: unknown];
 
 export function serveLog(channel: Channel, log: EventLog, eventTypes: EventTypes) {
   const readers = new Map<number, { readonly batches: AsyncIterator<readonly RecordedCommit[]>; readonly ending: AbortController }>();
-  const encode = (commit: RecordedCommit): Sent => [commit.commit, envelopeOf(commit, eventTypes)];
+  const encode = (commit: RecordedCommit): SerializedCommit => [commit.commit, envelopeOf(commit, eventTypes)];
 
   async function end(id: number): Promise<void> {
     const reader = readers.get(id);
@@ -26,7 +27,7 @@ export function serveLog(channel: Channel, log: EventLog, eventTypes: EventTypes
 
   return channel.serve('log', {
     about: () => ({ id: log.id, namespace: log.namespace, dense: log.dense }),
-    append: (given: Parameters<EventLog['append']>) => log.append(...given),
+    append: (args: Parameters<EventLog['append']>) => log.append(...args),
     head: (stream: StreamName) => log.head(stream),
     tail: () => log.tail(),
     commitAt: (position: Position) => log.commitAt(position).then((found) => found && encode(found)),
@@ -43,11 +44,11 @@ export function serveLog(channel: Channel, log: EventLog, eventTypes: EventTypes
   });
 }
 
-/** To close it leaves the log itself open. */
+/** Closing the returned proxy does not close the underlying log. */
 export async function openRemoteLog(channel: Channel, eventTypes: EventTypes): Promise<EventLog> {
   const remote = channel.remote<ReturnType<typeof serveLog>>('log');
   const oneWay = channel.oneWay<ReturnType<typeof serveLog>>('log');
-  const decode = ([commit, envelope]: Sent) => decodeEnvelope(envelope, commit, eventTypes);
+  const decode = ([commit, envelope]: SerializedCommit) => decodeEnvelope(envelope, commit, eventTypes);
   const appends = createInFlight();
   const readers = new Set<() => void>();
   let [lastId, isClosed] = [0, false];
@@ -70,7 +71,7 @@ export async function openRemoteLog(channel: Channel, eventTypes: EventTypes): P
         if (batch === undefined || !readers.has(end)) break;
         yield batch.map(decode);
       }
-      // A stream that was cut short must not seem whole.
+      // Throw if the log was closed, so that a truncated stream does not look complete.
       if ('stream' in source) log();
     } finally {
       signal?.removeEventListener('abort', end);
@@ -80,7 +81,7 @@ export async function openRemoteLog(channel: Channel, eventTypes: EventTypes): P
 
   return {
     ...(await remote.about()),
-    append: async (...given) => appends.add(log().append(given)),
+    append: async (...args) => appends.add(log().append(args)),
     head: async (stream) => log().head(stream),
     tail: async () => log().tail(),
     async commitAt(position) {

@@ -8,34 +8,35 @@ import type { Channel } from './channel.ts';
 type Call = { readonly name: string; readonly given: unknown };
 type Sibling = { run(call: Call): Promise<unknown> };
 
-/** After this time, what a gateway remembers is stale by itself. */
-const patienceMs = 1_000;
+/** There is no need to wait longer for a gateway, because its cached entries expire on their own after this time. */
+const broadcastTimeoutMs = 1_000;
 
 export function serveSiblings(channel: Channel, gateways: readonly Channel[], clock: Clock) {
   const siblings = gateways.map((each) => each.remote<Sibling>('sibling'));
   return channel.serve('siblings', {
     inFirst: (call: Call) => siblings[0]!.run(call),
-    inEach: async (call: Call) => void (await settlesWithin(patienceMs, Promise.allSettled(siblings.map(({ run }) => run(call))), clock)),
+    inEach: async (call: Call) =>
+      void (await settlesWithin(broadcastTimeoutMs, Promise.allSettled(siblings.map(({ run }) => run(call))), clock)),
   });
 }
 
-/** Calls of the others wait until `open`, since they may serve clients before this gateway has named its work. */
+/** Incoming calls wait until `open` is called, because other gateways may start serving before this one has registered its handlers. */
 export function joinSiblings(channel: Channel, { count, isFirst }: Pick<Siblings, 'count' | 'isFirst'>): Siblings & { open(): void } {
   const remote = channel.remote<ReturnType<typeof serveSiblings>>('siblings');
-  const works = new Map<string, (given: never) => unknown>();
+  const handlers = new Map<string, (given: never) => unknown>();
   let open = () => {};
   const opened = new Promise<void>((resolve) => (open = resolve));
-  channel.serve<Sibling>('sibling', { run: ({ name, given }) => opened.then(() => works.get(name)!(given as never)) });
+  channel.serve<Sibling>('sibling', { run: ({ name, given }) => opened.then(() => handlers.get(name)!(given as never)) });
   return {
     count,
     isFirst,
     open,
-    inFirst(name, work) {
-      works.set(name, work);
-      return async (given) => (isFirst ? work(given) : ((await remote.inFirst({ name, given })) as never));
+    inFirst(name, handler) {
+      handlers.set(name, handler);
+      return async (given) => (isFirst ? handler(given) : ((await remote.inFirst({ name, given })) as never));
     },
-    inEach(name, work) {
-      works.set(name, work);
+    inEach(name, handler) {
+      handlers.set(name, handler);
       return (given) => remote.inEach({ name, given });
     },
   };

@@ -7,7 +7,7 @@ import { TransportClosed, transportDrainMs } from '../../transport/transport.ts'
 import type { Message, Stop, Transport } from '../../transport/transport.ts';
 import type { Channel } from './channel.ts';
 
-// The transport of the main process, for a worker. Each receiver of the worker has a stand-in there.
+// Gives workers access to the main process's transport. Each of a worker's responders and subscribers has a proxy in the main process.
 
 type Delivery = readonly [receiver: number, message: Message, subject: string];
 type Receivers = { ask(delivery: Delivery): Promise<Message>; tell(delivery: Delivery): void };
@@ -23,8 +23,8 @@ export function serveTransport(channel: Channel, transport: Transport) {
   const stops = new Map<number, Stop>();
   channel.closed.addEventListener('abort', () => stops.forEach((stop) => void stop()));
   return channel.serve('transport', {
-    request: (given: Parameters<Transport['request']>) => transport.request(...given),
-    publish: (given: Parameters<Transport['publish']>) => transport.publish(...given),
+    request: (args: Parameters<Transport['request']>) => transport.request(...args),
+    publish: (args: Parameters<Transport['publish']>) => transport.publish(...args),
     async respond({ id, subject, queue }: Receiver) {
       stops.set(id, await transport.respond(subject, queue, (...received) => ask([id, ...received])));
     },
@@ -42,7 +42,7 @@ export function openRemoteTransport(channel: Channel, { clock, logger }: { reado
   const remote = channel.remote<ReturnType<typeof serveTransport>>('transport');
   const oneWay = channel.oneWay<ReturnType<typeof serveTransport>>('transport');
   const handlers = new Map<number, (message: Message, subject: string) => unknown>();
-  // The time-out holds also while the main process stands still.
+  // Track timeouts locally, so that they fire even if the main process is blocked.
   const pending = createPendingReplies(clock);
   let lastId = 0;
   let closing: Promise<void> | undefined;
@@ -53,17 +53,21 @@ export function openRemoteTransport(channel: Channel, { clock, logger }: { reado
       try {
         handlers.get(id)?.(message, subject);
       } catch (cause) {
-        logger.error({ subject, err: cause }, 'a handler of the transport failed');
+        logger.error({ subject, err: cause }, 'a transport handler failed');
       }
     },
   });
 
-  async function receive(how: 'respond' | 'subscribe', at: Omit<Receiver, 'id'>, handler: (message: Message, subject: string) => unknown) {
-    assertPattern(at.subject);
+  async function receive(
+    method: 'respond' | 'subscribe',
+    target: Omit<Receiver, 'id'>,
+    handler: (message: Message, subject: string) => unknown,
+  ) {
+    assertPattern(target.subject);
     if (closing) throw new TransportClosed('the transport is closed');
     const id = ++lastId;
     handlers.set(id, handler);
-    await remote[how]({ id, ...at });
+    await remote[method]({ id, ...target });
     return () => stop(id);
   }
 
@@ -74,7 +78,7 @@ export function openRemoteTransport(channel: Channel, { clock, logger }: { reado
 
   async function drain(): Promise<void> {
     await settlesWithin(transportDrainMs, Promise.all([...handlers.keys()].map(stop)), clock);
-    pending.failAll(new TransportClosed('the transport was closed before an answer came'));
+    pending.failAll(new TransportClosed('the transport was closed before a reply arrived'));
   }
 
   return {

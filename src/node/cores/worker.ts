@@ -19,7 +19,7 @@ import { openReadSide } from '../read-side.ts';
 import type { ReadSide } from '../read-side.ts';
 import { createShutdownStack } from '../shutdown-stack.ts';
 import type { ShutdownStack } from '../shutdown-stack.ts';
-import { hearAwaited, tellAwaited } from './awaited.ts';
+import { subscribeAwaited, publishAwaited } from './awaited.ts';
 import { Channel } from './channel.ts';
 import type { Frame } from './channel.ts';
 import { followNode } from './follow-node.ts';
@@ -29,9 +29,9 @@ import { openRemoteTransport } from './remote-transport.ts';
 
 export type WorkerRole = 'gateway' | 'projections';
 
-/** What the main process asks a worker. */
+/** The calls that the main process makes to a worker. */
 export type WorkerService = {
-  /** A gateway answers with its address. */
+  /** A gateway returns its URL. */
   start(assignment: Assignment): Promise<{ readonly url: string } | undefined>;
   status(projection: ProjectionName): Promise<ProjectionStatus | undefined>;
   metrics(): Promise<MetricValues>;
@@ -39,7 +39,7 @@ export type WorkerService = {
   stop(): Promise<void>;
 };
 
-/** What a gateway asks the main process. */
+/** The calls that a gateway worker makes to the main process. */
 export type NodeService = {
   ready(): Promise<Readiness>;
   metrics(): Promise<string>;
@@ -53,12 +53,12 @@ interface Assignment {
   readonly connections: number;
   readonly nodeId: string;
   readonly space: string;
-  /** 0 for the read models; gateways count from 1. */
+  /** 0 for the projection worker. Gateways are numbered from 1. */
   readonly number: number;
   readonly gateways: number;
 }
 
-/** Makes this process a worker of the one that has forked it. */
+/** Runs this process as a worker of the process that forked it. */
 export async function runWorker(application: Application, role: WorkerRole): Promise<void> {
   const startGateway = role === 'gateway' ? await loadGateway(application) : undefined;
   const channel = new Channel((frames) => process.send!(frames, () => undefined));
@@ -89,7 +89,7 @@ export async function runWorker(application: Application, role: WorkerRole): Pro
   channel.oneWay<{ loaded(): void }>('fork').loaded();
 }
 
-/** What both kinds of workers stand on. */
+/** Opens the dependencies that both kinds of worker need. */
 async function openPorts(
   { eventTypes, projections, stateMigrations = [] }: Application,
   { config, target, connections, nodeId, space, number }: Assignment,
@@ -104,11 +104,11 @@ async function openPorts(
   const ports = { nodeId, space, log, transport, clock, random, logger, metrics };
   const meters = startMeters(ports);
   stack.push('meters', () => meters.stop());
-  // Reports hold sums, which are told apart by their sender.
+  // Reports contain cumulative totals per sender, so each process needs its own id.
   const activity = startActivityReports({ ...ports, nodeId: `${nodeId}/${number}` });
-  stack.push('reports of activity', () => activity.stop());
+  stack.push('activity reports', () => activity.stop());
   const throttle = await watchThrottle(ports);
-  stack.push('throttle of cleaning up', () => throttle.stop());
+  stack.push('cleanup throttle', () => throttle.stop());
   const readSide = await openReadSide(
     target,
     {
@@ -120,11 +120,11 @@ async function openPorts(
       databaseConnections: connections,
       onApplied: (events) => meters.count('eventsProjected', events),
       isAlone: true,
-      ...(role === 'projections' && { isAwaited: await hearAwaited(ports) }),
+      ...(role === 'projections' && { isAwaited: await subscribeAwaited(ports) }),
       isCutOff: () => false,
       isClusterUpToDate: () => true,
     },
     stack,
   );
-  return { ...ports, ...readSide, meters, caughtUp: tellAwaited(readSide.caughtUp, ports) };
+  return { ...ports, ...readSide, meters, caughtUp: publishAwaited(readSide.caughtUp, ports) };
 }

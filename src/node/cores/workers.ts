@@ -10,7 +10,7 @@ import { readProjectionStatus } from '../../projections/runner/statuses.ts';
 import type { Transport } from '../../transport/transport.ts';
 import type { ReadSide } from '../read-side.ts';
 import type { ShutdownStack } from '../shutdown-stack.ts';
-import { tellAwaited } from './awaited.ts';
+import { publishAwaited } from './awaited.ts';
 import { forkWorker } from './fork.ts';
 import type { Forked } from './fork.ts';
 import type { Plan } from './plan.ts';
@@ -19,35 +19,37 @@ import { serveSiblings } from './remote-siblings.ts';
 import { serveTransport } from './remote-transport.ts';
 import type { NodeService } from './worker.ts';
 
-// ONE NODE ON MANY CORES. The main process keeps the log, the actors and the jobs. Workers run the read models and the gateways (`worker.ts`), and
-// reach the log and the transport through a channel. The main process accepts the connections of clients, and deals them out in turn.
+// Runs one node on several cores. The main process runs the log, the actors and the jobs. Workers (see `worker.ts`) run the projections and
+// the gateways, and access the log and the transport over an RPC channel. The main process accepts client connections and distributes them
+// round-robin.
 //
-// From outside it is one node: one id, one port, one page of metrics. It also fails as one. When a worker dies, the node stops in order, and whoever
-// supervises it starts it again. When the main process dies, the workers end at once: they keep nothing.
+// From the outside, this is a single node with one id, one port and one metrics endpoint. It also fails as a unit. If a worker dies, the
+// node shuts down gracefully, so that its supervisor can restart it. If the main process dies, the workers exit immediately, since they
+// have no durable state.
 
 interface Ports {
   readonly nodeId: string;
   readonly space: string;
   readonly eventTypes: EventTypes;
   readonly log: EventLog;
-  /** Without measuring: workers measure their own requests. */
+  /** The transport without instrumentation, because workers measure their own requests. */
   readonly bareTransport: Transport;
   readonly metrics: Metrics;
 }
 
 /** How long metrics and statuses wait for a worker. */
-const patienceMs = 2_000;
+const workerTimeoutMs = 2_000;
 
-/** What a worker may take to stop, so that time is left for the log and PostgreSQL. */
+/** The shutdown timeout for a worker, which leaves time to close the log and PostgreSQL. */
 const stopMs = limits.drainMs + 4_000;
 
 export type Workers = ReturnType<typeof forkWorkers>;
 
-/** The processes load their modules while the rest starts, and then wait to be started. */
+/** Forks the workers early, so that they load their modules while the rest of the node starts. They then wait for a `start` call. */
 export function forkWorkers(program: URL, plan: Plan, config: Config, clock: Clock, stack: ShutdownStack) {
-  const ofReadModels = forkWorker(program, 'projections', clock);
+  const projectionWorker = forkWorker(program, 'projections', clock);
   const gateways = Array.from({ length: plan.gateways }, () => forkWorker(program, 'gateway', clock));
-  const all = [ofReadModels, ...gateways];
+  const all = [projectionWorker, ...gateways];
   stack.push('worker processes', () => Promise.all(all.map((each) => each.end())));
 
   async function start(forked: Forked, target: DatabaseTarget, connections: number, ports: Ports) {
@@ -55,10 +57,10 @@ export function forkWorkers(program: URL, plan: Plan, config: Config, clock: Clo
     const { nodeId, space } = ports;
     serveLog(channel, ports.log, ports.eventTypes);
     serveTransport(channel, ports.bareTransport);
-    // A worker that is late counts with what it said last: a sum that falls would look like a restart.
+    // If a worker is slow, reuse its previous values. A counter that decreased would look like a restart.
     let values: MetricValues = [];
     const refresh = async () => (values = await worker.metrics());
-    ports.metrics.include(() => settlesWithin(patienceMs, refresh(), clock).then(() => values));
+    ports.metrics.include(() => settlesWithin(workerTimeoutMs, refresh(), clock).then(() => values));
     return worker.start({ config, target, connections, nodeId, space, number: all.indexOf(forked), gateways: plan.gateways });
   }
 
@@ -68,30 +70,30 @@ export function forkWorkers(program: URL, plan: Plan, config: Config, clock: Clo
 
   return {
     plan,
-    /** Resolves when the first of them has ended, unless the node stops anyway. */
+    /** Resolves when any worker exits, unless the node is shutting down. */
     failed: new Promise<Error>((resolve) => {
       let isStopping = false;
-      stack.push('watch of the worker processes', () => void (isStopping = true));
+      stack.push('worker monitor', () => void (isStopping = true));
       for (const { ended } of all) void ended.then((error) => isStopping || resolve(error));
     }),
 
     /** Returns the read side with the projections that run in the worker. */
     async startReadModels(target: DatabaseTarget, readSide: ReadSide, ports: Ports): Promise<ReadSide> {
-      await ofReadModels.loaded;
-      stack.push('read models', () => stop(ofReadModels, stopMs));
-      await start(ofReadModels, target, plan.connections.projections, ports);
+      await projectionWorker.loaded;
+      stack.push('read models', () => stop(projectionWorker, stopMs));
+      await start(projectionWorker, target, plan.connections.projections, ports);
       const running = readSide.projections.map((projection) => ({
         name: projection.name,
         async status() {
-          const asking = ofReadModels.worker.status(projection.name).catch(() => undefined);
-          const told = (await settlesWithin(patienceMs, asking, clock)) ? await asking : undefined;
-          return told ?? readProjectionStatus(readSide.database, ports.log, projection);
+          const request = projectionWorker.worker.status(projection.name).catch(() => undefined);
+          const reported = (await settlesWithin(workerTimeoutMs, request, clock)) ? await request : undefined;
+          return reported ?? readProjectionStatus(readSide.database, ports.log, projection);
         },
       }));
-      return { ...readSide, running, caughtUp: tellAwaited(readSide.caughtUp, { transport: ports.bareTransport, clock }) };
+      return { ...readSide, running, caughtUp: publishAwaited(readSide.caughtUp, { transport: ports.bareTransport, clock }) };
     },
 
-    /** Resolves when all of them listen. */
+    /** Resolves when all gateways are listening. */
     async startGateways(target: DatabaseTarget, node: NodeService, ports: Ports): Promise<{ readonly url: string } | undefined> {
       await Promise.all(gateways.map(({ loaded }) => loaded));
       stack.push('gateways', () => Promise.all(gateways.map((each) => stop(each, config.stopDelayMs + stopMs))));

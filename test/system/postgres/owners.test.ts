@@ -59,7 +59,7 @@ it('is not ready while it may not read its tables, and names the right that it l
   const logged: unknown[] = [];
   const logger = { ...silentLogger, error: (details: unknown) => void logged.push(details) } as Logger;
   const readSide = { database: own, positions: readModel, caughtUp, projections, running: [] };
-  const ready = createReadiness({ log, logger, clock: systemClock, transport: { connected: () => true }, readSide, logEnd: undefined });
+  const ready = createReadiness({ log, logger, clock: systemClock, transport: { connected: () => true }, readSide, lossGuard: undefined });
   expect(await ready()).toMatchObject({ ready: true });
 
   await admin.query({ text: 'alter schema network5 owner to starling; alter table network5.posts owner to starling' });
