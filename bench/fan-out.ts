@@ -2,7 +2,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { WebSocketServer } from 'ws';
-import { startPushingSystem } from '../test/integration/live/pushing-system.ts';
+import { startSubscriptionSystem } from '../test/integration/live/subscription-system.ts';
 import { startTestPostgres } from '../test/support/postgres.ts';
 import { eventually } from '../test/support/wait-for.ts';
 import { startChild } from './calls.ts';
@@ -30,7 +30,7 @@ const fields = (author: string) => `subscription { homeTimeline { cursor node { 
 
 /** Measures the delivery of one user's posts to all followers. Each follower has a socket in another process. */
 export async function measureFanOut(options: FanOutOptions): Promise<readonly FanOutRound[]> {
-  const system = await startPushingSystem(await startTestPostgres({ asInstalled: true }));
+  const system = await startSubscriptionSystem(await startTestPostgres({ asInstalled: true }));
   const stops: (() => Promise<unknown>)[] = [() => system.stop()];
   try {
     options.progress?.('registering followers');
@@ -40,7 +40,7 @@ export async function measureFanOut(options: FanOutOptions): Promise<readonly Fa
       await system.register(handle);
       await system.follow(handle, 'star');
     }
-    await system.caught();
+    await system.waitForReadModel();
     // The benchmark's clients do not respond to pings.
     const gateway = await system.startGateway(0, { pingMs: 3_600_000 });
 

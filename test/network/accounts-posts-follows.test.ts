@@ -128,7 +128,7 @@ describe('register', () => {
       '"commandId" must have 1 to 100 printable characters.',
     ],
   ])('rejects %s', async (_, input, message) => {
-    const response = await system.ask(registerDocument, { input });
+    const response = await system.request(registerDocument, { input });
     expect(response.errors.map((error) => [error.extensions?.code, error.message])).toEqual([['BAD_USER_INPUT', message]]);
     expect((await system.gql('{ user(handle: "longy") { id } }')).user).toBeNull();
   });
@@ -166,7 +166,7 @@ describe('login', () => {
 
   test('accepts a handle with padding or a leading @, and rate limits all spellings together', async () => {
     await system.register('phoned');
-    const logIn = async (handle: string, password = 'correct horse') => system.ask(loginDocument, { input: { handle, password } });
+    const logIn = async (handle: string, password = 'correct horse') => system.request(loginDocument, { input: { handle, password } });
     const spellings = ['phoned ', ' Phoned', '@phoned', '\u2068@phoned\u2069', '\u00a0phoned\u200b', 'phoned\n'];
     for (const handle of spellings) expect((await logIn(handle)).data.login.user).toEqual({ handle: 'phoned' });
     for (const handle of ['pho ned', '@@phoned', 'phoned@']) expect((await logIn(handle)).data.login.user).toBeNull();
@@ -176,7 +176,7 @@ describe('login', () => {
 
   test('accepts 150 concurrent logins from one IP address without locking anyone out', { timeout: 120_000 }, async () => {
     await system.register('teacher');
-    const logIn = () => system.ask(loginDocument, { input: { handle: 'teacher', password: 'correct horse' } });
+    const logIn = () => system.request(loginDocument, { input: { handle: 'teacher', password: 'correct horse' } });
     const responses = await Promise.all(Array.from({ length: 150 }, logIn));
     expect(responses.filter(({ data }) => data?.login.token === undefined)).toEqual([]);
     expect((await logIn()).data.login.token).toMatch(/^st_/);
@@ -209,7 +209,7 @@ describe('login', () => {
     const wrong = { ...input, password: 'wrong horse' };
     for (let time = 0; time < 10; time++)
       expect((await system.gql(loginDocument, { input: wrong })).login.userErrors[0].code).toBe('wrong-credentials');
-    const rejected = await system.ask(loginDocument, { input });
+    const rejected = await system.request(loginDocument, { input });
     expect(rejected.errors).toEqual([
       {
         message: 'Too many attempts. Try again later.',
@@ -236,7 +236,7 @@ test('guessing a password by retrying a registration counts toward the login rat
     [registerDocument, input],
     [loginDocument, { handle: 'guessed', password: 'correct horse' }],
   ] as const)
-    expect((await system.ask(document, { input: credentials })).errors).toMatchObject([{ extensions: { code: 'RATE_LIMITED' } }]);
+    expect((await system.request(document, { input: credentials })).errors).toMatchObject([{ extensions: { code: 'RATE_LIMITED' } }]);
 });
 
 test('a login that fails because the server is overloaded does not count toward the rate limit', async () => {
@@ -312,7 +312,7 @@ describe('a session', () => {
     const other = (await system.gql(loginDocument, { input: { handle: 'leaver', password: 'correct horse' } })).login.token;
     expect((await system.gql('{ viewer { handle } }', {}, token)).viewer.handle).toBe('leaver');
     expect((await system.gql('mutation { logout { userErrors { code } } }', {}, token)).logout).toEqual({ userErrors: [] });
-    const after = await system.ask('{ viewer { handle } }', {}, token);
+    const after = await system.request('{ viewer { handle } }', {}, token);
     expect(after).toEqual({
       status: 401,
       data: null,
@@ -337,7 +337,7 @@ describe('a session', () => {
       'mutation { ...a } fragment a on Mutation { login(input: { handle: "returner", password: "correct horse" }) { token } }',
       '{ publicTimeline { edges { cursor } } }',
     ]) {
-      expect(await system.ask(query, {}, token)).toMatchObject({
+      expect(await system.request(query, {}, token)).toMatchObject({
         status: 401,
         data: null,
         errors: [{ extensions: { code: 'UNAUTHENTICATED' } }],
@@ -371,7 +371,7 @@ describe('a session', () => {
       "' or 1=1 --",
       `${token} ${token}`,
     ]) {
-      expect((await system.ask('{ viewer { handle } }', {}, invalidToken)).errors.map((error) => error.extensions?.code)).toEqual([
+      expect((await system.request('{ viewer { handle } }', {}, invalidToken)).errors.map((error) => error.extensions?.code)).toEqual([
         'UNAUTHENTICATED',
       ]);
     }
@@ -379,7 +379,7 @@ describe('a session', () => {
       text: 'update starling.sessions set expires_at = 1 where token_hash = sha256($1::bytea)',
       values: [Buffer.from(token)],
     });
-    expect((await system.ask('{ viewer { handle } }', {}, token)).status).toBe(401);
+    expect((await system.request('{ viewer { handle } }', {}, token)).status).toBe(401);
     const [stored] = await system.database.query<{ found: string }>({
       text: `select count(*) as found from starling.sessions s where s::text like '%' || $1 || '%'`,
       values: [token.slice(3)],
@@ -394,7 +394,7 @@ describe('a session', () => {
       '{ homeTimeline { edges { cursor } } }',
       'mutation { createPost(input: { text: "x" }) { position } }',
     ]) {
-      const { errors } = await system.ask(query, {}, token);
+      const { errors } = await system.request(query, {}, token);
       expect(errors.map((error) => error.extensions?.code)).toEqual(['UNAUTHENTICATED']);
     }
   });
@@ -446,14 +446,14 @@ describe('posting', () => {
 
   test('rejects NUL and unpaired surrogates', async () => {
     for (const text of ['a\0b', 'a\ud800b']) {
-      const { errors, data } = await system.ask(createDocument, { input: { text } }, token);
+      const { errors, data } = await system.request(createDocument, { input: { text } }, token);
       expect(data).toBeNull();
       expect(errors[0]).toMatchObject({ path: ['createPost'], extensions: { code: 'BAD_USER_INPUT' } });
     }
   });
 
   test('rejects a one-megabyte request before parsing it', async () => {
-    const response = await system.ask(createDocument, { input: { text: 'x'.repeat(1_000_000) } }, token);
+    const response = await system.request(createDocument, { input: { text: 'x'.repeat(1_000_000) } }, token);
     expect(response).toEqual({
       status: 413,
       data: null,
@@ -512,7 +512,7 @@ describe('posting', () => {
   });
 
   test('requires a login', async () => {
-    const { errors, status, data } = await system.ask(createDocument, { input: { text: 'anonymous' } });
+    const { errors, status, data } = await system.request(createDocument, { input: { text: 'anonymous' } });
     expect({ status, data, errors }).toEqual({
       status: 200,
       data: null,

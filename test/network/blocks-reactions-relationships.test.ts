@@ -306,7 +306,7 @@ test('a post has a content warning, language, visibility, hashtags and mentions'
   expect(timelines['hashtagTimeline'].edges).toEqual([{ node: { id: public_ } }]);
   expect(timelines['publicTimeline'].edges.filter((edge: Data) => edge.node.visibility === 'UNLISTED')).toEqual([]);
   for (const wrong of [{ contentWarning: ' ' }, { language: 'no such language' }, { contentWarning: 'w'.repeat(501) }]) {
-    const { errors } = await system.ask(
+    const { errors } = await system.request(
       'mutation ($input: CreatePostInput!) { createPost(input: $input) { commandId } }',
       { input: { text: 'x', ...wrong } },
       ada.token,
@@ -369,6 +369,6 @@ test('an anonymous viewer can read public posts, but cannot write or read privat
     `mutation { like(input: { id: "${id}" }) { commandId } }`,
     'mutation { block(input: { handle: "ada10" }) { commandId } }',
   ]) {
-    expect((await system.ask(query)).errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
+    expect((await system.request(query)).errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
   }
 });

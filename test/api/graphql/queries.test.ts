@@ -29,7 +29,7 @@ const homeDocument = `query ($first: Int, $after: String, $last: Int, $before: S
   homeTimeline(first: $first, after: $after, last: $last, before: $before, atLeast: $atLeast) { ${page} } }`;
 const home = async (variables: object = {}): Promise<Page> => (await system.gql(homeDocument, variables, reader.token)).homeTimeline;
 const texts = (shown: Page) => shown.edges.map(({ node }) => node.text);
-const codes = (answer: Awaited<ReturnType<System['ask']>>) => answer.errors.map((error) => error.extensions?.code);
+const codes = (answer: Awaited<ReturnType<System['request']>>) => answer.errors.map((error) => error.extensions?.code);
 
 beforeAll(async () => {
   system = await startSystem();
@@ -118,7 +118,7 @@ describe('the home timeline', () => {
     [{ last: 101 }, '"last" must be from 0 to 100, not 101.'],
     [{ first: 1, last: 1 }, 'Use either "first" or "last", not both.'],
   ])('refuses %o', async (variables, message) => {
-    const answer = await system.ask(homeDocument, variables, reader.token);
+    const answer = await system.request(homeDocument, variables, reader.token);
     expect(answer.errors).toMatchObject([{ message, path: ['homeTimeline'], extensions: { code: 'BAD_USER_INPUT' } }]);
   });
 
@@ -133,14 +133,14 @@ describe('the home timeline', () => {
     const own = (await home({ first: 1 })).pageInfo.endCursor;
     const altered = own.slice(0, 30) + (own[30] === 'A' ? 'B' : 'A') + own.slice(31);
     for (const after of [publicTimeline.edges[0].cursor, user.posts.edges[0].cursor, altered, own.slice(0, -1), '', 'nonsense', latest]) {
-      expect(codes(await system.ask(homeDocument, { after }, reader.token))).toEqual(['CURSOR_INVALID']);
-      expect(codes(await system.ask(homeDocument, { before: after }, reader.token))).toEqual(['CURSOR_INVALID']);
+      expect(codes(await system.request(homeDocument, { after }, reader.token))).toEqual(['CURSOR_INVALID']);
+      expect(codes(await system.request(homeDocument, { before: after }, reader.token))).toEqual(['CURSOR_INVALID']);
     }
   });
 
   test('is for who is signed in', async () => {
     for (let time = 0; time < 5; time++) {
-      expect(await system.ask('{ homeTimeline { edges { cursor } } viewer { id } }')).toMatchObject({
+      expect(await system.request('{ homeTimeline { edges { cursor } } viewer { id } }')).toMatchObject({
         status: 200,
         data: null,
         errors: [{ path: ['homeTimeline'], locations: [{ line: 1, column: 3 }], extensions: { code: 'UNAUTHENTICATED' } }],
@@ -181,7 +181,7 @@ describe('atLeast', () => {
   test('from the future is answered after a bounded wait', async () => {
     const position = parsePosition(latest)!;
     const begin = performance.now();
-    const answer = await system.ask(document, { atLeast: formatPosition({ ...position, commit: position.commit + 1_000_000 }) });
+    const answer = await system.request(document, { atLeast: formatPosition({ ...position, commit: position.commit + 1_000_000 }) });
     expect(answer).toMatchObject({
       status: 200,
       data: null,
@@ -198,13 +198,13 @@ describe('atLeast', () => {
 
   test('of another log is refused, and nonsense too', async () => {
     const other = formatPosition({ ...parsePosition(latest)!, logId: newLogId(systemRandom) });
-    expect(codes(await system.ask(document, { atLeast: other }))).toEqual(['CURSOR_INVALID']);
+    expect(codes(await system.request(document, { atLeast: other }))).toEqual(['CURSOR_INVALID']);
     for (const atLeast of ['', 'nonsense', latest.slice(0, -1), `${latest}A`, 7, {}]) {
-      const answer = await system.ask(document, { atLeast });
+      const answer = await system.request(document, { atLeast });
       expect(answer.status).toBe(400);
       expect(codes(answer)).toEqual(['BAD_USER_INPUT']);
     }
-    expect(codes(await system.ask('{ publicTimeline(atLeast: "nonsense") { pageInfo { position } } }'))).toEqual(['BAD_USER_INPUT']);
+    expect(codes(await system.request('{ publicTimeline(atLeast: "nonsense") { pageInfo { position } } }'))).toEqual(['BAD_USER_INPUT']);
   });
 });
 
@@ -388,9 +388,9 @@ test.each([
   const { id } = await system.createPost(reader.token, 'a question');
   const answer = 'mutation ($id: ID!) { createPost(input: { text: "an answer", inReplyTo: $id }) { post { id } } }';
   await system.gql(answer, { id }, reader.token);
-  const answers: Awaited<ReturnType<System['ask']>>[] = [];
+  const answers: Awaited<ReturnType<System['request']>>[] = [];
   const unheard = await unheardFailures(async () => {
-    for (let time = 0; time < 4; time += 1) answers.push(await system.ask(query, variables));
+    for (let time = 0; time < 4; time += 1) answers.push(await system.request(query, variables));
   });
   expect(unheard).toEqual([]);
   for (const refused of answers) expect([refused.data, codes(refused)[0]]).toEqual([null, 'BAD_USER_INPUT']);

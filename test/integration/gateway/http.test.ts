@@ -259,7 +259,7 @@ describe('limits', () => {
     const query = `query ($handle: String!) { home: homeTimeline(first: -1) { edges { cursor } }
       ${Array.from({ length: 25 }, (_, index) => `a${index}: user(handle: $handle) { ...u }`).join(' ')} } fragment u on User { ${user} }`;
     const send = (variables: object) =>
-      system.ask(query.replace('home: homeTimeline(first: -1) { edges { cursor } }', ''), variables, token);
+      system.request(query.replace('home: homeTimeline(first: -1) { edges { cursor } }', ''), variables, token);
     for (let time = 0; time < 4; time++) {
       const { data, errors } = await send({ handle: 'large_asker' });
       expect([errors, Object.keys(data).length, data.a7.handle]).toEqual([[], 25, 'large_asker']);
@@ -267,11 +267,11 @@ describe('limits', () => {
         status: 400,
         errors: [{ message: 'Variable "$handle" of required type "String!" was not provided.' }],
       });
-      expect((await system.ask(query, { handle: 'large_asker' }, token)).errors).toMatchObject([
+      expect((await system.request(query, { handle: 'large_asker' }, token)).errors).toMatchObject([
         { message: '"first" must be from 0 to 100, not -1.', path: ['home'], extensions: { code: 'BAD_USER_INPUT' } },
       ]);
     }
-    const wrong = await system.ask(query.replace('bio', 'salary'), { handle: 'large_asker' }, token);
+    const wrong = await system.request(query.replace('bio', 'salary'), { handle: 'large_asker' }, token);
     expect(wrong).toMatchObject({ status: 400, errors: [{ message: 'Cannot query field "salary" on type "User".' }] });
   });
 });
@@ -291,7 +291,7 @@ describe('a frequent document, once it is compiled', () => {
     `publicTimeline(first: 3) { ${page} edges { cursor node { ${post} } } }`,
   ])('still resolves every field: %s', async (fields) => {
     const { token } = await system.register(`often_${fields.length}`);
-    for (let time = 0; time < compiledAfter + 2; time++) expect((await system.ask(`{ ${fields} }`, {}, token)).errors).toEqual([]);
+    for (let time = 0; time < compiledAfter + 2; time++) expect((await system.request(`{ ${fields} }`, {}, token)).errors).toEqual([]);
   });
 });
 
@@ -328,8 +328,8 @@ describe('a variable with a default', () => {
     const { token } = await system.register('null_giver');
     const query = 'mutation ($text: String = "") { createPost(input: { text: $text }) { userErrors { code } } }';
     for (const _ of often) {
-      expect((await system.ask(query, {}, token)).data).toEqual({ createPost: { userErrors: [{ code: 'post-empty' }] } });
-      expect((await system.ask(query, { text: null }, token)).errors).toMatchObject([{ extensions: { code: 'BAD_USER_INPUT' } }]);
+      expect((await system.request(query, {}, token)).data).toEqual({ createPost: { userErrors: [{ code: 'post-empty' }] } });
+      expect((await system.request(query, { text: null }, token)).errors).toMatchObject([{ extensions: { code: 'BAD_USER_INPUT' } }]);
     }
   });
 });

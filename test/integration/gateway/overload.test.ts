@@ -15,10 +15,10 @@ let system: System;
 beforeAll(async () => (system = await startSystem()));
 afterAll(() => system?.stop());
 
-/** How long each look at a user holds a connection to PostgreSQL. That alone bounds how many can be answered, on every machine. */
+/** How long each user lookup holds a PostgreSQL connection. This fixes the maximum throughput, regardless of the machine. */
 const heldMs = 200;
-const mostPerSecond = (databasePoolSize * 1_000) / heldMs;
-/** A request that has begun takes up to a second more here. The rest is for a machine that is busy with other tests. */
+const capacityPerSecond = (databasePoolSize * 1_000) / heldMs;
+/** A request can take up to a second after it leaves the queue. The remainder allows for a busy machine. */
 const patienceMs = limits.requestWaitMs + 2_000;
 
 async function startSlowGateway() {
@@ -46,13 +46,13 @@ test('at three times the capacity of the database, the gateway sheds load and ke
   const seconds = 8;
   const { answered, refused, gaveUp } = await sendImpatiently(`${url}/graphql`, {
     body,
-    perSecond: 3 * mostPerSecond,
+    perSecond: 3 * capacityPerSecond,
     forMs: seconds * 1_000,
     patienceMs,
   });
   expect(answered).toBeGreaterThan(0);
   expect(refused).toBeGreaterThan(0);
-  expectTiming(answered).toBeGreaterThan(0.75 * seconds * mostPerSecond);
+  expectTiming(answered).toBeGreaterThan(0.75 * seconds * capacityPerSecond);
   expectTiming(refused).toBeGreaterThan(gaveUp);
   await gateway.close();
 });

@@ -49,7 +49,7 @@ afterEach(async () => {
   await databases[1]?.close();
 });
 
-const lookUps = () => statements.filter((name) => name === 'find-session').length;
+const lookupCount = () => statements.filter((name) => name === 'find-session').length;
 
 const opened: ReturnType<typeof createPostgresSessions>[] = [];
 function openSessions(on: Database, clock: Clock = systemClock) {
@@ -65,27 +65,27 @@ function openSessions(on: Database, clock: Clock = systemClock) {
   return sessions;
 }
 
-/** Until finding the token costs no statement: the feed is fresh, and the session remembered. */
-async function remembered(sessions: ReturnType<typeof createPostgresSessions>, token: string) {
+/** Waits until the session is served from the cache, without a query. */
+async function waitUntilCached(sessions: ReturnType<typeof createPostgresSessions>, token: string) {
   await eventually(async () => {
-    const before = lookUps();
-    return (await sessions.find(token)) !== null && lookUps() === before;
-  }, 'a token that is found without a look-up');
+    const before = lookupCount();
+    return (await sessions.find(token)) !== null && lookupCount() === before;
+  }, 'the session is cached');
 }
 
-/** Watches for the end of a session, and waits until it was looked at once: from here on only news tell of its end, or their being cut. */
+/** Watches a session and waits for its initial check. After that, only a notification or a reconnect can reveal that it has ended. */
 async function watch(sessions: ReturnType<typeof createPostgresSessions>, session: SignedIn, onEnd: () => void) {
   const from = statements.length;
   const stop = sessions.onEnd(session, onEnd);
   await eventually(() => {
     const check = statements.indexOf('check-sessions', from);
     return check >= 0 && statements.includes('session-beat', check);
-  }, 'a beat after the look at the watched sessions');
+  }, 'a heartbeat after the check of the watched sessions');
   return stop;
 }
 
-/** Ends sessions behind the back of the feeds, and cuts the connection on which the news of it would have come. */
-async function cutNews(...ended: readonly SignedIn[]) {
+/** Deletes sessions without sending a notification, and terminates the LISTEN connection. */
+async function deleteAndDisconnect(...ended: readonly SignedIn[]) {
   const database = databases[0]!;
   const hashes = ended.map(({ sessionId }) => Buffer.from(sessionId, 'base64url'));
   await database.query({ text: 'delete from starling.sessions where token_hash = any($1)', values: [hashes] });
@@ -95,58 +95,58 @@ async function cutNews(...ended: readonly SignedIn[]) {
   expect(cut).toHaveLength(1);
 }
 
-/** A database whose first look-up of a session has found its row, and answers when it is let go. */
-function holdFirstLookUp(database: Database) {
+/** Wraps the database so that the first session lookup reads its row, but does not return until `release` is called. */
+function holdFirstLookup(database: Database) {
   let release: () => void = () => undefined;
   const held = new Promise<void>((resolve) => (release = resolve));
-  let asked = false;
+  let requested = false;
   const slow: Database = {
     ...database,
     query: async <Row extends object>(statement: Parameters<Database['query']>[0]) => {
       const rows = await database.query<Row>(statement);
-      if (statement.name === 'find-session' && !asked) {
-        asked = true;
+      if (statement.name === 'find-session' && !requested) {
+        requested = true;
         await held;
       }
       return rows;
     },
   };
-  return { slow, release, onItsWay: () => asked };
+  return { slow, release, isInFlight: () => requested };
 }
 
 describe('sessions on several gateways', () => {
-  test('are found on each, and mostly without a statement', async () => {
+  test('are valid on every gateway, and are cached', async () => {
     const [here, there] = [openSessions(databases[0]!), openSessions(databases[1]!)];
     const { token, session } = await here.open(userId);
     expect(await there.find(token)).toMatchObject(session);
     expect(session.expiresAt - Date.now()).toBeGreaterThan(limits.sessionMs - 60_000);
-    await remembered(there, token);
+    await waitUntilCached(there, token);
     expect(await there.find(token)).toMatchObject(session);
   });
 
-  test('that are asked for together cost one statement', async () => {
+  test('are loaded in a batch when looked up concurrently', async () => {
     const sessions = openSessions(databases[0]!);
     const all = await Promise.all(Array.from({ length: 50 }, async () => sessions.open(userId)));
-    // Each in a turn of its own, as requests come.
-    const asked = all.map(
+    // Each lookup starts in its own macrotask, as it would for separate requests.
+    const requested = all.map(
       ({ token }) => new Promise<SignedIn | null>((resolve, reject) => setImmediate(() => void sessions.find(token).then(resolve, reject))),
     );
-    expect((await Promise.all(asked)).map((found) => found?.sessionId)).toEqual(all.map(({ session }) => session.sessionId));
-    expect(lookUps()).toBeLessThanOrEqual(2);
+    expect((await Promise.all(requested)).map((found) => found?.sessionId)).toEqual(all.map(({ session }) => session.sessionId));
+    expect(lookupCount()).toBeLessThanOrEqual(2);
   });
 
-  test('have tokens that nobody can guess', async () => {
+  test('have random tokens of at least 256 bits', async () => {
     const sessions = openSessions(databases[0]!);
     const tokens = await Promise.all(Array.from({ length: 50 }, async () => (await sessions.open(userId)).token));
     expect(new Set(tokens.map((token) => token.slice(0, 12))).size).toBe(50);
     for (const token of tokens) expect(Buffer.from(token.slice('st_'.length), 'base64url').length).toBeGreaterThanOrEqual(32);
   });
 
-  test('end on all of them', async () => {
+  test('end on every gateway when ended on one', async () => {
     const [here, there] = [openSessions(databases[0]!), openSessions(databases[1]!)];
     for (let round = 0; round < 5; round++) {
       const { token, session } = await here.open(userId);
-      await remembered(there, token);
+      await waitUntilCached(there, token);
       const closed = new Promise<void>((resolve) => void there.onEnd(session, resolve));
       const begin = performance.now();
       await here.end(session.sessionId);
@@ -157,10 +157,10 @@ describe('sessions on several gateways', () => {
     }
   });
 
-  test('end together for one user, but the one to keep', async () => {
+  test('can all be ended for one user, except the current one', async () => {
     const [here, there] = [openSessions(databases[0]!), openSessions(databases[1]!)];
     const [kept, ended, other] = [await here.open(userId), await here.open(userId), await here.open(randomUUID() as UserId)];
-    for (const { token } of [kept, ended, other]) await remembered(there, token);
+    for (const { token } of [kept, ended, other]) await waitUntilCached(there, token);
     const closed = new Promise<void>((resolve) => void there.onEnd(ended.session, resolve));
     await here.endAll(userId, { logId: logId, commit: 9, index: 0 }, kept.session.sessionId);
     await closed;
@@ -171,32 +171,32 @@ describe('sessions on several gateways', () => {
     ]);
   });
 
-  test('are looked up again when the news are interrupted, so that an end is not missed', async () => {
+  test('are rechecked after the LISTEN connection is lost', async () => {
     const [here, there] = [openSessions(databases[0]!), openSessions(databases[1]!)];
     const kept = await here.open(userId);
     const ended = await here.open(userId);
-    await remembered(there, kept.token);
-    await remembered(there, ended.token);
+    await waitUntilCached(there, kept.token);
+    await waitUntilCached(there, ended.token);
     const calls: string[] = [];
     await watch(there, kept.session, () => calls.push('kept'));
     await watch(there, ended.session, () => calls.push('ended'));
-    await cutNews(ended.session);
-    await eventually(() => calls.length > 0, 'the end of the session is found out');
+    await deleteAndDisconnect(ended.session);
+    await eventually(() => calls.length > 0, 'the ended session is detected');
     expect(calls).toEqual(['ended']);
     expect(await there.find(ended.token)).toBeNull();
     expect(await there.find(kept.token)).toMatchObject(kept.session);
   });
 
-  test('that end while they are looked up are not remembered', async () => {
-    const { slow, onItsWay, release } = holdFirstLookUp(databases[1]!);
+  test('are not cached if they end during the lookup', async () => {
+    const { slow, isInFlight, release } = holdFirstLookup(databases[1]!);
     const [here, there] = [openSessions(databases[0]!), openSessions(slow)];
     const other = await here.open(userId);
     const stopWatching = there.onEnd(other.session, () => undefined);
     const { token, session } = await here.open(userId);
     const finding = there.find(token);
-    await eventually(onItsWay, 'the row is on its way');
+    await eventually(isInFlight, 'the lookup is in flight');
     await here.end(session.sessionId);
-    // Whatever was sent before another end has come when that other end is known.
+    // Notifications arrive in order, so once this one has arrived, the earlier one has too.
     const known = new Promise<void>((resolve) => void there.onEnd(other.session, resolve));
     await here.end(other.session.sessionId);
     await known;
@@ -206,22 +206,22 @@ describe('sessions on several gateways', () => {
     stopWatching();
   });
 
-  test('that end, unheard, while they are looked up are not remembered either', async () => {
-    const { slow, onItsWay, release } = holdFirstLookUp(databases[1]!);
+  test('are not cached if they end during the lookup and the notification is lost', async () => {
+    const { slow, isInFlight, release } = holdFirstLookup(databases[1]!);
     const [here, there] = [openSessions(databases[0]!), openSessions(slow)];
     const [watched, ended] = [await here.open(userId), await here.open(userId)];
     let noticed = false;
     await watch(there, watched.session, () => (noticed = true));
     const finding = there.find(ended.token);
-    await eventually(onItsWay, 'the row is on its way');
-    await cutNews(watched.session, ended.session);
-    await eventually(() => noticed, 'the end of the watched session is found out');
+    await eventually(isInFlight, 'the lookup is in flight');
+    await deleteAndDisconnect(watched.session, ended.session);
+    await eventually(() => noticed, 'the end of the watched session is detected');
     release();
     await finding;
     expect(await there.find(ended.token)).toBeNull();
   });
 
-  test('end by themselves when their time is over, also for who watches', async () => {
+  test('expire and notify their listeners', async () => {
     let ahead = 0;
     const clock: Clock = { ...systemClock, now: () => systemClock.now() + ahead };
     const sessions = openSessions(databases[0]!, clock);
@@ -233,7 +233,7 @@ describe('sessions on several gateways', () => {
     await ended;
   });
 
-  test('are there again when a clock that was a month ahead is put right, and are deleted long after they end', async () => {
+  test('survive a clock that was a month ahead, because they are deleted only long after they expire', async () => {
     const { token } = await openSessions(databases[0]!).open(userId);
     const startLater = async (ms: number) => {
       const sessions = openSessions(databases[0]!, { ...systemClock, now: () => systemClock.now() + ms });
@@ -248,14 +248,14 @@ describe('sessions on several gateways', () => {
     expect(await openSessions(databases[0]!).find(token)).toBeNull();
   });
 
-  test('that ended before they are watched are told at once', async () => {
+  test('notify a listener that is added after they have ended', async () => {
     const [here, there] = [openSessions(databases[0]!), openSessions(databases[1]!)];
     const { session } = await here.open(userId);
     await here.end(session.sessionId);
     await new Promise<void>((resolve) => void there.onEnd(session, resolve));
   });
 
-  test('stop calling who no longer watches', async () => {
+  test('do not notify removed listeners', async () => {
     const sessions = openSessions(databases[0]!);
     const { session } = await sessions.open(userId);
     const calls: string[] = [];
@@ -267,38 +267,38 @@ describe('sessions on several gateways', () => {
     expect(calls).toEqual(['stayed']);
   });
 
-  test('are not found for what is no token, without a statement', async () => {
+  test('are not queried for malformed tokens', async () => {
     const sessions = openSessions(databases[0]!);
     for (const token of ['', 'st_', `st_${'A'.repeat(42)}`, `st_${'A'.repeat(44)}`, `xx_${'A'.repeat(43)}`, `st_${'é'.repeat(43)}`]) {
       expect(await sessions.find(token)).toBeNull();
     }
-    expect(lookUps()).toBe(0);
+    expect(lookupCount()).toBe(0);
   });
 });
 
-describe('attempts', () => {
+describe('login attempts', () => {
   const attempts = (on: Database, clock: Clock = systemClock) =>
     createPostgresAttemptLimits({ database: on, clock, namespace: 'a namespace' });
-  const refused = { allowed: false, retryAfterMs: expect.any(Number) };
+  const rateLimited = { allowed: false, retryAfterMs: expect.any(Number) };
 
-  test('are counted over all gateways', async () => {
+  test('are counted across all gateways', async () => {
     const [here, there] = [attempts(databases[0]!), attempts(databases[1]!)];
     for (let time = 0; time < limits.logInAttemptsPerHandleMax; time++) {
       expect(await (time % 2 === 0 ? here : there).logIn('ada', '192.0.2.1')).toEqual({ allowed: true });
     }
-    expect(await here.logIn('ada', '192.0.2.1')).toEqual(refused);
-    expect(await there.logIn('ada', '::ffff:192.0.2.1')).toEqual(refused);
+    expect(await here.logIn('ada', '192.0.2.1')).toEqual(rateLimited);
+    expect(await there.logIn('ada', '::ffff:192.0.2.1')).toEqual(rateLimited);
     expect(await there.logIn('ada', '192.0.2.2')).toEqual({ allowed: true });
     expect(await there.logIn('bea', '192.0.2.1')).toEqual({ allowed: true });
   });
 
-  test('at once are counted each', async () => {
+  test('are all counted when concurrent', async () => {
     const both = [attempts(databases[0]!), attempts(databases[1]!)];
     const outcomes = await Promise.all(Array.from({ length: 40 }, (_, index) => both[index % 2]!.logIn('ada', '192.0.2.1')));
     expect(outcomes.filter(({ allowed }) => allowed)).toHaveLength(limits.logInAttemptsPerHandleMax);
   });
 
-  test('that are refused count nowhere, so that those that succeed make room at once', async () => {
+  test('are not counted when rate limited, so successful logins free the limit immediately', async () => {
     const here = attempts(databases[0]!);
     const outcomes = await Promise.all(
       Array.from({ length: limits.logInAttemptsPerAddressMax + 50 }, async (_, number) => here.logIn(`user${number}`, '192.0.2.1')),
@@ -310,32 +310,32 @@ describe('attempts', () => {
     expect(rows).toEqual([]);
   });
 
-  test('of one address cannot lock anybody out elsewhere', async () => {
+  test('from one IP address cannot lock the user out at another', async () => {
     const here = attempts(databases[0]!);
     for (let time = 0; time < 3 * limits.logInAttemptsPerHandleAnywhereMax; time++) await here.logIn('ada', '192.0.2.66');
     expect(await here.logIn('ada', '192.0.2.1')).toEqual({ allowed: true });
   });
 
-  test('of one address at many handles end too', async () => {
+  test('from one IP address are limited across handles', async () => {
     const here = attempts(databases[0]!);
     const outcomes: boolean[] = [];
     for (let number = 0; number <= limits.logInAttemptsPerAddressMax; number++)
       outcomes.push((await here.logIn(`user${number}`, '2001:db8::1')).allowed);
     expect(outcomes.indexOf(false)).toBe(limits.logInAttemptsPerAddressMax);
-    expect(await here.logIn('another', '2001:db8::2')).toEqual(refused);
+    expect(await here.logIn('another', '2001:db8::2')).toEqual(rateLimited);
   });
 
-  test('that are refused write nothing, whatever new handles they try', async () => {
+  test('write no rows when rate limited, even for new handles', async () => {
     const here = attempts(databases[0]!);
     for (let number = 0; number < limits.logInAttemptsPerAddressMax; number++) await here.logIn(`user${number}`, '192.0.2.1');
     const rows = () =>
       databases[0]!.query<{ key: Buffer; count: number }>({ text: 'select key, count from starling.log_in_attempts order by key' });
     const before = await rows();
-    for (let number = 0; number < 50; number++) expect(await here.logIn(`other${number}`, '192.0.2.1')).toEqual(refused);
+    for (let number = 0; number < 50; number++) expect(await here.logIn(`other${number}`, '192.0.2.1')).toEqual(rateLimited);
     expect(await rows()).toEqual(before);
   });
 
-  test('that succeed are taken back', async () => {
+  test('do not count when they succeed', async () => {
     const here = attempts(databases[0]!);
     for (let time = 0; time < 3 * limits.logInAttemptsPerAddressMax; time++) {
       expect(await here.logIn('ada', '192.0.2.1')).toEqual({ allowed: true });
@@ -343,7 +343,7 @@ describe('attempts', () => {
     }
   });
 
-  test('may be made again when their window is over', async () => {
+  test('are allowed again after the window ends', async () => {
     let ahead = 0;
     const here = attempts(databases[0]!, { ...systemClock, now: () => systemClock.now() + ahead });
     for (let time = 0; time <= limits.logInAttemptsPerHandleMax; time++) await here.logIn('ada', '192.0.2.1');
@@ -352,18 +352,18 @@ describe('attempts', () => {
     expect(await here.logIn('ada', '192.0.2.1')).toEqual({ allowed: true });
   });
 
-  test('that were counted by a clock that ran ahead lock nobody out once it is put right', async () => {
+  test('recorded while the clock was ahead cause no lockout after it is corrected', async () => {
     let ahead = 8 * 3_600_000;
     const here = attempts(databases[0]!, { ...systemClock, now: () => systemClock.now() + ahead });
     for (let time = 0; time <= limits.logInAttemptsPerHandleMax; time++) await here.logIn('ada', '192.0.2.1');
-    expect(await here.logIn('ada', '192.0.2.1')).toEqual(refused);
+    expect(await here.logIn('ada', '192.0.2.1')).toEqual(rateLimited);
     ahead = 0;
     for (let time = 0; time < limits.logInAttemptsPerHandleMax; time++)
       expect(await here.logIn('ada', '192.0.2.1')).toEqual({ allowed: true });
-    expect(await here.logIn('ada', '192.0.2.1')).toEqual(refused);
+    expect(await here.logIn('ada', '192.0.2.1')).toEqual(rateLimited);
   });
 
-  test('are forgotten when they are old or the operator says so, while a closed registration stays closed', async () => {
+  test('are cleared by expiry or by an operator without reopening registration', async () => {
     const here = attempts(databases[0]!);
     const count = async () => (await databases[0]!.query({ text: 'select from starling.log_in_attempts' })).length;
     await closeRegistration(databases[0]!);
@@ -377,7 +377,7 @@ describe('attempts', () => {
     expect(await here.isRegistrationOpen()).toBe(true);
   });
 
-  test('leave no handle and no address behind', async () => {
+  test('store neither handles nor IP addresses', async () => {
     await attempts(databases[0]!).logIn('ada_lovelace', '192.0.2.1');
     const rows = await databases[0]!.query<{ row: string }>({
       text: `select convert_from(key, 'LATIN1') || attempts::text as row from starling.log_in_attempts attempts`,

@@ -65,7 +65,7 @@ export async function startSystem(
     caughtUp?: (real: CaughtUp) => CaughtUp;
     sessions?: (real: Sessions) => Sessions;
     logTail?: (real: NetworkServices['logTail']) => NetworkServices['logTail'];
-    /** A PostgreSQL that may be killed. */
+    /** Starts a dedicated PostgreSQL that the test can kill. */
     ownPostgres?: boolean;
   } = {},
 ) {
@@ -100,7 +100,7 @@ export async function startSystem(
     eventLog: 'memory',
     projections: () => readProjectionStatuses(database, log, projections),
   };
-  // Its own reads of new posts do not count.
+  // The timeline index loads new posts through the uncounted database.
   const { homeTimeline, publicTimeline, userTimelines } = createTimelineReads(counted, log.id);
   const pages = { ...createTimelineReads(database, log.id), homeTimeline, publicTimeline, userTimelines };
   const mutedWords = new MutedWords(database, ports.clock);
@@ -122,7 +122,7 @@ export async function startSystem(
     mutedWords,
     popular: new PopularityCache(database, systemClock),
     timelinePages: timelines.timelinePages,
-    // Nobody subscribes here.
+    // These tests use no subscriptions.
     liveFeed: {} as LiveFeed,
     liveUpdates: {} as never,
     postWatchers: {} as never,
@@ -162,13 +162,12 @@ export async function startSystem(
     postgres,
     services,
     gateway,
-    /** Names of the statements that the gateway has sent since the last look; beats of the session feed left out. */
+    /** Returns the names of the statements sent since the last call, except the session feed's background queries. */
     takeStatements: () => statements.splice(0).filter((name) => name !== 'session-beat' && name !== 'check-sessions'),
     gql: (query: string, variables?: object, token?: string) => gql(url, query, variables, token),
-    ask: (query: string, variables?: object, token?: string) => gqlAnswer(url, query, variables, token),
-    /** From then on nobody applies events. */
+    request: (query: string, variables?: object, token?: string) => gqlAnswer(url, query, variables, token),
     stopProjections: () => Promise.all(running.map((projection) => projection.stop())),
-    /** A raw request, for what no client would send. */
+    /** Sends a raw request, for testing malformed input. */
     post: async (body: string | Buffer, headers: Record<string, string> = { 'content-type': 'application/json' }) => {
       const response = await fetch(`${url}/graphql`, { method: 'POST', headers, body: new Uint8Array(Buffer.from(body)) });
       return { status: response.status, body: await response.json(), headers: response.headers };
@@ -178,7 +177,7 @@ export async function startSystem(
       const { register } = await gql(url, document, { input: { handle, password } });
       return { token: register.token as string, id: register.user.id as string, position: register.position as string };
     },
-    /** As `starling user create` does it. */
+    /** Creates the account in the same way as `starling user create`. */
     async createOperator() {
       const password = 'correct horse';
       const command = { type: 'RegisterUser', handle: operator, name: operator, passwordHash: await hashPassword(password) } as const;
@@ -209,18 +208,18 @@ export async function startSystem(
 }
 
 function countStatements(database: Database, statements: string[]): Database {
-  const note = (statement: Statement) => statements.push(statement.name ?? statement.text);
+  const record = (statement: Statement) => statements.push(statement.name ?? statement.text);
   return {
     ...database,
     query: (statement) => {
-      note(statement);
+      record(statement);
       return database.query(statement);
     },
     transaction: (settings, work) =>
       database.transaction(settings, (session) =>
         work({
           query: (statement) => {
-            note(statement);
+            record(statement);
             return session.query(statement);
           },
         }),

@@ -28,15 +28,15 @@ afterAll(async () => {
   await system?.stop();
 });
 
-const ask = (path: string, init: RequestInit = {}, origin = 'https://app.example.org') =>
+const request = (path: string, init: RequestInit = {}, origin = 'https://app.example.org') =>
   fetch(`${url}${path}`, { method: 'POST', ...init, headers: { 'content-type': 'application/json', origin, ...init.headers } });
 
-describe('a web page of an allowed origin', () => {
-  test('may send what browsers ask about first', async () => {
-    const asked = { 'access-control-request-method': 'POST', 'access-control-request-headers': 'authorization,content-type' };
-    const answer = await fetch(`${url}/graphql`, { method: 'OPTIONS', headers: { origin: 'https://app.example.org', ...asked } });
-    expect(answer.status).toBe(204);
-    expect(Object.fromEntries(answer.headers)).toMatchObject({
+describe('a web page from an allowed origin', () => {
+  test('passes the CORS preflight', async () => {
+    const preflight = { 'access-control-request-method': 'POST', 'access-control-request-headers': 'authorization,content-type' };
+    const response = await fetch(`${url}/graphql`, { method: 'OPTIONS', headers: { origin: 'https://app.example.org', ...preflight } });
+    expect(response.status).toBe(204);
+    expect(Object.fromEntries(response.headers)).toMatchObject({
       'access-control-allow-origin': 'https://app.example.org',
       'access-control-allow-methods': 'GET, POST, DELETE',
       'access-control-allow-headers': 'authorization,content-type',
@@ -45,26 +45,26 @@ describe('a web page of an allowed origin', () => {
   });
 
   test.each([
-    ['an answer', 200, '/graphql', { body: '{"query":"{ viewer { id } }"}' }],
-    ['a wrong document', 400, '/graphql', { body: '{"query":"{ nothing }"}' }],
-    ['a wrong token', 401, '/graphql', { body: '{"query":"{ viewer { id } }"}', headers: { authorization: 'Bearer nothing' } }],
-    ['too large a body', 413, '/graphql', { body: 'x'.repeat(limits.bodyBytesMax + 1) }],
-    ['another media type', 415, '/graphql', { body: 'x', headers: { 'content-type': 'text/plain' } }],
-    ['another path', 404, '/grapql', { body: '{}' }],
+    ['a valid query', 200, '/graphql', { body: '{"query":"{ viewer { id } }"}' }],
+    ['an invalid document', 400, '/graphql', { body: '{"query":"{ nothing }"}' }],
+    ['an invalid token', 401, '/graphql', { body: '{"query":"{ viewer { id } }"}', headers: { authorization: 'Bearer nothing' } }],
+    ['an oversized body', 413, '/graphql', { body: 'x'.repeat(limits.bodyBytesMax + 1) }],
+    ['an unsupported media type', 415, '/graphql', { body: 'x', headers: { 'content-type': 'text/plain' } }],
+    ['an unknown path', 404, '/grapql', { body: '{}' }],
     ['a path that cannot be decoded', 400, '/%ff', { body: '{}' }],
-  ])('can read %s', async (_, status, path, init: RequestInit) => {
-    const answer = await ask(path, init);
-    expect([answer.status, answer.headers.get('access-control-allow-origin')]).toEqual([status, 'https://app.example.org']);
-    expect(answer.headers.get('access-control-expose-headers')).toBe('Link, Retry-After');
+  ])('can read the response to %s', async (_, status, path, init: RequestInit) => {
+    const response = await request(path, init);
+    expect([response.status, response.headers.get('access-control-allow-origin')]).toEqual([status, 'https://app.example.org']);
+    expect(response.headers.get('access-control-expose-headers')).toBe('Link, Retry-After');
   });
 });
 
-test('a web page of another origin can read nothing', async () => {
-  const answer = await ask('/graphql', { body: '{"query":"{ viewer { id } }"}' }, 'https://example.com');
-  expect([answer.headers.get('access-control-allow-origin'), answer.headers.get('vary')]).toEqual([null, 'Origin']);
+test('does not grant CORS access to an unlisted origin', async () => {
+  const response = await request('/graphql', { body: '{"query":"{ viewer { id } }"}' }, 'https://example.com');
+  expect([response.headers.get('access-control-allow-origin'), response.headers.get('vary')]).toEqual([null, 'Origin']);
 });
 
-test('without the setting no page of another origin can read anything', async () => {
+test('sends no CORS headers without --origins', async () => {
   const { headers } = await system.post('{"query":"{ viewer { id } }"}', {
     'content-type': 'application/json',
     origin: 'https://app.example.org',
@@ -82,14 +82,17 @@ describe('GraphQL over HTTP', () => {
   const { serverAudits } = createRequire(import.meta.url)('graphql-http') as { serverAudits(options: { url: () => string }): Audit[] };
   const audits = serverAudits({ url: () => `${system.url}/graphql` });
 
-  /** Older drafts wanted 200 for requests that are not executed. The specification of September 2026 wants 4xx (section 5.4), whatever the client accepts. */
+  /**
+   * Older drafts required 200 for requests that are not executed. The September 2026 specification (section 5.4) requires 4xx, regardless
+   * of the Accept header.
+   */
   const outdated = ['572B', 'FDE2', '7B9B'];
 
   test.each(audits.filter(({ id, name }) => !name.startsWith('MAY') && !outdated.includes(id)))('$id $name', async ({ fn }) => {
     expect(await fn()).toMatchObject({ status: 'ok' });
   });
 
-  test('runs audits that are there, and leaves out those that are outdated', () => {
+  test('finds the audits, including the outdated ones that are skipped', () => {
     expect(audits.length).toBeGreaterThan(50);
     expect(audits.filter(({ id }) => outdated.includes(id))).toHaveLength(outdated.length);
   });
@@ -97,23 +100,23 @@ describe('GraphQL over HTTP', () => {
   const get = (parameters: Record<string, string>, headers: Record<string, string> = {}) =>
     fetch(`${system.url}/graphql?${new URLSearchParams(parameters).toString()}`, { headers });
 
-  test('queries may come with GET, and mutations may not', async () => {
+  test('allows GET for queries but not for mutations', async () => {
     const query = 'query A($handle: String!) { user(handle: $handle) { id } } mutation B { logout { userErrors { code } } }';
-    const answer = await get({ query, operationName: 'A', variables: '{"handle":"nobody"}' });
-    expect([answer.status, await answer.json()]).toEqual([200, { data: { user: null } }]);
-    const refused = await get({ query, operationName: 'B' });
-    expect([refused.status, refused.headers.get('allow')]).toEqual([405, 'POST']);
+    const response = await get({ query, operationName: 'A', variables: '{"handle":"nobody"}' });
+    expect([response.status, await response.json()]).toEqual([200, { data: { user: null } }]);
+    const rejected = await get({ query, operationName: 'B' });
+    expect([rejected.status, rejected.headers.get('allow')]).toEqual([405, 'POST']);
     expect((await get({ query, operationName: 'A', variables: '{' })).status).toBe(400);
     expect((await get({})).status).toBe(400);
   });
 
-  test('a client that sends the hash of a query is told to send the query', async () => {
+  test('responds to a persisted query hash with PersistedQueryNotSupported', async () => {
     const extensions = { persistedQuery: { version: 1, sha256Hash: 'ecf4edb46db40b5132295c0291d62fb65d6759a9eedfa4d5d612dd5ec54a6b38' } };
-    const told = [200, { errors: [{ message: 'PersistedQueryNotSupported', extensions: { code: 'PERSISTED_QUERY_NOT_SUPPORTED' } }] }];
+    const expected = [200, { errors: [{ message: 'PersistedQueryNotSupported', extensions: { code: 'PERSISTED_QUERY_NOT_SUPPORTED' } }] }];
     const { status, body } = await system.post(JSON.stringify({ operationName: null, variables: {}, extensions }));
-    expect([status, body]).toEqual(told);
-    const answer = await get({ extensions: JSON.stringify(extensions) });
-    expect([answer.status, await answer.json()]).toEqual(told);
+    expect([status, body]).toEqual(expected);
+    const response = await get({ extensions: JSON.stringify(extensions) });
+    expect([response.status, await response.json()]).toEqual(expected);
     expect((await system.post(JSON.stringify({ query: '{ __typename }', extensions }))).body).toEqual({ data: { __typename: 'Query' } });
   });
 
@@ -123,14 +126,14 @@ describe('GraphQL over HTTP', () => {
     ['text/html, */*;q=0.8', 200, 'application/json'],
     ['text/event-stream', 406, 'application/graphql-response+json'],
   ])('a client that accepts %s gets %s with %s', async (accept, status, type) => {
-    const answer = await get({ query: '{ viewer { id } }' }, { accept });
-    expect([answer.status, answer.headers.get('content-type')]).toEqual([status, `${type}; charset=utf-8`]);
+    const response = await get({ query: '{ viewer { id } }' }, { accept });
+    expect([response.status, response.headers.get('content-type')]).toEqual([status, `${type}; charset=utf-8`]);
   });
 
-  test('an error says that it comes from GraphQL, and 401 how to sign in', async () => {
-    const answer = await get({ query: '{ viewer { id } }' }, { accept: 'application/json', authorization: 'Bearer nothing' });
-    expect(answer.status).toBe(401);
-    expect(answer.headers.get('content-type')).toBe('application/graphql-response+json; charset=utf-8');
-    expect(answer.headers.get('www-authenticate')).toMatch(/^Bearer/);
+  test('sends a 401 with the GraphQL media type and WWW-Authenticate', async () => {
+    const response = await get({ query: '{ viewer { id } }' }, { accept: 'application/json', authorization: 'Bearer nothing' });
+    expect(response.status).toBe(401);
+    expect(response.headers.get('content-type')).toBe('application/graphql-response+json; charset=utf-8');
+    expect(response.headers.get('www-authenticate')).toMatch(/^Bearer/);
   });
 });

@@ -22,7 +22,7 @@ import { Loaders } from '../../../src/network/model/loaders.ts';
 import { PushCounts } from '../../../src/gateway/live/push-counts.ts';
 import { userIdOf } from '../../../src/events/ids.ts';
 
-/** Sessions in memory: the token of user N is `token-<id>`. */
+/** In-memory sessions. A user's token is `token-<id>`. */
 export function createFakeSessions() {
   const ended = new Set<string>();
   const callbacks = new Map<string, Set<() => void>>();
@@ -49,24 +49,24 @@ export interface LiveGateway {
   readonly world: World;
   readonly sessions: ReturnType<typeof createFakeSessions>;
   readonly metricsText: () => Promise<string>;
-  /** A client of npm graphql-ws; closed with the gateway. */
+  /** Creates a graphql-ws client, which is closed with the gateway. */
   client(userId?: UserId): Client;
-  /** A bare WebSocket. */
+  /** Opens a raw WebSocket. */
   socket(protocol?: string | null): WebSocket;
   closeSockets(): Promise<void>;
-  /** Of any kind, as the server counts them. */
+  /** Counts the server's open TCP connections. */
   connections(): Promise<number>;
   close(): Promise<void>;
 }
 
-/** The WebSocket side of a gateway over a memory log and a read model made of it: real sockets, no database. */
+/** Starts a gateway's WebSocket server with real sockets, an in-memory log and an in-memory read model. */
 export async function startLiveGateway(
   options: {
     timings?: { connectionInitMs?: number; pingMs?: number };
     origins?: Origins;
-    /** Comes before each look for a user by handle. */
+    /** Called before each lookup of a user by handle. */
     beforeUserByHandle?: (handle: string) => Promise<void>;
-    /** Comes before each look for how the viewer stands to others. */
+    /** Called before each lookup of the viewer's relationships. */
     beforeRelations?: () => Promise<void>;
   } = {},
 ): Promise<LiveGateway> {
@@ -75,15 +75,15 @@ export async function startLiveGateway(
   // The users u0 to u99 exist. A lookup by handle arrives as the id that is derived from the handle.
   const numbers = Array.from({ length: 100 }, (_, number) => number);
   const derivedIds = numbers.map((number) => userIdOf(`u${number}` as Handle, world.log.namespace));
-  const userById = async (asked: UserId): Promise<UserRow | null> => {
-    const number = derivedIds.indexOf(asked);
+  const userById = async (requestedId: UserId): Promise<UserRow | null> => {
+    const number = derivedIds.indexOf(requestedId);
     if (number >= 0) await options.beforeUserByHandle?.(`u${number}`);
-    const id = number >= 0 ? userIdNumber(number) : asked;
+    const id = number >= 0 ? userIdNumber(number) : requestedId;
     return id.startsWith('00000000-') ? postRow('' as never, id, { logId: world.log.id, commit: 1, index: 0 }).author : null;
   };
   const services = {
     Loaders,
-    // As a gateway without timelines in memory.
+    // Behaves like a gateway with the timeline cache disabled.
     hydration: { attachCache: async () => undefined },
     logId: world.log.id,
     namespace: world.log.namespace,
@@ -110,7 +110,7 @@ export async function startLiveGateway(
   } as unknown as NetworkServices;
   await world.feed.started;
   const schema = createSchema(networkApi);
-  // What is no WebSocket is told back.
+  // Plain HTTP requests are echoed.
   const server = createServer((request, response) => {
     request
       .setEncoding('utf8')

@@ -5,13 +5,13 @@ import type { Position } from '../../../../src/events/position.ts';
 import { subscribeLive } from '../../../support/live-entries.ts';
 import { startTestPostgres } from '../../../support/postgres.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startPushingSystem } from '../../../integration/live/pushing-system.ts';
-import type { PushingGateway, PushingSystem } from '../../../integration/live/pushing-system.ts';
+import { startSubscriptionSystem } from '../../../integration/live/subscription-system.ts';
+import type { SubscriptionGateway, SubscriptionSystem } from '../../../integration/live/subscription-system.ts';
 
-let system: PushingSystem;
-let gateway: PushingGateway;
+let system: SubscriptionSystem;
+let gateway: SubscriptionGateway;
 beforeAll(async () => {
-  system = await startPushingSystem(await startTestPostgres());
+  system = await startSubscriptionSystem(await startTestPostgres());
   gateway = await system.startGateway();
 });
 afterAll(() => system?.stop());
@@ -52,7 +52,7 @@ const react = (user: string, type: 'PostLiked' | 'PostUnliked' | 'PostReposted' 
 
 /** The notifications that the query returns, oldest first. */
 async function listed(handle: string): Promise<string[]> {
-  await system.caught();
+  await system.waitForReadModel();
   const { rows } = await system.readModel.notifications(system.idOf(handle), { take: 'first', count: 100 });
   return rows.map(({ kind, actor }) => `${kind} ${actor.handle}`).toReversed();
 }
@@ -106,7 +106,7 @@ test('notifies once for a repeated like, and omits undone actions when resuming'
     await react(ben, type, postId, ann);
     // Wait for delivery first, because a like that is undone before the feed reads it is never delivered.
     await eventually(() => live.entries.length > 0, 'the first like is delivered');
-    await system.caught();
+    await system.waitForReadModel();
   }
   await react(eve, 'PostLiked', postId, ann);
   await react(eve, 'PostUnliked', postId, ann);
@@ -115,7 +115,7 @@ test('notifies once for a repeated like, and omits undone actions when resuming'
   await system.follow(eve, ann);
   await eventually(() => summarize(live.entries).at(-1) === `FOLLOW ${eve}`, 'the follow is delivered');
   expect(summarize(live.entries).filter((each) => each.startsWith(`LIKE ${ben}`))).toHaveLength(1);
-  await system.caught();
+  await system.waitForReadModel();
   const resumed = await subscribe(ann, { since: formatPosition(position) });
   await eventually(() => resumed.entries.length >= 2, 'the remaining notifications');
   expect(summarize(resumed.entries)).toEqual([`LIKE ${ben} a post`, `FOLLOW ${eve}`]);
@@ -123,7 +123,7 @@ test('notifies once for a repeated like, and omits undone actions when resuming'
 
 test('rejects a position combined with a cursor, an anonymous viewer, and a cursor of another list', async () => {
   const since = formatPosition(await system.follow(ben, ann));
-  await system.caught();
+  await system.waitForReadModel();
   const [edge] = await (async () => {
     const live = await subscribe(ann, { since: formatPosition({ ...(await system.log.tail())!.position, commit: 0, index: 0 }) });
     await eventually(() => live.entries.length === 1, 'the follow');
@@ -150,7 +150,7 @@ test('closes the subscription when its session ends', async () => {
   await gateway.sessions.sessions.end(`token-${system.idOf(ann)}`);
   await eventually(() => live.closed, 'the socket is closed');
   await system.follow(eve, ann);
-  await system.caught();
+  await system.waitForReadModel();
   expect(live).toMatchObject({ closed: { code: 4403 }, entries: { length: 1 } });
 });
 
@@ -164,7 +164,7 @@ test('resumes without gaps or duplicates across reconnects while likes continue'
   const liking = (async () => {
     for (const fan of fans) {
       await react(fan, 'PostLiked', postId, ann);
-      await system.caught();
+      await system.waitForReadModel();
     }
   })();
   while (received.length < fans.length) {

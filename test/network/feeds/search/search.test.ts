@@ -155,6 +155,6 @@ test('accepts a search of sentence length, and rejects one over 200 characters',
 });
 
 async function errorOf(type: string, text: string, page = '') {
-  const { errors } = await system.ask(`query ($text: String!) { search(type: ${type}, text: $text ${page}) { ${fields} } }`, { text });
+  const { errors } = await system.request(`query ($text: String!) { search(type: ${type}, text: $text ${page}) { ${fields} } }`, { text });
   return errors?.[0];
 }

@@ -8,14 +8,14 @@ import { subscribeLive } from '../../../support/live-entries.ts';
 import type { LiveEntries } from '../../../support/live-entries.ts';
 import { startTestPostgres } from '../../../support/postgres.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startPushingSystem } from '../../../integration/live/pushing-system.ts';
-import type { PushingGateway, PushingSystem } from '../../../integration/live/pushing-system.ts';
+import { startSubscriptionSystem } from '../../../integration/live/subscription-system.ts';
+import type { SubscriptionGateway, SubscriptionSystem } from '../../../integration/live/subscription-system.ts';
 import { sized } from '../../../support/soak.ts';
 
-let system: PushingSystem;
-let gateway: PushingGateway;
+let system: SubscriptionSystem;
+let gateway: SubscriptionGateway;
 beforeAll(async () => {
-  system = await startPushingSystem(await startTestPostgres());
+  system = await startSubscriptionSystem(await startTestPostgres());
   gateway = await system.startGateway();
 });
 afterAll(() => system?.stop());
@@ -149,7 +149,7 @@ test('rejects an anonymous viewer, and a position that is too old', async () => 
     await system.post('max', 'kept');
     await system.remove('max', (await system.post('max', 'gone')).postId);
   }
-  await system.caught();
+  await system.waitForReadModel();
   const live = await subscribe('max', formatPosition(from));
   await eventually(() => live.failure, 'the subscription fails');
   expect(live).toMatchObject({ entries: [], failure: [{ extensions: { code: 'CURSOR_TOO_OLD' } }] });
@@ -196,7 +196,7 @@ test.each(sized([1], { soak: [1, 2, 3] }))(
     const handles = Array.from({ length: 6 }, (_, index) => `p_${seed}_${index}`);
     for (const handle of handles) await system.register(handle);
     for (const handle of handles.slice(1, 4)) await system.follow(handles[0]!, handle);
-    await system.caught();
+    await system.waitForReadModel();
     const client = new TimelineClient(handles[0]!);
     await client.query();
     const posts: { postId: PostId; author: string }[] = [];
@@ -260,7 +260,7 @@ test.each(sized([1], { soak: [1, 2, 3] }))(
       await live.stop();
       for (const change of live.entries.slice(0, cut)) await client.apply(change);
     }
-    await system.caught();
+    await system.waitForReadModel();
     const { cursors } = await queryHome(handles[0]!);
     expect([...client.cursors].toSorted()).toEqual(cursors.toSorted());
     expect(cursors.length).toBeGreaterThan(5);

@@ -7,15 +7,15 @@ import { comparePositions, formatPosition } from '../../../../src/events/positio
 import { limits } from '../../../../src/config/limits.ts';
 import { startTestPostgres } from '../../../support/postgres.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startPushingSystem } from '../../../integration/live/pushing-system.ts';
-import type { PushingGateway, PushingSystem } from '../../../integration/live/pushing-system.ts';
+import { startSubscriptionSystem } from '../../../integration/live/subscription-system.ts';
+import type { SubscriptionGateway, SubscriptionSystem } from '../../../integration/live/subscription-system.ts';
 import { catchUpsMax } from '../../../../src/network/feeds/timelines/subscriptions/catch-up.ts';
 import { expectTiming } from '../../../support/timing.ts';
 
-let system: PushingSystem;
-let gateway: PushingGateway;
+let system: SubscriptionSystem;
+let gateway: SubscriptionGateway;
 beforeAll(async () => {
-  system = await startPushingSystem(await startTestPostgres({ own: true }));
+  system = await startSubscriptionSystem(await startTestPostgres({ own: true }));
   gateway = await system.startGateway();
 });
 afterAll(() => system?.stop());
@@ -158,7 +158,7 @@ test('resumes after 1,000 missed entries, and fails with CURSOR_TOO_OLD after mo
   const ann = name('ann');
   const from = await system.register(ann);
   for (let posted = 0; posted < limits.resumeEntriesMax; posted += 1) await system.post(ann, `post ${posted}`);
-  await system.caught();
+  await system.waitForReadModel();
   const client = system.client(gateway.url, ann);
   const enough = collect(client, home, { since: formatPosition(from) });
   await eventually(() => enough.texts.length === limits.resumeEntriesMax, 'a thousand entries');
@@ -185,7 +185,7 @@ test('resumes without gaps or duplicates across three gateway restarts while pos
       posted += 1;
       await system.post(ben, `post ${posted}`);
       await new Promise((resolve) => setImmediate(resolve));
-      if (posted % 20 === 0) await system.caught();
+      if (posted % 20 === 0) await system.waitForReadModel();
     }
   })();
   for (let restart = 0; restart < 4; restart += 1) {
@@ -218,7 +218,7 @@ test(
     let from = await system.register(viewers[0]!);
     for (const viewer of viewers) from = await system.follow(viewer, star);
     for (let post = 0; post < 5; post += 1) await system.post(star, `missed ${post}`);
-    await system.caught();
+    await system.waitForReadModel();
     const before = { ...system.counts };
     system.counts.catchUpsAtOnceMax = 0;
     const startedAt = performance.now();
@@ -297,11 +297,11 @@ test('a slow client does not receive items that became hidden while they were qu
   socket.pause();
   while (connection.writableLength === 0) {
     await system.post(name('friend'), 'x'.repeat(8_000));
-    await system.caught();
+    await system.waitForReadModel();
   }
   for (const other of others) await system.post(name(other), `@${ann} #${tag} by ${other}`);
   const gone = await system.post(name('friend'), `@${ann} #${tag} taken back`);
-  await system.caught();
+  await system.waitForReadModel();
 
   await system.unfollow(ann, name('unfollowed'));
   await system.mute(ann, name('muted'));
@@ -349,7 +349,7 @@ test('a client that stops reading has a bounded buffer, and is disconnected with
   let waitingMax = 0;
   while (!(await isDisconnected())) {
     for (let more = 0; more < 50; more += 1) await system.post(ann, `${(posted += 1)} ${text}`);
-    await system.caught();
+    await system.waitForReadModel();
     await eventually(() => healthy.texts.length === posted, 'the healthy client has all posts');
     waitingMax = Math.max(waitingMax, connection.writableLength);
     expect(posted, 'the slow client must eventually be disconnected').toBeLessThan(5_000);

@@ -103,7 +103,7 @@ test('a suspended account is hidden everywhere, cannot log in, and is fully rest
 test('a session that an event has revoked is invalid even if its row still exists', async () => {
   await registerAll('eve');
   const { token: elsewhere } = await logIn('eve');
-  const isSignedIn = async (token: string) => (await system.ask('{ viewer { id } }', {}, token)).errors.length === 0;
+  const isSignedIn = async (token: string) => (await system.request('{ viewer { id } }', {}, token)).errors.length === 0;
   expect(await isSignedIn(elsewhere)).toBe(true);
   // Simulate a gateway that crashes after appending the event, before it deletes the session rows.
   const position = await operate('eve', { type: 'EndSessions' });
@@ -135,7 +135,7 @@ test('a user can list their sessions and end one of them, but not another userâ€
   expect(await list()).toHaveLength(2);
   expect(await end(sessions[0].id, tokenOf('cleo'))).toEqual({ endSession: { userErrors: [] } });
   expect(await list()).toEqual([sessions[1]]);
-  expect((await system.ask('{ viewer { id } }', {}, elsewhere)).errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
+  expect((await system.request('{ viewer { id } }', {}, elsewhere)).errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
 });
 
 test('a deleted account disappears everywhere, its reactions are removed, and its handle stays reserved', async () => {
@@ -150,7 +150,9 @@ test('a deleted account disappears everywhere, its reactions are removed, and it
   });
   const deleted = await remove('correct horse');
   expect(deleted).toEqual({ position: expect.any(String), userErrors: [] });
-  expect((await system.ask('{ viewer { id } }', {}, tokenOf('gone'))).errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
+  expect((await system.request('{ viewer { id } }', {}, tokenOf('gone'))).errors).toMatchObject([
+    { extensions: { code: 'UNAUTHENTICATED' } },
+  ]);
   const seen = JSON.stringify(await seenBy('flora', 'gone', post.id, deleted.position));
   expect(seen).not.toContain('gone');
   expect((await logIn('gone')).userErrors).toEqual([{ code: 'wrong-credentials' }]);
@@ -167,5 +169,5 @@ test('a user who registers while projections are stopped has an empty home timel
   await system.stopProjections();
   const { register } = await system.gql('mutation { register(input: { handle: "early", password: "correct horse" }) { token } }');
   expect(await system.gql('{ homeTimeline { edges { cursor } } }', {}, register.token)).toEqual({ homeTimeline: { edges: [] } });
-  expect((await system.ask('{ viewer { id } }', {}, register.token)).errors).toMatchObject([{ extensions: { code: 'NOT_CAUGHT_UP' } }]);
+  expect((await system.request('{ viewer { id } }', {}, register.token)).errors).toMatchObject([{ extensions: { code: 'NOT_CAUGHT_UP' } }]);
 });

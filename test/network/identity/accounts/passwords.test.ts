@@ -31,7 +31,7 @@ async function startUser(handle: string) {
   return { token, logIn, change };
 }
 
-const isSignedIn = async (token: string) => (await system.ask('{ viewer { id } }', {}, token)).errors.length === 0;
+const isSignedIn = async (token: string) => (await system.request('{ viewer { id } }', {}, token)).errors.length === 0;
 
 test('changing the password invalidates the old one and ends all other sessions', async () => {
   const { token, logIn, change } = await startUser('ada');
@@ -94,7 +94,7 @@ test('a retried password change returns the original result, and reusing its com
 test('a login with the old password that races with the change leaves no valid session', async () => {
   const { logIn, change } = await startUser('race');
   const logIns = Array.from({ length: 4 }, () =>
-    system.ask('mutation { login(input: { handle: "race", password: "correct horse" }) { token } }'),
+    system.request('mutation { login(input: { handle: "race", password: "correct horse" }) { token } }'),
   );
   await Promise.all([...logIns, change({ oldPassword: old, newPassword: changed })]);
   for (const { data } of await Promise.all(logIns)) {

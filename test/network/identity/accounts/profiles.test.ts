@@ -39,7 +39,7 @@ test.each([
   [{ bio: 'nul \0' }, '"bio" contains an invalid character: NUL or an unpaired surrogate.'],
 ])('rejects an invalid name or bio (case %#)', async (input, message) => {
   const { token } = await system.register(`refused_${Object.values(input)[0]!.length}`);
-  const { errors } = await system.ask(update, { input }, token);
+  const { errors } = await system.request(update, { input }, token);
   expect(errors).toMatchObject([{ message, extensions: { code: 'BAD_USER_INPUT' } }]);
 });
 
@@ -50,6 +50,6 @@ test('the bio limit counts graphemes, not code points', async () => {
 });
 
 test('updating a profile requires a login', async () => {
-  const { errors } = await system.ask(update, { input: { name: 'Nobody' } });
+  const { errors } = await system.request(update, { input: { name: 'Nobody' } });
   expect(errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
 });

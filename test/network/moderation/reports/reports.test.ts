@@ -29,7 +29,7 @@ afterAll(() => system?.stop());
 const reportMutation = 'mutation ($input: ReportInput!) { report(input: $input) { commandId userErrors { code field } } }';
 const report = async (token: string, input: object) => (await system.gql(reportMutation, { input }, token)).report.userErrors;
 const errorCodesOf = async (token: string | undefined, input: object) =>
-  (await system.ask(reportMutation, { input }, token)).errors.map(({ extensions }) => extensions?.code);
+  (await system.request(reportMutation, { input }, token)).errors.map(({ extensions }) => extensions?.code);
 
 describe('a report', () => {
   test('of a post or a user reaches the operators, with the text and the reason', async () => {
@@ -124,7 +124,7 @@ describe('an operator', () => {
   test('sets a password, which ends all sessions', async () => {
     const { token } = await system.register('forgetful');
     await passwordJob.run(node, { handle: 'forgetful', password: 'another horse' }, job);
-    expect((await system.ask('{ viewer { id } }', {}, token)).errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
+    expect((await system.request('{ viewer { id } }', {}, token)).errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
     expect(await logIn('forgetful', 'correct horse')).toBeNull();
     expect(await logIn('forgetful', 'another horse')).toMatch(/^st_/);
     await expect(passwordJob.run(node, { handle: 'forgetfull', password: 'another horse' }, job)).rejects.toThrow(
@@ -146,7 +146,7 @@ describe('an operator', () => {
     expect(await seen()).toEqual([undefined, undefined]);
     expect(await suspended()).toEqual(['loud']);
     expect((await listUsersJob.run(node, { prefix: 'loud' }, job)).users).toMatchObject([{ handle: 'loud', suspended: true }]);
-    expect((await system.ask('{ viewer { id } }', {}, token)).errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
+    expect((await system.request('{ viewer { id } }', {}, token)).errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
     await expect(suspendJob.run(node, { handle: 'loud' }, job)).rejects.toThrow('loud is suspended already');
     await restoreJob.run(node, { handle: 'loud' }, job);
     expect(await seen()).toEqual(['loud', 'LOUD']);

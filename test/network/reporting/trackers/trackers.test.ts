@@ -96,10 +96,12 @@ test('rejects invalid keywords, disallowed sources, unknown trackers and anonymo
   const errorOf = async (input: object) => (await system.gql(launch, { input }, token)).launchTracker.userErrors;
   expect(await errorOf({ track: [] })).toEqual([{ code: 'track-invalid' }]);
   for (const keyword of ['a\0b', 'a\ud800b'])
-    expect((await system.ask(launch, { input: { track: ['moth', keyword] } }, token)).errors[0]?.extensions?.code).toBe('BAD_USER_INPUT');
+    expect((await system.request(launch, { input: { track: ['moth', keyword] } }, token)).errors[0]?.extensions?.code).toBe(
+      'BAD_USER_INPUT',
+    );
   expect((await system.gql('{ trackers { edges { cursor } } }', {}, token)).trackers.edges).toEqual([]);
   expect(await errorOf({ track: ['x'], source: 'NDJSON_FILE', endpoint: '/etc/passwd' })).toEqual([{ code: 'source-not-allowed' }]);
   const stopped = await system.gql('mutation { stopTracker(input: { id: "nothing" }) { userErrors { code } } }', {}, token);
   expect(stopped.stopTracker.userErrors).toEqual([{ code: 'tracker-not-found' }]);
-  expect((await system.ask('{ trackers { edges { cursor } } }')).errors[0]?.extensions?.code).toBe('UNAUTHENTICATED');
+  expect((await system.request('{ trackers { edges { cursor } } }')).errors[0]?.extensions?.code).toBe('UNAUTHENTICATED');
 });

@@ -39,14 +39,15 @@ import { PushCounts } from '../../../src/gateway/live/push-counts.ts';
 import { Throughput } from '../../../src/gateway/live/throughput.ts';
 import { LogSubscriber } from '../../../src/network/feeds/timelines/log/subscriber.ts';
 
-export type PushingSystem = Awaited<ReturnType<typeof startPushingSystem>>;
-export type PushingGateway = Awaited<ReturnType<PushingSystem['startGateway']>>;
+export type SubscriptionSystem = Awaited<ReturnType<typeof startSubscriptionSystem>>;
+export type SubscriptionGateway = Awaited<ReturnType<SubscriptionSystem['startGateway']>>;
 
 /**
- * What a push goes through, with a real PostgreSQL: log, projection, live feed, WebSocket. Events are appended as actors would; sessions are those of
- * `createFakeSessions`. A gateway may be stopped and another started, on the same port. `postgres` stops with it.
+ * Starts everything that a subscription event passes through: the log, a projection into PostgreSQL, the live feed and the WebSocket
+ * server. Events are appended directly, and sessions are fake. A gateway can be restarted on the same port. Stopping the system also stops
+ * `postgres`.
  */
-export async function startPushingSystem(postgres: TestPostgres) {
+export async function startSubscriptionSystem(postgres: TestPostgres) {
   const { database } = await postgres.createDatabase();
   await migrate(database, stateMigrations);
   const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: createMetrics() };
@@ -105,7 +106,7 @@ export async function startPushingSystem(postgres: TestPostgres) {
     const throughput = new Throughput({ clock: systemClock, metrics });
     const stopReports = await subscribeMeters({ transport, space: 'test' }, (report) => throughput.countReport(report));
     const feedPorts = { ...ports, metrics, log: watchedLog, readModel: watchedReadModel, caughtUp };
-    // Entries come from the index. Hand-overs go to PostgreSQL, where tests count them.
+    // Live entries come from the index. Catch-up queries go to PostgreSQL, so that tests can count them.
     const liveFeed = new LiveFeed(feedPorts, new LogSubscriber({ ...feedPorts, database, throughput, bytesMax: 2 ** 26 }));
     const services = {
       Loaders,
@@ -129,10 +130,10 @@ export async function startPushingSystem(postgres: TestPostgres) {
     const server = createServer();
     const attached = attachWebSocket(server, { path: '/graphql', schema, services, ...(timings ? { timings } : {}) });
     await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
-    const at = (server.address() as AddressInfo).port;
+    const boundPort = (server.address() as AddressInfo).port;
     const gateway = {
-      port: at,
-      url: `ws://127.0.0.1:${at}/graphql`,
+      port: boundPort,
+      url: `ws://127.0.0.1:${boundPort}/graphql`,
       liveFeed,
       server,
       sessions,
@@ -166,15 +167,15 @@ export async function startPushingSystem(postgres: TestPostgres) {
     mute: (viewer: string, other: string) => append(idOf(viewer), { type: 'UserMuted', mutedId: idOf(other) }),
     block: (viewer: string, other: string) => append(idOf(viewer), { type: 'UserBlocked', blockedId: idOf(other) }),
     unfollow: (viewer: string, followee: string) => append(idOf(viewer), { type: 'UserUnfollowed', followeeId: idOf(followee) }),
-    async post(author: string, text: string, answered?: { readonly postId: PostId; readonly author: string }) {
+    async post(author: string, text: string, parent?: { readonly postId: PostId; readonly author: string }) {
       const postId = newPostId(systemClock, systemRandom);
-      const inReplyTo = answered && { postId: answered.postId, authorId: idOf(answered.author) };
+      const inReplyTo = parent && { postId: parent.postId, authorId: idOf(parent.author) };
       const position = await append(idOf(author), { type: 'PostCreated', postId, text, ...(inReplyTo && { inReplyTo }) });
       return { postId, position };
     },
     remove: (author: string, postId: PostId) => append(idOf(author), { type: 'PostDeleted', postId }),
-    /** Waits until the read model shows everything. */
-    async caught() {
+    /** Waits until the read model has caught up with the log. */
+    async waitForReadModel() {
       const tail = await log.tail();
       if (tail) await caughtUp.waitFor(['network'], tail.position, 20_000);
     },

@@ -8,11 +8,11 @@ import type { System } from './system.ts';
 
 let system: System;
 let token: string;
-/** What the actors answer instead of what they did; the command is carried out all the same. */
-let answered: CommandReply | undefined;
+/** Replaces the actor's reply. The command is still executed. */
+let forcedReply: CommandReply | undefined;
 let behind = false;
 let noSessions = false;
-let logAway = false;
+let isLogUnavailable = false;
 
 beforeAll(async () => {
   system = await startSystem({
@@ -21,7 +21,7 @@ beforeAll(async () => {
       ...real,
       send: async (...args) => {
         const sent = await real.send(...args);
-        return answered ? { ...sent, answer: answered } : sent;
+        return forcedReply ? { ...sent, answer: forcedReply } : sent;
       },
     }),
     caughtUp: (real) => ({ ...real, waitFor: async (...args) => !behind && real.waitFor(...args) }),
@@ -33,7 +33,7 @@ beforeAll(async () => {
       },
     }),
     logTail: (real) => async () => {
-      if (logAway) throw new LogUnavailable('the servers of the log have no leader');
+      if (isLogUnavailable) throw new LogUnavailable('the servers of the log have no leader');
       return real();
     },
   });
@@ -41,19 +41,19 @@ beforeAll(async () => {
 });
 afterAll(() => system?.stop());
 beforeEach(() => {
-  answered = undefined;
+  forcedReply = undefined;
   behind = false;
   noSessions = false;
-  logAway = false;
+  isLogUnavailable = false;
 });
 
 const document =
   'mutation ($input: CreatePostInput!) { createPost(input: $input) { post { text } commandId position userErrors { code } } }';
-const create = (input: object) => system.ask(document, { input }, token);
+const create = (input: object) => system.request(document, { input }, token);
 
-describe('a command without a sure answer', () => {
-  test('names the command to repeat, and the repetition tells what became of it', async () => {
-    answered = { outcome: 'unknown' };
+describe('a command that times out or cannot be executed', () => {
+  test('returns its commandId, and a retry returns the original result', async () => {
+    forcedReply = { outcome: 'unknown' };
     const lost = await create({ text: 'perhaps' });
     expect(lost.data).toBeNull();
     expect(lost.errors).toMatchObject([
@@ -63,7 +63,7 @@ describe('a command without a sure answer', () => {
         extensions: { code: 'TIMEOUT', commandId: expect.any(String) },
       },
     ]);
-    answered = undefined;
+    forcedReply = undefined;
     const commandId = lost.errors[0]!.extensions!.commandId;
     const { data } = await create({ text: 'perhaps', commandId });
     expect(data.createPost).toMatchObject({ post: { text: 'perhaps' }, commandId, userErrors: [] });
@@ -75,8 +75,8 @@ describe('a command without a sure answer', () => {
     expect(viewer.postCount).toBe(1);
   });
 
-  test('says when to come back', async () => {
-    answered = { outcome: 'overloaded', retryAfterMs: 250 };
+  test('returns retryAfterMs', async () => {
+    forcedReply = { outcome: 'overloaded', retryAfterMs: 250 };
     expect((await create({ text: 'x', commandId: 'mine' })).errors[0]!.extensions).toEqual({
       messageId: 'error.accountOverloaded',
       messageParameters: [],
@@ -85,7 +85,7 @@ describe('a command without a sure answer', () => {
       commandId: 'mine',
     });
     for (const reason of ['log-unavailable', 'stopping', 'deadline-passed'] as const) {
-      answered = { outcome: 'unavailable', reason };
+      forcedReply = { outcome: 'unavailable', reason };
       expect((await create({ text: 'x', commandId: 'mine' })).errors).toMatchObject([
         {
           message: 'Your change was not saved, because the server is temporarily unavailable. Try again.',
@@ -96,21 +96,21 @@ describe('a command without a sure answer', () => {
   });
 });
 
-describe('a read model that is behind', () => {
-  test('turns no success into a failure', async () => {
+describe('a lagging read model', () => {
+  test('does not fail a successful mutation', async () => {
     behind = true;
-    const answer = await create({ text: 'done all the same' });
-    expect(answer.data).toEqual({
+    const response = await create({ text: 'done all the same' });
+    expect(response.data).toEqual({
       createPost: { post: null, commandId: expect.any(String), position: expect.any(String), userErrors: [] },
     });
-    expect(answer.errors).toMatchObject([{ path: ['createPost', 'post'], extensions: { code: 'NOT_CAUGHT_UP' } }]);
-    expect(answer.status).toBe(200);
+    expect(response.errors).toMatchObject([{ path: ['createPost', 'post'], extensions: { code: 'NOT_CAUGHT_UP' } }]);
+    expect(response.status).toBe(200);
   });
 
-  test('turns no success into a failure, also where the first answer to an account that was opened was lost within the system', async () => {
+  test('does not fail a sign-up whose command was retried internally', async () => {
     behind = true;
-    answered = { outcome: 'accepted', position: (await system.services.logTail())!, repeated: true };
-    const { data, errors } = await system.ask(
+    forcedReply = { outcome: 'accepted', position: (await system.services.logTail())!, repeated: true };
+    const { data, errors } = await system.request(
       'mutation { register(input: { handle: "unheard", password: "correct horse" }) { token user { handle } position userErrors { code } } }',
     );
     expect(data).toEqual({
@@ -119,13 +119,13 @@ describe('a read model that is behind', () => {
     expect(errors).toMatchObject([{ path: ['register', 'user'], extensions: { code: 'NOT_CAUGHT_UP' } }]);
   });
 
-  test('says of nobody that they do not exist', async () => {
+  test('returns NOT_CAUGHT_UP instead of reporting an unknown user', async () => {
     behind = true;
-    const answer = await system.ask('mutation { follow(input: { handle: "somebody" }) { position userErrors { code } } }', {}, token);
-    expect(answer.errors).toMatchObject([{ path: ['follow'], extensions: { code: 'NOT_CAUGHT_UP' } }]);
+    const response = await system.request('mutation { follow(input: { handle: "somebody" }) { position userErrors { code } } }', {}, token);
+    expect(response.errors).toMatchObject([{ path: ['follow'], extensions: { code: 'NOT_CAUGHT_UP' } }]);
   });
 
-  test('holds nobody up who logs in', async () => {
+  test('does not block logins', async () => {
     behind = true;
     const { login } = await system.gql(
       'mutation { login(input: { handle: "ada", password: "correct horse" }) { token userErrors { code } } }',
@@ -134,14 +134,14 @@ describe('a read model that is behind', () => {
   });
 });
 
-// What the read model does not show may be in the log: whether it is, has to be asked there.
+// These mutations need the log's tail to tell whether the read model is up to date.
 test.each([
   'deletePost(input: { id: "01928374-1234-7abc-8def-0123456789ab" }) { position }',
   'follow(input: { handle: "somebody" }) { position }',
   'login(input: { handle: "ada", password: "correct horse" }) { token }',
-])('a log that is away is told as something that passes: %s', async (mutation) => {
-  logAway = true;
-  const { data, errors } = await system.ask(`mutation { it: ${mutation} }`, {}, token);
+])('returns a retryable error while the log is unavailable: %s', async (mutation) => {
+  isLogUnavailable = true;
+  const { data, errors } = await system.request(`mutation { it: ${mutation} }`, {}, token);
   expect({ data, errors }).toMatchObject({
     data: null,
     errors: [
@@ -163,10 +163,10 @@ describe('a session that cannot be stored', () => {
     extensions: { code: 'OVERLOADED', retryAfterMs: 1_000 },
   });
 
-  test('leaves the account opened; the same command again gives a session', async () => {
+  test('does not undo the sign-up, and a retry returns a session', async () => {
     noSessions = true;
     const input = { handle: 'unlucky', password: 'correct horse', commandId: 'register once' };
-    const first = await system.ask(registering, { input });
+    const first = await system.request(registering, { input });
     expect(first.data).toEqual({
       register: { token: null, expiresAt: null, user: { handle: 'unlucky' }, position: expect.any(String), userErrors: [] },
     });
@@ -179,36 +179,36 @@ describe('a session that cannot be stored', () => {
     expect(viewer).toEqual({ handle: 'unlucky' });
   });
 
-  test('is an error of a log-in, on its path', async () => {
+  test('fails only the token field of a login', async () => {
     noSessions = true;
     const loggingIn =
       'mutation { login(input: { handle: "ada", password: "correct horse" }) { token user { handle } userErrors { code } } }';
-    const answer = await system.ask(loggingIn);
-    expect(answer.data).toEqual({ login: { token: null, user: { handle: 'ada' }, userErrors: [] } });
-    expect(answer.errors).toMatchObject([failed(['login', 'token'])]);
+    const response = await system.request(loggingIn);
+    expect(response.data).toEqual({ login: { token: null, user: { handle: 'ada' }, userErrors: [] } });
+    expect(response.errors).toMatchObject([failed(['login', 'token'])]);
   });
 });
 
-test('a PostgreSQL that dies is a clear error, and nothing acknowledged is lost when it is back', async () => {
+test('returns OVERLOADED after a PostgreSQL crash, and loses no acknowledged write', async () => {
   const texts: string[] = [];
-  const read = () => system.ask('query { homeTimeline(first: 100) { edges { node { text } } } }', {}, token);
+  const read = () => system.request('query { homeTimeline(first: 100) { edges { node { text } } } }', {}, token);
   await read();
   process.kill(system.postgres.server.pid()!, 'SIGKILL');
   const seen = new Set<string>();
   let number = 0;
   await eventually(
     async () => {
-      const answer = await read();
-      for (const error of answer.errors) seen.add(`${error.extensions?.code}: ${error.message}`);
-      const posted = await system.ask(
+      const response = await read();
+      for (const error of response.errors) seen.add(`${error.extensions?.code}: ${error.message}`);
+      const posted = await system.request(
         'mutation ($text: String!) { createPost(input: { text: $text }) { position } }',
         { text: `in trouble ${++number}` },
         token,
       );
       if (posted.data?.createPost) texts.push(`in trouble ${number}`);
-      return seen.size > 0 && answer.errors.length === 0;
+      return seen.size > 0 && response.errors.length === 0;
     },
-    'pages again after an error',
+    'queries succeed again after an error',
     30_000,
   );
   for (const error of seen) expect(error).toBe('OVERLOADED: The database is temporarily unavailable. Try again.');
