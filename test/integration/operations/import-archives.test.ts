@@ -41,7 +41,7 @@ const noteTweet = (at: number, text: string, urls: object[] = []) => ({
   noteTweet: { noteTweetId: `7${at}`, createdAt: minute(at), core: { text, urls } },
 });
 const long = `${'The tide came in early. '.repeat(1_000)}The end.`;
-const cut = `${long.slice(0, 275)}…`;
+const truncated = `${long.slice(0, 275)}…`;
 const misskeyNote = (id: string, text: string | null, more = {}) => ({
   id,
   text,
@@ -61,7 +61,7 @@ describe('audiences', () => {
     expect(await textsOf(author)).toEqual([]);
   });
 
-  test('Circle tweets and replies to them are left out', async () => {
+  test('Circle tweets and replies to them are skipped', async () => {
     const summary = await importAs('circle', {
       'tweets.js': twitterFile(tweet(3, 'more', replyTo(2)), tweet(2, 'psst'), tweet(1, 'hello')),
       'twitter-circle-tweet.js': twitterFile(tweet(2, 'psst')),
@@ -74,7 +74,7 @@ describe('audiences', () => {
   test.each([
     ['text,visibility\nhi,mutuals_only\n', 2],
     [`${'{"text":"hi"}\n'.repeat(30)}{"text":"hi","visibility":"mutuals_only"}\n`, 31],
-  ])('a table with an unknown visibility is refused: %#', async (posts, line) => {
+  ])('a table with an unknown visibility is rejected: %#', async (posts, line) => {
     await expect(importAs('refused', { posts })).rejects.toThrow(`posts:${line}: the visibility "mutuals_only"`);
   });
 
@@ -87,7 +87,7 @@ describe('audiences', () => {
 describe('Twitter/X', () => {
   test('long tweets are complete, with their links and the mentions of a reply', async () => {
     const { leftOut } = await importAs('long', {
-      'tweets.js': twitterFile(tweet(1, cut), tweet(2, `@cy ${cut} https://t.co/self`), tweet(3, 'The tide')),
+      'tweets.js': twitterFile(tweet(1, truncated), tweet(2, `@cy ${truncated} https://t.co/self`), tweet(3, 'The tide')),
       'note-tweet.js': twitterFile(
         noteTweet(1, long),
         noteTweet(2, `${long} https://t.co/a`, [{ shortUrl: 'https://t.co/a', expandedUrl: 'https://example.org/' }]),
@@ -115,7 +115,7 @@ describe('Twitter/X', () => {
     );
   });
 
-  test('a reply to a stranger stays a reply, and does not reach a namesake', async () => {
+  test('a reply to an external user stays a reply, and does not mention a local user with the same handle', async () => {
     await importAs('replier', { 'tweets.js': twitterFile(tweet(1, '@ben yes, ＠ben', replyTo(99))) });
     expect(await postsOn(ben, 'replier', 'text isReply')).toEqual([{ text: '@ben@twitter.com yes, @ben@twitter.com', isReply: true }]);
   });
@@ -141,7 +141,7 @@ describe('Twitter/X', () => {
 });
 
 describe('Mastodon and Misskey', () => {
-  test('long posts, formatting and large polls keep their words', async () => {
+  test('long posts, formatting and large polls keep their text', async () => {
     const markup =
       '<p>Bring</p><ul><li>tea</li><li>rope</li></ul><blockquote><p>quoted</p></blockquote><p>See <a href="https://example.org/plan">the plan</a></p>';
     const oneOf = [...'abcde'].map((name) => ({ name, replies: { totalItems: 1 } }));
@@ -153,7 +153,7 @@ describe('Mastodon and Misskey', () => {
     ]);
   });
 
-  test('a thread continues across posts that are left out, and the report names them', async () => {
+  test('a thread continues across skipped posts, and the report lists them', async () => {
     const report = join(await tempDir('report'), 'report.csv');
     const notes = [
       { content: 'first' },
@@ -255,7 +255,7 @@ describe('ZIP files and folders', () => {
     ['has an absolute path', () => replaced('xx/yy', '/x/yy'), 'leads outside'],
     ['is a workbook', () => zipped({ '[Content_Types].xml': '' }), 'is a workbook'],
     ['is empty', () => zipped({}), 'has no posts'],
-  ])('a ZIP that %s is refused before anything is written', async (_, make, message) => {
+  ])('a ZIP that %s is rejected before anything is written', async (_, make, message) => {
     const tail = await system.node.log.tail();
     await expect(importAs(undefined, { 'archive.zip': await make() })).rejects.toThrow(message);
     expect(await system.node.log.tail()).toEqual(tail);
@@ -278,8 +278,8 @@ describe('ZIP files and folders', () => {
   });
 });
 
-describe('over an import by an earlier release', () => {
-  /** Stands in for release b93d5a16, which sent a plain post with this id. */
+describe('repeating an import made by an earlier release', () => {
+  /** Simulates release b93d5a16, which created a regular post with this id. */
   async function importAsBefore(handle: string, key: string, text: string, at?: number): Promise<string> {
     const postId = importedPostId(handle, createFingerprints()(`${handle}\n${key}`), at && Date.parse(minute(at)));
     await system.node.commands.sendAll(userIdOf(handle as Handle, system.node.log.namespace), [
@@ -288,12 +288,12 @@ describe('over an import by an earlier release', () => {
     return postId;
   }
 
-  test('cut tweets are completed, and published Circle tweets are reported', async () => {
+  test('truncated tweets are completed, and published Circle tweets are reported', async () => {
     await signUp(system.urls[0], 'again');
-    await importAsBefore('again', '1', cut, 1);
+    await importAsBefore('again', '1', truncated, 1);
     const published = await importAsBefore('again', '2', 'psst', 2);
     const { warnings, examples } = await importAs('again', {
-      'tweets.js': twitterFile(tweet(1, cut), tweet(2, 'psst')),
+      'tweets.js': twitterFile(tweet(1, truncated), tweet(2, 'psst')),
       'note-tweet.js': twitterFile(noteTweet(1, long)),
       'twitter-circle-tweet.js': twitterFile(tweet(2, 'psst')),
     });

@@ -14,7 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => system?.stop());
 
-/** Imports files with these texts into the system that runs. */
+/** Writes files with these contents and imports them into the running system. */
 async function importFiles(
   files: Readonly<Record<string, string>>,
   { report = () => undefined, ...others }: { report?: (progress: Progress) => void; author?: string } = {},
@@ -26,31 +26,31 @@ async function importFiles(
   return (await system.runJob({ job: 'import', arguments: { ...paths, ...others } }, context)) as ImportSummary;
 }
 
-test('others are answered while an import is run again, whose commands wait for nothing', async () => {
+test('a repeated import, whose commands need no I/O, does not block requests', async () => {
   const users = Array.from({ length: 150 }, (_, user) => user);
   const follows = users.flatMap((user) => users.slice(1, 101).map((step) => `${user},${(user + step) % users.length}\n`)).join('');
   await importFiles({ follows });
   let done = 0;
-  let isOver = false;
-  const again = importFiles(
+  let isFinished = false;
+  const secondImport = importFiles(
     { follows },
     {
       report(progress) {
         if (progress.phase === 'follows') ({ done } = progress);
       },
     },
-  ).finally(() => (isOver = true));
-  // Counted, not timed: on a busy machine both take longer.
-  const between: number[] = [];
-  for (let before = 0; !isOver; before = done) {
+  ).finally(() => (isFinished = true));
+  // Count commands instead of measuring time, so that the result does not depend on the machine's load.
+  const commandsPerRequest: number[] = [];
+  for (let before = 0; !isFinished; before = done) {
     await fetch(new URL('/healthz', system.urls[0])).then((response) => response.text());
-    between.push(done - before);
+    commandsPerRequest.push(done - before);
   }
-  expect(await again).toMatchObject({ follows: 15_000, repeated: 15_000 });
-  expect(Math.max(...between), 'commands of the import while one request waited').toBeLessThan(3_000);
+  expect(await secondImport).toMatchObject({ follows: 15_000, repeated: 15_000 });
+  expect(Math.max(...commandsPerRequest), 'import commands executed during one request').toBeLessThan(3_000);
 });
 
-test('those who have left are left out and named, and everybody else comes in', async () => {
+test('skips and lists inactive accounts, and imports everyone else', async () => {
   const [url] = system.urls;
   const context = { signal: new AbortController().signal, report: () => undefined };
   for (const handle of ['away', 'gone', 'here']) await register(url, handle);
@@ -93,13 +93,13 @@ test('those who have left are left out and named, and everybody else comes in', 
   expect(await importFiles(files)).toMatchObject({ users: 3, follows: 4, posts: 4, reactions: 3, absent: absent.slice(1), repeated: 7 });
 });
 
-test('the posts of an archive keep their dates and threads, and a newer archive adds what is new', async () => {
-  const tweet = (id: number, text: string, answers?: number) => ({
+test('archived posts keep their dates and threads, and a newer archive adds only new posts', async () => {
+  const tweet = (id: number, text: string, parentId?: number) => ({
     tweet: {
       id_str: `${id}`,
       created_at: `Thu Apr 0${id} 10:00:00 +0000 2009`,
       full_text: text,
-      ...(answers && { in_reply_to_status_id_str: `${answers}` }),
+      ...(parentId && { in_reply_to_status_id_str: `${parentId}` }),
     },
   });
   const importTweets = (tweets: object[]) =>

@@ -26,8 +26,8 @@ const ports = { random: systemRandom, logger: silentLogger };
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 
 /**
- * 1 keeps a post, deletes another and likes; 2 changes the profile, answers, and deletes the account. 3 and 4 are reported and leave, and 5, who reported
- * them, too: the reports of 3 and of a post by 4 are open, that of another post is closed.
+ * User 1 keeps one post and deletes another. User 2 edits their profile, likes, replies and deletes their account. User 5 reports user 3
+ * and two posts by user 4, and one of the post reports is closed. Then users 3, 4 and 5 delete their accounts.
  */
 async function fill(log: EventLog): Promise<void> {
   const writer = createWriter(log);
@@ -38,9 +38,9 @@ async function fill(log: EventLog): Promise<void> {
   const metadata = { commandId: 'c 1' as CommandId, fingerprint: 'secretprint' };
   const events = [{ type: 'PostCreated', postId: postIdOf(2), text: 'secret text #secret_tag', details }] as const;
   await log.append(stream, await log.head(stream), { time: 1_700_000_100_000, events, metadata });
-  const gone = createWriter(log);
-  const other = userStreamOf(gone.userId(2));
-  const append = async (...all: Parameters<typeof gone.append>[1]) =>
+  const otherWriter = createWriter(log);
+  const other = userStreamOf(otherWriter.userId(2));
+  const append = async (...all: Parameters<typeof otherWriter.append>[1]) =>
     log.append(other, await log.head(other), { time: 1_700_000_200_000, events: all as never });
   await append({ type: 'ProfileChanged', bio: 'secret bio' });
   await append({ type: 'PostLiked', postId: postIdOf(2), authorId: writer.userId(1) });
@@ -71,20 +71,20 @@ async function fill(log: EventLog): Promise<void> {
 
 const reportIdOf = (number: number) => postIdOf(1_000 + number) as string as ReportId;
 
-async function allOf(log: EventLog): Promise<RecordedCommit[]> {
+async function readAllCommits(log: EventLog): Promise<RecordedCommit[]> {
   const all: RecordedCommit[] = [];
   for await (const batch of readCommits(log, 'start', (await log.tail())!.position.commit, quiet.signal)) all.push(...batch);
   return all;
 }
 
-async function filesOf(directory: string): Promise<string> {
+async function readAllFiles(directory: string): Promise<string> {
   const files = await readdir(directory, { recursive: true, withFileTypes: true });
   const texts = files.filter((file) => file.isFile()).map((file) => readFile(join(file.parentPath, file.name), 'latin1'));
   return (await Promise.all(texts)).join('\n');
 }
 
-describe('a copy that forgets', () => {
-  test('has everything at its place, without what was written in deleted posts and by deleted accounts', async () => {
+describe('log copy --forget', () => {
+  test('preserves positions, and omits the content of deleted posts and accounts', async () => {
     const [from, to] = [await tempDir('from'), await tempDir('to')];
     const source = await openLmdbLog({ eventTypes, directory: from, ...ports });
     onTestFinished(() => source.close());
@@ -95,37 +95,37 @@ describe('a copy that forgets', () => {
     const copied = await openLmdbLog({ eventTypes, directory: to, ...ports });
     onTestFinished(() => copied.close());
 
-    const [before, after] = [await allOf(source), await allOf(copied)];
-    expect(await filesOf(from)).toContain('secret text');
-    const copy = await filesOf(to);
+    const [before, after] = [await readAllCommits(source), await readAllCommits(copied)];
+    expect(await readAllFiles(from)).toContain('secret text');
+    const copy = await readAllFiles(to);
     expect(copy).not.toContain('secret');
     for (const kept of ['evidence of 3', 'evidence of 4', 'evidence of 5']) expect(copy).toContain(kept);
     expect(copied.id).toBe(source.id);
-    const placeOf = ({ commit, stream, firstVersion, predecessor, time, metadata, events }: RecordedCommit) => {
+    const structureOf = ({ commit, stream, firstVersion, predecessor, time, metadata, events }: RecordedCommit) => {
       const ids = events.map((event) => [event.type, 'postId' in event && event.postId]);
       return { commit, stream, firstVersion, predecessor, time, commandId: metadata?.commandId, ids };
     };
-    expect(after.map(placeOf)).toEqual(before.map(placeOf));
+    expect(after.map(structureOf)).toEqual(before.map(structureOf));
 
-    // All that can be seen is the same.
-    const [original, forgetful] = [await postgres.project(source), await postgres.project(copied)];
-    for (const { reach, database } of [original, forgetful]) {
+    // Both logs produce the same read models.
+    const [original, redacted] = [await postgres.project(source), await postgres.project(copied)];
+    for (const { reach, database } of [original, redacted]) {
       await reach((await source.tail())!.position);
-      await eventually(async () => !(await networkProjection.cleanUp!.isNeeded(database, live)), 'what deleted accounts had is gone');
+      await eventually(async () => !(await networkProjection.cleanUp!.isNeeded(database, live)), 'deleted accounts are cleaned up');
     }
     for (const { schema, tables } of bothProjections)
       for (const { name: table } of tables) {
         if (table === 'users') continue;
-        expect(await digestTable(forgetful.database, schema, table)).toEqual(await digestTable(original.database, schema, table));
+        expect(await digestTable(redacted.database, schema, table)).toEqual(await digestTable(original.database, schema, table));
       }
     const kept = { text: 'select * from network5.users where handle = $1', values: ['user_1'] };
-    expect(await forgetful.database.query(kept)).toEqual(await original.database.query(kept));
+    expect(await redacted.database.query(kept)).toEqual(await original.database.query(kept));
   });
 });
 
-test('a copy has all pictures; one that forgets describes those that are shown or reported, and gives the same rows', async () => {
+test('--forget keeps alt text only for visible or reported images, and produces the same rows', async () => {
   const writer = createWriter();
-  const picture = (n: number) => ({
+  const image = (n: number) => ({
     id: String(n).repeat(32),
     width: 4,
     height: 3,
@@ -133,14 +133,14 @@ test('a copy has all pictures; one that forgets describes those that are shown o
     blurhash: 'L0',
     description: `scene ${n}`,
   });
-  const post = (n: number) => ({ type: 'PostCreated', postId: postIdOf(n), text: '', details: { media: [picture(n)] } }) as const;
+  const post = (n: number) => ({ type: 'PostCreated', postId: postIdOf(n), text: '', details: { media: [image(n)] } }) as const;
   const by = (user: number, ...events: Parameters<typeof writer.append>[1]) => writer.append(userStreamOf(writer.userId(user)), events);
   for (const user of [1, 2]) await writer.register(user);
-  await by(1, post(1), post(2), post(3), { type: 'ProfileChanged', avatar: picture(4), header: picture(5) });
-  await by(1, { type: 'ProfileChanged', avatar: picture(6) }, { type: 'ProfileChanged', avatar: null });
+  await by(1, post(1), post(2), post(3), { type: 'ProfileChanged', avatar: image(4), header: image(5) });
+  await by(1, { type: 'ProfileChanged', avatar: image(6) }, { type: 'ProfileChanged', avatar: null });
   await by(2, { type: 'ReportMade', reportId: reportIdOf(1), userId: writer.userId(1), postId: postIdOf(3), reason: 'look' });
-  await by(2, { type: 'ProfileChanged', header: picture(0) }, { type: 'ProfileChanged', header: null });
-  await by(2, post(7), { type: 'ProfileChanged', avatar: picture(8), header: picture(9) }, { type: 'AccountDeleted' });
+  await by(2, { type: 'ProfileChanged', header: image(0) }, { type: 'ProfileChanged', header: null });
+  await by(2, post(7), { type: 'ProfileChanged', avatar: image(8), header: image(9) }, { type: 'AccountDeleted' });
   for (const n of [2, 3]) await writer.remove(1, n);
 
   const all = [1, 2, 3, 4, 5, 6, 7, 8, 9];
@@ -149,8 +149,8 @@ test('a copy has all pictures; one that forgets describes those that are shown o
     const target = await openLmdbImport({ eventTypes, directory, source, ...ports });
     await copyLog(source, target, quiet).finally(() => target.close());
     const copied = await openLmdbLog({ eventTypes, directory, ...ports });
-    const text = JSON.stringify(await allOf(copied).finally(() => copied.close()));
-    expect(all.filter((n) => text.includes(picture(n).description))).toEqual(kept);
+    const text = JSON.stringify(await readAllCommits(copied).finally(() => copied.close()));
+    expect(all.filter((n) => text.includes(image(n).description))).toEqual(kept);
   }
   await expectInCopy(writer.log, all);
   const redacted = await forgetDeleted(writer.log, quiet);
@@ -163,5 +163,5 @@ test('a copy has all pictures; one that forgets describes those that are shown o
     digests.push(await digestTable(database, live, 'picture_uses'));
   }
   expect(digests[1]).toEqual(digests[0]);
-  expect(all.filter((n) => !redacted.forgotten.hasImage(picture(n).id, undefined))).toEqual([1, 3, 5]);
+  expect(all.filter((n) => !redacted.forgotten.hasImage(image(n).id, undefined))).toEqual([1, 3, 5]);
 });

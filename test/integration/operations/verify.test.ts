@@ -38,25 +38,25 @@ import { compareWithModel } from '../../support/model/verify-with-model.ts';
 const postgres = usePostgres();
 const quiet: JobContext = { signal: new AbortController().signal, report: () => undefined };
 const sample = { users: 100, seed: 1 };
-const nobody = { users: 0, seed: 1 };
+const emptySample = { users: 0, seed: 1 };
 
 const verify = (log: EventLog, database?: Database, options: object = {}) => verifySystem({ log, database }, { sample, ...options }, quiet);
 
-const hasLeftRows = (database: Database) => networkProjection.cleanUp!.isNeeded(database, 'network5');
+const needsCleanup = (database: Database) => networkProjection.cleanUp!.isNeeded(database, 'network5');
 const examplesOf = ({ faults }: Report) => faults.flatMap(({ examples }) => examples);
 
-/** Statements of transactions go through `query`. */
+/** Routes every statement inside a transaction through `query`. */
 function intercepted(database: Database, query: (statement: Statement, session: Session) => Promise<object[]>): Database {
   const through = (session: Session) => ({ query: (statement) => query(statement, session) }) as Session;
   return { ...database, transaction: (settings, work) => database.transaction(settings, (session) => work(through(session))) };
 }
 
-/** Counts that are not 0. */
+/** The report's nonzero counts. */
 function faultsOf(report: Report): Partial<Record<FaultKind, number>> {
   return Object.fromEntries(report.faults.filter(({ count }) => count > 0).map(({ kind, count }) => [kind, count]));
 }
 
-/** Ten users; everybody follows 0, and 1 follows 2; each has posted three times, and deleted the last; a run counts it all. */
+/** Ten users in one run. Everyone follows user 0, and user 1 follows user 2. Each has posted three times and deleted the last post. */
 async function smallNetwork(
   log: EventLog = createMemoryLog({ eventTypes, random: seededRandom(1) }),
 ): Promise<{ writer: Writer; last: Position }> {
@@ -79,33 +79,36 @@ async function commitsOf(log: EventLog): Promise<RecordedCommit[]> {
 
 const copyOfSmall = postgres.copiesOf(async () => (await smallNetwork()).writer.log);
 
-type Damage = readonly [sql: string, found: Partial<Record<FaultKind, number>>];
+type Corruption = readonly [sql: string, found: Partial<Record<FaultKind, number>>];
 
-/** Rebuilds the rows once. Each damage is done, compared and rolled back. `modelled`: those that the tests' own model must notice too. */
-async function expectFound(
+/**
+ * Rebuilds the rows once, then applies, checks and rolls back each corruption. The tests' reference model must also detect those that match
+ * `modeled`.
+ */
+async function expectDetected(
   { log, database }: { log: EventLog; database: Database },
   projection: Projection,
-  damages: readonly Damage[],
-  modelled: RegExp,
+  corruptions: readonly Corruption[],
+  modeled: RegExp,
 ) {
   await withRebuilt(projection, { ...quiet, log, scratch: database }, async (rebuilt) => {
     await rebuilt.advanceTo((await log.tail())!.position.commit);
-    for (const [sql, expected] of damages)
+    for (const [sql, expected] of corruptions)
       await database.transaction({}, async (live) => {
         await live.query({ text: sql.replaceAll('$9', `'${handleOf(9)}'`).replaceAll('$8', `'${handleOf(8)}'`) });
         const findings = createFindings(5);
         const showsOnPages = sql === 'select' || /lists|entries|notifications/.test(Object.keys(expected).join());
-        await compareProjection({ ...quiet, log, live, rebuilt, findings }, projection, showsOnPages ? sample : nobody);
+        await compareProjection({ ...quiet, log, live, rebuilt, findings }, projection, showsOnPages ? sample : emptySample);
         expect.soft(faultsOf(findings.report()), sql).toEqual(expected);
         const damaged: Database = { ...database, transaction: (_, work) => work(live) };
-        if (modelled.test(sql)) expect.soft((await compareWithModel(log, damaged)).length > 0, sql).toBe(sql !== 'select');
+        if (modeled.test(sql)) expect.soft((await compareWithModel(log, damaged)).length > 0, sql).toBe(sql !== 'select');
         await live.query({ text: 'rollback and chain' });
       });
   });
 }
 
-describe('a sound system', () => {
-  test('is all zeros, and everything was looked at', async () => {
+describe('a consistent system', () => {
+  test('passes every check', async () => {
     const { log, database } = await copyOfSmall();
     const report = await verify(log, database, {
       answers: [],
@@ -122,7 +125,7 @@ describe('a sound system', () => {
     });
   });
 
-  test('may hold events that a clock which ran ahead has dated, in streams of users and of runs', async () => {
+  test('can contain user and run events with timestamps in the future', async () => {
     const { writer } = await smallNetwork();
     const projected = await postgres.project(writer.log);
     const now = Date.now();
@@ -134,7 +137,7 @@ describe('a sound system', () => {
     expect(faultsOf(await verify(writer.log, projected.database))).toEqual({});
   });
 
-  test('may go on meanwhile: the read models are compared where they stand', async () => {
+  test('has its read models compared at their checkpoint when the log is ahead', async () => {
     const { writer, last } = await smallNetwork();
     const projected = await postgres.project(writer.log);
     await projected.reach(last);
@@ -147,25 +150,25 @@ describe('a sound system', () => {
   });
 });
 
-test('the read models are compared when the rows of deleted accounts are gone, and not before', async () => {
+test('compares the read models only after deleted accounts have been cleaned up', async () => {
   const { writer } = await smallNetwork();
-  // This one holds the lease, and leaves the rows to the test.
-  const { cleanUp, ...untidy } = networkProjection;
-  const { database, reach, running } = await postgres.project(writer.log, [untidy]);
-  const leave = async (user: number) => reach(await writer.append(userStreamOf(writer.userId(user)), [{ type: 'AccountDeleted' }]));
-  await leave(0);
+  // This projection holds the lease, but leaves the cleanup to the test.
+  const { cleanUp, ...withoutCleanup } = networkProjection;
+  const { database, reach, running } = await postgres.project(writer.log, [withoutCleanup]);
+  const deleteAccount = async (user: number) => reach(await writer.append(userStreamOf(writer.userId(user)), [{ type: 'AccountDeleted' }]));
+  await deleteAccount(0);
   const phases = new Set<string>();
   const verifying = verifySystem({ log: writer.log, database }, { sample }, { ...quiet, report: ({ phase }) => void phases.add(phase) });
   await eventually(() => phases.has('waiting until the rows of deleted accounts are gone'), 'verify waits');
-  while (await hasLeftRows(database)) await database.transaction({}, (session) => cleanUp!.step(session, untidy.schema));
+  while (await needsCleanup(database)) await database.transaction({}, (session) => cleanUp!.step(session, withoutCleanup.schema));
   const report = await verifying;
   expect(faultsOf(report)).toEqual({});
   expect(report.looked['read models']).toMatchObject({ posts: 18 });
 
-  // One that stops, or is killed, leaves the rest for later.
-  await leave(1);
+  // A stopped projection leaves the cleanup unfinished.
+  await deleteAccount(1);
   await Promise.all(running.map((projection) => projection.stop()));
-  expect(await hasLeftRows(database)).toBe(true);
+  expect(await needsCleanup(database)).toBe(true);
   const later = await verify(writer.log, database);
   expect(later).toMatchObject({ sound: true, postponed: true });
   expect(later.looked).not.toHaveProperty('read models');
@@ -175,7 +178,7 @@ test('the read models are compared when the rows of deleted accounts are gone, a
   expect(last.postponed).toBeUndefined();
 });
 
-test('a query that takes everybody for away as soon as one is, is noticed by the lists that it empties', async () => {
+test('detects a faulty query that treats all users as inactive when one is', async () => {
   const { writer } = await smallNetwork();
   const postId = postIdOf(1);
   for (const user of [2, 3]) {
@@ -191,19 +194,19 @@ test('a query that takes everybody for away as soon as one is, is noticed by the
   expect(faultsOf(await verify(writer.log, wrong))).toEqual({ lists: 1 });
 });
 
-test('all tables of a read model are looked at as of one moment', async () => {
+test('reads all tables of a read model from one snapshot', async () => {
   const { log, database } = await copyOfSmall();
-  // In the middle of it everything goes.
+  // Delete all posts in the middle of the verification.
   const meanwhile = intercepted(database, async (statement, session) => {
     if (statement.text.includes('from network5.follows')) await database.query({ text: 'delete from network5.posts' });
     return session.query(statement);
   });
   expect(faultsOf(await verify(log, meanwhile))).toEqual({});
-  expect(faultsOf(await verify(log, database, { sample: nobody }))).toMatchObject({ posts: 20 });
+  expect(faultsOf(await verify(log, database, { sample: emptySample }))).toMatchObject({ posts: 20 });
 });
 
 describe('read models', () => {
-  const faults: readonly Damage[] = [
+  const faults: readonly Corruption[] = [
     ['delete from network5.users where handle = $9', { users: 1, lists: 1, entriesMissing: 2, notifications: 1 }],
     [`update network5.users set handle = 'somebody' where handle = $9`, { users: 1 }],
     [`update network5.users set name = 'somebody' where handle = $9`, { users: 1 }],
@@ -222,7 +225,7 @@ describe('read models', () => {
       { follows: 1, lists: 2, entriesForeign: 2 },
     ],
     ['update network5.follows set followed_at = 7 where follower = (select id from network5.users where handle = $9)', { follows: 1 }],
-    // Of user 9 nobody but 9 has them.
+    // User 9 has no followers, so only one timeline is affected.
     [`delete from network5.posts where author_id = (select id from network5.users where handle = $9)`, { posts: 2, entriesMissing: 2 }],
     [`update network5.posts set text = text || '!' where author_id = (select id from network5.users where handle = $9)`, { posts: 2 }],
     ['update network5.posts set created_at = 7 where author_id = (select id from network5.users where handle = $9)', { posts: 2 }],
@@ -258,12 +261,12 @@ describe('read models', () => {
       { posts: 1, entriesForeign: 1 },
     ],
   ];
-  test.each([networkProjection, statisticsProjection])('damaged rows of $name are found', async (projection) => {
+  test.each([networkProjection, statisticsProjection])('detects corrupted rows in $name', async (projection) => {
     const own = faults.filter(([sql]) => sql.includes('statistics.') === (projection === statisticsProjection));
-    await expectFound(await copyOfSmall(), projection, own, /^delete/);
+    await expectDetected(await copyOfSmall(), projection, own, /^delete/);
   });
 
-  const checkpoints: readonly Damage[] = [
+  const checkpoints: readonly Corruption[] = [
     [`update starling.checkpoints set place = place + 1024 where projection = 'network5'`, { beyondLog: 1 }],
     [`delete from starling.checkpoints where projection = 'network5'`, { noCheckpoint: 1 }],
     [`delete from starling.checkpoints where projection = 'network5'; delete from statistics.runs`, { noCheckpoint: 1, statistics: 1 }],
@@ -277,7 +280,7 @@ describe('read models', () => {
     expect(faultsOf(report)).toEqual(expected);
   });
 
-  const marks: readonly Damage[] = [
+  const reactionCorruptions: readonly Corruption[] = [
     ['select', {}],
     ['delete from network5.likes', { marks: 1, lists: 1 }],
     ['delete from network5.reposts', { marks: 1, lists: 1, entriesMissing: 1 }],
@@ -289,10 +292,10 @@ describe('read models', () => {
     [`delete from network5.notifications where kind = 'LIKE'`, { rows: 1, notifications: 1 }],
     ['update network5.notifications set undone = true', { rows: 3, notifications: 3 }],
     ['delete from network5.mentions', { rows: 1, notifications: 1, entriesForeign: 1 }],
-    // Memory looks up mentions only for texts with an at sign, so it now disagrees with the queries.
+    // The timeline index looks up mentions only for texts with an at sign, so it now disagrees with the queries.
     [`update network5.posts set text = 'with a #tag'`, { posts: 1, entriesInMemory: 2 }],
   ];
-  const copyOfMarked = postgres.copiesOf(async () => {
+  const copyWithReactions = postgres.copiesOf(async () => {
     const writer = createWriter();
     for (const user of [1, 2, 3]) await writer.register(user);
     await writer.post(1, 1, `with a #tag for @${handleOf(2)}`);
@@ -301,7 +304,7 @@ describe('read models', () => {
       [2, { type: 'PostLiked', ...about }],
       [2, { type: 'PostReposted', ...about }],
       [2, { type: 'PostBookmarked', postId: about.postId }],
-      // Twice changes nothing.
+      // A repeated like has no effect.
       [2, { type: 'PostLiked', ...about }],
       [3, { type: 'UserMuted', mutedId: writer.userId(2) }],
       [3, { type: 'UserFollowed', followeeId: writer.userId(1) }],
@@ -309,9 +312,10 @@ describe('read models', () => {
     for (const [user, event] of done) await writer.append(userStreamOf(writer.userId(user)), [event]);
     return writer.log;
   });
-  test('damaged marks are found', async () => expectFound(await copyOfMarked(), networkProjection, marks, /./));
+  test('detects corrupted reactions, hashtags, mutes, blocks and notifications', async () =>
+    expectDetected(await copyWithReactions(), networkProjection, reactionCorruptions, /./));
 
-  test('of another log are refused', async () => {
+  test('rejects the read models of another log', async () => {
     const { database } = await copyOfSmall();
     await expect(
       verify((await smallNetwork(createMemoryLog({ eventTypes, random: seededRandom(2) }))).writer.log, database),
@@ -325,7 +329,7 @@ describe('read models', () => {
     return { writer, log: writer.log, database, reach };
   }
 
-  test('a timeline that is out of order is noticed', async () => {
+  test('detects a timeline that is out of order', async () => {
     const { log, database } = await copyOfSmall();
     const reversed = intercepted(database, async (statement, session) => {
       const rows = await session.query(statement);
@@ -334,23 +338,23 @@ describe('read models', () => {
     expect(faultsOf(await verify(log, reversed))).toHaveProperty('entriesUnordered');
   });
 
-  test('a fault names table, row and column, also of a table that verify does not know, and no text of users', async () => {
+  test('reports the table, row and column of a difference in any table, without user content', async () => {
     const { log, database } = await projected();
     const post = postIdOf(50);
     await database.query({ text: `delete from network5.hashtags; update network5.entries set reposted = true where post_id = '${post}'` });
-    expect(examplesOf(await verify(log, database, { sample: nobody }))).toEqual([
+    expect(examplesOf(await verify(log, database, { sample: emptySample }))).toEqual([
       `network5.hashtags (post_id ${post}, tag …): missing`,
       `network5.entries (post_id ${post}, place ${64 * 1024}): differs from the log in reposted`,
     ]);
   });
 
-  test('new events, a replay and another verify in the middle of it are no faults, and no table is left', async () => {
+  test('tolerates concurrent writes, a replay and another verify, and leaves no temporary tables', async () => {
     const { writer, log, database, reach } = await projected();
     let other: Report | undefined;
     const disturbed = intercepted(database, async (statement, session) => {
       if (other === undefined && statement.text.includes('lock table')) {
         await reach(await writer.post(2, 51));
-        other = await verify(log, database, { sample: nobody });
+        other = await verify(log, database, { sample: emptySample });
         await replay({ projections: [networkProjection], log, database, clock: systemClock, logger: silentLogger });
       }
       return session.query(statement);
@@ -360,9 +364,9 @@ describe('read models', () => {
     expect(await database.query({ text: `select relname from pg_class where relpersistence = 't'` })).toEqual([]);
   });
 
-  test('a log of which no rows can be made is a finding', async () => {
+  test('reports a log from which the read model cannot be rebuilt', async () => {
     const { writer, log, database, reach } = await projected();
-    // So many that the two stand in different batches.
+    // Put the two posts with the same id into different batches.
     for (let post = 100; post < 5_300; post += 1) await writer.append(userStreamOf(writer.userId(1)), [{ type: 'CommandNoted' }]);
     await reach(await writer.post(2, 50));
     const report = await verify(log, database);
@@ -372,14 +376,14 @@ describe('read models', () => {
 });
 
 describe('the log', () => {
-  /** The commits of a small network, changed, as a log of their own. */
+  /** Creates a log from modified commits of the small network. */
   async function forged(change: (commits: RecordedCommit[], writer: Writer) => RecordedCommit[], damaged: readonly number[] = []) {
     const { writer } = await smallNetwork();
     return forgeLog(writer.log, change(await commitsOf(writer.log), writer), damaged);
   }
   const at = (commits: RecordedCommit[], number: number, change: Partial<RecordedCommit>) =>
     commits.map((commit) => (commit.commit === number ? { ...commit, ...change } : commit));
-  // The first post of user 0 is in commit 24, that of user 1 in 25; the next of user 0 in 34.
+  // User 0's first two posts are in commits 24 and 34. User 1's first post is in commit 25.
   const cases: readonly (readonly [string, (commits: RecordedCommit[]) => RecordedCommit[], object, RegExp])[] = [
     [
       'a gap',
@@ -388,57 +392,57 @@ describe('the log', () => {
       /commit 34 \(user-.*, version 3\): expected version 2/,
     ],
     [
-      'a broken link',
+      'a wrong predecessor',
       (commits) => at(commits, 34, { predecessor: 7 }),
       { brokenChains: 1 },
       /commit 34 .*: its predecessor is commit 7, expected 24/,
     ],
     [
-      'a post made twice',
+      'a duplicate post id',
       (commits) => at(commits, 34, { events: commits[23]!.events }),
       { impossibleEvents: 1 },
       /commit 34 .*: PostCreated reuses the id of another post/,
     ],
     [
-      'a command with two effects',
+      'a command that was applied twice',
       (commits) => at(at(commits, 24, { metadata: command('twice') }), 34, { metadata: command('twice') }),
       { doubledCommands: 1 },
       /user-.*: command twice in commits 24 and 34/,
     ],
     [
-      'a command with an effect and a note',
+      'a command that was both applied and recorded as a no-op',
       (commits) =>
         at(at(commits, 24, { metadata: command('twice') }), 34, { metadata: command('twice'), events: [{ type: 'CommandNoted' }] }),
       { doubledCommands: 1 },
       /command twice in commits 24 and 34/,
     ],
     [
-      'a post among the runs',
+      'a post in the runs stream',
       (commits) => at(commits, 1, { events: [commits[0]!.events[0], commits[23]!.events[0]] }),
       { impossibleEvents: 1 },
       /commit 1 \(runs\): PostCreated is outside a user stream/,
     ],
     [
-      'a run among the posts',
+      'a run in a user stream',
       (commits) => at(commits, 34, { events: commits[0]!.events }),
       { impossibleEvents: 1 },
       /commit 34 \(user-.*\): RunStarted is outside the runs stream/,
     ],
     [
-      'the end of a run that has not begun',
+      'the end of a run that never started',
       (commits) => at(commits, 1, { events: [{ type: 'RunEnded', runId: runIdOf(9), endedAt: 7 }] }),
       { impossibleEvents: 1 },
       /commit 1 \(runs\): RunEnded ends a run that is not open/,
     ],
   ];
   const command = (id: string) => ({ commandId: id as CommandId, fingerprint: 'print' });
-  test.each(cases)('with %s', async (_, change, expected, example) => {
+  test.each(cases)('detects %s', async (_, change, expected, example) => {
     const report = await verify(await forged(change));
     expect(faultsOf(report)).toEqual(expected);
     expect(report.faults.flatMap(({ examples }) => examples).join('\n')).toMatch(example);
   });
 
-  test('follows that no actor decides are found, and those after a block are none', async () => {
+  test('detects impossible follows, but allows a repeated follow after a block', async () => {
     const { writer } = await smallNetwork();
     for (const type of ['UserBlocked', 'UserUnblocked'] as const)
       for (const user of [4, 5]) await writer.append(userStreamOf(writer.userId(0)), [{ type, blockedId: writer.userId(user) }]);
@@ -451,7 +455,7 @@ describe('the log', () => {
     expect(faultsOf(await verify(writer.log))).toEqual({ impossibleEvents: 3 });
   });
 
-  test('what depends on the streams of others is judged as of its moment', async () => {
+  test('checks each event against the state of other streams at its position', async () => {
     const { writer } = await smallNetwork();
     const act = (user: number, event: UserEvent) => writer.append(userStreamOf(writer.userId(user)), [event]);
     await writer.follow(1, 2);
@@ -471,7 +475,7 @@ describe('the log', () => {
     ]);
   });
 
-  test('an index by which a user has not done the last of it', async () => {
+  test("detects a stream index that lacks a user's latest commits", async () => {
     const { writer } = await smallNetwork();
     const commits = await commitsOf(writer.log);
     const stream = userStreamOf(writer.userId(0));
@@ -483,27 +487,27 @@ describe('the log', () => {
     ]);
   });
 
-  test('the same id of two users is two commands', async () => {
+  test('allows two users to use the same command id', async () => {
     const log = await forged((commits) => at(at(commits, 24, { metadata: command('once') }), 25, { metadata: command('once') }));
     expect(faultsOf(await verify(log))).toEqual({});
   });
 
-  test('what cannot be decoded is counted, and read past', async () => {
+  test('counts undecodable commits and continues', async () => {
     const report = await verify(await forged((commits) => commits, [24, 25, 40]));
-    // The chains that they stand in count as taken up after them.
+    // The affected streams are not also reported as broken.
     expect(faultsOf(report)).toEqual({ undecodable: 3 });
     expect(report.looked.log).toMatchObject({ commits: 60 });
     expect(report.faults.find(({ kind }) => kind === 'undecodable')!.examples[0]).toMatch(/commit 24: the checksum does not match/);
   });
 
-  test('commits that are missing', async () => {
+  test('detects missing commits', async () => {
     const report = await verify(await forged((commits) => commits.filter(({ commit }) => commit !== 24)));
     expect(faultsOf(report)).toEqual({ undecodable: 1 });
     expect(report.faults[0]!.examples).toEqual(['commit 24 is missing from the log']);
   });
 });
 
-describe('what clients were told', () => {
+describe('acknowledged commands', () => {
   async function check(change: (records: CommandRecord[], writer: Writer) => readonly CommandRecord[]) {
     const writer = createWriter();
     const { log } = writer;
@@ -536,7 +540,7 @@ describe('what clients were told', () => {
     return faults;
   }
   const cases: readonly (readonly [string, (records: CommandRecord[], writer: Writer) => readonly CommandRecord[], object])[] = [
-    ['all in the log', (records) => records, {}],
+    ['commands that are all in the log', (records) => records, {}],
     [
       'unknown outcomes',
       ([first]) => [
@@ -545,21 +549,21 @@ describe('what clients were told', () => {
       ],
       {},
     ],
-    ['by the id of the user', ([first], writer) => [{ ...first!, userId: writer.userId(1), handle: '' }], {}],
-    ['one missing', ([first]) => [{ ...first!, commandId: 'never' }], { acknowledgedMissing: 1 }],
-    ['one of somebody else', ([first]) => [{ ...first!, handle: 'user_2' }], { acknowledgedMissing: 1 }],
+    ['a command identified by user id', ([first], writer) => [{ ...first!, userId: writer.userId(1), handle: '' }], {}],
+    ['a missing command', ([first]) => [{ ...first!, commandId: 'never' }], { acknowledgedMissing: 1 }],
+    ['a command of another user', ([first]) => [{ ...first!, handle: 'user_2' }], { acknowledgedMissing: 1 }],
     [
-      'one with two effects',
+      'a command that was applied twice',
       ([first]) => [{ handle: 'user_1', commandId: 'c 3', outcome: 'accepted' as const }, first!],
       { acknowledgedTwice: 1 },
     ],
-    ['one at another place', ([first, second]) => [{ ...first!, position: second!.position! }], { acknowledgedElsewhere: 1 }],
-    ['a rejected one in the log', ([first]) => [{ ...first!, outcome: 'rejected' }], { rejectedDone: 1 }],
-    ['a rejected one', ([first]) => [{ ...first!, commandId: 'never', outcome: 'rejected' }], {}],
+    ['a command at another position', ([first, second]) => [{ ...first!, position: second!.position! }], { acknowledgedElsewhere: 1 }],
+    ['a rejected command that is in the log', ([first]) => [{ ...first!, outcome: 'rejected' }], { rejectedDone: 1 }],
+    ['a rejected command that is not in the log', ([first]) => [{ ...first!, commandId: 'never', outcome: 'rejected' }], {}],
   ];
   test.each(cases)('%s', async (_, change, expected) => expect(await check(change)).toEqual(expected));
 
-  test('a line that is no record is named', async () => {
+  test('reports the line number of an invalid record', async () => {
     const { writer } = await smallNetwork();
     const file = join(await tempDir('records'), 'r.ndjson');
     const good = JSON.stringify({ handle: 'a', commandId: 'c', outcome: 'unknown' });
@@ -578,8 +582,11 @@ describe('what clients were told', () => {
   });
 });
 
-describe('what subscribers got', () => {
-  /** 1 follows 2 throughout, and 3 for a while; 4 never. Posts 21, 31 and 41 are made while 3 is followed, 22 and 32 later, 23 is deleted at the end. */
+describe('recorded subscription events', () => {
+  /**
+   * User 1 follows user 2 throughout, user 3 for a while, and never user 4. A post's first digit is its author. Posts 21, 31 and 41 are
+   * created while user 3 is followed, and post 23 is deleted at the end.
+   */
   async function check(posts: readonly number[], change: Partial<PushRecord> & { readonly noEnd?: true } = {}) {
     const writer = createWriter();
     for (const user of [1, 2, 3, 4]) await writer.register(user);
@@ -607,27 +614,27 @@ describe('what subscribers got', () => {
   }
   const ofUser2 = { handle: handleOf(2), timeline: 'user' } as const;
   const cases: readonly (readonly [string, readonly number[], object, object])[] = [
-    ['each once', [21, 31, 22, 12, 23], {}, {}],
-    ['without what was gone, or unfollowed, before it came', [21, 22, 12], {}, {}],
-    ['and more after it stopped to wait', [21, 22, 12, 24], {}, {}],
-    ['one lost', [21, 12], {}, { pushesLost: 1 }],
-    ['its own lost', [21, 22], {}, { pushesLost: 1 }],
-    ['none at all', [], {}, { pushesLost: 3 }],
-    ['one doubled', [21, 21, 22, 12], {}, { pushesDoubled: 1 }],
-    ['one of a stranger', [21, 41, 22, 12], {}, { pushesForeign: 1 }],
-    ['one of who was unfollowed before', [21, 22, 32, 12], {}, { pushesForeign: 1 }],
-    ['one from before it began', [20, 21, 22, 12], {}, { pushesForeign: 1 }],
-    ['one that nobody wrote', [21, 22, 12, 99], {}, { pushesForeign: 1 }],
-    ['two in the wrong order', [22, 21, 12], {}, { pushesUnordered: 1 }],
-    ['up to the last one', [21, 22], { noEnd: true }, {}],
-    ['from the first one on', [22, 12], { since: undefined }, {}],
-    ['of one user', [21, 22, 23], ofUser2, {}],
-    ['of one user, one lost', [22, 23], ofUser2, { pushesLost: 1 }],
-    ['of one user, one of another', [21, 22, 31], ofUser2, { pushesForeign: 1, pushesUnordered: 1 }],
+    ['accepts each post exactly once', [21, 31, 22, 12, 23], {}, {}],
+    ['allows missing posts that were later deleted or unfollowed', [21, 22, 12], {}, {}],
+    ['allows posts after the end position', [21, 22, 12, 24], {}, {}],
+    ['detects a lost post', [21, 12], {}, { pushesLost: 1 }],
+    ["detects the loss of the subscriber's own post", [21, 22], {}, { pushesLost: 1 }],
+    ['detects the loss of all posts', [], {}, { pushesLost: 3 }],
+    ['detects a duplicate post', [21, 21, 22, 12], {}, { pushesDoubled: 1 }],
+    ['detects a post by a user who was never followed', [21, 41, 22, 12], {}, { pushesForeign: 1 }],
+    ['detects a post created after an unfollow', [21, 22, 32, 12], {}, { pushesForeign: 1 }],
+    ['detects a post from before the subscription', [20, 21, 22, 12], {}, { pushesForeign: 1 }],
+    ['detects a nonexistent post', [21, 22, 12, 99], {}, { pushesForeign: 1 }],
+    ['detects posts in the wrong order', [22, 21, 12], {}, { pushesUnordered: 1 }],
+    ['checks up to the last received post if there is no end position', [21, 22], { noEnd: true }, {}],
+    ['checks from the first received post if there is no start position', [22, 12], { since: undefined }, {}],
+    ['accepts a complete user timeline', [21, 22, 23], ofUser2, {}],
+    ['detects a lost post in a user timeline', [22, 23], ofUser2, { pushesLost: 1 }],
+    ["detects another author's post in a user timeline", [21, 22, 31], ofUser2, { pushesForeign: 1, pushesUnordered: 1 }],
   ];
   test.each(cases)('%s', async (_, posts, change, expected) => expect(await check(posts, change)).toEqual(expected));
 
-  test('of changes: posts that went, unless it had to begin anew', async () => {
+  test('requires a removal for each deleted post, unless the subscription was reset', async () => {
     const writer = createWriter();
     for (const user of [1, 2]) await writer.register(user);
     const since = formatPosition(await writer.follow(1, 2));
@@ -650,7 +657,7 @@ describe('what subscribers got', () => {
     expect(await faults([{ kind: 'reset', position: middle }])).toEqual({});
   });
 
-  test('of posts that somebody also reposted: at least once', async () => {
+  test('requires a reposted post at least once', async () => {
     const writer = createWriter();
     for (const user of [1, 2]) await writer.register(user);
     const since = await writer.follow(1, 2);
@@ -671,7 +678,7 @@ describe('what subscribers got', () => {
   });
 
   test.each(['home', 'notifications'])(
-    'of %s: who only waits to follow is told of a mention, and gets nothing at home',
+    'a user with a pending follow request gets a mention as a notification, but not in the home timeline: %s',
     async (timeline) => {
       const writer = createWriter();
       for (const user of [1, 2]) await writer.register(user);
@@ -693,7 +700,7 @@ describe('what subscribers got', () => {
     },
   );
 
-  test('of notifications: each once, in order, and none lost that held the whole time', async () => {
+  test('requires each notification once and in order, unless it was undone', async () => {
     const writer = createWriter();
     for (const user of [1, 2, 3]) await writer.register(user);
     const since = await writer.post(1, 10);
@@ -722,7 +729,7 @@ describe('what subscribers got', () => {
   });
 });
 
-/** Through a file, as `verify` gets them. */
+/** Writes the records to a file and reads them back, as `verify` does. */
 async function recorded(log: EventLog, records: readonly object[]) {
   const file = join(await tempDir('records'), 'pushes.ndjson');
   await writeFile(file, records.map((record) => JSON.stringify({ subscriber: 's', ...record })).join('\n'));

@@ -11,7 +11,7 @@ import { projections } from '../../../src/network/tables.ts';
 
 const postgres = usePostgres();
 
-it('a database is refused that shows more than the log holds: what is appended next would be taken for shown', async () => {
+it('rejects a database that is ahead of the log, because it would skip new events', async () => {
   const writer = createWriter();
   const { database, reach } = await postgres.project(writer.log);
   await writer.register(1);
@@ -26,33 +26,33 @@ it('a database is refused that shows more than the log holds: what is appended n
     code: 'DATABASE_AHEAD_OF_LOG',
     message: expect.stringMatching(/are at commit 2, but the log ends at commit 1: .* "npx starling replay --force"/),
   });
-  // What was swapped out stays as it was, and is nobody's concern.
+  // The checkpoints of schemas that were swapped out are ignored.
   await database.query({ text: `update starling.checkpoints set place = place + 10000000, projection = projection || '_old'` });
   await assertSameHistory(database, restored, projections);
 });
 
-it('a server of the log that is behind and does not know it takes no database for one that is ahead', async () => {
+it('does not mistake a stale log replica for a database that is ahead', async () => {
   const writer = createWriter();
   const { database, reach } = await postgres.project(writer.log);
   const before = await writer.register(1);
   await reach(await writer.post(1, 1));
-  let leads = false;
-  const cutOff: EventLog = {
+  let reachedLeader = false;
+  const staleLog: EventLog = {
     ...writer.log,
     async head(stream) {
-      leads = true;
+      reachedLeader = true;
       return writer.log.head(stream);
     },
-    tail: async () => (leads ? writer.log.tail() : { position: before, time: 0 }),
+    tail: async () => (reachedLeader ? writer.log.tail() : { position: before, time: 0 }),
     commitAt: async () => undefined,
   };
-  await assertSameHistory(database, cutOff, projections);
-  leads = false;
-  const report = await replay({ projections: bothProjections, log: cutOff, database, clock: systemClock, logger: silentLogger });
+  await assertSameHistory(database, staleLog, projections);
+  reachedLeader = false;
+  const report = await replay({ projections: bothProjections, log: staleLog, database, clock: systemClock, logger: silentLogger });
   expect(report.projections.map(({ outcome }) => outcome)).toEqual(['equal', 'equal']);
 });
 
-it('a database of another log is refused', async () => {
+it('rejects a database that belongs to another log', async () => {
   const { database } = await postgres.project(createWriter().log);
   const { log } = createWriter();
   const other: EventLog = { ...log, id: '00000000-0000-4000-8000-000000000001' as EventLog['id'] };
@@ -61,7 +61,7 @@ it('a database of another log is refused', async () => {
     await expect(ensureLive(database, projection, other.id)).rejects.toMatchObject({ code: 'DATABASE_OF_ANOTHER_LOG' });
 });
 
-it('whoever loses the lease while it takes a projection over takes nothing over', async () => {
+it('does not claim a projection if the lease is lost during the claim', async () => {
   const { log } = createWriter();
   const database = await postgres.createDatabase();
   const [projection] = bothProjections;
@@ -75,7 +75,10 @@ it('whoever loses the lease while it takes a projection over takes nothing over'
     await session.query({ text: `update starling.leases set node_id = 'next'` });
     claimed = claim(database, projection, log.id, 'late').finally(() => (settled = true));
     const waiting = `select from pg_stat_activity where wait_event_type = 'Lock' and query like '%starling.leases%for share%'`;
-    await eventually(async () => settled || (await database.query({ text: waiting })).length > 0, 'it waits for the lease, or is through');
+    await eventually(
+      async () => settled || (await database.query({ text: waiting })).length > 0,
+      'the claim is blocked on the lease or has finished',
+    );
   });
   expect(await claimed).toBeUndefined();
   expect(await epoch()).toBe(before);

@@ -11,7 +11,7 @@ const steps = 600;
 export interface History {
   readonly writer: Writer;
   readonly posts: Map<number, { author: number; time: number }>;
-  /** In force, by post and reposter. */
+  /** Active reposts, keyed by post and reposter. */
   readonly reposts: Map<string, { post: number; by: number; at: number; position: Position }>;
   readonly last: Position;
 }
@@ -21,7 +21,7 @@ interface Options {
   readonly onHalf?: () => Promise<void>;
 }
 
-/** Everything that people do to each other, in any order, with hours between some of it. */
+/** Writes a random sequence of user interactions, with occasional gaps of many hours. */
 export async function writeHistory(seed: number, { writer = createWriter(), onHalf = async () => {} }: Options = {}): Promise<History> {
   const random = seededRandom(seed);
   const pick = (count: number) => Math.floor(random.float() * count);
@@ -41,27 +41,27 @@ export async function writeHistory(seed: number, { writer = createWriter(), onHa
     const otherId = writer.userId(other);
     const about = post && id !== undefined ? { postId: postIdOf(id), authorId: writer.userId(post.author) } : undefined;
     const key = `${id} ${user}`;
-    const what = pick(12);
-    if (what < 4 || about === undefined) {
+    const action = pick(12);
+    if (action < 4 || about === undefined) {
       const inReplyTo = about && pick(2) === 0 ? { inReplyTo: about } : {};
       const text = pick(5) === 0 ? `to @${handleOf(other)}` : `post ${step}`;
       await append(user, { type: 'PostCreated', postId: postIdOf(step), text, ...inReplyTo });
       posts.set(step, { author: user, time });
-    } else if (what < 6) {
+    } else if (action < 6) {
       const position = await append(user, { type: 'PostReposted', ...about });
       if (!reposts.has(key)) reposts.set(key, { post: id!, by: user, at: time, position });
-    } else if (what === 6) {
+    } else if (action === 6) {
       await append(user, { type: pick(2) === 0 ? 'PostLiked' : 'PostUnliked', ...about });
-    } else if (what === 7) {
+    } else if (action === 7) {
       await append(user, { type: 'RepostUndone', ...about });
       reposts.delete(key);
-    } else if (what === 8 && pick(3) === 0) {
+    } else if (action === 8 && pick(3) === 0) {
       await append(post!.author, { type: 'PostDeleted', postId: about.postId });
       posts.delete(id!);
       for (const [each, repost] of reposts) if (repost.post === id) reposts.delete(each);
     } else if (user === other) continue;
-    else if (what < 11) {
-      // As actors decide: no follow twice, as far as they know.
+    else if (action < 11) {
+      // Like a real actor, never follow a user who is already followed.
       const pair = `${user} ${other}`;
       await append(user, { type: follows.has(pair) ? 'UserUnfollowed' : 'UserFollowed', followeeId: otherId });
       if (!follows.delete(pair)) follows.add(pair);

@@ -27,40 +27,40 @@ async function startWithPosts(count: number) {
   return { writer, log: writer.log, ...projected };
 }
 
-test('a replay beside people rests, builds one index at a time in the background, and holds no snapshot for its lock', async () => {
+test('a throttled replay pauses, builds one index at a time, and holds no snapshot for its lock', async () => {
   const { log, database } = await startWithPosts(1_500);
-  let [rests, building] = [0, 0];
+  let [pauses, building] = [0, 0];
   const seen = new Set<string>();
-  const look = `select current_setting('max_parallel_maintenance_workers') as workers, backend_xmin as snapshot from pg_stat_activity
+  const inspectSql = `select current_setting('max_parallel_maintenance_workers') as workers, backend_xmin as snapshot from pg_stat_activity
     where pid in (select pid from ${locksHere} and objid = ${replayLock % 2 ** 32})`;
   const transaction: Database['transaction'] = (options, work) =>
     database.transaction(options, (session) =>
       work({
         async query<Row extends object>(statement: { text: string }) {
           if (!/^create (unique )?index/.test(statement.text)) return session.query<Row>(statement);
-          seen.add(JSON.stringify([++building, ...(await session.query({ text: look }))]));
+          seen.add(JSON.stringify([++building, ...(await session.query({ text: inspectSql }))]));
           return session.query<Row>(statement).finally(() => building--);
         },
       }),
     );
-  const throttle = { isThrottling: () => true, pauseMsAfter: () => (rests++, 0) };
+  const throttle = { isThrottling: () => true, pauseMsAfter: () => (pauses++, 0) };
   const { projections } = await replay({ ...ports, log, database, background: { database: { ...database, transaction } }, throttle });
   expect(projections).toMatchObject([{ outcome: 'equal', swapped: true }]);
-  expect(rests).toBeGreaterThan(0);
+  expect(pauses).toBeGreaterThan(0);
   expect([...seen]).toEqual(['[1,{"workers":"0","snapshot":null}]']);
 });
 
-test('a swap that waits for a vacuum holds up nobody, and equal rows leave gateways their memory', async () => {
+test('a swap that waits for a vacuum does not block the projection, and invalidates caches only if rows differ', async () => {
   const { writer, log, database, reach } = await startWithPosts(1);
   const generation = async () => (await findCheckpoint(database, 'network5'))!.generation;
   const before = await generation();
   const { replaying } = await database.transaction({}, async (vacuum) => {
     await vacuum.query({ text: 'set local idle_in_transaction_session_timeout = 0; lock network5.follows in share update exclusive mode' });
-    const begun = replay({ ...ports, log, database });
+    const started = replay({ ...ports, log, database });
     const waits = async () => (await database.query({ text: `select from ${locksHere} and not granted` })).length > 0;
     await eventually(waits, 'the swap waits', 20_000);
     await reach(await writer.post(1, 2), 5_000);
-    return { replaying: begun };
+    return { replaying: started };
   });
   expect((await replaying).projections).toMatchObject([{ outcome: 'equal', swapped: true }]);
   await reach(await writer.post(1, 3));
@@ -71,8 +71,8 @@ test('a swap that waits for a vacuum holds up nobody, and equal rows leave gatew
   expect(await generation()).not.toBe(before);
 });
 
-/** The removal of a deleted account has taken a step, and rests until `goOn`. */
-async function startWithRestingRemoval() {
+/** Starts the cleanup of a deleted account, which pauses after one step until `resume` is called. */
+async function startWithPausedCleanup() {
   const writer = createWriter();
   for (const user of [1, 2]) await writer.register(user);
   await writer.post(1, 1);
@@ -95,16 +95,16 @@ async function startWithRestingRemoval() {
   });
   postgres.cleanUp(() => running.stop());
   await eventually(() => steps >= 2, 'the removal has begun');
-  const goOn = () => ((skippedMs = 60_000), writer.post(2, 3));
-  return { writer, log, database, running, steps: () => steps, goOn };
+  const resume = () => ((skippedMs = 60_000), writer.post(2, 3));
+  return { writer, log, database, running, steps: () => steps, resume };
 }
 
-test('events of others are applied while the removal of a deleted account rests', async () => {
-  const { writer, database, running, steps, goOn } = await startWithRestingRemoval();
+test('applies new events while the cleanup of a deleted account is paused', async () => {
+  const { writer, database, running, steps, resume } = await startWithPausedCleanup();
   const { commit } = await writer.post(2, 2);
   await eventually(async () => (await running.status()).position?.commit === commit, 'the post can be read');
   expect(steps()).toBe(2);
-  await goOn();
+  await resume();
   await eventually(async () => !(await networkProjection.cleanUp!.isNeeded(database, 'network5')), 'the rows are gone');
 });
 
@@ -114,23 +114,23 @@ describe('a replay while the rows of a deleted account are being removed', () =>
     return ({ phase }: ReplayProgress) => void (phase.startsWith('waiting') && waits++ === 0 && then());
   };
 
-  test('waits for that, and so swaps in nothing that differs', async () => {
-    const { log, database, goOn } = await startWithRestingRemoval();
+  test('waits for the cleanup, and does not swap differing rows', async () => {
+    const { log, database, resume } = await startWithPausedCleanup();
     await database.query({ text: `update network5.users set name = 'not from the log'` });
-    const { projections } = await replay({ ...ports, log, database, onProgress: whenItWaits(goOn) });
+    const { projections } = await replay({ ...ports, log, database, onProgress: whenItWaits(resume) });
     expect(projections).toMatchObject([{ outcome: 'different', swapped: false }]);
   });
 
-  test('leaves nothing when it is cancelled meanwhile', async () => {
-    const { log, database } = await startWithRestingRemoval();
+  test('removes its shadow checkpoint when canceled', async () => {
+    const { log, database } = await startWithPausedCleanup();
     const cancelling = new AbortController();
     const onProgress = whenItWaits(() => cancelling.abort(new Error('cancelled')));
     await expect(replay({ ...ports, log, database, onProgress, signal: cancelling.signal })).rejects.toThrow('cancelled');
     expect(await findCheckpoint(database, 'network5_shadow')).toBeUndefined();
   });
 
-  test.each(['is forced', 'would wait for nobody'])('goes on without comparing, and says so, where it %s', async (reason) => {
-    const { log, database, running } = await startWithRestingRemoval();
+  test.each(['is forced', 'has no running projection to wait for'])('skips the comparison and reports why if it %s', async (reason) => {
+    const { log, database, running } = await startWithPausedCleanup();
     const force = reason === 'is forced';
     if (!force) await running.stop();
     const { projections } = await replay({ ...ports, log, database, force });
@@ -138,7 +138,7 @@ describe('a replay while the rows of a deleted account are being removed', () =>
   });
 });
 
-test('a follow of somebody famous does not read her notifications, whatever the planner has guessed', async () => {
+test("following a popular user does not scan that user's notifications, even with stale planner statistics", async () => {
   const { writer, log, database, running } = await startWithPosts(1);
   await running[0]!.stop();
   const follow = (await log.commitAt(await writer.follow(2, 1)))!;
