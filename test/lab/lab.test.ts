@@ -12,12 +12,12 @@ import type { TempDir } from '../support/temp-dir.ts';
 import { shortLived } from '../support/short-lived.ts';
 import { expectTiming } from '../support/timing.ts';
 
-// The lab as a student runs it.
+// Runs the lab through its command line.
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const hasMininet = process.getuid?.() === 0 && existsSync('/usr/bin/mnexec');
 const hasLinter = existsSync('/usr/bin/pylint');
-if (!hasMininet) console.warn('NO LAB WITH MININET: it needs root and the package mininet');
+if (!hasMininet) console.warn('Skipping the Mininet lab: it needs root and the mininet package.');
 
 let directory: TempDir;
 beforeAll(async () => {
@@ -25,9 +25,9 @@ beforeAll(async () => {
 });
 afterAll(() => directory?.remove());
 
-function lab(...given: string[]): Promise<{ exitCode: number; output: string }> {
+function lab(...args: string[]): Promise<{ exitCode: number; output: string }> {
   return new Promise((resolve) => {
-    const program = [...shortLived, '--import', 'tsx', join(root, 'lab/main.ts'), ...given];
+    const program = [...shortLived, '--import', 'tsx', join(root, 'lab/main.ts'), ...args];
     const child = execFile(process.execPath, program, { cwd: root, env: neutralEnvironment() }, (_, stdout, stderr) =>
       resolve({ exitCode: child.exitCode ?? 1, output: stdout + stderr }),
     );
@@ -41,7 +41,7 @@ async function resultIn(folder: string) {
   return JSON.parse(await readFile(join(folder, name!, 'result.json'), 'utf8'));
 }
 
-test('runs anywhere without a network of its own, and checks every invariant', async () => {
+test('runs without Mininet, and verifies the result', async () => {
   const out = join(directory.path, 'loopback');
   const { exitCode, output } = await lab(
     'celebrity',
@@ -62,7 +62,7 @@ test('runs anywhere without a network of its own, and checks every invariant', a
   expect(load.whole.pushes.count).toBeGreaterThan(5);
 });
 
-test.skipIf(!hasMininet)('cuts an actor node off in silence, on links as they were asked for, and loses nothing', async () => {
+test.skipIf(!hasMininet)('partitions an actor node on links with the requested delay, and loses no data', async () => {
   const out = join(directory.path, 'mininet');
   const sizes = ['--clients', '8', '--hosts', '8', '--duration', '16', '--delay', '30', '--jitter', '20', '--cpu', '50'];
   const { exitCode, output } = await lab('cut-actors', ...sizes, '--out', out);
@@ -73,13 +73,13 @@ test.skipIf(!hasMininet)('cuts an actor node off in silence, on links as they we
   expect(Math.max(...cpu.map((second: Record<string, number>) => second['gateways'] ?? 0))).toBeLessThan(1.2);
   expect(toLast.count).toBeGreaterThan(5);
   expect(network.measured[0]).toMatchObject({ wantedRttMs: 60, loss: 0 });
-  // Jitter changes single frames, and not the mean.
+  // Jitter affects individual packets, but not the mean.
   expectTiming(Math.abs(network.measured[0].rttMs - 60)).toBeLessThan(14);
   expect(faults).toMatchObject([{ kind: 'silent cut', at: expect.stringMatching(/^actors/) }]);
   expect(verified.sound).toBe(true);
 });
 
-describe('says what is wrong before it sets anything up', () => {
+describe('validates its arguments before setting anything up', () => {
   test.each([
     [['calm'], /there is no scenario "calm": choose one of signup-follow-feed/],
     [['mix', '--topology', 'ring'], /--topology must be tree or two-sites/],
@@ -89,13 +89,13 @@ describe('says what is wrong before it sets anything up', () => {
     [['mix', '--loss', '0,200'], /--loss: "200" is not a number from 0 to 100/],
     [['./nobody-wrote-it.ts'], /the scenario cannot be read/],
     [['pages', 'tides'], /there is no page "tides": choose one of original/],
-  ])('%s', async (given, said) => {
-    const { exitCode, output } = await lab(...given, '--network', 'none');
-    expect([exitCode, output]).toEqual([2, expect.stringMatching(said)]);
+  ])('%s', async (args, message) => {
+    const { exitCode, output } = await lab(...args, '--network', 'none');
+    expect([exitCode, output]).toEqual([2, expect.stringMatching(message)]);
   });
 });
 
-test.skipIf(!hasLinter)('the Python of its networks is clean', async () => {
+test.skipIf(!hasLinter)('the Mininet scripts pass pylint', async () => {
   const files = ['links', 'network', 'topologies'].map((name) => `${name}.py`);
   const options = ['--disable=missing-module-docstring,missing-function-docstring,missing-class-docstring', '--max-line-length=150'];
   const output = await new Promise<string>((resolve) => {

@@ -6,7 +6,7 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-test('where there is no redis-server, the bench says how to get one', async () => {
+test('the benchmark explains how to install a missing redis-server', async () => {
   vi.stubEnv('PATH', '');
   await expect(startRedisServer(await tempDir('no-redis'))).rejects.toThrow('apt-get install redis-server');
 });

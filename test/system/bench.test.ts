@@ -4,29 +4,32 @@ import { bench, expectFigures } from '../support/bench-process.ts';
 import { soakMinutes } from '../support/soak.ts';
 
 const peers = spawnSync('redis-server', ['--version']).status === 0 ? ['peers'] : [];
-if (peers.length === 0) console.warn('NO BENCH OF THE PEERS: it needs redis-server');
+if (peers.length === 0) console.warn('Skipping the peers benchmark: it needs redis-server.');
 
-test('a scenario runs, small, and gives a figure beside its target', () => expectFigures('import'));
+test('runs a scenario at a small scale and reports its result and target', () => expectFigures('import'));
 
-test.runIf(soakMinutes > 0)('every scenario of one machine runs, small, and gives a figure beside its target', { timeout: 240_000 }, () =>
-  expectFigures(
-    'import',
-    'replay',
-    'home',
-    'apps',
-    'search',
-    ...peers,
-    'pictures',
-    'posts',
-    'latency',
-    'fan-out',
-    'social',
-    'memory',
-    'scaling',
-  ),
+test.runIf(soakMinutes > 0)(
+  'runs every single-machine scenario at a small scale and reports its result and target',
+  { timeout: 240_000 },
+  () =>
+    expectFigures(
+      'import',
+      'replay',
+      'home',
+      'apps',
+      'search',
+      ...peers,
+      'pictures',
+      'posts',
+      'latency',
+      'fan-out',
+      'social',
+      'memory',
+      'scaling',
+    ),
 );
 
-test('an unknown scenario is refused with the names there are', async () => {
+test('rejects an unknown scenario and lists the valid names', async () => {
   const failed = await bench('hoem').catch((cause: unknown) => cause as { code: number; stderr: string });
   expect(failed).toMatchObject({ code: 2, stderr: expect.stringContaining('choose from import, replay, home') });
 });

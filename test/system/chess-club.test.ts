@@ -25,7 +25,7 @@ async function openClub(data: string) {
   };
 }
 
-test('a chess club runs on the machine, and its table comes back from the log', async () => {
+test('the chess club example runs on the engine and rebuilds its table from the log', async () => {
   const data = await tempDir('club');
   const both = [{ name: 'judit' }, { name: 'vera' }];
   const club = await openClub(data);
@@ -39,7 +39,7 @@ test('a chess club runs on the machine, and its table comes back from the log', 
   await expect.poll(again.members).toEqual(both);
 });
 
-test('it compiles without any file of the network', async () => {
+test('the chess club example compiles without src/network', async () => {
   const { stdout } = await promisify(execFile)('node_modules/.bin/tsc', ['-p', 'examples/chess-club', '--listFiles']);
   expect(stdout).toContain('src/gateway/http/server.ts');
   expect(stdout).not.toContain('src/network/');

@@ -35,18 +35,18 @@ interface Entry<Id> {
   readonly position: Position;
 }
 
-/** The network as a child would keep it: two lists. */
+/** A minimal reference model: one list of posts and one of follows. */
 class Model {
   posts: Entry<PostId>[] = [];
   follows: { from: number; to: number; position: Position }[] = [];
   last: Position | undefined;
-  made = 0;
+  postsCreated = 0;
 
-  async carryOut(writer: Writer, each: Action): Promise<void> {
+  async execute(writer: Writer, each: Action): Promise<void> {
     if (each.kind === 'post') {
-      this.made += 1;
-      const id = postIdOf(this.made);
-      this.last = await writer.post(each.from, this.made);
+      this.postsCreated += 1;
+      const id = postIdOf(this.postsCreated);
+      this.last = await writer.post(each.from, this.postsCreated);
       this.posts.push({ id, by: each.from, position: this.last });
     } else if (each.kind === 'remove') {
       const post = this.posts[each.nth];
@@ -68,7 +68,7 @@ interface Listed {
   readonly position: Position;
 }
 
-/** The page that the list, newest first, must give for a range. */
+/** The expected page for a range, newest first. */
 function expectedPage(list: readonly Listed[], range: PageRange) {
   const sorted = list.toSorted((a, b) => comparePositions(b.position, a.position));
   const inside = sorted.filter(
@@ -87,19 +87,19 @@ function expectedPage(list: readonly Listed[], range: PageRange) {
   };
 }
 
-const shownPosts = (page: Page<PostRow>) => ({
+const summarizePosts = (page: Page<PostRow>) => ({
   keys: page.rows.map(({ id }) => id as string),
   hasNextPage: page.hasNextPage,
   hasPreviousPage: page.hasPreviousPage,
 });
-const shownUsers = (page: Page<RelatedUserRow>) => ({
+const summarizeUsers = (page: Page<RelatedUserRow>) => ({
   keys: page.rows.map((row) => row.user.id as string),
   hasNextPage: page.hasNextPage,
   hasPreviousPage: page.hasPreviousPage,
 });
 
 describe('pages', () => {
-  it('show what a simple model of the network shows, in both directions, with exact counts', async () => {
+  it('match a reference model in both directions, with exact counts', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.array(action, { minLength: 1, maxLength: 60 }),
@@ -119,11 +119,11 @@ describe('pages', () => {
           const writer = createWriter();
           const model = new Model();
           for (let number = 0; number < users; number += 1) model.last = await writer.register(number);
-          // Half is there before the projection starts, so that it comes in one batch; the rest comes as it happens.
+          // The projection applies the first half in one batch when it starts, and the second half live.
           const half = Math.floor(actions.length / 2);
-          for (const each of actions.slice(0, half)) await model.carryOut(writer, each);
+          for (const each of actions.slice(0, half)) await model.execute(writer, each);
           const { readModel, reach, running, caughtUp } = await postgres.project(writer.log, [networkProjection]);
-          for (const each of actions.slice(half)) await model.carryOut(writer, each);
+          for (const each of actions.slice(half)) await model.execute(writer, each);
           await reach(model.last!);
 
           const rows = await readModel.usersById(Array.from({ length: users }, (_, number) => writer.userId(number)));
@@ -134,33 +134,37 @@ describe('pages', () => {
               followingCount: model.follows.filter(({ from }) => from === number).length,
             });
           }
-          const places = [...model.posts, ...model.follows].map(({ position }) => position);
+          const positions = [...model.posts, ...model.follows].map(({ position }) => position);
           for (const { take, count, after, before } of [{ take: 'first' as const, count: 100, after: 999, before: 999 }, ...ranges]) {
             const range: PageRange = {
               take,
               count,
-              ...(places[after] && { after: places[after] }),
-              ...(places[before] && { before: places[before] }),
+              ...(positions[after] && { after: positions[after] }),
+              ...(positions[before] && { before: positions[before] }),
             };
             const listed = (posts: readonly Entry<PostId>[]) => posts.map(({ id, position }) => ({ key: id as string, position }));
-            expect(shownPosts(await readModel.publicTimeline(null, range))).toEqual(expectedPage(listed(model.posts), range));
+            expect(summarizePosts(await readModel.publicTimeline(null, range))).toEqual(expectedPage(listed(model.posts), range));
             for (let number = 0; number < users; number += 1) {
               const id: UserId = writer.userId(number);
               const seen = new Set([number, ...model.follows.filter(({ from }) => from === number).map(({ to }) => to)]);
               const home = await readModel.homeTimeline(id, range);
-              expect(shownPosts(home)).toEqual(expectedPage(listed(model.posts.filter(({ by }) => seen.has(by))), range));
+              expect(summarizePosts(home)).toEqual(expectedPage(listed(model.posts.filter(({ by }) => seen.has(by))), range));
               expect(home.position).toEqual(model.last);
-              expect(shownPosts((await readModel.userTimelines(null, [id], { replies: true, reposts: true }, range))[0]!)).toEqual(
+              expect(summarizePosts((await readModel.userTimelines(null, [id], { replies: true, reposts: true }, range))[0]!)).toEqual(
                 expectedPage(listed(model.posts.filter(({ by }) => by === number)), range),
               );
               const followers = model.follows
                 .filter(({ to }) => to === number)
                 .map(({ from, position }) => ({ key: writer.userId(from) as string, position }));
-              expect(shownUsers((await readModel.userLists(null, 'followers', [id], range))[0]!)).toEqual(expectedPage(followers, range));
+              expect(summarizeUsers((await readModel.userLists(null, 'followers', [id], range))[0]!)).toEqual(
+                expectedPage(followers, range),
+              );
               const following = model.follows
                 .filter(({ from }) => from === number)
                 .map(({ to, position }) => ({ key: writer.userId(to) as string, position }));
-              expect(shownUsers((await readModel.userLists(null, 'following', [id], range))[0]!)).toEqual(expectedPage(following, range));
+              expect(summarizeUsers((await readModel.userLists(null, 'following', [id], range))[0]!)).toEqual(
+                expectedPage(following, range),
+              );
             }
           }
           caughtUp.close();

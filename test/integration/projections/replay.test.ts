@@ -19,7 +19,7 @@ const postgres = usePostgres();
 const rebuild = (log: EventLog, database: Database, more: Partial<ReplayOptions> = {}) =>
   replay({ projections: bothProjections, log, database, clock: systemClock, logger: silentLogger, eventsPerBatch: 25, ...more });
 
-/** A history with everything in it that can be undone, some of it in another batch of the load. */
+/** Writes a history with follows and posts that are later undone, some of them in a later batch. */
 async function writeHistory(writer: Writer, users = 30) {
   await writer.startRun(1, startTime);
   for (let user = 0; user < users; user += 1) await writer.register(user);
@@ -32,7 +32,7 @@ async function writeHistory(writer: Writer, users = 30) {
     if (user % 3 === 0) await writer.remove(user, post);
     if (user % 2 === 0) await writer.follow(user, (user + 7) % users);
   }
-  // Undone and done again long after.
+  // These undo and redo events from much earlier batches.
   for (let user = 0; user < users; user += 5) {
     await writer.unfollow(user, (user + 14) % users);
     await writer.remove(user, user * 2 + 1);
@@ -50,21 +50,21 @@ const largeTables = (report: Awaited<ReturnType<typeof rebuild>>) =>
   report.projections[0]!.tables.filter(({ table }) => ['users', 'follows', 'posts'].includes(table));
 
 describe('replay', () => {
-  it('builds equal rows while events go on, swaps them in, and the running projections go on with them', async () => {
+  it('rebuilds and swaps equal rows during concurrent writes, and the projections continue', async () => {
     const writer = createWriter();
     const { database, reach, running, readModel } = await postgres.project(writer.log);
     await reach(await writeHistory(writer));
     const progress: ReplayProgress[] = [];
-    let going = true;
+    let isRunning = true;
     const writing = (async () => {
-      for (let post = 1_000; going; post += 1) {
+      for (let post = 1_000; isRunning; post += 1) {
         const position = await writer.post(post % 30, post);
-        // A flood that nothing can keep up with would never be replayed.
+        // Without backpressure, the replay would never catch up.
         if (post % 20 === 0) await reach(position);
       }
     })();
     const report = await rebuild(writer.log, database, { onProgress: (each) => progress.push(each) });
-    going = false;
+    isRunning = false;
     await writing;
     expect(outcomes(report)).toEqual(['equal true', 'equal true']);
     expect(largeTables(report)).toMatchObject([
@@ -78,19 +78,19 @@ describe('replay', () => {
     await reach(last);
     for (const each of running) expect((await each.status()).stoppedBy).toBeNull();
     expect((await readModel.publicTimeline(null, { take: 'first', count: 1 })).rows[0]!.position).toEqual(last);
-    // What went on after the swap is as if there had been none.
+    // Events after the swap were applied correctly too.
     expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true']);
   });
 
-  it('reports a difference table by table and swaps only when forced; a roll-back brings back what was, caught up', async () => {
+  it('reports differences per table, swaps only when forced, and can be rolled back', async () => {
     const writer = createWriter();
     const { database, reach, readModel } = await postgres.project(writer.log);
     await reach(await writeHistory(writer));
     await database.query({ text: `update network5.users set bio = 'altered' where handle = 'user_3'` });
     await database.query({ text: `delete from network5.posts where place = (select max(place) from network5.posts)` });
-    const refused = await rebuild(writer.log, database);
-    expect(outcomes(refused)).toEqual(['different false', 'equal false']);
-    expect(largeTables(refused)).toMatchObject([
+    const unforced = await rebuild(writer.log, database);
+    expect(outcomes(unforced)).toEqual(['different false', 'equal false']);
+    expect(largeTables(unforced)).toMatchObject([
       { table: 'users', liveRows: 30, rebuiltRows: 30, equal: false },
       { table: 'follows', equal: true },
       { table: 'posts', liveRows: 44, rebuiltRows: 45, equal: false },
@@ -104,18 +104,18 @@ describe('replay', () => {
     expect(await schemas(database)).toEqual(['network5', 'network5_old', 'statistics', 'statistics_old']);
     const after = await writer.post(3, 5_000);
     await reach(after);
-    const back = { projections: [networkProjection], log: writer.log, database, clock: systemClock, logger: silentLogger };
-    expect(await rollback(back)).toEqual({ projections: ['network'] });
+    const rollbackOptions = { projections: [networkProjection], log: writer.log, database, clock: systemClock, logger: silentLogger };
+    expect(await rollback(rollbackOptions)).toEqual({ projections: ['network'] });
     expect(await bio()).toBe('altered');
     expect((await readModel.publicTimeline(null, { take: 'first', count: 1 })).rows[0]!.position).toEqual(after);
     await reach(await writer.post(3, 5_001));
-    await rollback(back);
+    await rollback(rollbackOptions);
     expect(await bio()).toBe('');
     await reach(await writer.post(3, 5_002));
     expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true']);
   });
 
-  it('builds everything where the database is empty', async () => {
+  it('builds all read models in an empty database', async () => {
     const writer = createWriter();
     const position = await writeHistory(writer);
     const database = await postgres.createDatabase();
@@ -126,7 +126,7 @@ describe('replay', () => {
     expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true']);
   });
 
-  it('builds everything where the database was emptied under projections that run, and they go on', async () => {
+  it('rebuilds a database that was emptied while projections were running, and they resume', async () => {
     const writer = createWriter();
     const { database, reach, running } = await postgres.project(writer.log);
     await reach(await writeHistory(writer));
@@ -139,7 +139,7 @@ describe('replay', () => {
     expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true']);
   });
 
-  it('does not compare another version, and swaps', async () => {
+  it('swaps without comparing when the projection version has changed', async () => {
     const writer = createWriter();
     const { database, reach } = await postgres.project(writer.log);
     await reach(await writeHistory(writer));
@@ -160,13 +160,13 @@ describe('replay', () => {
     ).rejects.toThrow(`have version ${version}, but this Starling uses version ${next.version}`);
   });
 
-  it('leaves connections to those who read meanwhile', async () => {
+  it('leaves connections free for queries', async () => {
     const writer = createWriter();
     const { database, reach } = await postgres.project(writer.log);
     await reach(await writeHistory(writer));
-    let [open, most] = [0, 0];
+    let [open, openMax] = [0, 0];
     const counted = <T>(work: Promise<T>): Promise<T> => {
-      most = Math.max(most, ++open);
+      openMax = Math.max(openMax, ++open);
       return work.finally(() => open--);
     };
     const watched: Database = {
@@ -175,10 +175,10 @@ describe('replay', () => {
       transaction: (settings, work) => counted(database.transaction(settings, work)),
     };
     await rebuild(writer.log, watched);
-    expect(most).toBeLessThanOrEqual(databasePoolSize - 3);
+    expect(openMax).toBeLessThanOrEqual(databasePoolSize - 3);
   });
 
-  it('gives up rows that are ahead of the log only when forced', async () => {
+  it('discards rows that are ahead of the log only when forced', async () => {
     const writer = createWriter();
     const { database, reach, running } = await postgres.project(writer.log);
     const position = await writeHistory(writer);
@@ -198,7 +198,7 @@ describe('replay', () => {
     expect(outcomes(await rebuild(shorter, database, { force: true }))).toEqual(['not-comparable true', 'not-comparable true']);
   });
 
-  it('runs alone, and cleans up after one that was cancelled or killed in the middle', async () => {
+  it('rejects a concurrent replay, and cleans up after a canceled or killed one', async () => {
     const writer = createWriter();
     const { database, reach } = await postgres.project(writer.log);
     await reach(await writeHistory(writer));
@@ -208,7 +208,7 @@ describe('replay', () => {
       signal: cancelling.signal,
       onProgress: ({ phase }) => {
         if (phase !== 'loading') return;
-        // Cancelled only then: otherwise it could be gone before the other one looks.
+        // Cancel only after the second replay was rejected, or it might find the lock already released.
         other ??= expect(rebuild(writer.log, database))
           .rejects.toMatchObject({ code: 'REPLAY_RUNNING' })
           .finally(() => cancelling.abort());
@@ -217,7 +217,7 @@ describe('replay', () => {
     await expect(cancelled).rejects.toThrow();
     await other;
     expect(await schemas(database)).toEqual(['network5', 'statistics']);
-    // As a process leaves it that is killed while it loads: its shadow stands, its lock is gone.
+    // A replay that is killed while loading leaves its shadow schema, but no lock.
     await database.query({
       text: `create schema network5_shadow; create table network5_shadow.users (x int);
              insert into starling.checkpoints (projection, log_id, version, epoch) values ('network5_shadow', '${writer.log.id}', 1, 0)`,
@@ -226,10 +226,10 @@ describe('replay', () => {
     expect(await schemas(database)).toEqual(['network5', 'network5_old', 'statistics', 'statistics_old']);
   });
 
-  it('names the commit that cannot become rows, and leaves nothing of what it began', async () => {
+  it('reports a commit that cannot be applied, and removes its partial work', async () => {
     const writer = createWriter();
     await writeHistory(writer);
-    // No text of PostgreSQL holds it; commands with it are refused.
+    // PostgreSQL cannot store NUL in text. Real commands reject it.
     const bad = await writer.post(3, 7_777, 'a\0b');
     for (let post = 8_000; post < 8_080; post += 1) await writer.post(4, post);
     const database = await postgres.createDatabase();
@@ -238,15 +238,15 @@ describe('replay', () => {
     expect(left).toHaveLength(0);
   });
 
-  it('serves queries all the while', async () => {
+  it('does not interrupt queries', async () => {
     const writer = createWriter();
     const { database, reach, readModel } = await postgres.project(writer.log);
     await reach(await writeHistory(writer));
-    let going = true;
+    let isRunning = true;
     let pages = 0;
     const reading = Promise.all(
       Array.from({ length: sized(2, { soak: 6 }) }, async (_, reader) => {
-        while (going) {
+        while (isRunning) {
           const page = await readModel.homeTimeline(writer.userId(reader), { take: 'first', count: 20 });
           expect(page.rows.length).toBeGreaterThan(0);
           pages += 1;
@@ -257,7 +257,7 @@ describe('replay', () => {
       for (let round = 0; round < sized(2, { soak: 3 }); round += 1)
         expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true']);
     } finally {
-      going = false;
+      isRunning = false;
       await reading;
     }
     expect(pages).toBeGreaterThan(10);

@@ -38,7 +38,7 @@ const start = async (projection: Projection, log: EventLog, database: Database, 
   return running;
 };
 
-/** As a node does. */
+/** Watches the database and recreates missing tables, as a node does. */
 const watch = async ({ database, caughtUp, running }: Projected, { id: logId }: EventLog) => {
   const ports = { database, clock: systemClock, logger: silentLogger };
   const restore = () => recreateMissingTables(database, { ...ports, projections: bothProjections, logId });
@@ -51,42 +51,42 @@ describe('a projection', () => {
     const writer = createWriter();
     const { reach, readModel } = await postgres.project(writer.log, [networkProjection]);
     await reach(await writer.register(1));
-    const took: number[] = [];
+    const durations: number[] = [];
     for (let post = 1; post <= 40; post += 1) {
       const before = performance.now();
       await reach(await writer.post(1, post));
-      took.push(performance.now() - before);
+      durations.push(performance.now() - before);
     }
     expect((await readModel.usersById([writer.userId(1)]))[0]).toMatchObject({ postCount: 40 });
-    // Some 4 ms on a machine with eight other things to do; the bound is for one that is busier still.
-    expectTiming(took.toSorted((a, b) => a - b)[20]!).toBeLessThan(50);
+    // This takes about 4 ms on a busy machine. The limit allows for a much busier one.
+    expectTiming(durations.toSorted((a, b) => a - b)[20]!).toBeLessThan(50);
   });
 
-  it('is seen to have caught up by other processes as well as by its own', async () => {
+  it('reports its progress to other processes as well as its own', async () => {
     const writer = createWriter();
     const { caughtUp, readModel, database } = await postgres.project(writer.log, [networkProjection]);
-    // As a gateway has it that runs no projections: nobody tells it anything, it has to ask.
-    const elsewhere = createCaughtUp({ readModel: createReadModel(database, writer.log.id), clock: systemClock });
-    postgres.cleanUp(async () => elsewhere.close());
+    // Simulates a gateway that runs no projections and has to poll.
+    const remoteCaughtUp = createCaughtUp({ readModel: createReadModel(database, writer.log.id), clock: systemClock });
+    postgres.cleanUp(async () => remoteCaughtUp.close());
     await writer.register(1);
     const medianMs = async (waiting: typeof caughtUp, firstPost: number) => {
-      const took: number[] = [];
+      const durations: number[] = [];
       for (let post = firstPost; post < firstPost + 40; post += 1) {
         const position = await writer.post(1, post);
         const before = performance.now();
         expect(await waiting.waitFor(['network'], position, 10_000)).toBe(true);
-        took.push(performance.now() - before);
+        durations.push(performance.now() - before);
       }
-      return took.toSorted((a, b) => a - b)[20]!;
+      return durations.toSorted((a, b) => a - b)[20]!;
     };
-    const here = await medianMs(caughtUp, 1);
-    const there = await medianMs(elsewhere, 100);
-    console.log(`caught up after ${here.toFixed(1)} ms in the process of the projection, after ${there.toFixed(1)} ms in another`);
-    expectTiming(there - here).toBeLessThan(50);
+    const localMs = await medianMs(caughtUp, 1);
+    const remoteMs = await medianMs(remoteCaughtUp, 100);
+    console.log(`caught up after ${localMs.toFixed(1)} ms in the process of the projection, after ${remoteMs.toFixed(1)} ms in another`);
+    expectTiming(remoteMs - localMs).toBeLessThan(50);
     expect((await readModel.usersById([writer.userId(1)]))[0]).toMatchObject({ postCount: 80 });
   });
 
-  it('goes on from its checkpoint when started again', async () => {
+  it('resumes from its checkpoint after a restart', async () => {
     const writer = createWriter();
     const database = await postgres.createDatabase();
     await writer.register(1);
@@ -99,7 +99,7 @@ describe('a projection', () => {
     expect((await second.readModel.usersById([writer.userId(1)]))[0]).toMatchObject({ postCount: 3 });
   });
 
-  it('is applied by one node while another one stands by, which goes on at once when the first one stops', async () => {
+  it('fails over to the standby node as soon as the active one stops', async () => {
     const writer = createWriter();
     const database = await postgres.createDatabase();
     const first = await start(networkProjection, writer.log, database, 'first');
@@ -114,22 +114,22 @@ describe('a projection', () => {
     expect((await readModel.usersById([writer.userId(1)]))[0]).toMatchObject({ postCount: 1 });
   });
 
-  it('is refused by the fence and stands by once somebody else has claimed it and its lease', async () => {
+  it('is fenced off and goes on standby when another node claims it', async () => {
     const writer = createWriter();
     const database = await postgres.createDatabase();
     const first = await start(networkProjection, writer.log, database, 'first');
     await database.query({ text: `update starling.leases set node_id = 'thief', expires_at = clock_timestamp() + interval '1 hour'` });
     await claim(database, networkProjection, writer.log.id, 'thief');
     await writer.register(1);
-    await eventually(async () => (await first.status()).heldBy === 'thief', 'the first one stands by');
+    await eventually(async () => (await first.status()).heldBy === 'thief', 'the first node is on standby');
     expect((await first.status()).position).toBeNull();
-    // The thief dies; its sessions were never seen, so that its time has to run out.
+    // The other node never had a database session, so only the expiry of its lease reveals that it is gone.
     await database.query({ text: `update starling.leases set expires_at = clock_timestamp()` });
-    await eventually(async () => (await first.status()).position?.commit === 1, 'the first one goes on');
+    await eventually(async () => (await first.status()).position?.commit === 1, 'the first node resumes');
     expect((await first.status()).heldBy).toBe('first');
   });
 
-  it('shows in the metrics how far it is behind, above all when it stands still', async () => {
+  it('reports its lag in the metrics, even when stopped', async () => {
     const writer = createWriter();
     await writer.register(1);
     await writer.post(1, 1, 'nul \0 nul');
@@ -145,7 +145,7 @@ describe('a projection', () => {
     expect(await metrics.text()).toContain('starling_projection_lag_commits{projection="network"} 3');
   });
 
-  it('stops at an event that it cannot apply, says which, and has applied all before it; the other one goes on', async () => {
+  it('stops just before an event that it cannot apply and reports it, without affecting other projections', async () => {
     const writer = createWriter();
     await writer.register(1);
     await writer.post(1, 1);
@@ -164,10 +164,10 @@ describe('a projection', () => {
     expect(await caughtUp.waitFor(['network'], last, 50)).toBe(false);
   });
 
-  it('goes on by itself when what stopped it is cured, and blames an event only for its data', async () => {
+  it('resumes when the cause is fixed, and attributes only data errors to an event', async () => {
     const writer = createWriter();
     const database = await postgres.createDatabase();
-    // Half a minute is half a second here.
+    // This clock runs 60 times faster.
     const clock = { ...systemClock, monotonicMs: () => 60 * systemClock.monotonicMs() };
     const common = { nodeId: newNodeId(), log: writer.log, database, clock, logger: silentLogger, metrics: createMetrics() };
     const running = await startProjection({ ...common, projection: networkProjection });
@@ -175,18 +175,18 @@ describe('a projection', () => {
     const stoppedBy = async () => (await running.status()).stoppedBy;
     await database.query({ text: 'alter table network5.users add constraint damage check (false)' });
     await writer.register(1);
-    await eventually(async () => /^commit 1 of .*"damage"$/.test((await stoppedBy()) ?? ''), 'the event is blamed');
+    await eventually(async () => /^commit 1 of .*"damage"$/.test((await stoppedBy()) ?? ''), 'the error names the event');
     await database.query({ text: 'alter table network5.users drop constraint damage' });
-    await eventually(async () => (await running.status()).position?.commit === 1, 'it goes on');
+    await eventually(async () => (await running.status()).position?.commit === 1, 'the projection resumes');
     expect(await stoppedBy()).toBeNull();
     await database.query({ text: 'alter table network5.posts rename to elsewhere' });
     await writer.post(1, 1);
-    await eventually(async () => (await stoppedBy()) === 'relation "network5.posts" does not exist', 'the table is blamed');
+    await eventually(async () => (await stoppedBy()) === 'relation "network5.posts" does not exist', 'the error names the table');
     await database.query({ text: 'alter table network5.elsewhere rename to posts' });
-    await eventually(async () => (await running.status()).position?.commit === 2, 'it goes on again');
+    await eventually(async () => (await running.status()).position?.commit === 2, 'the projection resumes again');
   });
 
-  it('stops at a broken chain', async () => {
+  it('stops when a commit is missing from a stream', async () => {
     const writer = createWriter();
     await writer.register(1);
     await writer.post(1, 1);
@@ -206,7 +206,7 @@ describe('a projection', () => {
     expect((await running.status()).position).toMatchObject({ commit: 1 });
   });
 
-  it('refuses the database of another log, with the cure', async () => {
+  it('rejects the database of another log, and explains the fix', async () => {
     const database = await postgres.createDatabase();
     await start(networkProjection, createMemoryLog({ eventTypes, random: seededRandom(1) }), database);
     const other = createMemoryLog({ eventTypes, random: seededRandom(2) });
@@ -216,7 +216,7 @@ describe('a projection', () => {
     });
   });
 
-  it('refuses rows of another version, with the cure', async () => {
+  it('rejects rows of another version, and explains the fix', async () => {
     const writer = createWriter();
     const database = await postgres.createDatabase();
     await start(networkProjection, writer.log, database);
@@ -233,7 +233,7 @@ describe('a projection', () => {
     await expect(start(networkProjection, writer.log, database)).rejects.toThrow('rename or drop it');
   });
 
-  it('waits for a PostgreSQL that is killed, and has lost and doubled nothing when it is back', async () => {
+  it('applies every event exactly once across a PostgreSQL crash', async () => {
     const writer = createWriter();
     const { readModel, reach } = await postgres.project(writer.log);
     for (let user = 0; user < 5; user += 1) await writer.register(user);
@@ -255,7 +255,7 @@ describe('a projection', () => {
     expect((await readModel.statistics()).amount).toBe(0); // no run was started
   }, 90_000);
 
-  it('does again what a crash of PostgreSQL took back, also when the log brings nothing new', async () => {
+  it('reapplies events lost in a PostgreSQL crash, even if no new events arrive', async () => {
     const writer = createWriter();
     const projected = await postgres.project(writer.log);
     const { reach, readModel } = projected;
@@ -263,14 +263,14 @@ describe('a projection', () => {
     const restarts = postgres.server.restarts();
     const last = await writer.register(1);
     await reach(last);
-    // Within the moments for which a commit that does not wait for the disk may be lost.
+    // Crash while the asynchronous commit can still be lost.
     process.kill(postgres.server.pid()!, 'SIGKILL');
     await eventually(() => postgres.server.restarts() > restarts, 'PostgreSQL is back', 20_000);
     await reach(last);
     expect((await readModel.usersById([writer.userId(1)]))[0]).not.toBeNull();
   }, 90_000);
 
-  it('makes its tables again in a database that comes back empty', async () => {
+  it('recreates its tables if the database comes back empty', async () => {
     const writer = createWriter();
     const projected = await postgres.project(writer.log);
     const { database, reach, readModel } = projected;

@@ -20,7 +20,7 @@ import type { TestPostgres } from '../../support/postgres.ts';
 
 export const bothProjections = [networkProjection, statisticsProjection] as const;
 
-/** One PostgreSQL for the file, and what a test started in it is stopped after the test. `own`: see `startTestPostgres`. */
+/** Provides one PostgreSQL for the test file, and cleans up after each test. For `own`, see `startTestPostgres`. */
 export function usePostgres({ own = false } = {}) {
   let postgres: TestPostgres;
   const cleanUps: (() => Promise<unknown>)[] = [];
@@ -31,7 +31,7 @@ export function usePostgres({ own = false } = {}) {
     for (const cleanUp of cleanUps.splice(0).toReversed()) await cleanUp();
   });
   afterAll(() => postgres.stop());
-  // Closed after each test: a server takes only so many connections.
+  // Databases are closed after each test to stay within the connection limit.
   const createDatabaseAt = async () => {
     const created = await postgres.createDatabase();
     cleanUps.push(() => created.database.close());
@@ -39,13 +39,13 @@ export function usePostgres({ own = false } = {}) {
     return created;
   };
   const createDatabase = async () => (await createDatabaseAt()).database;
-  const used = {
+  const fixture = {
     get server() {
       return postgres.server;
     },
     createDatabase,
     createDatabaseAt,
-    /** Projections that run on a database of their own until the test ends. */
+    /** Runs projections until the test ends, in a new database unless `on` is given. */
     project: async (log: EventLog, projections: readonly Projection[] = bothProjections, on?: Database): Promise<Projected> => {
       const database = on ?? (await createDatabase());
       const readModel = createQueries(database, log.id);
@@ -67,27 +67,30 @@ export function usePostgres({ own = false } = {}) {
     },
     cleanUp: (work: () => Promise<unknown>) => cleanUps.push(work),
   };
-  /** For many tests that each damage the same read models: these are projected once, and each call gives a copy on which nothing runs. */
+  /**
+   * Projects a log once, and returns a function that clones the resulting database. No projections run on the clones, so tests can corrupt
+   * them.
+   */
   const copiesOf = (write: () => Promise<EventLog>) => {
-    const make = async () => {
+    const createTemplate = async () => {
       const log = await write();
       const { database, target } = await postgres.createDatabase();
       await migrate(database, stateMigrations);
-      const { reach, running } = await used.project(log, bothProjections, database);
+      const { reach, running } = await fixture.project(log, bothProjections, database);
       await reach((await log.tail())!.position);
       for (const each of running) await each.stop();
       await database.close();
       return { log, template: target.database };
     };
-    let made: ReturnType<typeof make> | undefined;
+    let cached: ReturnType<typeof createTemplate> | undefined;
     return async () => {
-      const { log, template } = await (made ??= make());
+      const { log, template } = await (cached ??= createTemplate());
       const { database } = await postgres.createDatabase({ template });
       cleanUps.push(() => database.close());
       return { log, database };
     };
   };
-  return Object.assign(used, { copiesOf });
+  return Object.assign(fixture, { copiesOf });
 }
 
 export interface Projected {
@@ -95,6 +98,6 @@ export interface Projected {
   readonly readModel: Queries;
   readonly caughtUp: ReturnType<typeof createCaughtUp>;
   readonly running: readonly RunningProjection[];
-  /** Resolves once all projections stand at the position or later. */
+  /** Resolves once all projections have reached the position. */
   reach(position: Position, timeoutMs?: number): Promise<void>;
 }

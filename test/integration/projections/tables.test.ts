@@ -11,7 +11,7 @@ import { live } from '../../../src/network/model/live-schema.ts';
 
 const postgres = usePostgres();
 
-// Tables as a feature to come may have them: an event that changes a column, rows that others remove, counts in two tables.
+// Example tables that cover column updates, removal by a partial key, and counters in two tables.
 const writers = table({
   name: 'writers',
   columns: { id: 'uuid not null', place: 'bigint not null', last_post: 'uuid', bookmark_count: 'count', fan_count: 'count' },
@@ -32,7 +32,7 @@ const bookmarks = table({
   columns: { post_id: 'uuid not null', user_id: 'uuid not null', place: 'bigint not null' },
   key: ['post_id', 'user_id'],
   indexes: { bookmarks_by_user: '(user_id)' },
-  // Of one event several rows.
+  // One event can add several rows.
   addedBy: {
     PostCreated: ({ postId, inReplyTo }, { user }) =>
       [postId, ...(inReplyTo ? [inReplyTo.postId] : [])].map((id) => ({ post_id: id, user_id: user })),
@@ -49,7 +49,7 @@ const fans = table({
   countedIn: { 'writers.fan_count': 'of' },
 });
 
-it('tables that are only declared follow their events, in any batches, applied twice, and in a replay', async () => {
+it('declarative tables produce the same rows for any batching, for repeated events and in a replay', async () => {
   const projection = projectionOf({ name: 'network', schema: live, version: 1, tables: [writers, bookmarked, bookmarks, fans] });
   const writer = createWriter();
   await writer.follow(1, 2);
@@ -76,14 +76,14 @@ it('tables that are only declared follow their events, in any batches, applied t
       ),
     );
   const once = await rows();
-  const [people, posts, marks] = once;
-  expect(people).toMatchObject([
+  const [writerRows, posts, bookmarkRows] = once;
+  expect(writerRows).toMatchObject([
     { last_post: postIdOf(12), bookmark_count: '4', fan_count: '1' },
     { last_post: postIdOf(30), bookmark_count: '1', fan_count: '1' },
     { last_post: postIdOf(22), bookmark_count: '7', fan_count: '0' },
   ]);
   expect(posts!.find(({ id }) => id === postIdOf(5))).toMatchObject({ text: null, bookmark_count: '1' });
-  expect(marks!.some(({ post_id: id }) => id === postIdOf(4))).toBe(false);
+  expect(bookmarkRows!.some(({ post_id: id }) => id === postIdOf(4))).toBe(false);
 
   const commits: RecordedCommit[] = [];
   for await (const batch of writer.log.subscribe('start', AbortSignal.timeout(10_000))) {
@@ -99,8 +99,8 @@ it('tables that are only declared follow their events, in any batches, applied t
   const common = { log: writer.log, database, clock: systemClock, logger: silentLogger, eventsPerBatch: 5 };
   const { startLoad: _, ...plain } = projection;
   const indexedFirst = { ...plain, tables: plain.tables.map((each) => ({ ...each, indexedAfterLoad: false })) };
-  for (const way of [projection, indexedFirst]) {
-    const report = await replay({ ...common, projections: [way] });
+  for (const variant of [projection, indexedFirst]) {
+    const report = await replay({ ...common, projections: [variant] });
     expect(report.projections).toMatchObject([{ outcome: 'equal', swapped: true }]);
   }
 });

@@ -9,7 +9,7 @@ import type { Position } from '../../../src/events/position.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 
-/** Writes histories to a log as actors would, without deciding anything. */
+/** Appends events directly to a log, bypassing actors and validation. */
 export interface Writer {
   readonly log: EventLog;
   userId(number: number): UserId;

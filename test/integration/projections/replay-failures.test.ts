@@ -13,10 +13,10 @@ import { eventTypes } from '../../../src/network/events.ts';
 
 const postgres = usePostgres({ own: true });
 
-/** A log that holds back what comes after a commit until it is told to go on. */
-function stopping(log: EventLog, after: number): EventLog & { goOn(): void } {
-  let goOn = () => {};
-  const gate = new Promise<void>((resolve) => (goOn = resolve));
+/** Wraps a log so that subscriptions pause after the given commit until `resume` is called. */
+function pausingAfter(log: EventLog, after: number): EventLog & { resume(): void } {
+  let resume = () => {};
+  const gate = new Promise<void>((resolve) => (resume = resolve));
   return {
     ...log,
     async *subscribe(from, signal) {
@@ -28,20 +28,20 @@ function stopping(log: EventLog, after: number): EventLog & { goOn(): void } {
         yield late;
       }
     },
-    goOn: () => goOn(),
+    resume: () => resume(),
   };
 }
 
-describe('a replay in trouble', () => {
-  it('swaps nothing in where PostgreSQL crashed while it waited for the log, and forgot the rows that were being loaded', async () => {
+describe('a replay after a failure', () => {
+  it('does not swap if a PostgreSQL crash discarded the rows loaded so far', async () => {
     const writer = createWriter();
     await writer.startRun(1, startTime);
     for (let user = 0; user < 20; user += 1) await writer.register(user);
     const early = (await writer.log.tail())!.position.commit;
     for (let user = 20; user < 40; user += 1) await writer.register(user);
     const database = await postgres.createDatabase();
-    const log = stopping(writer.log, early);
-    // So that what comes early fills batches, which are written only when they are full.
+    const log = pausingAfter(writer.log, early);
+    // Batches are written only when full, so the early commits must fill them exactly.
     const eventsPerBatch = early / 3;
     const replaying = replay({ projections: bothProjections, log, database, clock: systemClock, logger: silentLogger, eventsPerBatch });
     replaying.catch(() => undefined);
@@ -51,25 +51,25 @@ describe('a replay in trouble', () => {
       });
       return found.length === 2 && found.every(({ commit }) => Number(commit) === early);
     };
-    await eventually(loaded, 'what the log has given is loaded', 20_000);
+    await eventually(loaded, 'the early commits are loaded', 20_000);
     const restarts = postgres.server.restarts();
-    // Waits for the disk, and with it for all that was committed before.
+    // This synchronous commit also flushes all earlier ones to disk.
     await database.query({ text: 'create table public.something ()' });
     process.kill(postgres.server.pid()!, 'SIGKILL');
     await eventually(() => postgres.server.restarts() > restarts, 'PostgreSQL is back', 20_000);
-    log.goOn();
+    log.resume();
     await expect(replaying).rejects.toMatchObject({ code: 'DATABASE_UNAVAILABLE' });
     expect(await schemas(database)).toEqual([]);
   }, 60_000);
 
-  it('keeps no rows for a roll-back that the log does not explain', async () => {
+  it('does not keep rows for a rollback if they are ahead of the log', async () => {
     const before = createWriter();
     await before.register(1);
     for (let post = 1; post <= 5; post += 1) await before.post(1, post);
     const { database, reach, running } = await postgres.project(before.log);
     await reach((await before.log.tail())!.position);
     await Promise.all(running.map((each) => each.stop()));
-    // The same log after it has lost its end, and then gone on.
+    // Simulates the same log after it has lost its latest commits.
     const after = createWriter();
     await after.register(1);
     await after.post(1, 1);
@@ -84,7 +84,7 @@ describe('a replay in trouble', () => {
     expect(await schemas(database)).toEqual(['network5', 'statistics']);
   });
 
-  it('builds anew a schema that somebody has dropped alone, by a replay as by a start', async () => {
+  it('rebuilds a dropped schema, as a restart does', async () => {
     const { log, ...writer } = createWriter();
     await writer.register(1);
     const database = await postgres.createDatabase();
@@ -99,7 +99,7 @@ describe('a replay in trouble', () => {
     expect(await outcomes()).toEqual(['equal true', 'equal true']);
   });
 
-  it('goes on where the schemas were dropped that a database of another log is to be emptied of', async () => {
+  it('succeeds after the schemas listed in DATABASE_OF_ANOTHER_LOG are dropped', async () => {
     const first = createWriter();
     await first.register(1);
     const database = await postgres.createDatabase();
@@ -107,9 +107,9 @@ describe('a replay in trouble', () => {
     for (let round = 0; round < 2; round += 1) await replay({ ...options, log: first.log });
     const second = createWriter(createMemoryLog({ eventTypes, random: seededRandom(2) }));
     await second.register(2);
-    const refusal = await replay({ ...options, log: second.log }).catch((error: Error) => error);
-    expect(refusal).toMatchObject({ code: 'DATABASE_OF_ANOTHER_LOG' });
-    const [, named = ''] = /drop its schemas ([a-z0-9_, ]+)\)/.exec((refusal as Error).message) ?? [];
+    const failure = await replay({ ...options, log: second.log }).catch((error: Error) => error);
+    expect(failure).toMatchObject({ code: 'DATABASE_OF_ANOTHER_LOG' });
+    const [, named = ''] = /drop its schemas ([a-z0-9_, ]+)\)/.exec((failure as Error).message) ?? [];
     await database.query({ text: `drop schema ${named.replace(' and ', ', ')} cascade` });
     for (let round = 0; round < 2; round += 1) {
       const report = await replay({ ...options, log: second.log });

@@ -11,9 +11,9 @@ import { createWriter } from './writer.ts';
 
 const postgres = usePostgres();
 
-test('a node elsewhere is told where a projection stands, and of a replay, without asking', async () => {
+test("notifies other nodes of a projection's position and of replays, without polling", async () => {
   const writer = createWriter();
-  const { database, readModel, caughtUp: beside } = await postgres.project(writer.log, [networkProjection]);
+  const { database, readModel, caughtUp: localCaughtUp } = await postgres.project(writer.log, [networkProjection]);
   const ports = { database, clock: systemClock, logger: silentLogger };
   const caughtUp = createCaughtUp({ ...ports, readModel: { ...readModel, position: async () => null } });
   const watch = await watchDatabase({ ...ports, caughtUp, projections: [], restore: async () => false });
@@ -23,9 +23,9 @@ test('a node elsewhere is told where a projection stands, and of a replay, witho
   expect(await caughtUp.waitFor(['network'], position, 10_000)).toBe(true);
   const { positions } = caughtUp;
   expect(positions?.get('network')).toEqual(position);
-  await eventually(() => beside.runsHere('network'), 'its own process knows that it runs there');
+  await eventually(() => localCaughtUp.runsHere('network'), 'the projection is known to run locally');
   expect(caughtUp.runsHere('network')).toBe(false);
 
   await replay({ ...ports, log: writer.log, projections: [networkProjection] });
-  await eventually(() => caughtUp.positions !== positions, 'what was told before counts no more');
+  await eventually(() => caughtUp.positions !== positions, 'the cached positions are invalidated');
 });

@@ -28,7 +28,7 @@ interface Page {
   readonly pageInfo: { readonly hasNextPage: boolean; readonly endCursor: string | null };
 }
 
-const followers = 'subscription ($since: Position) { homeTimeline(since: $since) { cursor node { id } } }';
+const homeSubscription = 'subscription ($since: Position) { homeTimeline(since: $since) { cursor node { id } } }';
 
 async function startNode(dataDirectory: string, env = {}): Promise<StarlingProcess> {
   const node = await startStarling({ dataDirectory, env });
@@ -39,7 +39,7 @@ async function startNode(dataDirectory: string, env = {}): Promise<StarlingProce
   return node;
 }
 
-/** A reader who follows writers, and is pushed what they post. */
+/** Creates writers and a reader who follows them. */
 async function startWriters(node: StarlingProcess, count: number) {
   const reader = await register(node.url, 'reader');
   const writers = Array.from({ length: count }, (_, index) => createStubbornClient({ handle: `writer_${index}`, url: () => node.url }));
@@ -51,14 +51,14 @@ async function startWriters(node: StarlingProcess, count: number) {
   return { reader, writers };
 }
 
-async function writeUntil(over: () => boolean, writer: StubbornClient): Promise<void> {
-  for (let number = 1; !over(); number += 1) await writer.command('createPost', { text: `${writer.handle} ${number}` });
+async function writeUntil(isDone: () => boolean, writer: StubbornClient): Promise<void> {
+  for (let number = 1; !isDone(); number += 1) await writer.command('createPost', { text: `${writer.handle} ${number}` });
 }
 
 const acknowledgedPosts = (writers: readonly StubbornClient[]) =>
   writers.flatMap((writer) => writer.acknowledged.flatMap(({ postId }) => postId ?? []));
 
-/** Ids of all that stands in the home timeline. */
+/** Returns the ids of all posts in the home timeline. */
 async function homeOf(url: string, token: string): Promise<string[]> {
   const query = '($after: String) { homeTimeline(first: 100, after: $after) { edges { node { id } } pageInfo { hasNextPage endCursor } } }';
   const ids: string[] = [];
@@ -70,38 +70,42 @@ async function homeOf(url: string, token: string): Promise<string[]> {
   }
 }
 
-test('PostgreSQL killed in mid-flight: clear errors, it comes back, and nothing is lost or doubled', { timeout: 120_000 }, async () => {
+test('recovers from a PostgreSQL crash under load without losing or duplicating posts', { timeout: 120_000 }, async () => {
   const data = await livedInData('pg');
   const node = await startNode(data);
   const { reader, writers } = await startWriters(node, 3);
-  const live = subscribeLive<Edge>(node.webSocketUrl, 'homeTimeline', { query: followers }, reader.token);
+  const live = subscribeLive<Edge>(node.webSocketUrl, 'homeTimeline', { query: homeSubscription }, reader.token);
   await live.connected;
-  let over = false;
-  const writing = writers.map((writer) => writeUntil(() => over, writer));
+  let isDone = false;
+  const writing = writers.map((writer) => writeUntil(() => isDone, writer));
   const errors = new Set<string>();
   const read = async () => {
-    const answer = await gqlAnswer(node.url, '{ homeTimeline(first: 5) { edges { node { author { handle } } } } }', {}, reader.token);
-    for (const error of answer.errors) errors.add(`${error.extensions?.code}: ${error.message}`);
-    return answer;
+    const response = await gqlAnswer(node.url, '{ homeTimeline(first: 5) { edges { node { author { handle } } } } }', {}, reader.token);
+    for (const error of response.errors) errors.add(`${error.extensions?.code}: ${error.message}`);
+    return response;
   };
 
-  for (let death = 1; death <= 2; death += 1) {
+  for (let crash = 1; crash <= 2; crash += 1) {
     const before = acknowledgedPosts(writers).length;
     await eventually(() => acknowledgedPosts(writers).length >= before + 20, 'posts are acknowledged');
     const pid = (await postgresPidOf(data))!;
     process.kill(pid, 'SIGKILL');
-    await eventually(async () => (await read()).errors.length > 0, 'somebody notices', 5_000, 1);
-    await eventually(async () => (await postgresPidOf(data)) !== pid && (await read()).errors.length === 0, 'it is back', 30_000);
+    await eventually(async () => (await read()).errors.length > 0, 'a query fails', 5_000, 1);
+    await eventually(
+      async () => (await postgresPidOf(data)) !== pid && (await read()).errors.length === 0,
+      'PostgreSQL has restarted',
+      30_000,
+    );
   }
-  over = true;
+  isDone = true;
   await Promise.all(writing);
-  const said = new Set([...errors, ...writers.flatMap((writer) => [...writer.errors])]);
-  for (const error of said) expect(error).toMatch(/^(?:OVERLOADED: The read models cannot be reached at the moment|NOT_CAUGHT_UP: )/);
+  const messages = new Set([...errors, ...writers.flatMap((writer) => [...writer.errors])]);
+  for (const error of messages) expect(error).toMatch(/^(?:OVERLOADED: The database is temporarily unavailable|NOT_CAUGHT_UP: )/);
 
   const expected = acknowledgedPosts(writers).toSorted();
   await eventually(async () => (await homeOf(node.url, reader.token)).length >= expected.length, 'the read model has caught up');
   expect((await homeOf(node.url, reader.token)).toSorted()).toEqual(expected);
-  await eventually(() => live.entries.length >= expected.length, 'everything is pushed');
+  await eventually(() => live.entries.length >= expected.length, 'all subscription events have arrived');
   expect(live.entries.map((edge) => edge.node.id).toSorted()).toEqual(expected);
   expect(live.failure).toBeUndefined();
   expect((await fetch(`${node.url}/readyz`)).status).toBe(200);
@@ -109,56 +113,52 @@ test('PostgreSQL killed in mid-flight: clear errors, it comes back, and nothing 
   expect(replayed.exitCode, replayed.output).toBe(0);
 });
 
-test(
-  'PostgreSQL killed while nothing else happens: what it had not written is projected again, before anybody is told that it is there',
-  { timeout: 60_000 },
-  async () => {
-    const data = await livedInData('crash');
-    const node = await startNode(data);
-    const alma = createStubbornClient({ handle: 'alma', url: () => node.url });
-    await alma.command('register', { handle: 'alma', password: 'correct horse battery' });
-    for (let death = 1; death <= 2; death += 1) {
-      const done = await alma.command('createPost', { text: `post ${death}` });
-      if (typeof done === 'string') throw new Error(done);
-      const pid = (await postgresPidOf(data))!;
-      process.kill(pid, 'SIGKILL');
-      await eventually(async () => (await postgresPidOf(data)) !== pid, 'it is started again', 30_000);
-      const query = 'query ($atLeast: Position) { user(handle: "alma", atLeast: $atLeast) { postCount } }';
-      const answer = await eventually(
-        async () => {
-          const { data: shown, errors } = await gqlAnswer(node.url, query, { atLeast: done.position });
-          return errors.length === 0 && shown;
-        },
-        'an answer without an error',
-        30_000,
-        1,
-      );
-      expect(answer).toEqual({ user: { postCount: death } });
-    }
-  },
-);
+test('preserves read-your-writes after a PostgreSQL crash on an idle site', { timeout: 60_000 }, async () => {
+  const data = await livedInData('crash');
+  const node = await startNode(data);
+  const alma = createStubbornClient({ handle: 'alma', url: () => node.url });
+  await alma.command('register', { handle: 'alma', password: 'correct horse battery' });
+  for (let crash = 1; crash <= 2; crash += 1) {
+    const done = await alma.command('createPost', { text: `post ${crash}` });
+    if (typeof done === 'string') throw new Error(done);
+    const pid = (await postgresPidOf(data))!;
+    process.kill(pid, 'SIGKILL');
+    await eventually(async () => (await postgresPidOf(data)) !== pid, 'PostgreSQL has restarted', 30_000);
+    const query = 'query ($atLeast: Position) { user(handle: "alma", atLeast: $atLeast) { postCount } }';
+    const response = await eventually(
+      async () => {
+        const { data: shown, errors } = await gqlAnswer(node.url, query, { atLeast: done.position });
+        return errors.length === 0 && shown;
+      },
+      'a response without errors',
+      30_000,
+      1,
+    );
+    expect(response).toEqual({ user: { postCount: crash } });
+  }
+});
 
-test('SIGTERM under load: what was acknowledged is in the log, and PostgreSQL stops with it', { timeout: 60_000 }, async () => {
+test('SIGTERM under load keeps all acknowledged writes and stops PostgreSQL', { timeout: 60_000 }, async () => {
   const data = await livedInData('term');
   const node = await startNode(data);
   const postgres = (await postgresPidOf(data))!;
   const token = await tokenOf(node.url, 'ada');
   const acknowledged: string[] = [];
-  const refusals = new Set<string>();
+  const errorCodes = new Set<string>();
   const query = 'mutation ($text: String!) { createPost(input: { text: $text }) { post { id } position userErrors { code } } }';
   const writing = Array.from({ length: 16 }, async (_, writer) => {
     for (let number = 0; ; number += 1) {
-      const answer = await gqlAnswer(node.url, query, { text: `${writer}/${number}` }, token).catch((cause: Error) => cause);
-      // The connection is refused or closed: it stops.
-      if (answer instanceof Error) return;
-      if (answer.data?.createPost?.post) acknowledged.push(answer.data.createPost.post.id);
-      for (const { extensions } of answer.errors) refusals.add(extensions?.code ?? 'none');
+      const response = await gqlAnswer(node.url, query, { text: `${writer}/${number}` }, token).catch((cause: Error) => cause);
+      // A refused or closed connection means that the node is stopping.
+      if (response instanceof Error) return;
+      if (response.data?.createPost?.post) acknowledged.push(response.data.createPost.post.id);
+      for (const { extensions } of response.errors) errorCodes.add(extensions?.code ?? 'none');
     }
   });
   await eventually(() => acknowledged.length >= 100, 'the load runs');
   expect(await node.stop('SIGTERM')).toBe(0);
   await Promise.all(writing);
-  expect([...refusals].filter((code) => code !== 'OVERLOADED' && code !== 'NOT_CAUGHT_UP')).toEqual([]);
+  expect([...errorCodes].filter((code) => code !== 'OVERLOADED' && code !== 'NOT_CAUGHT_UP')).toEqual([]);
   expect(await isRunning(postgres)).toBe(false);
   expect(await postgresPidOf(data)).toBeUndefined();
 
@@ -169,38 +169,34 @@ test('SIGTERM under load: what was acknowledged is in the log, and PostgreSQL st
   expect(log.commits.at(-1)!.events).toMatchObject([{ type: 'RunEnded' }]);
 });
 
-test(
-  'a thousand subscribers that come back after a restart are pushed what they missed, and the log is not read for them',
-  { timeout: 120_000 },
-  async () => {
-    const data = await livedInData('back');
-    const first = await startNode(data);
-    const token = await tokenOf(first.url, 'ada');
-    const post = async (url: string, text: string) =>
-      (await gql(url, 'mutation ($text: String!) { createPost(input: { text: $text }) { post { id } position } }', { text }, token))
-        .createPost;
-    const before = await Promise.all(Array.from({ length: 200 }, (_, number) => post(first.url, `before ${number}`)));
-    const since = before.reduce(
-      (latest, { position }) => (commitOf(position) > commitOf(latest) ? position : latest),
-      before[0].position,
-    ) as string;
-    await first.stop();
+test('a thousand subscribers catch up after a restart without reading the log', { timeout: 120_000 }, async () => {
+  const data = await livedInData('back');
+  const first = await startNode(data);
+  const token = await tokenOf(first.url, 'ada');
+  const post = async (url: string, text: string) =>
+    (await gql(url, 'mutation ($text: String!) { createPost(input: { text: $text }) { post { id } position } }', { text }, token))
+      .createPost;
+  const before = await Promise.all(Array.from({ length: 200 }, (_, number) => post(first.url, `before ${number}`)));
+  const since = before.reduce(
+    (latest, { position }) => (commitOf(position) > commitOf(latest) ? position : latest),
+    before[0].position,
+  ) as string;
+  await first.stop();
 
-    const node = await startNode(data);
-    const missed = [await post(node.url, 'missed 1'), await post(node.url, 'missed 2')];
-    const read = await commitsRead(node);
-    const subscribers = Array.from({ length: 1_000 }, () =>
-      subscribeLive<Edge>(node.webSocketUrl, 'homeTimeline', { query: followers, variables: { since } }, token),
-    );
-    await eventually(() => subscribers.every(({ entries }) => entries.length >= 2), 'all are pushed what they missed', 60_000, 50);
-    const now = await post(node.url, 'now');
-    await eventually(() => subscribers.every(({ entries }) => entries.length >= 3), 'all are pushed what is new', 30_000, 50);
-    const expected = JSON.stringify([...missed, now].map((each) => each.post.id));
-    const seen = new Set(subscribers.map(({ entries }) => JSON.stringify(entries.map((edge) => edge.node.id))));
-    expect([...seen]).toEqual([expected]);
-    expect(await commitsRead(node)).toBe(read);
-  },
-);
+  const node = await startNode(data);
+  const missed = [await post(node.url, 'missed 1'), await post(node.url, 'missed 2')];
+  const read = await commitsRead(node);
+  const subscribers = Array.from({ length: 1_000 }, () =>
+    subscribeLive<Edge>(node.webSocketUrl, 'homeTimeline', { query: homeSubscription, variables: { since } }, token),
+  );
+  await eventually(() => subscribers.every(({ entries }) => entries.length >= 2), 'all subscribers receive the missed posts', 60_000, 50);
+  const now = await post(node.url, 'now');
+  await eventually(() => subscribers.every(({ entries }) => entries.length >= 3), 'all subscribers receive the new post', 30_000, 50);
+  const expected = JSON.stringify([...missed, now].map((each) => each.post.id));
+  const seen = new Set(subscribers.map(({ entries }) => JSON.stringify(entries.map((edge) => edge.node.id))));
+  expect([...seen]).toEqual([expected]);
+  expect(await commitsRead(node)).toBe(read);
+});
 
 function commitOf(position: string): number {
   return parsePosition(position)!.commit;
@@ -212,7 +208,7 @@ async function commitsRead(node: StarlingProcess): Promise<number> {
 }
 
 test.skipIf(!canMount())(
-  'a full disk: a clear error, nothing acknowledged is lost, and it goes on when there is room (needs to mount a tmpfs)',
+  'reports a full disk, loses no acknowledged write, and resumes when space is freed (needs to mount a tmpfs)',
   { timeout: 120_000 },
   async () => {
     const disk = await mountDisk('size=160m');
@@ -220,26 +216,26 @@ test.skipIf(!canMount())(
     const node = await startNode(data);
     const { token } = await register(node.url, 'alma');
     const acknowledged: string[] = [];
-    // As many bytes as a post may have: each letter carries marks.
-    const heavy = (number: number) => `${number} ${'e\u0301\u0302\u0303\u0304\u0306'.repeat(480)}`;
-    // Asks for no post: that would wait for the read model, which has a full disk as well.
+    // Combining marks make each post several kilobytes long.
+    const largeText = (number: number) => `${number} ${'e\u0301\u0302\u0303\u0304\u0306'.repeat(480)}`;
+    // Do not select the post: that would wait for the read model, whose disk is full too.
     const query = 'mutation ($text: String!) { createPost(input: { text: $text }) { position userErrors { code } } }';
     let number = 0;
     const post = async () => {
-      const answer = await gqlAnswer(node.url, query, { text: heavy((number += 1)) }, token);
-      expect(answer.data?.createPost?.userErrors ?? []).toEqual([]);
-      if (answer.data?.createPost?.position) acknowledged.push(heavy(number));
-      return answer;
+      const response = await gqlAnswer(node.url, query, { text: largeText((number += 1)) }, token);
+      expect(response.data?.createPost?.userErrors ?? []).toEqual([]);
+      if (response.data?.createPost?.position) acknowledged.push(largeText(number));
+      return response;
     };
     expect((await post()).errors).toEqual([]);
 
     const ballast = join(disk, 'ballast');
     await fill(ballast);
-    // As many as the journal holds are still taken.
-    let answer = await post();
-    while (answer.data?.createPost?.position) answer = await post();
+    // Writes succeed until the preallocated journal is full.
+    let response = await post();
+    while (response.data?.createPost?.position) response = await post();
     expect(acknowledged.length).toBeGreaterThan(journalAreaBytes / 10_000);
-    expect(answer.errors).toMatchObject([
+    expect(response.errors).toMatchObject([
       {
         message: 'Your change was not saved, because the server is temporarily unavailable. Try again.',
         path: ['createPost'],
@@ -283,15 +279,15 @@ test.skipIf(!canMount())(
   },
 );
 
-test.skipIf(!canMount())('a data directory that cannot be written is named with the reason (needs to mount a tmpfs)', async () => {
+test.skipIf(!canMount())('explains why a data directory is not writable (needs to mount a tmpfs)', async () => {
   const disk = await mountDisk('size=1m,ro');
-  const refused = await runStarling(['start', '--data', join(disk, 'data'), '--port', '0']);
-  expect(refused.output).toContain(`the data directory ${disk}/data cannot be used: its file system is read-only`);
-  expect(refused.exitCode).toBe(1);
+  const result = await runStarling(['start', '--data', join(disk, 'data'), '--port', '0']);
+  expect(result.output).toContain(`the data directory ${disk}/data cannot be used: its file system is read-only`);
+  expect(result.exitCode).toBe(1);
 });
 
 test.skipIf(!canMount())(
-  'pictures leave room on their disk, and one that fills up under an upload costs only that (needs to mount a tmpfs)',
+  'uploads keep a reserve of disk space, and a disk that fills up fails only the current upload (needs to mount a tmpfs)',
   async () => {
     const disk = await mountDisk('size=200m');
     const resize = (size: string) => execFileSync('mount', ['-o', `remount,size=${size}`, disk]);
@@ -327,7 +323,7 @@ async function mountDisk(options: string): Promise<string> {
   return disk;
 }
 
-/** Writes until the file system takes no more. */
+/** Writes until the file system is full. */
 async function fill(path: string): Promise<void> {
   const file = await open(path, 'w');
   try {
@@ -337,8 +333,8 @@ async function fill(path: string): Promise<void> {
         await file.write(block);
         return false;
       };
-      for (let over = false; !over;)
-        over = await full().catch((cause: NodeJS.ErrnoException) => cause.code === 'ENOSPC' || Promise.reject(cause));
+      for (let isDone = false; !isDone;)
+        isDone = await full().catch((cause: NodeJS.ErrnoException) => cause.code === 'ENOSPC' || Promise.reject(cause));
     }
   } finally {
     await file.close();
