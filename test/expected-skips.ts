@@ -10,5 +10,5 @@ export const expectedSkips: readonly { readonly pattern: RegExp; readonly reason
     reason: "Mastodon's OpenAPI schema is not in the repository. Set STARLING_TEST_DATA to a folder with mastodon-openapi.json.gz.",
   },
   { pattern: /PostgreSQL before 17/, reason: 'This limit exists only since PostgreSQL 17.' },
-  { pattern: /\/bench\.test\.ts > .*runs(?:, small| at a small scale)|> storms >/, reason: 'These run in "npm run soak".' },
+  { pattern: /\/bench\.test\.ts > .*runs at a small scale|> storms >/, reason: 'These run in "npm run soak".' },
 ];

@@ -9,7 +9,7 @@ if (peers.length === 0) console.warn('Skipping the peers benchmark: it needs red
 test('runs a scenario at a small scale and reports its result and target', () => expectFigures('import'));
 
 test.runIf(soakMinutes > 0)(
-  'runs every single-machine scenario at a small scale and reports its result and target',
+  'every single-machine scenario runs at a small scale and reports its result and target',
   { timeout: 240_000 },
   () =>
     expectFigures(

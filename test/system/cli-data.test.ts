@@ -13,10 +13,10 @@ import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
 const login = `mutation ($handle: String!) { login(input: { handle: $handle, password: "${password}" }) { token userErrors { code } } }`;
-const whole = `{ user(handle: "u1") { followerCount postCount } statistics { runs(first: 1) { edges { node { byType { type amount } } } } amount } }`;
+const countsQuery = `{ user(handle: "u1") { followerCount postCount } statistics { runs(first: 1) { edges { node { byType { type amount } } } } amount } }`;
 
-/** Some of what somebody sees of a network in which others have left, come back, blocked and muted each other. */
-const seen = `{
+/** A broad sample of what one user sees, on a site with inactive accounts, blocks and mutes. */
+const viewQuery = `{
   viewer { followerCount followingCount postCount followers { edges { node { handle } } } following { edges { node { handle } } } }
   homeTimeline(first: 20) { edges { repostedBy { handle } node { text likeCount likedBy { edges { node { handle } } } } } }
   notifications(first: 20) { edges { node { kind actor { handle } } } } bookmarkedPosts { edges { node { text } } }
@@ -31,8 +31,8 @@ interface Sources {
   readonly posts: string;
 }
 
-/** A small network: everybody follows u1, and a few others; some posts stand in the file twice. */
-async function makeSources(users: number, posts: number): Promise<Sources> {
+/** Writes import files in which everyone follows u1 and one random user. Ten post texts appear twice. */
+async function createSources(users: number, posts: number): Promise<Sources> {
   const folder = await tempDir('data');
   const random = seededRandom(7);
   const pairs = new Set<string>();
@@ -67,7 +67,7 @@ async function start(dataDirectory: string) {
   return node;
 }
 
-async function edges({ follows }: Sources): Promise<number> {
+async function countFollows({ follows }: Sources): Promise<number> {
   return (
     gunzipSync(await readFile(follows))
       .toString()
@@ -76,8 +76,8 @@ async function edges({ follows }: Sources): Promise<number> {
   );
 }
 
-/** Events of each type in the log, over all runs. */
-async function amounts(url: string): Promise<Record<string, number>> {
+/** Counts the events of each type across all runs. */
+async function countEvents(url: string): Promise<Record<string, number>> {
   const { statistics } = await gql(url, '{ statistics { runs(first: 100) { edges { node { byType { type amount } } } } } }');
   const sums: Record<string, number> = {};
   for (const { node } of statistics.runs.edges) for (const { type, amount } of node.byType) sums[type] = (sums[type] ?? 0) + amount;
@@ -85,9 +85,9 @@ async function amounts(url: string): Promise<Record<string, number>> {
 }
 
 describe('import', () => {
-  test('loads files, and loaded again or while it runs it doubles nothing', async () => {
-    const sources = await makeSources(60, 150);
-    const follows = await edges(sources);
+  test('imports files, and creates no duplicates when repeated against a running node', async () => {
+    const sources = await createSources(60, 150);
+    const follows = await countFollows(sources);
     const first = await runStarling([...importArguments(sources), '--password', password]);
     expect(first).toMatchObject({ exitCode: 0, output: expect.stringContaining(`Imported 60 users, ${follows} follows and 150 posts`) });
     const node = await start(sources.dataDirectory);
@@ -96,48 +96,48 @@ describe('import', () => {
       exitCode: 0,
       output: expect.stringContaining(`${follows + 150} of the follows, posts and reactions had been imported before`),
     });
-    expect(await amounts(node.url)).toEqual({ UserRegistered: 60, UserFollowed: follows, PostCreated: 150 });
-    expect((await gql(node.url, whole)).user).toMatchObject({ followerCount: 59 });
+    expect(await countEvents(node.url)).toEqual({ UserRegistered: 60, UserFollowed: follows, PostCreated: 150 });
+    expect((await gql(node.url, countsQuery)).user).toMatchObject({ followerCount: 59 });
     expect((await gql(node.url, login, { handle: 'u17' })).login).toEqual({ token: expect.any(String), userErrors: [] });
   });
 
-  test('goes on where it was after it was interrupted, its client gone or the process killed', async () => {
-    const sources = await makeSources(400, 1_500);
-    const follows = await edges(sources);
+  test('resumes after the node was killed', async () => {
+    const sources = await createSources(400, 1_500);
+    const follows = await countFollows(sources);
     const node = await start(sources.dataDirectory);
     const killed = runStarling([...importArguments(sources), '--in-flight', '4']);
-    // Killed in the middle of it, as soon as some commands are done.
-    await eventually(async () => ((await amounts(node.url))['UserRegistered'] ?? 0) > 20, 'some users are there');
+    // Kill the node partway through the import.
+    await eventually(async () => ((await countEvents(node.url))['UserRegistered'] ?? 0) > 20, 'some users are imported');
     await node.kill();
     expect(await killed).toMatchObject({ exitCode: 1, output: expect.stringContaining('was lost before the job finished') });
     const finished = await runStarling(importArguments(sources));
     expect(finished).toMatchObject({ exitCode: 0, output: expect.stringContaining('already had an account') });
     const again = await start(sources.dataDirectory);
-    expect(await amounts(again.url)).toEqual({ UserRegistered: 400, UserFollowed: follows, PostCreated: 1_500 });
+    expect(await countEvents(again.url)).toEqual({ UserRegistered: 400, UserFollowed: follows, PostCreated: 1_500 });
   });
 
   test('is cancelled in the node when its client is interrupted', async () => {
-    const sources = await makeSources(400, 1_500);
+    const sources = await createSources(400, 1_500);
     const node = await start(sources.dataDirectory);
     const client = launchStarling([...importArguments(sources), '--in-flight', '1']);
-    await eventually(async () => ((await amounts(node.url))['UserRegistered'] ?? 0) > 20, 'some users are there');
+    await eventually(async () => ((await countEvents(node.url))['UserRegistered'] ?? 0) > 20, 'some users are imported');
     client.child.kill('SIGINT');
     expect(await client.ended).toBe(130);
     expect(client.output()).toContain('cancelled');
-    // The node takes the next one: the cancelled one has let go.
+    // The canceled import releases its lock.
     const next = await eventually(
       async () => {
-        const tried = await runStarling(importArguments(sources));
-        return tried.output.includes('another import is running') ? undefined : tried;
+        const attempt = await runStarling(importArguments(sources));
+        return attempt.output.includes('another import is running') ? undefined : attempt;
       },
-      'the node takes another import',
+      'the node accepts another import',
       60_000,
     );
     expect(next).toMatchObject({ exitCode: 0, output: expect.stringContaining('already had an account') });
   });
 
-  test('names the line that is wrong, and imports nothing', async () => {
-    const sources = await makeSources(60, 150);
+  test('reports the invalid line and imports nothing', async () => {
+    const sources = await createSources(60, 150);
     const node = await start(sources.dataDirectory);
     const cases: readonly (readonly [file: 'follows' | 'posts', content: string | Uint8Array, message: RegExp])[] = [
       ['follows', 'follower\tfollowee\n1\t2\n1\tx\n', /follows\.tsv\.gz:3: this file identifies users by number, but "x" is not a number/],
@@ -152,17 +152,17 @@ describe('import', () => {
       expect(await runStarling(importArguments(sources))).toMatchObject({ exitCode: 1, output: expect.stringMatching(message) });
       await writeFile(sources[file], good[file]);
     }
-    expect(await amounts(node.url)).toEqual({});
+    expect(await countEvents(node.url)).toEqual({});
   });
 });
 
 describe('backup and restore', () => {
-  test('bring back users, posts and sessions, and refuse what is damaged or in the way', async () => {
+  test('preserve users, posts and sessions, and reject damaged files and existing targets', async () => {
     const folder = await tempDir('backup');
     const dataDirectory = await makeLivedInData(join(folder, 'data'));
     const node = await start(dataDirectory);
     const { token } = (await gql(node.url, login, { handle: 'ada' })).login as { token: string };
-    const before = await gql(node.url, seen, {}, token);
+    const before = await gql(node.url, viewQuery, {}, token);
     expect(before.notifications.edges.length).toBeGreaterThan(10);
     const file = join(folder, 'backup.tar.gz');
     expect(await runStarling(['backup', file, '--data', dataDirectory])).toMatchObject({
@@ -192,7 +192,7 @@ describe('backup and restore', () => {
       output: expect.stringContaining('is not empty, and a restore never overwrites data'),
     });
 
-    // As where the sessions are in a PostgreSQL that nobody names: a copy without them would look like a good one.
+    // Simulate a missing DATABASE_URL. A backup without the sessions would look complete, so it must fail.
     const postgres = join(dataDirectory, 'postgres');
     await rename(postgres, `${postgres}-elsewhere`);
     expect(await runStarling(['backup', file, '--force', '--data', dataDirectory])).toMatchObject({
@@ -221,11 +221,11 @@ describe('backup and restore', () => {
 
     const again = await start(restored);
     await eventually(async () => (await fetch(`${again.url}/readyz`)).status === 200, 'the read models are rebuilt');
-    // Counts of those who have left fall a little later.
-    await expect.poll(() => gql(again.url, seen, {}, token), { timeout: 30_000 }).toEqual(before);
+    // Counts that involve deleted accounts are updated asynchronously.
+    await expect.poll(() => gql(again.url, viewQuery, {}, token), { timeout: 30_000 }).toEqual(before);
     expect((await gql(again.url, login, { handle: 'ben' })).login.userErrors).toEqual([]);
     expect((await gql(again.url, login, { handle: 'eve' })).login.userErrors).toEqual([{ code: 'account-suspended' }]);
-    // What was handed out before might name what was lost.
+    // Earlier positions and cursors might refer to events that are not in the backup.
     for (const [query, given] of [
       ['query ($given: Position!) { publicTimeline(first: 1, atLeast: $given) { edges { cursor } } }', position],
       ['query ($given: String!) { user(handle: "ben") { posts(first: 1, after: $given) { edges { cursor } } } }', posts.edges[0].cursor],
@@ -235,7 +235,7 @@ describe('backup and restore', () => {
 });
 
 describe('replay', () => {
-  test('says that rows are equal, names the table that differs, swaps by force, rolls back', async () => {
+  test('reports equal and differing tables, and supports --force and --rollback', async () => {
     const dataDirectory = await livedInData('replay');
     const node = await start(dataDirectory);
     const replay = (...args: string[]) => runStarling(['replay', ...args, '--data', dataDirectory]);
@@ -250,7 +250,7 @@ describe('replay', () => {
     );
     await database.query({ text: `update network5.users set name = 'somebody else' where handle = 'ben'` }).finally(() => database.close());
     const different = await replay('network');
-    // The tables go to standard output and the rest to standard error: which of the two is read first is up to the system.
+    // The tables go to standard output and the rest to standard error, so their order is not defined.
     expect(different).toMatchObject({
       exitCode: 1,
       output: expect.stringMatching(/network: ROWS DIFFER\n[\s\S]*DIFFERENT users: 74 rows live, 74 rebuilt/),
@@ -266,7 +266,7 @@ describe('replay', () => {
     expect(await replay('network', '--rollback')).toMatchObject({ exitCode: 0, output: expect.stringContaining('Rolled back: network.') });
     expect(await name()).toBe('somebody else');
     await node.stop();
-    // Where nothing runs the command does it by itself.
+    // The command also works without a running node.
     expect(await replay('network', '--force')).toMatchObject({ exitCode: 0, output: expect.stringContaining('swapped') });
   });
 });

@@ -21,10 +21,10 @@ async function start(options: StarlingOptions): Promise<StarlingProcess> {
 }
 
 describe('the command line', () => {
-  test.each(['start', 'import', 'replay', 'backup', 'restore', 'status', 'actors', 'cluster'])('explains %s', async (command) => {
-    const asked = await runStarling([command, '--help']);
-    expect(asked).toMatchObject({ exitCode: 0, output: expect.stringContaining(`Usage: starling ${command}`) });
-    expect((await runStarling(['help', command])).output).toBe(asked.output);
+  test.each(['start', 'import', 'replay', 'backup', 'restore', 'status', 'actors', 'cluster'])('prints help for %s', async (command) => {
+    const help = await runStarling([command, '--help']);
+    expect(help).toMatchObject({ exitCode: 0, output: expect.stringContaining(`Usage: starling ${command}`) });
+    expect((await runStarling(['help', command])).output).toBe(help.output);
   });
 
   test.each([
@@ -44,18 +44,18 @@ describe('the command line', () => {
     [['status', '--data', '/nowhere/at/all'], 1, /Starling is not running on \/nowhere\/at\/all/],
     [['start', '--data', '/dev/null/x'], 1, /cannot be used: it is not a directory/],
     [['start', '--data', '/proc/x'], 1, /cannot be used: it cannot be created at that path/],
-  ])('answers %j with %i', async (args, exitCode, output) => {
+  ])('given %j, exits with %i', async (args, exitCode, output) => {
     expect(await runStarling(args)).toMatchObject({ exitCode, output: expect.stringMatching(output) });
   });
 
-  test('warns of a variable that is no setting, and goes on', async () => {
-    const answered = await runStarling(['status', '--data', '/nowhere'], { env: { STARLING_DATABASE_URL: 'postgresql:///x' } });
-    expect(answered.output).toMatch(
+  test('warns about an unknown variable and continues', async () => {
+    const result = await runStarling(['status', '--data', '/nowhere'], { env: { STARLING_DATABASE_URL: 'postgresql:///x' } });
+    expect(result.output).toMatch(
       /ignoring unknown setting STARLING_DATABASE_URL; did you mean DATABASE_URL\?[\s\S]*Starling is not running/,
     );
   });
 
-  test('tells an old Node what it needs, in one sentence', async () => {
+  test('prints the required version on an old Node.js', async () => {
     const pretend = "Object.defineProperty(process, 'versions', { value: { ...process.versions, node: '18.20.4' } })";
     const options = { env: { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(pretend)}` } };
     expect(await runStarling(['--version'], options)).toEqual({
@@ -66,7 +66,7 @@ describe('the command line', () => {
 });
 
 describe('a running Starling', () => {
-  test('tells where to go, shares its directory and its port with nobody, and stops cleanly', async () => {
+  test('prints its URLs, holds its directory and port exclusively, and stops cleanly', async () => {
     const dataDirectory = join(await tempDir('cli'), 'data');
     const node = await start({ dataDirectory, args: ['--demo'] });
     for (const part of [
@@ -76,15 +76,15 @@ describe('a running Starling', () => {
       '/metrics',
       'Log in as any of them, such as "june_moves", with the password "murmuration"',
     ]) {
-      // It comes line by line.
-      await eventually(() => node.output().includes(part), `it says ${part}`);
+      // The output arrives line by line.
+      await eventually(() => node.output().includes(part), `the output contains ${part}`);
     }
     const { login } = await gql(
       node.url,
       'mutation { login(input: { handle: "june_moves", password: "murmuration" }) { token userErrors { code } } }',
     );
     expect(login).toEqual({ token: expect.any(String), userErrors: [] });
-    // The first steps of the page work among them too.
+    // GraphiQL's example mutation also works in the demo.
     const [firstSteps] = /mutation Register \{[\s\S]*?\n\}/.exec(await (await fetch(`${node.url}/graphiql`)).text())!;
     expect((await gql(node.url, firstSteps)).register).toMatchObject({ token: expect.any(String), userErrors: [] });
 
@@ -108,7 +108,7 @@ describe('a running Starling', () => {
       exitCode: 1,
       output: expect.stringMatching(/Port \d+ on 127\.0\.0\.1 is already in use\. Choose another port/),
     });
-    // Nothing was begun that would be in the log for ever, such as a run.
+    // The failed start must not write anything permanent to the log, such as a run.
     expect(await readdir(other.path)).not.toContain('log');
     await other.remove();
 
@@ -120,24 +120,24 @@ describe('a running Starling', () => {
     });
 
     const again = await start({ dataDirectory, args: ['--demo'] });
-    await eventually(() => again.output().includes('Resumed the demo with 35 users'), 'it says so');
+    await eventually(() => again.output().includes('Resumed the demo with 35 users'), 'the demo resumes');
     const { statistics } = await gql(again.url, count);
-    await eventually(async () => (await gql(again.url, count)).statistics.amount > statistics.amount, 'somebody does something', 20_000);
+    await eventually(async () => (await gql(again.url, count)).statistics.amount > statistics.amount, 'the demo creates an event', 20_000);
     expect(await again.stop('SIGTERM')).toBe(0);
   });
 
-  test('lets nobody of the demo into a system of others, also if one of them has a name of the demo', async () => {
+  test("ignores --demo on a site with real users, even if one has a demo user's handle", async () => {
     const dataDirectory = await freshData('cli');
     const node = await start({ dataDirectory });
     await register(node.url, 'june_moves');
     expect(await node.stop()).toBe(0);
     const again = await start({ dataDirectory, args: ['--demo'] });
-    await eventually(() => again.output().includes('This system already has real users, so --demo has no effect'), 'it says so');
+    await eventually(() => again.output().includes('This system already has real users, so --demo has no effect'), 'the notice is printed');
     expect((await gql(again.url, '{ user(handle: "lukas_b") { id } }')).user).toBeNull();
     expect(await again.stop()).toBe(0);
   });
 
-  test('starts at once after kill -9, with the lock, the socket and the PostgreSQL that were left behind', async () => {
+  test('restarts after kill -9 despite the leftover lock, socket and PostgreSQL', async () => {
     const dataDirectory = await livedInData('cli');
     const node = await start({ dataDirectory });
     await register(node.url, 'alma');
@@ -154,7 +154,7 @@ describe('a running Starling', () => {
     expect(await again.stop()).toBe(0);
   });
 
-  test('refuses a data directory of a newer format, and one that is not its own', async () => {
+  test('rejects a data directory with a newer or invalid version', async () => {
     const dataDirectory = await tempDir('cli');
     await writeFile(join(dataDirectory, 'version'), '3\n');
     expect(await runStarling(['start', '--data', dataDirectory, '--port', '0'])).toMatchObject({
@@ -176,7 +176,7 @@ describe('a running Starling', () => {
       'postgresql://me:secret@127.0.0.1:1/x',
       /DATABASE_URL: PostgreSQL is not available \(ECONNREFUSED\): start that server/,
     ],
-  ])('names %s when nobody answers there, without its password', async (name, url, message) => {
+  ])('reports an unreachable %s without printing its password', async (name, url, message) => {
     const dataDirectory = join(await tempDir('cli'), 'data');
     const finished = await runStarling(['start', '--data', dataDirectory, '--port', '0'], { env: { [name]: url } });
     expect(finished).toMatchObject({ exitCode: 1, output: expect.stringMatching(message) });

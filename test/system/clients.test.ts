@@ -14,7 +14,7 @@ import { makeTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
-// What docs/building/graphql.md tells client developers, tried as they would.
+// Runs the example clients against a real server.
 
 let directory: TempDir;
 let starling: StarlingProcess;
@@ -39,27 +39,27 @@ test('the example client posts, reads and subscribes, and receives no duplicates
   const ended = new Promise((resolve) => client.once('close', resolve));
   let output = '';
   for (const stream of [client.stdout, client.stderr]) stream.setEncoding('utf8').on('data', (text: string) => (output += text));
-  await eventually(() => output.includes('read: Hello from a client'), 'it has read its post', 30_000);
+  await eventually(() => output.includes('read: Hello from a client'), 'the client has read its post', 30_000);
 
   const { publicTimeline } = await gql(starling.url, '{ publicTimeline(first: 1) { edges { node { author { handle } } } } }');
   const account = { handle: publicTimeline.edges[0].node.author.handle, password: 'correct horse' };
   const { login } = await gql(starling.url, 'mutation ($input: LoginInput!) { login(input: $input) { token } }', { input: account });
   await gql(starling.url, 'mutation { createPost(input: { text: "News" }) { position } }', {}, login.token);
-  await eventually(() => output.includes('received: News'), 'it is pushed the next one', 30_000);
+  await eventually(() => output.includes('received: News'), 'the client receives the next post', 30_000);
   proxy.disconnect();
   await gql(starling.url, 'mutation { createPost(input: { text: "Missed" }) { position } }', {}, login.token);
-  await eventually(() => output.includes('received: Missed'), 'it has reconnected', 30_000);
+  await eventually(() => output.includes('received: Missed'), 'the client has reconnected', 30_000);
   client.kill();
   await ended;
   expect(output).toBe('read: Hello from a client\nreceived: News\nreceived: Missed\n');
 });
 
-test('the example of a REST client runs as it stands', async () => {
+test('the REST example runs unchanged', async () => {
   const script = readPage('examples/client.sh');
-  const run = (...given: string[]) =>
+  const run = (...args: string[]) =>
     new Promise<string>((resolve, reject) => {
       const env = { ...process.env, STARLING_URL: starling.url };
-      execFile('sh', ['-c', script, 'client.sh', ...given], { env }, (error, output) => (error ? reject(error) : resolve(output)));
+      execFile('sh', ['-c', script, 'client.sh', ...args], { env }, (error, output) => (error ? reject(error) : resolve(output)));
     });
   await run('grace', 'correct horse', 'Found a moth & "fixed" it = done');
   const [written, followed, feed] = (await run('alan', 'correct horse', 'Hello', 'grace')).trim().split('\n');
@@ -67,7 +67,7 @@ test('the example of a REST client runs as it stands', async () => {
   expect(JSON.parse(feed!)).toMatchObject([{ tweet: 'Found a moth & "fixed" it = done', name: 'grace' }]);
 });
 
-test('the schema is there to take along', async () => {
+test('the gateway and the command line both provide the schema', async () => {
   const fromGateway = await fetch(`${starling.url}/graphql/schema.graphql`);
   expect(await fromGateway.text()).toBe(readSchemaText());
   expect(await runStarling(['schema'])).toEqual({ exitCode: 0, output: readSchemaText() });

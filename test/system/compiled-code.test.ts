@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { runStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 
-test('a command keeps its compiled code, uses it for this build alone, and works where none can be kept', async () => {
+test('a command caches its compiled code per build, and works when the cache is not writable', async () => {
   const folder = await tempDir('compiled');
   for (const path of ['package.json', 'bin', 'dist/bundle/script.js', 'dist/network/model/schema.graphql'])
     await cp(new URL(`../../${path}`, import.meta.url), join(folder, path), { recursive: true });
@@ -17,13 +17,13 @@ test('a command keeps its compiled code, uses it for this build alone, and works
   await rm(compiled);
 
   await run();
-  const kept = join(compiled, (await readdir(compiled))[0]!);
-  const { ino } = await stat(kept);
+  const cacheFile = join(compiled, (await readdir(compiled))[0]!);
+  const { ino } = await stat(cacheFile);
   expect(await run()).toEqual(expected);
-  // Code that V8 refuses is written anew.
-  expect(await stat(kept)).toMatchObject({ ino });
+  // If V8 had rejected the cache, the file would have been replaced.
+  expect(await stat(cacheFile)).toMatchObject({ ino });
 
-  // V8 itself compares only the length.
+  // Keep the same length, because that is all that V8 itself checks.
   await writeFile(script, `/*another build*/ () => console.log('new');`.padEnd((await readFile(script)).length));
   expect(await run()).toEqual({ exitCode: 0, output: 'new\n' });
 });

@@ -25,10 +25,10 @@ async function start(...args: string[]): Promise<void> {
   workers = await workersOf(node.pid);
 }
 
-/** Two connections that are opened one after the other reach both gateways. */
+/** Connections are distributed round-robin, so these two reach different gateways. */
 const agents = [new Agent({ keepAlive: true }), new Agent({ keepAlive: true })] as const;
 
-async function ask(agent: Agent | false, query: string, token?: string) {
+async function send(agent: Agent | false, query: string, token?: string) {
   const headers = { 'content-type': 'application/json', ...(token && { authorization: `Bearer ${token}` }) };
   const [response] = await once(request(node.graphqlUrl, { agent, method: 'POST', headers }).end(JSON.stringify({ query })), 'response');
   return json(response) as ReturnType<typeof gqlAnswer<Record<string, Record<string, unknown>>>>;
@@ -37,13 +37,13 @@ async function ask(agent: Agent | false, query: string, token?: string) {
 const post = 'mutation { createPost(input: { text: "Hello" }) { position } }';
 const job = async (name: 'status' | 'replay') =>
   requestJob(await controlSocketOf(dataDirectory), { job: name, arguments: {} }, { signal: new AbortController().signal, report() {} });
-const areGone = async () => !(await Promise.all(workers.map(isRunning))).includes(true);
+const haveWorkersExited = async () => !(await Promise.all(workers.map(isRunning))).includes(true);
 
 beforeAll(async () => {
   const folder = await makeTempDir('cores');
   dataDirectory = await makeFreshData(join(folder.path, 'data'));
   await start();
-  for (const agent of agents) await ask(agent, '{ __typename }');
+  for (const agent of agents) await send(agent, '{ __typename }');
   return () => folder.remove();
 });
 afterAll(async () => {
@@ -52,24 +52,24 @@ afterAll(async () => {
   await endOrphans(dataDirectory);
 });
 
-test('two gateways share the port: while one stands still, the other answers', async () => {
+test('two gateways share the port, and one responds while the other is paused', async () => {
   expect(workers).toHaveLength(3);
-  const answering = [];
+  const responders = [];
   for (const gateway of workers.slice(1)) {
     process.kill(gateway, 'SIGSTOP');
-    const answers = agents.map((agent, index) => ask(agent, '{ __typename }').then(() => index));
-    answering.push(await Promise.race(answers).finally(() => process.kill(gateway, 'SIGCONT')));
-    await Promise.all(answers);
+    const responses = agents.map((agent, index) => send(agent, '{ __typename }').then(() => index));
+    responders.push(await Promise.race(responses).finally(() => process.kill(gateway, 'SIGCONT')));
+    await Promise.all(responses);
   }
-  expect(new Set(answering).size).toBe(2);
+  expect(new Set(responders).size).toBe(2);
 });
 
-test('they are one node: in rates, pushes, metrics, status and jobs', async () => {
+test('the processes act as one node for rate limits, subscriptions, metrics, status and jobs', async () => {
   const { token, position } = await register(node.url, 'ada');
   const query = `subscription { publicTimeline(since: "${position}") { cursor } }`;
   const subscribers = [1, 2].map(() => subscribeLive(node.webSocketUrl, 'publicTimeline', { query }));
-  const answers = await Promise.all(Array.from({ length: 50 }, () => ask(false, post, token)));
-  expect(answers.filter(({ errors }) => errors === undefined)).toHaveLength(20);
+  const responses = await Promise.all(Array.from({ length: 50 }, () => send(false, post, token)));
+  expect(responses.filter(({ errors }) => errors === undefined)).toHaveLength(20);
   await eventually(() => subscribers.every(({ entries }) => entries.length === 20), 'both have all posts');
 
   const metrics = await (await fetch(`${node.url}/metrics`)).text();
@@ -92,35 +92,35 @@ test('they are one node: in rates, pushes, metrics, status and jobs', async () =
   expect((await fetch(`${node.url}/readyz`)).status).toBe(200);
 });
 
-test('a log-out holds at once at the other gateway', async () => {
+test('a logout takes effect immediately on the other gateway', async () => {
   const { token } = await register(node.url, 'bob');
-  expect((await ask(agents[1], '{ __typename }', token)).errors).toBeUndefined();
-  await ask(agents[0], 'mutation { logout { __typename } }', token);
-  expect((await ask(agents[1], '{ __typename }', token)).errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
+  expect((await send(agents[1], '{ __typename }', token)).errors).toBeUndefined();
+  await send(agents[0], 'mutation { logout { __typename } }', token);
+  expect((await send(agents[1], '{ __typename }', token)).errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
 });
 
 test('kill -9 leaves no worker, and loses nothing that was acknowledged', async () => {
   const { createPost } = await gql(node.url, post, {}, (await register(node.url, 'cyd')).token);
   await node.kill();
-  await eventually(areGone, 'the workers have ended');
+  await eventually(haveWorkersExited, 'the workers have ended');
   await start();
   const { publicTimeline } = await gql(node.url, `{ publicTimeline(first: 50, atLeast: "${createPost.position}") { edges { cursor } } }`);
   expect(publicTimeline.edges).toHaveLength(21);
 });
 
-test('when a worker dies, the node stops in order and says why', async () => {
+test('when a worker dies, the node shuts down cleanly and reports why', async () => {
   process.kill(workers[1]!, 'SIGKILL');
   expect(await node.ended).toBe(1);
   expect(node.output()).toContain('a gateway worker ended with SIGKILL');
-  expect([await areGone(), await postgresPidOf(dataDirectory)]).toEqual([true, undefined]);
+  expect([await haveWorkersExited(), await postgresPidOf(dataDirectory)]).toEqual([true, undefined]);
 });
 
-test('with few connections only the read models move out; Ctrl-C, which all processes get, stops them in order', async () => {
+test('with few connections only the projections get a worker, and Ctrl-C stops all processes cleanly', async () => {
   await start('--database-connections', '16');
   expect(workers).toHaveLength(1);
   process.kill(workers[0]!, 'SIGINT');
   await register(node.url, 'dan');
   expect(await node.stop('SIGINT')).toBe(0);
-  expect(await areGone()).toBe(true);
+  expect(await haveWorkersExited()).toBe(true);
   expect(node.output()).not.toMatch(/"level":50/);
 });

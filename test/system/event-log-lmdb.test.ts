@@ -24,7 +24,7 @@ import { eventTypes } from '../../src/network/events.ts';
 const run = promisify(execFile);
 const ports = { random: systemRandom, logger: silentLogger };
 const stream = 'user-0a0a0a0a-0000-5000-8000-00000000000a' as StreamName;
-const root = process.getuid?.() === 0;
+const isRoot = process.getuid?.() === 0;
 const hasStrace = spawnSync('strace', ['-V']).status === 0;
 const writerArguments = (directory: string, ...rest: string[]) => [
   '--import',
@@ -45,21 +45,21 @@ afterEach(async () => {
 });
 
 describe('durability of the LMDB log', () => {
-  it('every append that was answered is there after kill -9, and nothing is half there', { timeout: 60_000 }, async () => {
+  it('keeps every acknowledged append, and no partial one, after kill -9', { timeout: 60_000 }, async () => {
     const directory = await tempDir('log');
-    const answered = new Map<string, string>();
-    for (const answersBeforeDeath of [1, 500, 3_000]) {
+    const acknowledged = new Map<string, string>();
+    for (const acksBeforeKill of [1, 500, 3_000]) {
       const writer = spawn(process.execPath, writerArguments(directory, '64'), { stdio: ['ignore', 'pipe', 'inherit'] });
       onTestFinished(() => void writer.kill('SIGKILL'));
-      let answers = 0;
+      let acks = 0;
       for await (const line of createInterface({ input: writer.stdout })) {
         const [name, version, commit] = line.split(' ');
         if (version === undefined || commit === undefined) continue;
-        answered.set(`${name} ${version}`, commit);
-        answers += 1;
-        if (answers === answersBeforeDeath) writer.kill('SIGKILL');
+        acknowledged.set(`${name} ${version}`, commit);
+        acks += 1;
+        if (acks === acksBeforeKill) writer.kill('SIGKILL');
       }
-      expect(answers).toBeGreaterThanOrEqual(answersBeforeDeath);
+      expect(acks).toBeGreaterThanOrEqual(acksBeforeKill);
 
       const log = await openAt(directory);
       const found = new Map<string, string>();
@@ -67,18 +67,18 @@ describe('durability of the LMDB log', () => {
         const name = `stream-${number}` as StreamName;
         for (const commit of await readAll(log, name)) found.set(`${name} ${commit.firstVersion}`, String(commit.commit));
       }
-      for (const [append, commit] of answered) expect(found.get(append), append).toBe(commit);
+      for (const [append, commit] of acknowledged) expect(found.get(append), append).toBe(commit);
       expect(await collect(log, log.commitCount)).toHaveLength(found.size);
       await log.close();
     }
   });
 
   it.skipIf(!hasStrace).each([
-    // Each takes a page of the journal: more than both areas hold.
-    { streams: 1, appends: 800, thread: 'a thread of its own' },
+    // Each append uses one journal page, so 800 overflow both journal areas.
+    { streams: 1, appends: 800, thread: 'a worker thread' },
     { streams: 2 * mainThreadCommitsMin, appends: 20, thread: 'the main thread' },
   ])(
-    'the disk has an append before it is answered: $streams at once, from $thread (strace)',
+    'syncs appends before acknowledging them: $streams concurrent, from $thread (strace)',
     { timeout: 60_000 },
     async ({ streams, appends, thread }) => {
       const directory = await tempDir('log');
@@ -86,61 +86,61 @@ describe('durability of the LMDB log', () => {
       const calls = 'trace=write,pwrite64,pwritev,writev,fdatasync,fsync,msync';
       const writer = writerArguments(join(directory, 'log'), String(streams), String(appends));
       await run('strace', ['-f', '-y', '-e', calls, '-o', trace, process.execPath, ...writer]);
-      // Per group: pages of the journal, their sync, then the answers.
-      let state: 'answered' | 'written' | 'synced' = 'written';
+      // Each group must be written to the journal, then synced, then acknowledged.
+      let state: 'acknowledged' | 'written' | 'synced' = 'written';
       const syncing = new Set<string>();
-      const countings = new Set<string>();
-      let answers = 0;
-      // And an area is written anew only when LMDB has written, synced and made count what stood in it: one transaction for each turn but the last.
+      const pendingMetaWrites = new Set<string>();
+      let acks = 0;
+      // A journal area is reused only after LMDB has durably committed its contents, which takes one transaction per rotation.
       let turns = 0;
       let transactions = 0;
       let begun = false;
       const writers = new Set<string>();
-      const answerers = new Set<string>();
+      const ackThreads = new Set<string>();
       for (const line of (await readFile(trace, 'utf8')).split('\n')) {
         if (/write\(1[<,].*"open/.test(line)) begun = true;
         if (!begun) continue;
         const pid = line.split(' ')[0]!;
-        const ofJournal = line.includes(`/${journalFileName}>`);
-        const counting = /\/log\.mdb>, .*, (?:40|4136)(?:\)| <)/.exec(line);
-        if (counting !== null && line.includes(' = ')) transactions += 1;
-        if (counting !== null && line.includes('<unfinished')) countings.add(pid);
-        if (countings.has(pid) && line.includes('pwrite64 resumed')) transactions += countings.delete(pid) ? 1 : 0;
-        if (ofJournal && /pwrite64\([^<]*<[^>]*>, .*, (?:0|1048576)(?:\)| <)/.test(line)) {
+        const isJournal = line.includes(`/${journalFileName}>`);
+        const metaPageWrite = /\/log\.mdb>, .*, (?:40|4136)(?:\)| <)/.exec(line);
+        if (metaPageWrite !== null && line.includes(' = ')) transactions += 1;
+        if (metaPageWrite !== null && line.includes('<unfinished')) pendingMetaWrites.add(pid);
+        if (pendingMetaWrites.has(pid) && line.includes('pwrite64 resumed')) transactions += pendingMetaWrites.delete(pid) ? 1 : 0;
+        if (isJournal && /pwrite64\([^<]*<[^>]*>, .*, (?:0|1048576)(?:\)| <)/.test(line)) {
           turns += 1;
           expect(transactions, `turn ${turns}`).toBeGreaterThanOrEqual(turns - 2);
         }
-        if (ofJournal && line.includes('pwrite')) {
+        if (isJournal && line.includes('pwrite')) {
           state = 'written';
           writers.add(pid);
         }
-        // A call of one thread that another one interrupts in the trace ends in a line of its own.
-        if (ofJournal && line.includes('fdatasync(')) syncing.add(pid);
+        // When another thread interrupts a call, strace prints its result on a later line.
+        if (isJournal && line.includes('fdatasync(')) syncing.add(pid);
         if (syncing.has(pid) && line.endsWith(' = 0')) {
           syncing.delete(pid);
           state = 'synced';
         }
         if (/write\(1[<,].*"stream-/.test(line)) {
-          expect(state, `before answer ${answers}`).toMatch(streams === 1 ? 'synced' : /synced|answered/);
-          state = 'answered';
-          answers += 1;
-          answerers.add(pid);
+          expect(state, `before acknowledgment ${acks}`).toMatch(streams === 1 ? 'synced' : /synced|acknowledged/);
+          state = 'acknowledged';
+          acks += 1;
+          ackThreads.add(pid);
         }
       }
-      expect(answers).toBe(appends * streams);
+      expect(acks).toBe(appends * streams);
       if (streams === 1) expect(turns).toBeGreaterThan(2);
-      expect([...writers].some((pid) => answerers.has(pid))).toBe(thread === 'the main thread');
+      expect([...writers].some((pid) => ackThreads.has(pid))).toBe(thread === 'the main thread');
     },
   );
 
-  it('commits that were not indexed before a crash are found again', { timeout: 60_000 }, async () => {
+  it('recovers commits that were not indexed before a crash', { timeout: 60_000 }, async () => {
     const directory = await tempDir('log');
     const copy = await tempDir('log');
     const log = await openAt(directory);
-    // More streams than are held in memory, so that some ends of streams are on disk, some on the way, some in memory.
+    // Exceed the in-memory limit, so that some stream heads are on disk, some are being written, and some are only in memory.
     const names = Array.from({ length: streamHeadsHeldMax + 3_000 }, (_, number) => `stream-${number}` as StreamName);
     const heads = await Promise.all(names.map((name) => log.append(name, 'no-stream', commitOf('x'))));
-    // A copy of the running log is what a crash leaves behind.
+    // A copy of the running log simulates a crash.
     await log.backup(join(copy, logFileName));
     const recovered = await openAt(copy);
     const found = await Promise.all(names.map((name) => recovered.head(name)));
@@ -149,13 +149,13 @@ describe('durability of the LMDB log', () => {
     expect(next.version).toBe(1);
   });
 
-  it('what only the journal holds is there for who reads, and after a crash', async () => {
+  it('commits that are only in the journal are readable and survive a crash', async () => {
     const directory = await tempDir('log');
     const crashed = await tempDir('log');
     const log = await openAt(directory);
     const heads = [await log.append(stream, 'no-stream', commitOf('first'))];
     heads.push(await log.append(stream, heads[0]!, commitOf('second')));
-    // The files as they are a moment later: LMDB's first, so that the journal may be ahead of it.
+    // Copy the LMDB file first, so that the journal can be ahead of it.
     for (const name of [logFileName, journalFileName]) await copyFile(join(directory, name), join(crashed, name));
     const readOnly = await openAt(crashed, { readOnly: true });
     expect([readOnly.commitCount, await readOnly.head(stream)]).toEqual([2, heads[1]]);
@@ -165,12 +165,12 @@ describe('durability of the LMDB log', () => {
     expect(await recovered.head(stream)).toEqual(heads[1]);
     await recovered.append(stream, heads[1]!, commitOf('third'));
     await recovered.close();
-    // Nothing of it is needed after a stop.
+    // The journal is not needed after a clean shutdown.
     await rm(join(crashed, journalFileName));
     expect(await readAll(await openAt(crashed), stream)).toHaveLength(3);
   });
 
-  it('a journal that goes on where the file beside it does not end is refused', async () => {
+  it('rejects a journal that does not continue from the end of the log file', async () => {
     const directory = await tempDir('log');
     const older = await tempDir('log');
     const log = await openAt(directory);
@@ -180,7 +180,7 @@ describe('durability of the LMDB log', () => {
     await log.close();
     const again = await openAt(directory);
     await again.append('t' as StreamName, 'no-stream', commitOf('third'));
-    // Both areas of it, or it would make good what the file lacks.
+    // Overwrite both journal areas, or the journal would still contain the missing commit.
     await again.backup(join(older, 'newer'));
     await again.append('u' as StreamName, 'no-stream', commitOf('fourth'));
     await copyFile(join(directory, journalFileName), join(older, journalFileName));
@@ -188,7 +188,7 @@ describe('durability of the LMDB log', () => {
       await expect(openAt(older, { readOnly })).rejects.toThrow(/continues with commit 3, but commit 2 is missing: restore the log file/);
   });
 
-  it('a copy that goes its own way is another log, with the same streams', async () => {
+  it('renewing the id of a copy creates a separate log with the same streams', async () => {
     const [directory, copy] = [await tempDir('log'), await tempDir('copy')];
     const log = await openAt(directory);
     const head = await log.append(stream, 'no-stream', commitOf('before'));
@@ -200,14 +200,14 @@ describe('durability of the LMDB log', () => {
     expect(own.namespace).toBe(log.namespace);
     const ownHead = { ...head, position: { ...head.position, logId: id } };
     expect(await own.head(stream)).toEqual(ownHead);
-    // The same place in both, and another event in each.
+    // The two logs now diverge at the same commit number.
     await log.append(stream, head, commitOf('lost'));
     await own.append(stream, ownHead, commitOf('after'));
     await expect(own.commitAt(head.position)).rejects.toThrow(PositionOfAnotherLog);
     expect((await collect(own, 2)).map(({ events: [event] }) => event)).toMatchObject([{ text: 'before' }, { text: 'after' }]);
   });
 
-  it('gives others turns while it reads a stream from a slow disk', async () => {
+  it('yields to the event loop while reading a stream from a slow disk', async () => {
     // By this clock, each commit takes half a millisecond.
     let ms = 0;
     const clock = { ...systemClock, monotonicMs: () => (ms += 0.5) };
@@ -222,7 +222,7 @@ describe('durability of the LMDB log', () => {
     expect(turns).toBeGreaterThanOrEqual(40);
   });
 
-  it('grows beyond any size it was opened with', { timeout: 60_000 }, async () => {
+  it('grows beyond its initial size', { timeout: 60_000 }, async () => {
     const directory = await tempDir('log');
     const log = await openAt(directory);
     const text = 'x'.repeat(limits.postBytesMax);
@@ -234,8 +234,8 @@ describe('durability of the LMDB log', () => {
   });
 });
 
-describe('trouble of the LMDB log', () => {
-  it('a file that is cut short is refused with the cure, before LMDB would bring the process down', async () => {
+describe('failures of the LMDB log', () => {
+  it('rejects a truncated file with advice, before LMDB can crash on it', async () => {
     const directory = await tempDir('log');
     const path = join(directory, logFileName);
     const log = await openAt(directory);
@@ -253,23 +253,23 @@ describe('trouble of the LMDB log', () => {
     }
   });
 
-  it.skipIf(!root).each([1, mainThreadCommitsMin])(
-    'a full disk refuses appends, %d at once, and loses nothing, and they work again when there is space',
+  it.skipIf(!isRoot).each([1, mainThreadCommitsMin])(
+    'rejects appends (%d at once) on a full disk without losing data, and recovers when space is freed',
     { timeout: 60_000 },
-    async (together) => {
+    async (batchSize) => {
       const directory = await tempDir('full');
       await run('mount', ['-t', 'tmpfs', '-o', 'size=12m', 'tmpfs', directory]);
       onTestFinished(async () => void (await run('umount', ['-l', directory])));
       const ballast = join(directory, 'ballast');
       await writeFile(ballast, Buffer.alloc(6 * 1024 * 1024));
-      const said: string[] = [];
-      const note = (_: object, message: string) => void said.push(message);
-      const log = await openAt(join(directory, 'log'), { logger: { ...silentLogger, warn: note, error: note } });
+      const messages: string[] = [];
+      const record = (_: object, message: string) => void messages.push(message);
+      const log = await openAt(join(directory, 'log'), { logger: { ...silentLogger, warn: record, error: record } });
       const before: StreamHead[] = [];
-      // Of the same size, in one commit or in many.
+      // Appends the same amount of text, whether in one commit or in many.
       const append = async () => {
-        const commit = commitOf('x'.repeat(limits.postBytesMax / together));
-        const others = Array.from({ length: together - 1 }, () => commit);
+        const commit = commitOf('x'.repeat(limits.postBytesMax / batchSize));
+        const others = Array.from({ length: batchSize - 1 }, () => commit);
         return log.appendAll!(stream, before.at(-1) ?? 'no-stream', [commit, ...others]);
       };
       const fill = async (): Promise<unknown> => {
@@ -284,7 +284,7 @@ describe('trouble of the LMDB log', () => {
       const error = await fill();
       expect(error).toBeInstanceOf(LogUnavailable);
       expect((error as Error).message).toMatch(/no space left.*free some/);
-      // Again and again, without any harm.
+      // Repeated failures do no damage.
       for (let n = 0; n < 3; n += 1) {
         await expect(append()).rejects.toThrow(LogUnavailable);
       }
@@ -292,18 +292,18 @@ describe('trouble of the LMDB log', () => {
       expect(await readAll(log, stream)).toHaveLength(before.length);
       await rm(ballast);
       const after = (await append()).at(-1)!;
-      expect(after.version).toBe(before.length + together - 1);
-      // Thousands may be refused each second, and the log file stands on a disk too.
-      expect(said).toEqual(['cannot write to the event log', 'the event log is writable again']);
+      expect(after.version).toBe(before.length + batchSize - 1);
+      // Only state changes are logged. Thousands of appends can fail per second, and logging each would need disk space too.
+      expect(messages).toEqual(['cannot write to the event log', 'the event log is writable again']);
       await log.close();
       const again = await openAt(join(directory, 'log'));
-      expect(await readAll(again, stream)).toHaveLength(before.length + together);
+      expect(await readAll(again, stream)).toHaveLength(before.length + batchSize);
       expect(await again.head(stream)).toEqual(after);
       await again.close();
     },
   );
 
-  it.skipIf(!root)('a log cannot be begun on a full disk, and says so', async () => {
+  it.skipIf(!isRoot)('reports a full disk when creating a log or its journal', async () => {
     const directory = await tempDir('full');
     await run('mount', ['-t', 'tmpfs', '-o', 'size=32k', 'tmpfs', directory]);
     onTestFinished(async () => void (await run('umount', ['-l', directory])));
@@ -312,7 +312,7 @@ describe('trouble of the LMDB log', () => {
     await rm(join(directory, 'ballast'));
     await run('mount', ['-o', 'remount,size=4m', directory]);
     await (await openAt(directory)).close();
-    // Its journal again, that a copy by hand has left out.
+    // A manual copy may lack the journal, which must then be recreated.
     await rm(join(directory, journalFileName));
     await writeFile(join(directory, 'ballast'), Buffer.alloc(3 * 1024 * 1024));
     const opening = openLmdbLog({ eventTypes, directory, ...ports });
@@ -321,12 +321,12 @@ describe('trouble of the LMDB log', () => {
     await rm(join(directory, 'ballast'));
   });
 
-  it('a directory without permission says who should have it', async () => {
+  it('explains who must own a directory that is not writable', async () => {
     const directory = join(await tempDir('log'), 'log');
     await mkdir(directory, { mode: 0o500 });
     await writeFile(join(directory, logFileName), '');
     await chmod(join(directory, logFileName), 0o400);
-    // Root may write everywhere, so it asks as somebody else.
+    // Root can write anywhere, so the script switches to another user.
     const source = `
       import { openLmdbLog } from './src/events/lmdb/log.ts';
       import { eventTypes } from './src/network/events.ts';
@@ -335,12 +335,12 @@ describe('trouble of the LMDB log', () => {
       if (process.getuid() === 0) process.setuid(65534);
       await openLmdbLog({ eventTypes, directory: ${JSON.stringify(directory)}, random: systemRandom, logger: silentLogger })
         .then(() => console.log('opened'), (error) => console.log(error.code, error.message));`;
-    if (root) await chmod(join(directory, '..'), 0o755);
+    if (isRoot) await chmod(join(directory, '..'), 0o755);
     const { stdout } = await run(process.execPath, ['--import', 'tsx', '--input-type=module', '--eval', source]);
     expect(stdout).toMatch(/^LOG_UNAVAILABLE permission denied for the event log directory: make the user that runs Starling its owner/);
   });
 
-  it('a file that is no log, and one of a newer format, are refused', async () => {
+  it('rejects a file that is not a log or has a newer format', async () => {
     const directory = await tempDir('log');
     await writeFile(join(directory, logFileName), 'these are not the bytes of a log'.repeat(1_000));
     await expect(openLmdbLog({ eventTypes, directory, ...ports })).rejects.toThrow(LogCorrupt);
@@ -355,7 +355,7 @@ describe('trouble of the LMDB log', () => {
     expect(() => parseDescriptor({ ...about, format: 1, id: 'x' }, '/data/log.mdb')).toThrow(LogCorrupt);
   });
 
-  it('a flipped bit stops who reads it, by the number of the commit, and does not show the content', async () => {
+  it('reports a corrupted commit by its number, without its content', async () => {
     const directory = await tempDir('log');
     const log = await openAt(directory);
     const heads: StreamHead[] = [];
@@ -375,24 +375,24 @@ describe('trouble of the LMDB log', () => {
     await expect(follow()).rejects.toThrow(/^commit 3: the checksum does not match the content$/);
     await expect(readAll(damaged, stream)).rejects.toThrow(LogCorrupt);
     expect(seen.every((commit) => commit < 3)).toBe(true);
-    // What is whole can still be read.
+    // Intact commits can still be read.
     expect((await damaged.commitAt(heads[4]!.position))?.commit).toBe(5);
   });
 
-  it('tells nothing any more once it is closed', async () => {
+  it('rejects reads after it is closed', async () => {
     const log = await openAt(await tempDir('log'));
     const { position } = await log.append(stream, 'no-stream', commitOf('x'));
     await log.close();
-    for (const asked of [log.head(stream), log.tail(), log.commitAt(position), readAll(log, stream)])
-      await expect(asked).rejects.toThrow(LogUnavailable);
+    for (const reading of [log.head(stream), log.tail(), log.commitAt(position), readAll(log, stream)])
+      await expect(reading).rejects.toThrow(LogUnavailable);
   });
 
-  it.each([1, mainThreadCommitsMin])('a second process that writes the same log is noticed before %d appends do harm', async (together) => {
+  it.each([1, mainThreadCommitsMin])('detects a second writer process before %d appends can overwrite its commits', async (batchSize) => {
     const directory = await tempDir('log');
     const log = await openAt(directory);
     const head = await log.append(stream, 'no-stream', commitOf('mine'));
     await run(process.execPath, writerArguments(directory, '1', '3'));
-    const others = Array.from({ length: together - 1 }, () => commitOf('over theirs'));
+    const others = Array.from({ length: batchSize - 1 }, () => commitOf('over theirs'));
     await expect(log.appendAll!(stream, head, [commitOf('over theirs'), ...others])).rejects.toThrow('another process is writing');
     await log.close();
     const again = await openAt(directory);
@@ -401,8 +401,8 @@ describe('trouble of the LMDB log', () => {
   });
 });
 
-describe('the LMDB log beside others', () => {
-  it('is followed by a process that only reads', { timeout: 60_000 }, async () => {
+describe('concurrent access to the LMDB log', () => {
+  it("a read-only process can subscribe to another process's appends", { timeout: 60_000 }, async () => {
     const directory = await tempDir('log');
     await (await openAt(directory)).close();
     const reader = await openAt(directory, { readOnly: true });
@@ -423,7 +423,7 @@ describe('the LMDB log beside others', () => {
     await following;
   });
 
-  it('is copied while it is written, as of one moment', { timeout: 60_000 }, async () => {
+  it('a backup during writes is a consistent snapshot', { timeout: 60_000 }, async () => {
     const log = await openAt(await tempDir('log'));
     const copy = await tempDir('copy');
     let stopped = false;
@@ -433,7 +433,7 @@ describe('the LMDB log beside others', () => {
       return head;
     };
     const writers = Promise.all(Array.from({ length: 16 }, (_, number) => write(number)));
-    await eventually(() => log.commitCount > 500, 'something is there to copy');
+    await eventually(() => log.commitCount > 500, 'there are commits to copy');
     const least = log.commitCount;
     await log.backup(join(copy, logFileName));
     const most = log.commitCount;

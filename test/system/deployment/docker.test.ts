@@ -8,8 +8,8 @@ import { findNatsServer } from '../../../src/operations/cluster/nats-server-bina
 
 const folder = fileURLToPath(new URL('../../../docker', import.meta.url));
 
-// A password of digits is what NATS would take for a number.
-it.each(['1234567890', '12e45678', 'abcdef'])('nats-server takes the configuration of the containers with the password %s', (password) => {
+// Without quotes, NATS would parse the first two passwords as numbers.
+it.each(['1234567890', '12e45678', 'abcdef'])('nats-server accepts docker/nats.conf with the password %s', (password) => {
   const found = findNatsServer(process.env);
   if ('problem' in found) throw new Error(found.problem);
   const compose = parse(readFileSync(join(folder, 'compose.yaml'), 'utf8'), { merge: true }) as {

@@ -12,12 +12,12 @@ import { endWithRunner } from '../../support/end-with-runner.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { eventually } from '../../support/wait-for.ts';
 
-// Debian puts it where only root looks.
+// Debian installs HAProxy outside an ordinary user's PATH.
 const binary = ['/usr/sbin/haproxy', '/usr/local/sbin/haproxy'].find((path) => existsSync(path));
 const shipped = readFileSync(fileURLToPath(new URL('../../../docker/haproxy.cfg', import.meta.url)), 'utf8');
 
 test.skipIf(binary === undefined)(
-  'the balancer of the containers finds gateways by their name, leaves out one that is not ready, and hides pages for operators (skipped without HAProxy)',
+  'HAProxy discovers gateways through DNS, skips unready ones, and blocks the monitoring paths (skipped without HAProxy)',
   async () => {
     const [port, gatewayPort, healthPort] = (await freePorts(3)) as [number, number, number];
     const gateways = await Promise.all(['127.0.0.2', '127.0.0.3'].map((host) => startGateway(host, gatewayPort)));
@@ -27,7 +27,7 @@ test.skipIf(binary === undefined)(
       .replace('bind :8080', `bind 127.0.0.1:${port}`)
       .replace('gateway:8080', `gateway:${gatewayPort}`)
       .replace('127.0.0.1:8404', `127.0.0.1:${healthPort}`)
-      // Not every machine lets a process open as many files.
+      // Stay within the open file limit of any machine.
       .replace('maxconn 20000', 'maxconn 100');
     const file = join(await tempDir('haproxy'), 'haproxy.cfg');
     await writeFile(file, config);
@@ -38,19 +38,19 @@ test.skipIf(binary === undefined)(
       await once(child, 'close');
     });
 
-    const ask = async (path: string) => {
+    const get = async (path: string) => {
       const response = await fetch(`http://127.0.0.1:${port}${path}`);
       return response.ok ? response.text() : response.status;
     };
-    const answering = async () => {
-      const answers = await Promise.all(Array.from({ length: 8 }, () => ask('/graphql').catch(() => 'nobody')));
-      return [...new Set(answers)].toSorted().join();
+    const respondingHosts = async () => {
+      const responses = await Promise.all(Array.from({ length: 8 }, () => get('/graphql').catch(() => 'nobody')));
+      return [...new Set(responses)].toSorted().join();
     };
-    await eventually(async () => (await answering()) === '127.0.0.2,127.0.0.3', 'both answer', 20_000, 100);
-    for (const path of ['/metrics', '/readyz', '/healthz', '/%6detrics']) expect(await ask(path), path).toBe(404);
+    await eventually(async () => (await respondingHosts()) === '127.0.0.2,127.0.0.3', 'both gateways respond', 20_000, 100);
+    for (const path of ['/metrics', '/readyz', '/healthz', '/%6detrics']) expect(await get(path), path).toBe(404);
 
     gateways[0]!.ready = false;
-    await eventually(async () => (await answering()) === '127.0.0.3', 'one is left out', 10_000, 100);
+    await eventually(async () => (await respondingHosts()) === '127.0.0.3', 'the unready gateway is skipped', 10_000, 100);
   },
 );
 
@@ -69,16 +69,16 @@ async function startGateway(host: string, port: number): Promise<{ readonly host
   return gateway;
 }
 
-/** Answers every question for an address with these. Returns its port. */
+/** Starts a DNS server that returns these IP addresses for every A query, and returns its port. */
 async function startNameServer(addresses: readonly string[]): Promise<number> {
   const socket = createSocket('udp4');
   socket.on('message', (query, from) => {
-    // The name begins at 12 and ends with a zero; type and class follow.
+    // The name starts at byte 12 and is zero-terminated. The type and class follow.
     const end = query.indexOf(0, 12) + 5;
     const isForAddress = query.readUInt16BE(end - 4) === 1;
     const found = isForAddress ? addresses : [];
     const head = Buffer.from([query[0]!, query[1]!, 0x81, 0x80, 0, 1, 0, found.length, 0, 0, 0, 0]);
-    // The name as a pointer to the question, type A, class IN, one second, four bytes.
+    // Each record has a pointer to the queried name, type A, class IN, a TTL of one second and four bytes of data.
     const records = found.map((address) => Buffer.from([0xc0, 12, 0, 1, 0, 1, 0, 0, 0, 1, 0, 4, ...address.split('.').map(Number)]));
     socket.send(Buffer.concat([head, query.subarray(12, end), ...records]), from.port, from.address);
   });

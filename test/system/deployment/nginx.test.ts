@@ -60,11 +60,11 @@ function withPathFromManual(): string {
 test.each([
   ['root', '', () => example],
   ['path', '/starling', withPathFromManual],
-])('at the %s of a site, nginx passes large pictures and hides the metrics', async (handle, path, site) => {
+])('with Starling at a %s URL, nginx forwards large uploads and blocks the metrics', async (handle, path, site) => {
   const url = (await startNginx(site())).url + path;
   const { token } = await register(system.urls[0], `at_${handle}`);
-  const picture = Buffer.concat([sample('location.jpg'), Buffer.alloc(300_000)]);
-  expect(await upload(url, token, formOf(picture))).toMatchObject({ status: 200 });
+  const image = Buffer.concat([sample('location.jpg'), Buffer.alloc(300_000)]);
+  expect(await upload(url, token, formOf(image))).toMatchObject({ status: 200 });
   expect(await download(`${url}/about`)).toMatchObject({ status: 200 });
   expect(await download(`${url}/metrics`)).toMatchObject({ status: 404 });
 });
