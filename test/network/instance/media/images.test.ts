@@ -150,8 +150,8 @@ describe('an upload is rejected', () => {
     const outcomes = Array.from({ length: limits.mediaWaitingMax + 1 }, () => decoder.encode(job).catch(String));
     expect(await outcomes.at(-1)).toContain('busy processing other images');
     await system.clock.advance(limits.mediaDecodeMs);
-    expect(await outcomes[0]).toContain('could not be finished');
-    expect(await outcomes[1]).toContain('is no picture');
+    expect(await outcomes[0]).toContain('could not be processed');
+    expect(await outcomes[1]).toContain('is not an image');
   });
 
   test('while the media store is unavailable, but text posts still work', async () => {
@@ -246,7 +246,7 @@ describe('posts and profiles', () => {
     const [{ id }, foreign] = [await ada.upload(), await (await system.createUser('bob')).upload()];
     for (const wrong of [foreign.id, '0'.repeat(32), '\0'])
       expect((await ada.post([{ id }, { id: wrong }])).userErrors).toEqual([{ code: 'media-not-found', field: ['input', 'media', '1'] }]);
-    await expect(ada.post([{ id }, { id }])).rejects.toThrow('once');
+    await expect(ada.post([{ id }, { id }])).rejects.toThrow('attached twice');
     await expect(ada.post([1, 2, 3, 4, 5].map((each) => ({ id: each })))).rejects.toThrow('at most 4');
     expect((await ada.post([])).userErrors).toMatchObject([{ code: 'post-empty' }]);
   });
@@ -268,7 +268,7 @@ describe('posts and profiles', () => {
       { width: 1_500, height: 500 },
     ]);
     await eve.post([{ id: posted.id }]);
-    await expect(update(`avatar: "${header.id}"`)).rejects.toThrow('Upload it with "avatar"');
+    await expect(update(`avatar: "${header.id}"`)).rejects.toThrow('Upload it again with the purpose "avatar"');
     await update(`avatar: "${avatar.id}", header: "${header.id}"`);
     expect(await update(`bio: "hi", avatar: "${avatar.id}"`)).toEqual({ bio: 'hi', avatar: { id: avatar.id }, header: { id: header.id } });
     expect(await statuses()).toEqual([200, 200, 404, 200]);

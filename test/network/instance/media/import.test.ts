@@ -48,7 +48,7 @@ test('imports the images of a CSV file, and does not duplicate them in a second 
   const progress: string[] = [];
   const report = ({ phase, done, total }: Progress) => progress.push(`${phase} ${done}/${total}`);
   expect(await run(file, 'ada', { ...quiet, report })).toMatchObject({ posts: 3, pictures: 3, leftOut: [] });
-  expect(progress).toEqual(expect.arrayContaining(['checking the pictures 1/2', 'posts 2/3']));
+  expect(progress).toEqual(expect.arrayContaining(['checking the images 1/2', 'posts 2/3']));
   const posts = await postsOf('ada');
   expect(posts).toMatchObject([
     { id: importedPostId('ada', createFingerprints()('ada\nplain')), media: [] },
@@ -116,7 +116,10 @@ test.each([
 test('reports a media column whose files are missing, and does not reimport its posts once they exist', async () => {
   const table = 'text,media\none,https://example.org/a.jpg\ntwo,a.jpg\nthree,film.mp4\nfour,NA\n';
   expect(await run(await write(table, {}), 'dan')).toMatchObject({ posts: 4, leftOut: [leftOut('remote media', 3)] });
-  expect(await run(await write(table), 'dan')).toMatchObject({ repeated: 4, leftOut: [leftOut('remote media', 2), leftOut('before', 1)] });
+  expect(await run(await write(table), 'dan')).toMatchObject({
+    repeated: 4,
+    leftOut: [leftOut('remote media', 2), leftOut('previously imported', 1)],
+  });
 });
 
 test('does not import the repeated header of a single-column file as a post', async () => {
