@@ -22,7 +22,7 @@ export interface CommandRequest {
 export const suspectMs = 200;
 
 /** The outcome of one attempt: a reply, `not-handled` (it definitely had no effect) or `lost` (it may have been executed). */
-export type Outcome = { readonly answer: CommandReply } | 'not-handled' | 'lost';
+export type Outcome = { readonly reply: CommandReply } | 'not-handled' | 'lost';
 
 export interface AttemptPorts {
   readonly transport: Transport;
@@ -55,7 +55,7 @@ export function createSendOnce(ports: AttemptPorts): SendOnce {
     try {
       const message = await request(owner.id, shard, commandMessage([first!, ...others], decider), timeoutMs);
       const replies = readReplyMessage(message, decider);
-      if (typeof replies !== 'string' && replies.length === commands.length) return replies.map((answer) => ({ answer }));
+      if (typeof replies !== 'string' && replies.length === commands.length) return replies.map((reply) => ({ reply }));
       if (replies === 'placed-elsewhere') return commands.map(() => 'not-handled');
       const refusal = typeof replies === 'string' ? replies : 'malformed';
       const { type } = commands[0].command;
@@ -70,7 +70,7 @@ export function createSendOnce(ports: AttemptPorts): SendOnce {
   };
 }
 
-const upgradeInProgress: Outcome = { answer: { outcome: 'unavailable', reason: 'upgrade-in-progress' } };
+const upgradeInProgress: Outcome = { reply: { outcome: 'unavailable', reason: 'upgrade-in-progress' } };
 
 /** Converts a time on this node's monotonic clock to the owner's clocks (see `deadline.ts`). */
 function deadlineFor({ clockOffset }: Peer, endsAt: number) {

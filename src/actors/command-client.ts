@@ -23,7 +23,7 @@ export interface CommandClient {
     userId: UserId,
     command: Command,
     options?: { commandId?: CommandId; clientChose?: boolean; deadlineMs?: number },
-  ): Promise<{ answer: CommandReply; commandId: CommandId }>;
+  ): Promise<{ reply: CommandReply; commandId: CommandId }>;
   /** Like `send`, for several commands in order. They share one message and, if the log supports it, one append. */
   sendAll(userId: UserId, request: NonEmpty<CommandRequest>): Promise<readonly CommandReply[]>;
 }
@@ -61,7 +61,7 @@ export interface CommandClientPorts extends AttemptPorts {
   readonly canAppend?: () => boolean | Promise<boolean>;
 }
 
-const logUnavailable: Outcome = { answer: { outcome: 'unavailable', reason: 'log-unavailable' } };
+const logUnavailable: Outcome = { reply: { outcome: 'unavailable', reason: 'log-unavailable' } };
 
 export function createCommandClient(ports: CommandClientPorts): CommandClient {
   const { membership, clock, random, canAppend = () => true } = ports;
@@ -111,16 +111,16 @@ export function createCommandClient(ports: CommandClientPorts): CommandClient {
         mayHaveExecuted = true;
         lostUntil = endsAt;
       } else if (outcome !== 'not-handled') {
-        const { answer } = outcome;
-        if (answer.outcome === 'accepted') return answer;
-        if (answer.outcome === 'rejected') {
+        const { reply } = outcome;
+        if (reply.outcome === 'accepted') return reply;
+        if (reply.outcome === 'rejected') {
           // Rejections are not recorded, so a lost attempt that arrives later could still be accepted. Wait until it has expired, then
           // retry.
-          if (startedAt >= lostUntil) return answer;
+          if (startedAt >= lostUntil) return reply;
           pauseMs = Math.max(0, lostUntil - clock.monotonicMs());
-        } else if (answer.outcome === 'unknown') mayHaveExecuted = true;
-        else last = answer;
-        if (answer.outcome === 'overloaded') pauseMs = answer.retryAfterMs;
+        } else if (reply.outcome === 'unknown') mayHaveExecuted = true;
+        else last = reply;
+        if (reply.outcome === 'overloaded') pauseMs = reply.retryAfterMs;
       }
 
       const delayMs = backOffMs(attempts, 2 * pauseMs);
@@ -149,7 +149,7 @@ export function createCommandClient(ports: CommandClientPorts): CommandClient {
       const commandId = options.commandId ?? newCommandId(random);
       const clientChose = options.clientChose ?? options.commandId !== undefined;
       const deadline = clock.monotonicMs() + (options.deadlineMs ?? limits.commandDeadlineMs);
-      return { answer: await retryUntil(deadline, userId, { commandId, clientChose, command }), commandId };
+      return { reply: await retryUntil(deadline, userId, { commandId, clientChose, command }), commandId };
     },
 
     async sendAll(userId, request) {
@@ -157,18 +157,18 @@ export function createCommandClient(ports: CommandClientPorts): CommandClient {
       const attempts = await firstAttempts(userId, request, deadline);
       const accepted = attempts.map(acceptedReplyOf);
       // Fast path: all commands were accepted, so avoid creating a promise for each.
-      if (accepted.length > 0 && accepted.every((answer) => answer !== undefined)) return accepted;
+      if (accepted.length > 0 && accepted.every((reply) => reply !== undefined)) return accepted;
       return Promise.all(request.map(async (each, index) => accepted[index] ?? retryUntil(deadline, userId, each, attempts[index])));
     },
   };
 }
 
 function acceptedReplyOf({ outcome }: Attempt): CommandReply | undefined {
-  return typeof outcome === 'object' && outcome.answer.outcome === 'accepted' ? outcome.answer : undefined;
+  return typeof outcome === 'object' && outcome.reply.outcome === 'accepted' ? outcome.reply : undefined;
 }
 
 /** Returns whether the command failed for a reason that is unlikely to resolve soon. */
 function isStuck(outcome: Outcome): boolean {
-  if (typeof outcome === 'string' || outcome.answer.outcome !== 'unavailable') return false;
-  return outcome.answer.reason === 'log-unavailable' || outcome.answer.reason === 'upgrade-in-progress';
+  if (typeof outcome === 'string' || outcome.reply.outcome !== 'unavailable') return false;
+  return outcome.reply.reason === 'log-unavailable' || outcome.reply.reason === 'upgrade-in-progress';
 }

@@ -29,17 +29,17 @@ async function sendToActor(
   clientCommandId: string | null | undefined,
   userId: UserId,
 ): Promise<CommandResult> {
-  const { answer, commandId } = await context.services.commands.send(userId, command, parseClientCommandId(clientCommandId));
-  switch (answer.outcome) {
+  const { reply, commandId } = await context.services.commands.send(userId, command, parseClientCommandId(clientCommandId));
+  switch (reply.outcome) {
     case 'accepted':
-      return { accepted: true, ...answer, commandId };
+      return { accepted: true, ...reply, commandId };
     case 'rejected':
       // Resolvers have already checked that other users exist, so the missing user is the viewer. This can happen after restoring an older
       // backup.
-      if (answer.rejection === 'user-not-found') throw apiError('UNAUTHENTICATED');
-      return { accepted: false, rejection: answer.rejection, commandId };
+      if (reply.rejection === 'user-not-found') throw apiError('UNAUTHENTICATED');
+      return { accepted: false, rejection: reply.rejection, commandId };
     case 'overloaded':
-      throw apiError('OVERLOADED', serverMessage('error.accountOverloaded'), { commandId, retryAfterMs: answer.retryAfterMs });
+      throw apiError('OVERLOADED', serverMessage('error.accountOverloaded'), { commandId, retryAfterMs: reply.retryAfterMs });
     case 'unavailable':
       throw apiError('OVERLOADED', serverMessage('error.writesUnavailable'), { commandId, retryAfterMs });
     case 'unknown':

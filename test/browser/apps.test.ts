@@ -13,7 +13,7 @@ import { findBrowser } from '../support/browser.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import { startIdentityProvider } from '../support/identity-provider.ts';
 import type { TestProvider } from '../support/identity-provider.ts';
-import { makeFreshData } from '../support/fresh-data.ts';
+import { createFreshData } from '../support/fresh-data.ts';
 import { askAsApp, newApp, untilSubscribed } from '../support/oauth-app.ts';
 import { sample } from '../support/pictures.ts';
 import { startPushService } from '../support/push-service.ts';
@@ -51,7 +51,7 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
 
   beforeAll(async () => {
     [directory, provider, pushes] = await Promise.all([makeTempDir('apps'), startIdentityProvider({}), startPushService()]);
-    const dataDirectory = await makeFreshData(join(directory.path, 'data'));
+    const dataDirectory = await createFreshData(join(directory.path, 'data'));
     const settings = { env: { STARLING_OIDC: provider.address }, args: ['--push-services', pushes.url] };
     [windows, starling] = await Promise.all([openWindows(), startStarling({ dataDirectory, ...settings })]);
     // Passkeys need a name.

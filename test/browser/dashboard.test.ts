@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findBrowser, startBrowser } from '../support/browser.ts';
 import type { Browser } from '../support/browser.ts';
 import { gql } from '../support/graphql-client.ts';
-import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { endOrphans, runScripted, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
@@ -23,7 +23,7 @@ let browser: Browser;
 beforeAll(async () => {
   if (chromium === undefined) return;
   directory = await makeTempDir('machine-room');
-  const dataDirectory = await makeLivedInData(join(directory.path, 'data'));
+  const dataDirectory = await createLivedInData(join(directory.path, 'data'));
   proxy = await startPathProxy('/sky');
   starling = await startStarling({ dataDirectory, args: ['--operators', 'chief', '--name', 'actors-7', '--public-url', proxy.url] });
   proxy.forwardTo(starling.url);
@@ -80,5 +80,5 @@ test('below a path of a proxy, an operator sees nodes by name, shards in their c
   expect(Math.min(...(await page.evaluate<number[]>(widths)))).toBeGreaterThan(0);
 
   // That the first look was refused is no fault of the page.
-  expect(page.complaints.filter((each) => !each.includes('403'))).toEqual([]);
+  expect(page.errors.filter((each) => !each.includes('403'))).toEqual([]);
 });

@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { findBrowser, startBrowser } from '../support/browser.ts';
 import type { Browser, BrowserPage } from '../support/browser.ts';
 import { gql } from '../support/graphql-client.ts';
-import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { endOrphans, startStarling } from '../support/starling-process.ts';
@@ -24,7 +24,10 @@ beforeAll(async () => {
   if (chromium === undefined) return;
   directory = await makeTempDir('graphiql');
   proxy = await startPathProxy('/starling');
-  starling = await startStarling({ dataDirectory: await makeLivedInData(join(directory.path, 'data')), args: ['--public-url', proxy.url] });
+  starling = await startStarling({
+    dataDirectory: await createLivedInData(join(directory.path, 'data')),
+    args: ['--public-url', proxy.url],
+  });
   proxy.forwardTo(starling.url);
   token = await tokenOf(starling.url, 'ada');
 });
@@ -104,7 +107,7 @@ test('the page in a browser loads from the gateway alone, queries, and is pushed
   const elsewhere = page.requested.filter((address) => !address.startsWith('data:') && new URL(address).host !== host);
   expect(elsewhere).toEqual([]);
   expect(page.requested.length).toBeGreaterThan(6);
-  expect(page.complaints).toEqual([]);
+  expect(page.errors).toEqual([]);
 });
 
 test('below a path of a proxy it keeps its log-in over a reload, and a subscription when a second tab is opened', async (context) => {
@@ -128,5 +131,5 @@ test('below a path of a proxy it keeps its log-in over a reload, and a subscript
   await user.isPushed('Before');
   await page.evaluate("document.querySelector('.graphiql-tab-add').click()");
   await user.isPushed('After');
-  expect(page.complaints).toEqual([]);
+  expect(page.errors).toEqual([]);
 });

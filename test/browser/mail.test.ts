@@ -5,9 +5,9 @@ import { silentLogger } from '../../src/platform/logger.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
 import { findEmbeddedPostgres } from '../../src/projections/postgres/embedded/server.ts';
 import { findBrowser } from '../support/browser.ts';
-import { makeCertificates } from '../support/certificates.ts';
+import { createCertificates } from '../support/certificates.ts';
 import { gql, register } from '../support/graphql-client.ts';
-import { makeFreshData } from '../support/fresh-data.ts';
+import { createFreshData } from '../support/fresh-data.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { startSmtpServer } from '../support/smtp-server.ts';
 import type { SmtpServer } from '../support/smtp-server.ts';
@@ -36,7 +36,7 @@ async function start(name: string): Promise<void> {
 // As a provider has it: STARTTLS, and a password.
 beforeAll(async () => {
   [directory, proxy] = await Promise.all([makeTempDir('site-mail'), startPathProxy('/sky')]);
-  const [{ ca, server }] = await Promise.all([makeCertificates(directory.path), makeFreshData(inside('data'))]);
+  const [{ ca, server }] = await Promise.all([createCertificates(directory.path), createFreshData(inside('data'))]);
   smtp = await startSmtpServer({
     cert: await readFile(server.cert),
     key: await readFile(server.key),

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
-import { neighbourhoods, password } from '../support/lived-in/people.ts';
+import { languageGroups, password } from '../support/lived-in/people.ts';
 import { newApp } from '../support/oauth-app.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { online } from '../support/people-online.ts';
@@ -34,7 +34,7 @@ const rulesOfLayout = ['target-size', 'scrollable-region-focusable', 'button-nam
 
 /** Latin letters that belong on an Arabic page: what people wrote, and names. */
 const notOurs = [
-  ...neighbourhoods.flatMap(({ people, texts, tags }) => [
+  ...languageGroups.flatMap(({ people, texts, tags }) => [
     ...Object.values(people),
     ...texts.flatMap((text) => text.split('\n\n')),
     ...tags,

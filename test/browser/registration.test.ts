@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
-import { makeFreshData } from '../support/fresh-data.ts';
+import { createFreshData } from '../support/fresh-data.ts';
 import { password } from '../support/lived-in/people.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { runScripted, runStarling, startStarling } from '../support/starling-process.ts';
@@ -35,7 +35,7 @@ describe.skipIf(chromium === undefined)('a teacher opens a site (skipped without
 
   beforeAll(async () => {
     [directory, proxy, windows] = await Promise.all([makeTempDir('joining'), startPathProxy('/sky'), openWindows()]);
-    const dataDirectory = await makeFreshData(join(directory.path, 'data'));
+    const dataDirectory = await createFreshData(join(directory.path, 'data'));
     starling = await startStarling({ dataDirectory, args: ['--public-url', proxy.url, '--operators', 'ada'] });
     proxy.forwardTo(starling.url);
     await runScripted(['user', 'create', 'ada', '--data', dataDirectory], `${password}\n`);

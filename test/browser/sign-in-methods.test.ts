@@ -9,7 +9,7 @@ import { findBrowser } from '../support/browser.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import { startIdentityProvider } from '../support/identity-provider.ts';
 import type { TestProvider } from '../support/identity-provider.ts';
-import { makeFreshData } from '../support/fresh-data.ts';
+import { createFreshData } from '../support/fresh-data.ts';
 import { readPage } from '../support/page-links.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
@@ -52,7 +52,7 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/running/authent
 
   beforeAll(async () => {
     directory = await makeTempDir('ways');
-    data = await makeFreshData(join(directory.path, 'data'));
+    data = await createFreshData(join(directory.path, 'data'));
     proxy = await startPathProxy('/sky');
     provider = await startIdentityProvider({ maria: { email: 'maría.jo@uni.test', name: 'María Jo' }, kim: { name: 'Kim Acme' } });
     await new Promise<void>((resolve) => product.listen(0, '127.0.0.1', resolve));

@@ -10,7 +10,7 @@ import type { TempDir } from '../support/temp-dir.ts';
 import { translator } from '../support/translator.ts';
 import { openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
-import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { picturesOnSite } from './features/media.ts';
 
 const chromium = await findBrowser();
@@ -33,7 +33,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
   beforeAll(async () => {
     directory = await makeTempDir('site');
     proxy = await startPathProxy('/sky');
-    await makeLivedInData(join(directory.path, 'data'));
+    await createLivedInData(join(directory.path, 'data'));
     [windows] = await Promise.all([openWindows(), start()]);
   });
   afterEach(() => windows.vacate());

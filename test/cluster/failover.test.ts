@@ -2,13 +2,13 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findNatsServer } from '../../src/operations/cluster/nats-server-binary.ts';
 import { seededRandom } from '../../src/platform/random.ts';
-import { startBareAsker } from '../support/bare-asker.ts';
-import type { BareAsker } from '../support/bare-asker.ts';
+import { startLeaderProbe } from '../support/leader-probe.ts';
+import type { LeaderProbe } from '../support/leader-probe.ts';
 import { writeClientRecords } from '../support/client-records.ts';
 import { startCluster } from '../support/cluster-process.ts';
 import type { ClusterProcess } from '../support/cluster-process.ts';
 import { startCuttableProxy } from '../support/cuttable-proxy.ts';
-import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
+import { gql, gqlResponse, register } from '../support/graphql-client.ts';
 import { startLoad } from '../support/load.ts';
 import type { Load } from '../support/load.ts';
 import { launchStarling, runStarling, startStarling } from '../support/starling-process.ts';
@@ -30,7 +30,7 @@ interface Running {
   readonly load: Load;
   /** Clients that lose their connections at random moments and then retry their commands. */
   readonly cut: Load;
-  readonly bare: BareAsker;
+  readonly bare: LeaderProbe;
 }
 let running: Running;
 const cleanups: (() => Promise<unknown>)[] = [];
@@ -47,7 +47,7 @@ beforeAll(async () => {
     () => load.close(),
     () => cut.close(),
   );
-  running = { cluster, load, cut, bare: await startBareAsker(cluster.natsUrls, 'starling') };
+  running = { cluster, load, cut, bare: await startLeaderProbe(cluster.natsUrls, 'starling') };
   cleanups.push(() => running.bare.stop());
   await eventually(() => load.answered() > 100, 'the load runs', 60_000);
 }, 180_000);
@@ -265,7 +265,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
       const failsFast = async () => {
         const startedAt = performance.now();
         const document = 'mutation { createPost(input: { text: "hurry" }) { position } }';
-        const { errors } = await gqlAnswer(cluster.url, document, {}, token);
+        const { errors } = await gqlResponse(cluster.url, document, {}, token);
         latenciesMs.push(performance.now() - startedAt);
         return errors[0]?.extensions?.code === 'OVERLOADED' && latenciesMs.at(-1)! < nodeFailoverMsMax;
       };
@@ -337,7 +337,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
         await eventually(async () => !(await isReady()), 'the gateway reports that it is not ready', 8_000);
         const { token } = await register(cluster.url, `leaves_${seed}`);
         const isKnown = async () =>
-          (await gqlAnswer(gateway.url, '{ viewer { handle } }', {}, token)).data?.viewer?.handle === `leaves_${seed}`;
+          (await gqlResponse(gateway.url, '{ viewer { handle } }', {}, token)).data?.viewer?.handle === `leaves_${seed}`;
         await eventually(isKnown, 'the gateway still serves reads', 5_000);
         await gql(cluster.url, 'mutation { logout { userErrors { code } } }', {}, token);
         await eventually(async () => !(await isKnown()), 'a session that was ended elsewhere is refused', 1_000);

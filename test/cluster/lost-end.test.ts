@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { connect } from 'nats';
 import { expect, onTestFinished, test } from 'vitest';
 import { freshData } from '../support/fresh-data.ts';
-import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
+import { gql, gqlResponse, register } from '../support/graphql-client.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import type { NatsServer } from '../support/nats-server.ts';
 import { endOrphans, startStarling } from '../support/starling-process.ts';
@@ -31,7 +31,7 @@ test('rejects commands and is not ready while the newest part of the log is miss
     await endOrphans(dataDirectory);
   });
   const { token } = await register(node.url, 'ada');
-  const write = async () => (await gqlAnswer(node.url, post, { input: { text: 'hello' } }, token)).errors[0]?.extensions?.code;
+  const write = async () => (await gqlResponse(node.url, post, { input: { text: 'hello' } }, token)).errors[0]?.extensions?.code;
   const disks = await tempDir('disks');
   const save = (name: string) => cp(nats.store, join(disks, name), { recursive: true });
   const restore = async (name: string) => {

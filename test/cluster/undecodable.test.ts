@@ -2,7 +2,7 @@ import { crc32 } from 'node:zlib';
 import { connect } from 'nats';
 import { expect, onTestFinished, test } from 'vitest';
 import { freshData } from '../support/fresh-data.ts';
-import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
+import { gql, gqlResponse, register } from '../support/graphql-client.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import { eventually } from '../support/wait-for.ts';
@@ -53,7 +53,7 @@ test(
 
     await writeUnknownEvent(nats.url, '370de332-99a4-5f34-ba9b-eb9ea299b782');
     await expectReported(first.url, 1);
-    const { data: done } = await gqlAnswer(first.url, post, { input: { text: 'all the same' } }, token);
+    const { data: done } = await gqlResponse(first.url, post, { input: { text: 'all the same' } }, token);
     expect(done.createPost).toMatchObject({ position: expect.any(String), post: null, userErrors: [] });
     await expectReported(first.url, 2);
     await writeUnknownEvent(nats.url, '7c0de332-99a4-5f34-ba9b-eb9ea299b782');
@@ -61,7 +61,7 @@ test(
 
     const second = await start();
     await eventually(() => stoppedProjections(second.url), 'they stop there again', 20_000);
-    expect((await gqlAnswer(second.url, post, { input: { text: 'and again' } }, token)).data?.createPost.position).toEqual(
+    expect((await gqlResponse(second.url, post, { input: { text: 'and again' } }, token)).data?.createPost.position).toEqual(
       expect.any(String),
     );
     const verified = await runStarling(['verify', '--data', data], { env });

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
+import { gql, gqlResponse, register } from '../support/graphql-client.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import { startTestPostgres } from '../support/postgres.ts';
 import { launchStarling, runStarling, startStarling } from '../support/starling-process.ts';
@@ -54,7 +54,9 @@ test('during a rolling upgrade, no node receives anything that it cannot read', 
   );
   /** Sends one mutation for every user. Calls with the same `name` reuse the same command ids. */
   const sendForAll = (url: string, name: string, document: string, input: object) =>
-    Promise.all(users.map(({ handle, token }) => gqlAnswer(url, document, { input: { ...input, commandId: `${name} ${handle}` } }, token)));
+    Promise.all(
+      users.map(({ handle, token }) => gqlResponse(url, document, { input: { ...input, commandId: `${name} ${handle}` } }, token)),
+    );
   const hasErrors = ({ errors }: { errors: readonly object[] }) => errors.length > 0;
   expect((await sendForAll(oldGateway.url, 'follow', follow, { handle: 'ada' })).filter(hasErrors)).toEqual([]);
 

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 
 import type { JobName } from '../../src/operations/control/protocol.ts';
 import { limits } from '../../src/config/limits.ts';
 import { batchSize } from '../../src/network/model/export/batches.ts';
-import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
+import { gql, gqlResponse, register } from '../support/graphql-client.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { download, postPictures, upload } from '../support/pictures.ts';
 import { startSmtpServer } from '../support/smtp-server.ts';
@@ -38,7 +38,7 @@ afterAll(async () => {
 
 /** Returns the code of the GraphQL error or user error, or "ok". */
 async function outcome(call: string, token?: string, at = url): Promise<string> {
-  const { data, errors } = await gqlAnswer(at, `mutation { result: ${call} { userErrors { code } } }`, {}, token);
+  const { data, errors } = await gqlResponse(at, `mutation { result: ${call} { userErrors { code } } }`, {}, token);
   return errors[0]?.extensions?.code ?? data.result.userErrors[0]?.code ?? 'ok';
 }
 const inputOf = (fields: object) =>
@@ -117,7 +117,7 @@ describe('registration', () => {
     ])
       expect(await outcome(call, ben), call).toBe('FORBIDDEN');
     for (const query of ['{ invitations { code } }', '{ applications { id } }'])
-      expect((await gqlAnswer(url, query, {}, ben)).errors[0]?.extensions?.code).toBe('FORBIDDEN');
+      expect((await gqlResponse(url, query, {}, ben)).errors[0]?.extensions?.code).toBe('FORBIDDEN');
     for (const input of ['uses: 0', 'days: 366'])
       expect(await outcome(`createInvitation(input: { ${input} })`, ada)).toBe('BAD_USER_INPUT');
   });

@@ -4,7 +4,7 @@ import { apiError } from '../../src/gateway/errors.ts';
 import { createGateway } from '../../src/gateway/http/server.ts';
 import { createSchema } from '../../src/gateway/graphql/schema.ts';
 import { limits } from '../../src/config/limits.ts';
-import { gqlAnswer } from '../support/graphql-client.ts';
+import { gqlResponse } from '../support/graphql-client.ts';
 import { startSystem } from '../integration/gateway/system.ts';
 import type { System } from '../integration/gateway/system.ts';
 import { networkApi } from '../support/network-api.ts';
@@ -248,7 +248,7 @@ test('a login that fails because the server is overloaded does not count toward 
   const services = { ...system.services, passwords: { ...passwords, verify } };
   const gateway = await createGateway(services, { schema: createSchema(networkApi), ready: async () => ({ ready: true, details: {} }) });
   const { url } = await gateway.listen({ host: '127.0.0.1', port: 0 });
-  const logIn = (password: string) => gqlAnswer(url, loginDocument, { input: { handle: 'patient', password } });
+  const logIn = (password: string) => gqlResponse(url, loginDocument, { input: { handle: 'patient', password } });
   busy = false;
   for (let time = 1; time < limits.logInAttemptsPerHandleMax; time++) await logIn('wrong horse');
   busy = true;

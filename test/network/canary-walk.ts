@@ -5,7 +5,7 @@ import { subscribe } from 'node:diagnostics_channel';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readSchemaText } from '../../src/api/graphql/schema-text.ts';
-import { gqlAnswer } from '../support/graphql-client.ts';
+import { gqlResponse } from '../support/graphql-client.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { readZip } from '../support/zip.ts';
 
@@ -115,7 +115,7 @@ export async function walk(url: string, token: string | undefined, requests: rea
 }
 
 async function query(url: string, field: string, token: string | undefined): Promise<string> {
-  const { data, errors } = await gqlAnswer(url, `{ ${field} }`, {}, token);
+  const { data, errors } = await gqlResponse(url, `{ ${field} }`, {}, token);
   const unexpected = errors.find(({ path, extensions }) => path === undefined || extensions?.code === 'INTERNAL');
   if (unexpected) throw new Error(`${field}: ${unexpected.message}`);
   return JSON.stringify({ data, errors });

@@ -7,7 +7,7 @@ import { postgresFolder } from '../../src/platform/disk/data-directory.ts';
 import { closeRegistration } from '../../src/gateway/sessions/operator-locks.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import type { Logger } from '../../src/platform/logger.ts';
-import { makeFreshData } from '../support/fresh-data.ts';
+import { createFreshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import { appAt } from '../support/mastodon-app.ts';
 import { online } from '../support/people-online.ts';
@@ -38,7 +38,7 @@ const logIn = async (handle: string): Promise<string> =>
 
 beforeAll(async () => {
   folder = await makeTempDir('loss');
-  const data = await makeFreshData(join(folder.path, 'data'));
+  const data = await createFreshData(join(folder.path, 'data'));
   system = await startWholeSystem({ data });
   const [url] = system.urls;
   const { token } = await register(url, 'ada');
@@ -63,7 +63,7 @@ beforeAll(async () => {
   await system.stop();
 
   await rm(join(data, postgresFolder), { recursive: true });
-  await rename(join(await makeFreshData(join(folder.path, 'empty')), postgresFolder), join(data, postgresFolder));
+  await rename(join(await createFreshData(join(folder.path, 'empty')), postgresFolder), join(data, postgresFolder));
   system = await startWholeSystem({ data, logger });
   await system.runJob({ job: 'restore-user', arguments: { handle: 'cyd' } }, quiet);
 });

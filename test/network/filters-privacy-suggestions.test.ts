@@ -4,7 +4,7 @@ import { startMuteExpiry } from '../../src/network/graph/filters/expiry.ts';
 import { MutedWords } from '../../src/network/graph/filters/muted-words.ts';
 import { live } from '../../src/network/model/live-schema.ts';
 import type { UserId } from '../../src/events/ids.ts';
-import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
+import { gql, gqlResponse, register } from '../support/graphql-client.ts';
 import { subscribeLive } from '../support/live-entries.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { password } from '../support/lived-in/people.ts';
@@ -28,7 +28,7 @@ afterAll(() => system?.stop());
 async function createUser(handle: string) {
   const { token, userId } = await register(system.urls[0], handle);
   const attempt = (name: string, input: string, url = system.urls[0]) =>
-    gqlAnswer(url, `mutation { done: ${name}(input: { ${input} }) { position userErrors { code } } }`, {}, token);
+    gqlResponse(url, `mutation { done: ${name}(input: { ${input} }) { position userErrors { code } } }`, {}, token);
   const read = async (field: string) => (await system.caughtUp(), (await gql(system.urls[1], `{ it: ${field} }`, {}, token)).it);
   return {
     handle,

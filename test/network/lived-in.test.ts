@@ -6,7 +6,7 @@ import type { Page, PageRange } from '../../src/projections/pages.ts';
 import type { PostRow } from '../../src/network/model/post-row.ts';
 import type { Queries } from '../support/queries.ts';
 import type { UserList } from '../../src/network/graph/relationships/user-lists.ts';
-import { fates } from '../support/lived-in/people.ts';
+import { statusChanges } from '../support/lived-in/people.ts';
 import { readAll } from '../support/whole-log.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
@@ -107,8 +107,8 @@ async function allPages(read: (range: PageRange) => Promise<Page<PostRow>>): Pro
 }
 
 test('the fixture contains suspended, deleted and restored accounts', () => {
-  expect([...fates.suspended, ...fates.deleted].some((handle) => isActive(idOf(handle)))).toBe(false);
-  expect(fates.restored.every((handle) => isActive(idOf(handle)))).toBe(true);
+  expect([...statusChanges.suspended, ...statusChanges.deleted].some((handle) => isActive(idOf(handle)))).toBe(false);
+  expect(statusChanges.restored.every((handle) => isActive(idOf(handle)))).toBe(true);
 });
 
 test.each(['nora', 'ada', 'ben', 'hiro', 'wei'])('%s sees the posts that they like', async (handle) => {

@@ -1,7 +1,7 @@
 import { seededRandom } from '../../src/platform/random.ts';
 import type { Random } from '../../src/platform/random.ts';
-import { gqlAnswer, register } from '../support/graphql-client.ts';
-import type { GraphqlAnswer } from '../support/graphql-client.ts';
+import { gqlResponse, register } from '../support/graphql-client.ts';
+import type { GraphqlResponse } from '../support/graphql-client.ts';
 import { eventually } from '../support/wait-for.ts';
 
 // Simulates users who perform random operations. In each round, a small group acts concurrently through different gateways, so that a
@@ -117,9 +117,9 @@ async function execute(url: string, { user, mutation, input }: Operation, comman
   const type = inputTypes[mutation] ?? `${mutation[0]!.toUpperCase()}${mutation.slice(1)}Input`;
   const fields = mutation === 'createPost' ? 'post { id } userErrors { code }' : 'userErrors { code }';
   const document = `mutation ($input: ${type}!) { ${mutation}(input: $input) { ${fields} } }`;
-  const isBusy = ({ errors: [error] }: GraphqlAnswer<unknown>) => /OVERLOADED|TIMEOUT|NOT_CAUGHT_UP/.test(error?.extensions?.code ?? '');
+  const isBusy = ({ errors: [error] }: GraphqlResponse<unknown>) => /OVERLOADED|TIMEOUT|NOT_CAUGHT_UP/.test(error?.extensions?.code ?? '');
   const attempt = async () => {
-    const response = await gqlAnswer(url, document, { input: { ...input, commandId } }, user.token);
+    const response = await gqlResponse(url, document, { input: { ...input, commandId } }, user.token);
     return !isBusy(response) && response;
   };
   const { data, errors } = await eventually(attempt, `${mutation} completes`, 60_000, 500);

@@ -1,7 +1,7 @@
 import { createPrivateKey, hash } from 'node:crypto';
 import type { JsonWebKey } from 'node:crypto';
-import { makeAuthenticator } from '../support/authenticator.ts';
-import { gql, gqlAnswer } from '../support/graphql-client.ts';
+import { createAuthenticator } from '../support/authenticator.ts';
+import { gql, gqlResponse } from '../support/graphql-client.ts';
 import type { TestProvider } from '../support/identity-provider.ts';
 
 /** `place`: the log keeps its id, which a restore changes. `day`: an email link is still valid by PostgreSQL's clock, which tests cannot set. */
@@ -55,13 +55,13 @@ export async function repeatStep({ as, query, request, flow, variables }: Step, 
   const token = as && (target.tokens[as] ?? as);
   if (flow) return { answer: await flows[flow](target, variables as never, token) };
   if (request) return { answer: await send(target.url, request, variables, token) };
-  const { data, errors } = await gqlAnswer(target.url, target.queries[query!]!, variables, token);
+  const { data, errors } = await gqlResponse(target.url, target.queries[query!]!, variables, token);
   return errors[0] ? { error: errors[0].extensions?.code } : { answer: data };
 }
 
 const flows = {
   async passkey({ url }: Target, { id, userHandle, origin, jwk }: StoredPasskey) {
-    const authenticator = makeAuthenticator(createPrivateKey({ key: jwk, format: 'jwk' }), Buffer.from(id, 'base64url'), userHandle);
+    const authenticator = createAuthenticator(createPrivateKey({ key: jwk, format: 'jwk' }), Buffer.from(id, 'base64url'), userHandle);
     const { options } = (await gql(url, 'mutation { beginPasskeyLogin { options } }')).beginPasskeyLogin;
     return logIn(url, 'loginByPasskey', 'PasskeyInput', { credential: authenticator.get(options, { origin }) });
   },

@@ -2,7 +2,7 @@ import { importsOf, lineAt, withoutComments } from './source-files.ts';
 import type { SourceFile } from './source-files.ts';
 
 const sqlOrCommand = /\.query[<(]|\$\{live\}|\bsendCommand\(|\bcommands\.send\w*\(/g;
-/** The command line may pass its database to an operation, but an API has only the context. */
+/** The CLI may pass its database to an operation, but an API may use only the request context. */
 const storage = /(?<![\w/' -])(?:database|readModel)\b|[{,] (?:database|readModel)(?=,| \})/g;
 
 const isResolver = (path: string): boolean => /^src\/network\/(?!model\/).*\/resolvers(?:\.ts$|\/)/.test(path);

@@ -48,7 +48,7 @@ export const minute = (number: number): string => new Date(Date.UTC(2023, 0, 9, 
 
 export const twitterFile = (...records: object[]): string => `window.YTD.records.part0 = ${JSON.stringify(records, null, 2)}`;
 
-/** The id is also the minute in which it was written. */
+/** The id also determines the minute of the tweet's timestamp. */
 export function tweet(id: number, text: string, more: object = {}): { tweet: object } {
   return { tweet: { id_str: String(id), full_text: text, created_at: `Mon Jan 09 ${minute(id).slice(11, 19)} +0000 2023`, ...more } };
 }

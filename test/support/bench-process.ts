@@ -16,7 +16,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 export const bench = (...args: string[]) =>
   run(process.execPath, [...shortLived, '--import', 'tsx', 'bench/main.ts', ...args], { cwd: root, env: neutralEnvironment() });
 
-/** Runs these scenarios, small: every one gives figures, on the terminal and in the files. */
+/** Runs scenarios in quick mode, and checks that each reports results on the terminal and in the output files. */
 export async function expectFigures(...scenarios: readonly string[]): Promise<void> {
   const out = await tempDir('bench-out');
   const { stdout } = await bench(...scenarios, '--quick', '--out', out);
@@ -25,9 +25,9 @@ export async function expectFigures(...scenarios: readonly string[]): Promise<vo
   expect(data).toContain('GENERATED');
   expect([...new Set(results.map((result) => result.scenario))]).toEqual(scenarios);
   for (const { title, measured } of results) {
-    // Nothing may be left of actors that were put away, and no command may fail; all else takes time or room.
-    const mayBeNothing = title.startsWith('retained after') || title.startsWith('commands that failed');
-    expect(measured.median, title).toBeGreaterThanOrEqual(mayBeNothing ? 0 : Number.MIN_VALUE);
+    // Memory retained after eviction and the number of failed commands may be zero. All other measurements must be positive.
+    const canBeZero = title.startsWith('retained after') || title.startsWith('commands that failed');
+    expect(measured.median, title).toBeGreaterThanOrEqual(canBeZero ? 0 : Number.MIN_VALUE);
     expect(Number.isFinite(measured.median), title).toBe(true);
     expect(stdout).toContain(title);
   }

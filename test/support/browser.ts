@@ -8,12 +8,12 @@ import { eventually } from './wait-for.ts';
 
 const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
 
-/** Debian's. What it puts on PATH is a script that would leave the browser behind when killed. */
+/** Debian's binary. The command on PATH is a wrapper script, and killing it would leave the browser running. */
 const headlessShell = '/usr/lib/chromium/chromium-headless-shell';
 
 /**
- * A Chromium, if there is one. The headless shell comes first: it draws no toolbars, so a window costs a quarter.
- * `full`: one on PATH, for what only a whole browser does, such as notifications.
+ * Finds a Chromium binary. Prefers the headless shell, which draws no toolbars, so a window costs a quarter as much.
+ * `full` requires a complete browser on PATH, for features such as notifications.
  */
 export async function findBrowser({ full = false } = {}): Promise<string | undefined> {
   const onPath = (process.env['PATH'] ?? '').split(delimiter).flatMap((folder) => names.map((name) => join(folder, name)));
@@ -27,16 +27,16 @@ export async function findBrowser({ full = false } = {}): Promise<string | undef
   return undefined;
 }
 
-/** What a page did, as the DevTools protocol tells it. */
+/** A page that is controlled and observed through the DevTools protocol. */
 export interface BrowserPage {
-  /** Addresses of all requests and WebSockets. */
+  /** The URLs of all requests and WebSockets. */
   readonly requested: readonly string[];
-  /** Errors and warnings of the console, exceptions, and what the browser refused, such as by a content security policy. */
-  readonly complaints: readonly string[];
+  /** Console errors, uncaught exceptions, and browser errors such as content security policy violations. */
+  readonly errors: readonly string[];
   /** Runs before the scripts of the next page. */
   beforeScripts(script: string): Promise<void>;
   open(url: string): Promise<void>;
-  /** In pixels of CSS. */
+  /** In CSS pixels. */
   resize(width: number, height: number): Promise<void>;
   evaluate<T>(expression: string): Promise<T>;
 }
@@ -46,7 +46,7 @@ export interface Browser {
   close(): Promise<void>;
 }
 
-interface Answer {
+interface CallResponse {
   readonly result?: unknown;
   readonly error?: { readonly message: string };
 }
@@ -63,7 +63,7 @@ interface Event {
   };
 }
 
-/** A headless browser with a profile of its own, which can reach nothing but 127.0.0.1. */
+/** Starts a headless browser with its own profile, which can reach only 127.0.0.1. */
 export async function startBrowser(path: string): Promise<Browser> {
   const profile = await makeTempDir('browser');
   const args = [
@@ -81,19 +81,19 @@ export async function startBrowser(path: string): Promise<Browser> {
   const child = spawn(path, args, { stdio: ['ignore', 'ignore', 'pipe'] });
   endWithRunner(child);
   const ended = new Promise<void>((resolve) => void child.once('close', () => resolve()));
-  let said = '';
-  child.stderr.setEncoding('utf8').on('data', (chunk: string) => (said = (said + chunk).slice(-100_000)));
+  let stderr = '';
+  child.stderr.setEncoding('utf8').on('data', (chunk: string) => (stderr = (stderr + chunk).slice(-100_000)));
   const close = async () => {
     child.kill('SIGKILL');
     await ended;
     await profile.remove();
   };
   try {
-    const [, address] = await eventually(() => /DevTools listening on (ws:\/\/\S+)/.exec(said), 'the browser listens', 60_000);
+    const [, address] = await eventually(() => /DevTools listening on (ws:\/\/\S+)/.exec(stderr), 'the browser listens', 60_000);
     return { page: await openPage(address!), close };
   } catch (cause) {
     await close();
-    throw new Error(`the browser did not start: ${said}`, { cause });
+    throw new Error(`the browser did not start: ${stderr}`, { cause });
   }
 }
 
@@ -103,23 +103,23 @@ async function openPage(address: string): Promise<BrowserPage> {
     socket.once('open', () => resolve());
     socket.once('error', reject);
   });
-  const answers = new Map<number, (answer: Answer) => void>();
+  const pending = new Map<number, (response: CallResponse) => void>();
   const requested: string[] = [];
-  const complaints: string[] = [];
+  const errors: string[] = [];
   let session: string | undefined;
   let sent = 0;
   socket.on('message', (data: Buffer) => {
-    const message = JSON.parse(data.toString()) as { id?: number } & Event & Answer;
-    if (message.id === undefined) note(message, requested, complaints);
-    else answers.get(message.id)?.(message);
+    const message = JSON.parse(data.toString()) as { id?: number } & Event & CallResponse;
+    if (message.id === undefined) recordEvent(message, requested, errors);
+    else pending.get(message.id)?.(message);
   });
 
   async function call<T>(method: string, params: object = {}): Promise<T> {
     const id = ++sent;
-    const answered = new Promise<Answer>((resolve) => answers.set(id, resolve));
+    const responded = new Promise<CallResponse>((resolve) => pending.set(id, resolve));
     socket.send(JSON.stringify({ id, method, params, ...(session !== undefined && { sessionId: session }) }));
-    const { result, error } = await answered;
-    answers.delete(id);
+    const { result, error } = await responded;
+    pending.delete(id);
     if (error) throw new Error(`${method}: ${error.message}`);
     return result as T;
   }
@@ -129,7 +129,7 @@ async function openPage(address: string): Promise<BrowserPage> {
   for (const domain of ['Network', 'Runtime', 'Log', 'Page']) await call(`${domain}.enable`);
   return {
     requested,
-    complaints,
+    errors,
     beforeScripts: (source) => call('Page.addScriptToEvaluateOnNewDocument', { source }),
     open: (url) => call('Page.navigate', { url }),
     resize: (width, height) => call('Emulation.setDeviceMetricsOverride', { width, height, deviceScaleFactor: 1, mobile: false }),
@@ -140,14 +140,13 @@ async function openPage(address: string): Promise<BrowserPage> {
   };
 }
 
-function note({ method, params }: Event, requested: string[], complaints: string[]): void {
+function recordEvent({ method, params }: Event, requested: string[], errors: string[]): void {
   if (method === 'Network.requestWillBeSent') requested.push(params.request!.url);
   else if (method === 'Network.webSocketCreated') requested.push(params.url!);
   else if (method === 'Runtime.exceptionThrown')
-    complaints.push(params.exceptionDetails!.exception?.description ?? params.exceptionDetails!.text);
-  else if (method === 'Log.entryAdded' && params.entry!.level === 'error')
-    complaints.push(`${params.entry!.text} ${params.entry!.url ?? ''}`);
+    errors.push(params.exceptionDetails!.exception?.description ?? params.exceptionDetails!.text);
+  else if (method === 'Log.entryAdded' && params.entry!.level === 'error') errors.push(`${params.entry!.text} ${params.entry!.url ?? ''}`);
   else if (method === 'Runtime.consoleAPICalled' && (params.type === 'error' || params.type === 'assert')) {
-    complaints.push((params.args ?? []).map(({ value, description }) => description ?? JSON.stringify(value)).join(' '));
+    errors.push((params.args ?? []).map(({ value, description }) => description ?? JSON.stringify(value)).join(' '));
   }
 }

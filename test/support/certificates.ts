@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 
 const run = promisify(execFile);
-const openssl = (words: readonly string[]) => run('openssl', words);
+const openssl = (args: readonly string[]) => run('openssl', args);
 
 export interface Certificates {
   readonly ca: string;
@@ -13,8 +13,8 @@ export interface Certificates {
   readonly client: { readonly cert: string; readonly key: string };
 }
 
-/** A certificate authority of a day, and what it vouches for: a server on the loopback and a client. All are paths of files. */
-export async function makeCertificates(directory: string): Promise<Certificates> {
+/** Creates a short-lived certificate authority, and uses it to sign a server and a client certificate. Returns the file paths. */
+export async function createCertificates(directory: string): Promise<Certificates> {
   const file = (name: string) => join(directory, name);
   await openssl([
     ...['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-days', '2', '-subj', '/CN=test ca'],

@@ -7,7 +7,7 @@ export interface ClientRecords {
   readonly pushes: string;
 }
 
-/** Writes down what the clients of loads that have finished were told and pushed, as files for `starling verify`. */
+/** Writes the acknowledgments and subscription events that finished loads received, as input files for `starling verify`. */
 export async function writeClientRecords(loads: readonly Load[], folder: string): Promise<ClientRecords> {
   const files = { acknowledged: join(folder, 'acknowledged.ndjson'), pushes: join(folder, 'pushes.ndjson') };
   await writeFile(files.acknowledged, toLines(loads.flatMap((load) => load.commandRecords())));

@@ -13,27 +13,27 @@ export interface ClusterOptions {
   readonly 'nats-servers'?: number;
 }
 
-/** A whole cluster as `starling cluster` runs it, with handles to break it. */
+/** A cluster started with `starling cluster`, with methods for injecting faults. */
 export interface ClusterProcess {
-  /** Of the balancer. */
+  /** The URL of the load balancer. */
   readonly url: string;
   readonly webSocketUrl: string;
   readonly gatewayUrls: readonly string[];
   readonly natsUrls: readonly string[];
-  /** What a command needs to work on the cluster from outside. */
+  /** The environment that a CLI command needs to connect to the cluster. */
   readonly env: Readonly<Record<string, string>>;
   readonly directory: string;
   output(): string;
-  /** The last lines of their logs in which nodes told of an error. */
+  /** The most recent error lines from the nodes' logs. */
   errors(): readonly string[];
-  /** Of the process with that name (`actors-1`, `nats-2`, `postgresql`, …) as it was started last. */
+  /** Returns the latest pid of a named process, such as `actors-1`, `nats-2` or `postgresql`. */
   pidOf(name: string): number;
   signal(name: string, signal: NodeJS.Signals): void;
-  /** kill -9 as soon as it runs, and waits until it is gone; the launcher starts it again a few seconds later. */
+  /** Waits until the process is running, sends SIGKILL, and waits for it to exit. The launcher restarts it a few seconds later. */
   kill(name: string): Promise<void>;
-  /** Resolves when it runs with another pid than this one. */
+  /** Resolves when the process has a pid other than `before`. */
   restarted(name: string, before: number): Promise<void>;
-  /** As Ctrl-C does; the exit code. */
+  /** Shuts down gracefully, and returns the exit code. */
   stop(): Promise<number | NodeJS.Signals>;
 }
 
@@ -43,23 +43,23 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
   const counts = Object.entries(options).flatMap(([name, count]) => [`--${name}`, String(count)]);
   const args = ['cluster', '--data', directory.path, '--port', '0', '--nats-port', '0', '--log-level', 'info', ...counts];
   const { child, output, ended } = launchStarling(args);
-  // The output is kept for a while only: a long run outlives it.
+  // Track these separately, because only the tail of the output is retained.
   const pids = new Map<string, number>();
   const errors: string[] = [];
   for (const input of [child.stdout!, child.stderr!]) {
     createInterface({ input }).on('line', (line) => {
-      const said = /^(\S+) runs with pid (\d+)$/.exec(line);
-      if (said) pids.set(said[1]!, Number(said[2]));
+      const match = /^(\S+) runs with pid (\d+)$/.exec(line);
+      if (match) pids.set(match[1]!, Number(match[2]));
       if (line.includes('"level":50')) errors.push(line);
       if (errors.length > 100) errors.shift();
     });
   }
-  let over: number | NodeJS.Signals | undefined;
-  void ended.then((outcome) => (over = outcome));
+  let exitStatus: number | NodeJS.Signals | undefined;
+  void ended.then((outcome) => (exitStatus = outcome));
 
   const find = (pattern: RegExp) => {
     const found = pattern.exec(output())?.[1];
-    if (found === undefined) throw new Error(`the cluster does not say ${pattern}: ${output()}`);
+    if (found === undefined) throw new Error(`the cluster's output does not match ${pattern}: ${output()}`);
     return found;
   };
   const stop = async () => {
@@ -69,8 +69,8 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
     return outcome;
   };
   try {
-    await eventually(() => over !== undefined || /^Ctrl-C stops it/m.test(output()), 'the cluster is ready', 120_000);
-    if (over !== undefined) throw new Error(`it ended with ${over}`);
+    await eventually(() => exitStatus !== undefined || /^Ctrl-C stops it/m.test(output()), 'the cluster is ready', 120_000);
+    if (exitStatus !== undefined) throw new Error(`it ended with ${exitStatus}`);
   } catch (cause) {
     await stop();
     throw new Error(`the cluster did not start: ${output()}`, { cause });
@@ -79,7 +79,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
   const env = { NATS_URL: find(/ NATS_URL=(\S+)/), DATABASE_URL: find(/DATABASE_URL='(.+)'/), STARLING_LOG: 'jetstream' };
 
   const pidOf = (name: string): number => {
-    // The launcher starts PostgreSQL again without a word about it.
+    // The launcher does not print the pid when it restarts PostgreSQL.
     if (name === 'postgresql') return Number(readFileSync(join(directory.path, 'postgres/cluster/postmaster.pid'), 'utf8').split('\n')[0]);
     const pid = pids.get(name);
     if (pid === undefined) throw new Error(`there is no ${name}`);
@@ -101,7 +101,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
     pidOf,
     signal: (name, signal) => void process.kill(pidOf(name), signal),
     async kill(name) {
-      // One that was just starting when the database was killed has given up, and is started again.
+      // A node that was starting when the database was killed has exited, and will be restarted.
       const pid = await eventually(async () => !(await isGone(pidOf(name))) && pidOf(name), `${name} runs`, 60_000);
       process.kill(pid, 'SIGKILL');
       await eventually(() => isGone(pid), `${name} is gone`);

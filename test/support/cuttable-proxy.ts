@@ -1,12 +1,14 @@
 import { connect, createServer } from 'node:net';
 import type { Socket } from 'node:net';
 
-/** A stretch of network between a client and a server that can be cut, in one direction or both: what is sent then waits, as TCP does over a dead wire. */
+/**
+ * A TCP proxy that simulates a network partition in one or both directions. Data is held rather than dropped, as with TCP over a dead link.
+ */
 export interface CuttableProxy {
   readonly port: number;
   cut(direction: 'to-server' | 'to-client' | 'both'): void;
   heal(): void;
-  /** What is connected now stays silent for ever; new connections are sound. */
+  /** Permanently stalls the current connections. New ones work. */
   abandon(): void;
   /** Closes the current connections. New ones work. */
   disconnect(): void;

@@ -5,7 +5,7 @@ process.once('exit', () => {
   for (const child of children) child.kill('SIGKILL');
 });
 
-/** Ends a process at the latest when the runner of the tests ends, so that a failed test leaves none behind. */
+/** Kills a child process when the test runner exits, so that a failed test cannot leak it. */
 export function endWithRunner(child: ChildProcess): void {
   children.add(child);
   child.once('exit', () => children.delete(child));

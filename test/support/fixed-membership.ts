@@ -6,7 +6,7 @@ import { eventTypes } from '../../src/network/events.ts';
 import { newestGeneration } from '../../src/events/codec.ts';
 import { decider } from '../../src/network/commands.ts';
 
-/** A cluster in which nothing ever happens: this node serves everybody, until it leaves. */
+/** A static single-node membership. The node owns all shards until it leaves. */
 export function fixedMembership(clock: Clock, nodeId = 'only'): Membership {
   const never = new AbortController().signal;
   let serves = true;

@@ -11,7 +11,10 @@ import { systemRandom } from '../../src/platform/random.ts';
 import { tempDir } from './temp-dir.ts';
 import { eventTypes } from '../../src/network/events.ts';
 
-/** A log of exactly these commits, written behind its back; a bit of those in `damaged` is turned over. Open to read only, until the test ends. */
+/**
+ * Writes these commits directly to a store, bypassing validation, and flips one bit in each commit listed in `damaged`.
+ * Returns a read-only log that is closed when the test ends.
+ */
 export async function forgeLog(
   descriptor: { readonly id: LogId; readonly namespace: string },
   commits: readonly RecordedCommit[],
@@ -26,7 +29,7 @@ export async function forgeLog(
     if (damaged.includes(recorded.commit)) commit.encoded[commit.bytes - 3]! ^= 1;
     return commit;
   });
-  // All ends of streams are on disk, so that opening reads none of the commits again.
+  // Write a complete head index, so that opening the log does not have to reindex the commits.
   const ends = [...group.map(({ recorded, head }) => [recorded.stream, head] as const), ...wrongEnds];
   await store.write(group, { heads: ends, indexed: commits.at(-1)?.commit });
   await store.close();

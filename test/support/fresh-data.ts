@@ -4,13 +4,13 @@ import { openDataDirectory, postgresFolder } from '../../src/platform/disk/data-
 import { copyPostgresTemplate, makePackagedFiles } from './postgres-template.ts';
 import { tempDir } from './temp-dir.ts';
 
-/** A data directory with nothing in it but the files of PostgreSQL, as the first start makes them, for tests of something else. Goes when the running test ends. */
+/** Creates a data directory that contains only an initialized PostgreSQL cluster. It is removed when the test ends. */
 export async function freshData(name: string, options?: { packaged: boolean }): Promise<string> {
-  return makeFreshData(join(await tempDir(name), 'data'), options);
+  return createFreshData(join(await tempDir(name), 'data'), options);
 }
 
-/** The same at `path`; whoever makes it removes it. `packaged`: made by the PostgreSQL of npm, and so opened by that one. */
-export async function makeFreshData(path: string, { packaged } = { packaged: false }): Promise<string> {
+/** Like `freshData`, but at `path`, which the caller must remove. `packaged` uses the npm build of PostgreSQL. */
+export async function createFreshData(path: string, { packaged } = { packaged: false }): Promise<string> {
   const directory = await openDataDirectory(path);
   const postgres = directory.inside(postgresFolder);
   await mkdir(postgres, { mode: 0o700 });

@@ -9,7 +9,7 @@ import type { UserId } from '../../src/events/ids.ts';
 import type { PostId } from '../../src/network/model/post-id.ts';
 import { decider } from '../../src/network/commands.ts';
 
-// People and things of which the tests tell.
+// Shared fixtures.
 export const ann = '0a0a0a0a-0000-5000-8000-000000000001' as UserId;
 export const bob = '0b0b0b0b-0000-5000-8000-000000000002' as UserId;
 export const post1 = '01890000-0000-7000-8000-000000000001' as PostId;
@@ -18,13 +18,13 @@ export const post2 = '01890000-0000-7000-8000-000000000002' as PostId;
 export const annRegistered: UserEvent = { type: 'UserRegistered', handle: 'ann' as Handle, name: 'Ann', passwordHash: '$argon2id$1' };
 export const registerAnn: Command = { type: 'RegisterUser', handle: 'ann' as Handle, name: 'Ann', passwordHash: '$argon2id$2' };
 
-/** A deadline of whoever has this clock. */
+/** Returns a deadline `ms` from now on the given clock. */
 export function deadlineIn(clock: Clock, ms: number): Deadline {
   const { monotonicMs, wallMs } = clocksOf(clock);
   return { monotonicMs: monotonicMs + ms, wallMs: wallMs + ms };
 }
 
-/** Sentences about Ann: `given(annRegistered).when(follow).isAcceptedWith(followed)`. */
+/** Given-when-then assertions on Ann's decider: `given(annRegistered).when(follow).isAcceptedWith(followed)`. */
 export function given(...events: readonly UserEvent[]) {
   return {
     when(command: Command) {

@@ -8,58 +8,58 @@ export interface GraphqlError {
   readonly extensions?: { readonly code?: string } & Readonly<Record<string, unknown>>;
 }
 
-export interface GraphqlAnswer<Data> {
+export interface GraphqlResponse<Data> {
   readonly status: number;
   readonly data: Data | null;
   readonly errors: readonly GraphqlError[];
   readonly extensions: Readonly<Record<string, unknown>>;
 }
 
-// oxlint-disable-next-line typescript/no-explicit-any -- the shape of an answer is known to the query beside the call
+// oxlint-disable-next-line typescript/no-explicit-any -- the shape of the response depends on the query
 type AnyData = any;
 
-/** Asks as any client would and gives back what came, errors included. `url`: with or without `/graphql`. */
-export async function gqlAnswer<Data = AnyData>(
+/** Sends an operation and returns the whole response, including errors. `url` may omit `/graphql`. */
+export async function gqlResponse<Data = AnyData>(
   url: string,
   query: string,
   variables?: object,
   token?: string,
   signal?: AbortSignal,
-): Promise<GraphqlAnswer<Data>> {
+): Promise<GraphqlResponse<Data>> {
   const headers = {
     accept: '*/*',
     'user-agent': 'node',
     'content-type': 'application/json',
     ...(token !== undefined && { authorization: `Bearer ${token}` }),
   };
-  // With `fetch`, to ask would take more computing than to answer.
+  // `fetch` would use more CPU to send a request than the server uses to handle it.
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
     request(url.endsWith('/graphql') ? url : new URL('/graphql', url), { method: 'POST', headers, signal }, resolve)
       .on('error', reject)
       .end(JSON.stringify({ query, variables }));
   });
   const [status, text] = [response.statusCode!, await readText(response)];
-  let body: Partial<GraphqlAnswer<Data>>;
+  let body: Partial<GraphqlResponse<Data>>;
   try {
-    body = JSON.parse(text) as Partial<GraphqlAnswer<Data>>;
+    body = JSON.parse(text) as Partial<GraphqlResponse<Data>>;
   } catch (cause) {
-    throw new Error(`not a GraphQL answer (HTTP ${status}): ${text.slice(0, 500)}`, { cause });
+    throw new Error(`not a GraphQL response (HTTP ${status}): ${text.slice(0, 500)}`, { cause });
   }
   return { status, data: body.data ?? null, errors: body.errors ?? [], extensions: body.extensions ?? {} };
 }
 
-/** The data of an answer without errors. @throws with all errors of the answer otherwise. */
+/** Sends an operation and returns its data. @throws if the response has errors. */
 export async function gql<Data = AnyData>(url: string, query: string, variables?: object, token?: string): Promise<Data> {
-  const answer = await gqlAnswer<Data>(url, query, variables, token);
-  if (answer.errors.length > 0 || answer.data === null) {
+  const response = await gqlResponse<Data>(url, query, variables, token);
+  if (response.errors.length > 0 || response.data === null) {
     throw new Error(
-      `GraphQL (HTTP ${answer.status}): ${answer.errors.map((error) => `${error.extensions?.code ?? '?'} ${error.message}`).join('; ') || 'no data'}`,
+      `GraphQL (HTTP ${response.status}): ${response.errors.map((error) => `${error.extensions?.code ?? '?'} ${error.message}`).join('; ') || 'no data'}`,
     );
   }
-  return answer.data;
+  return response.data;
 }
 
-/** Registers a user and gives back the token and where that stands in the log. */
+/** Registers a user, and returns the token and the log position of the registration. */
 export async function register(
   url: string,
   handle: string,

@@ -9,14 +9,18 @@ import { silentLogger } from '../../src/platform/logger.ts';
 import type { PostId } from '../../src/network/model/post-id.ts';
 import { seededRandom } from '../../src/platform/random.ts';
 
-/** Writes the log of a data directory in which everybody does the same, however many there are: ten commits each. One in a hundred leaves. */
-export async function writeGrowingLog(directory: string, people: number): Promise<void> {
+/**
+ * Writes a log in which every user has the same ten commits, so its size is proportional to the user count. One user in a hundred is
+ * deleted.
+ */
+export async function writeGrowingLog(directory: string, userCount: number): Promise<void> {
   const random = seededRandom(1);
-  const about = { id: newLogId(random), namespace: newNamespace(random), dense: true };
-  const log = await openCopyTarget({ engine: 'lmdb', directory }, about, { clock: systemClock, random, logger: silentLogger });
-  const ids = Array.from({ length: people }, (_, user) => userIdOf(`u${user}` as Handle, about.namespace));
-  const idOf = (user: number) => ids[user % people]!;
-  const postOf = (user: number, number: number) => `01900000-000${number}-7000-8000-${String(user % people).padStart(12, '0')}` as PostId;
+  const source = { id: newLogId(random), namespace: newNamespace(random), dense: true };
+  const log = await openCopyTarget({ engine: 'lmdb', directory }, source, { clock: systemClock, random, logger: silentLogger });
+  const ids = Array.from({ length: userCount }, (_, user) => userIdOf(`u${user}` as Handle, source.namespace));
+  const idOf = (user: number) => ids[user % userCount]!;
+  const postOf = (user: number, number: number) =>
+    `01900000-000${number}-7000-8000-${String(user % userCount).padStart(12, '0')}` as PostId;
   const next = (user: number) => ({ postId: postOf(user + 1, 0), authorId: idOf(user + 1) });
   const eventsOf = (user: number): UserEvent[] => [
     { type: 'UserRegistered', handle: `u${user}` as Handle, name: 'Somebody', passwordHash: 'none' },
@@ -28,18 +32,18 @@ export async function writeGrowingLog(directory: string, people: number): Promis
   ];
   const batch: RecordedCommit[] = [];
   await log.begin();
-  for (let commit = 1; commit <= 10 * people; commit += 1) {
-    const [user, firstVersion] = [(commit - 1) % people, Math.floor((commit - 1) / people)];
+  for (let commit = 1; commit <= 10 * userCount; commit += 1) {
+    const [user, firstVersion] = [(commit - 1) % userCount, Math.floor((commit - 1) / userCount)];
     batch.push({
       commit,
       stream: userStreamOf(idOf(user)),
       firstVersion,
-      predecessor: firstVersion === 0 ? null : commit - people,
+      predecessor: firstVersion === 0 ? null : commit - userCount,
       time: 1_700_000_000_000 + commit,
       metadata: { commandId: `command number ${firstVersion}` as CommandId, fingerprint: 'print' },
       events: [eventsOf(user)[firstVersion]!],
     });
-    if (batch.length === 10_000 || commit === 10 * people) await log.append(batch.splice(0));
+    if (batch.length === 10_000 || commit === 10 * userCount) await log.append(batch.splice(0));
   }
   await log.finish();
   await log.close();

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
-/** What is alive. The second collection sees the buffers of the first one freed. */
+/** Measures live memory. It collects twice, because buffers released by the first collection are only accounted for after the second. */
 export function memoryAfterCollection(): NodeJS.MemoryUsage {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;

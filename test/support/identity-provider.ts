@@ -8,10 +8,10 @@ const secret = 'a secret/with#signs';
 
 export type TestProvider = Awaited<ReturnType<typeof startIdentityProvider>>;
 
-/** A real OpenID provider that believes any name. It is away until it is opened. */
-export async function startIdentityProvider(people: Readonly<Record<string, object>> = {}, port = 0) {
-  let answer: RequestListener | undefined;
-  const server = createServer((request, response) => (answer ? answer(request, response) : response.destroy()));
+/** Starts a real OpenID provider that accepts any username. It drops all requests until `open` is called. */
+export async function startIdentityProvider(users: Readonly<Record<string, object>> = {}, port = 0) {
+  let handler: RequestListener | undefined;
+  const server = createServer((request, response) => (handler ? handler(request, response) : response.destroy()));
   await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
   const host = `127.0.0.1:${(server.address() as AddressInfo).port}`;
   const url = `http://${host}`;
@@ -36,26 +36,26 @@ export async function startIdentityProvider(people: Readonly<Record<string, obje
         jwks: { keys: [key] },
         cookies: { keys: [secret] },
         claims: { profile: ['name', 'preferred_username'], email: ['email', 'email_verified'] },
-        findAccount: (_, sub) => ({ accountId: sub, claims: () => ({ sub, ...people[sub] }) }),
+        findAccount: (_, sub) => ({ accountId: sub, claims: () => ({ sub, ...users[sub] }) }),
         ttl: { Interaction: 600, Session: 600, Grant: 600, AccessToken: 600, IdToken: 600 },
-        // Its own pages load fonts from the internet.
+        // The default pages load fonts from the internet.
         renderError: (context, error) => void (context.body = error),
         features: {
           devInteractions: { enabled: false },
           rpInitiatedLogout: { logoutSource: (context) => void (context.body = '<h1>Leave Acme?</h1>') },
         },
       });
-      const usual = provider.callback();
-      answer = (request, response) =>
-        void (request.url!.startsWith('/interaction/') ? interact(provider, request, response) : usual(request, response));
+      const defaultHandler = provider.callback();
+      handler = (request, response) =>
+        void (request.url!.startsWith('/interaction/') ? interact(provider, request, response) : defaultHandler(request, response));
     },
 
     /** Replaces the provider with a stub, until it is opened again. */
-    respondWith: (listener: RequestListener) => void (answer = listener),
+    respondWith: (listener: RequestListener) => void (handler = listener),
 
-    goAway: () => void (answer = undefined),
+    goOffline: () => void (handler = undefined),
 
-    /** Does what a browser would, and returns the query with which it comes back. `authTime`: in seconds since the epoch. */
+    /** Follows the login redirects like a browser, and returns the callback's query string. `authTime` is in seconds since the epoch. */
     async visit(start: string, sub: string, authTime?: number): Promise<string> {
       const cookies: string[] = [];
       let next = new URL(start);
@@ -64,7 +64,7 @@ export async function startIdentityProvider(people: Readonly<Record<string, obje
           next.search = new URLSearchParams({ sub, ...(authTime && { ts: String(authTime) }) }).toString();
         const response = await fetch(next, { redirect: 'manual', headers: { cookie: cookies.join('; ') } });
         const [text, location] = [await response.text(), response.headers.get('location')];
-        if (location === null) throw new Error(`the provider says: ${text}`);
+        if (location === null) throw new Error(`unexpected response from the provider: ${text}`);
         cookies.unshift(...response.headers.getSetCookie().map((cookie) => cookie.split(';')[0]!));
         next = new URL(location, url);
       }

@@ -10,7 +10,7 @@ import type { WholeSystem } from './whole-system.ts';
 export function importerFor(system: WholeSystem, handle: string) {
   const authorId = userIdOf(handle as Handle, system.node.log.namespace);
   async function send(command: Command): Promise<void> {
-    expect((await system.node.commands.send(authorId, command)).answer).toMatchObject({ outcome: 'accepted' });
+    expect((await system.node.commands.send(authorId, command)).reply).toMatchObject({ outcome: 'accepted' });
     await system.caughtUp();
   }
   async function post(text: string, written: string | number, more: Partial<ImportPost> = {}) {

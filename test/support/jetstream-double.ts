@@ -3,20 +3,21 @@ import type { AddressInfo } from 'node:net';
 import { WebSocketServer } from 'ws';
 import type { WebSocket } from 'ws';
 
-// A double of a Jetstream server (Bluesky's stream, protocol version 1), since tests reach none. It replays from a cursor, then goes on live.
+// A test double of Bluesky's Jetstream server (protocol version 1), since tests have no internet access. It replays from a cursor, then
+// streams live.
 
 const collection = 'app.bsky.feed.post';
 
 export interface JetstreamDouble {
   readonly url: string;
-  /** Adds an event, and sends it to everybody who listens. */
+  /** Adds a post event and sends it to all connected clients. */
   post(text: string): void;
   delete(number: number): void;
-  /** The account of all these posts is deleted. */
+  /** Deletes the account that wrote all the posts. */
   deleteAccount(): void;
-  /** Any frame, as it is. */
+  /** Sends a raw frame. */
   send(frame: string): void;
-  /** Ends all connections without a word. */
+  /** Drops all connections without a close frame. */
   cut(): void;
   connections(): number;
   close(): Promise<void>;
@@ -37,9 +38,9 @@ export async function startJetstreamDouble(): Promise<JetstreamDouble> {
   });
   let number = 0;
   const did = 'did:web:ana.example.com';
-  const addEvent = (kind: string, about: object) => {
+  const addEvent = (kind: string, payload: object) => {
     const time = Date.now() * 1_000 + (events.length % 1_000);
-    const frame = JSON.stringify({ did, time_us: time, kind, [kind]: about });
+    const frame = JSON.stringify({ did, time_us: time, kind, [kind]: payload });
     events.push({ time, frame });
     for (const socket of sockets) socket.send(frame);
   };

@@ -4,9 +4,9 @@ import { mergeFigures } from '../../lab/merge-results.ts';
 import type { LabResult } from '../../lab/run.ts';
 
 interface Run {
-  /** Of each second and operation. */
+  /** Latencies by second and operation. */
   readonly latencies?: readonly Readonly<Record<string, readonly number[]>>[];
-  /** Cores that other programs, and the run itself, kept busy on a machine with two. */
+  /** The cores used by other programs (`others`) and by the run (`own`), on a two-core machine. */
   readonly others?: number;
   readonly own?: number;
   readonly pushesMissing?: number;
@@ -17,9 +17,9 @@ interface Run {
   readonly stoppedEarly?: boolean;
 }
 
-const nothing = new Distribution().toJSON();
+const emptyDistribution = new Distribution().toJSON();
 
-/** What a run of the lab writes down, for tests of all that reads it. */
+/** Builds the result of a lab run, as a fixture for the code that reads results. */
 export function labResult(run: Run = {}): LabResult {
   const { latencies = [{ home: [10] }], others = 0, own = 0.5, pushesMissing = 0, isSound = true, stoppedEarly = false } = run;
   const perSecond = latencies.map((operations, index) => ({ at: index + 1, figures: figuresOf(operations) }));
@@ -56,7 +56,7 @@ export function labResult(run: Run = {}): LabResult {
     faults: run.faults ?? [],
     stages: run.stages ?? {},
     lines: [],
-    toLast: nothing,
+    toLast: emptyDistribution,
     cpu: latencies.map(() => ({ gateways: own, 'other programs': others })),
     stoppedEarly,
     verified: stoppedEarly ? undefined : { sound: isSound, looked: {}, faults: [] },
@@ -69,5 +69,5 @@ function figuresOf(operations: Readonly<Record<string, readonly number[]>>): Fig
     for (const ms of times) all.record(ms);
     return [name, all.toJSON()];
   });
-  return { operations: Object.fromEntries(latencies), pushes: nothing, errors: {}, refusals: {} };
+  return { operations: Object.fromEntries(latencies), pushes: emptyDistribution, errors: {}, refusals: {} };
 }

@@ -1,7 +1,7 @@
 import { eventually } from './wait-for.ts';
 
-// Timers are left out: the runner has some of its own that come and go. A manual clock counts those of our code, see `sleepers`.
-/** What ends by itself, or belongs to the test runner. */
+// The test runner has timers of its own, so use a manual clock's `sleepers` to check for leaked timers.
+/** Resources that end on their own or belong to the test runner. */
 const ignored = new Set([
   'Immediate',
   'TickObject',
@@ -13,10 +13,7 @@ const ignored = new Set([
   'RANDOMBYTESREQUEST',
 ]);
 
-/**
- * Remembers which sockets, servers and child processes there are; `expectNone` fails when more of a kind are left after a while.
- * Call it first in a test, `expectNone` after everything is closed.
- */
+/** Detects leaked sockets, servers and child processes. Call this at the start of a test, and `expectNone` after closing everything. */
 export function watchLeaks(): { expectNone(timeoutMs?: number): Promise<void> } {
   const before = resources();
   return {

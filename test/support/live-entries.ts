@@ -4,19 +4,19 @@ import { onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { eventually } from './wait-for.ts';
 
-/** What a subscriber has been pushed so far, in order. */
+/** The events that a subscription has received so far, in order. */
 export interface LiveEntries<Entry> {
   readonly entries: readonly Entry[];
-  /** How the connection was closed, once it is. */
+  /** The close code and reason, once the connection has closed. */
   readonly closed: { readonly code: number; readonly reason: string } | undefined;
   /** The error that ended the subscription, if one did. */
   readonly failure: unknown;
-  /** The connection stands and the subscription was sent. */
+  /** Resolves when the connection has been established. */
   readonly connected: Promise<void>;
   stop(): Promise<void>;
 }
 
-/** Subscribes as any client of `graphql-transport-ws` would, with the real `graphql-ws`; ends with the running test. `field`: whose values are kept. */
+/** Subscribes with the real `graphql-ws` client, and collects the values of `field`. The subscription ends with the test. */
 export function subscribeLive<Entry>(
   url: string,
   field: string,

@@ -6,13 +6,13 @@ import type { PushRecord, SubscribedTimeline } from '../../src/operations/verify
 import type { Acknowledged, StubbornClient } from './stubborn-client.ts';
 import { eventually } from './wait-for.ts';
 
-/** What a page has open: several subscriptions on one socket. After each break they resume where they were. */
+/** Simulates an open page: several subscriptions on one WebSocket, which resume from their last position after every disconnect. */
 export interface LivePage {
-  /** Resolves when all subscriptions have got the last post of the viewer, or for notifications the last one that mentions the viewer. */
+  /** Resolves when the timelines have received `lastPost`, and the notifications have received `lastMention`. */
   waitFor(lastPost: Acknowledged, lastMention: Acknowledged): Promise<void>;
-  /** As `starling verify` reads them; none before the last ones have come. */
+  /** Returns the records for `starling verify`. It is empty until `waitFor` has resolved. */
   records(): PushRecord[];
-  readonly over: Promise<void>;
+  readonly closed: Promise<void>;
 }
 
 interface Edge {
@@ -25,15 +25,15 @@ interface Change {
   readonly id?: string;
 }
 
-/** What is kept of a push. */
-interface Taken {
+/** The recorded form of a subscription event. */
+interface Received {
   /** Without the name of the subscriber. */
   readonly record:
     | { readonly kind: 'pushed' | 'removed'; readonly postId: string }
     | { readonly kind: 'reset'; readonly position: string }
     | { readonly kind: 'pushed'; readonly cursor: string };
   readonly resume: { readonly after: string } | { readonly since: string };
-  /** The post that came. */
+  /** The id of the post that the event delivered. */
   readonly postId?: string | undefined;
 }
 
@@ -41,7 +41,7 @@ const documents = [
   {
     timeline: 'home',
     query: 'subscription ($after: String, $since: Position) { homeTimeline(after: $after, since: $since) { cursor node { id } } }',
-    take: ({ cursor, node: { id: postId } }: Edge): Taken => ({ record: { kind: 'pushed', postId }, postId, resume: { after: cursor } }),
+    take: ({ cursor, node: { id: postId } }: Edge): Received => ({ record: { kind: 'pushed', postId }, postId, resume: { after: cursor } }),
   },
   {
     timeline: 'changes',
@@ -52,7 +52,7 @@ const documents = [
         ... on TimelineReset { position }
       }
     }`,
-    take({ edge, id, position }: Change): Taken {
+    take({ edge, id, position }: Change): Received {
       const resume = { since: position };
       if (edge) return { record: { kind: 'pushed', postId: edge.node.id }, postId: edge.node.id, resume };
       return { record: id === undefined ? { kind: 'reset', position } : { kind: 'removed', postId: id }, resume };
@@ -62,32 +62,32 @@ const documents = [
     timeline: 'notifications',
     query:
       'subscription ($after: String, $since: Position) { notifications(after: $after, since: $since) { cursor node { post { id } } } }',
-    take: ({ cursor, node: { post } }: Edge): Taken => ({
+    take: ({ cursor, node: { post } }: Edge): Received => ({
       record: { kind: 'pushed', cursor },
       postId: post?.id,
       resume: { after: cursor },
     }),
   },
-] as const satisfies readonly { readonly timeline: SubscribedTimeline; readonly query: string; take(pushed: never): Taken }[];
+] as const satisfies readonly { readonly timeline: SubscribedTimeline; readonly query: string; take(pushed: never): Received }[];
 
 interface Subscription {
-  readonly document: { readonly timeline: SubscribedTimeline; readonly query: string; take(pushed: never): Taken };
-  readonly taken: Taken[];
-  /** The position up to which it waited for everything. */
+  readonly document: { readonly timeline: SubscribedTimeline; readonly query: string; take(pushed: never): Received };
+  readonly received: Received[];
+  /** The position up to which all events should have been received. */
   until: string | undefined;
 }
 
-/** `homeOnly`: as a client of the first release, which knows nothing else. */
+/** `homeOnly` subscribes only to the home timeline, like a client of the first release. */
 export function openLivePage(client: StubbornClient, url: string, since: string, signal: AbortSignal, homeOnly = false): LivePage {
-  const all = documents.slice(0, homeOnly ? 1 : undefined).map((document): Subscription => ({ document, taken: [], until: undefined }));
+  const all = documents.slice(0, homeOnly ? 1 : undefined).map((document): Subscription => ({ document, received: [], until: undefined }));
   const { handle } = client;
   return {
     async waitFor(lastPost, lastMention) {
       for (const subscription of all) {
-        const { document, taken } = subscription;
+        const { document, received } = subscription;
         const last = document.timeline === 'notifications' ? lastMention : lastPost;
         await eventually(
-          () => taken.some(({ postId }) => postId === last.postId),
+          () => received.some(({ postId }) => postId === last.postId),
           `${handle} has the last of ${document.timeline}`,
           30_000,
         );
@@ -95,16 +95,16 @@ export function openLivePage(client: StubbornClient, url: string, since: string,
       }
     },
     records: () =>
-      all.flatMap(({ document: { timeline }, taken, until }): PushRecord[] => {
+      all.flatMap(({ document: { timeline }, received, until }): PushRecord[] => {
         const subscriber = `${handle} ${timeline}`;
         if (until === undefined) return [];
         return [
           { kind: 'subscribed', subscriber, timeline, handle, since },
-          ...taken.map(({ record }) => ({ ...record, subscriber })),
+          ...received.map(({ record }) => ({ ...record, subscriber })),
           { kind: 'until', subscriber, position: until },
         ];
       }),
-    over: keepOpen(client, url, all, since, signal),
+    closed: keepOpen(client, url, all, since, signal),
   };
 }
 
@@ -121,26 +121,26 @@ async function keepOpen(
       webSocketImpl: WebSocket,
       retryAttempts: 0,
       connectionParams: { authorization: `Bearer ${client.token()}` },
-      // A gateway that is gone without a word is noticed by its silence.
+      // Pings detect a gateway that died without closing the connection.
       keepAlive: 2_000,
     });
     const aborted = new Promise<void>((resolve) => {
       signal.addEventListener('abort', () => resolve(), { once: true });
     });
-    await Promise.race([aborted, ...all.map((each) => subscribed(ws, each, since))]);
-    // One that is still connecting to a gateway that is gone fails here as well.
+    await Promise.race([aborted, ...all.map((each) => runSubscription(ws, each, since))]);
+    // `dispose` rejects if the client is still connecting to a dead gateway.
     await Promise.resolve(ws.dispose()).catch(() => undefined);
     await pause(100, signal);
   }
 }
 
-/** Resolves when the subscription has ended, however it did. */
-function subscribed(ws: Client, { document: { query, take }, taken }: Subscription, since: string): Promise<void> {
+/** Resolves when the subscription ends, with or without an error. */
+function runSubscription(ws: Client, { document: { query, take }, received }: Subscription, since: string): Promise<void> {
   return new Promise((resolve) => {
     const next = ({ data }: ExecutionResult<Record<string, never>>) => {
-      for (const pushed of Object.values(data ?? {})) taken.push(take(pushed));
+      for (const pushed of Object.values(data ?? {})) received.push(take(pushed));
     };
-    const variables = taken.at(-1)?.resume ?? { since };
+    const variables = received.at(-1)?.resume ?? { since };
     ws.subscribe({ query, variables }, { next, error: () => resolve(), complete: () => resolve() });
   });
 }

@@ -9,18 +9,18 @@ import { createStubbornClient } from './stubborn-client.ts';
 import type { Acknowledged, CommandField, StubbornClient } from './stubborn-client.ts';
 
 export interface Load {
-  /** Errors that clients met and repeated their commands after, as `CODE: message`. */
+  /** The errors after which clients retried, as `CODE: message`. */
   readonly errors: ReadonlySet<string>;
-  /** Answers so far. */
+  /** The number of completed commands. */
   answered(): number;
-  /** The longest that any command waited for its answer of those that were answered, or still waited, since the last call of this. */
+  /** Returns the longest latency since the previous call, including commands that are still in flight. */
   longestWaitMs(): number;
   /**
-   * No new commands: resolves when all have their answers, and subscribers everything that came before the last post of their own.
-   * @throws what a client met that repeating could not help.
+   * Stops sending commands. Resolves when all have completed and every subscriber has received a final marker post.
+   * @throws if a client hit an error that cannot be retried.
    */
   finish(): Promise<void>;
-  /** What the clients were told, as `starling verify` reads it. */
+  /** The responses that the clients received, as input for `starling verify`. */
   commandRecords(): CommandRecord[];
   pushRecords(): PushRecord[];
   /** Ends the subscriptions. */
@@ -32,17 +32,17 @@ export interface LoadOptions {
   readonly seed: number;
   readonly clients: number;
   readonly subscribers: number;
-  /** Of all clients together. */
+  /** The total rate across all clients. */
   readonly commandsPerSecond: number;
-  /** Cut the connection of some tries, at random moments. */
+  /** Aborts some attempts at random moments. */
   readonly cuts?: boolean;
-  /** Clients read each time what they wrote; one that does not see it ends the load with an error. */
+  /** Checks read-your-writes after every command, and fails the load if it is violated. */
   readonly readsBack?: boolean;
-  /** Subscribers follow their home timeline alone, as clients of the first release do. */
+  /** Subscribes only to home timelines, like clients of the first release. */
   readonly homeOnly?: boolean;
 }
 
-/** People who register, follow each other, post and delete, steadily, and write down every yes and every push. */
+/** Generates a steady load of users who register, follow, post and delete, and records every response and subscription event. */
 export function startLoad(options: LoadOptions): Load {
   const stopping = new AbortController();
   const closing = new AbortController();
@@ -60,31 +60,31 @@ export function startLoad(options: LoadOptions): Load {
       url: () => options.url,
       ...(options.cuts && { cut: () => AbortSignal.timeout(random.float() < 0.3 ? 1 + Math.floor(random.float() * 40) : 15_000) }),
     });
-    const own: Own = { client, page: undefined };
-    return { own, random, story: live(own, random, index) };
+    const own: VirtualUser = { client, page: undefined };
+    return { own, random, running: runUser(own, random, index) };
   });
 
   async function command(client: StubbornClient, field: CommandField, input: object): Promise<Acknowledged | string> {
-    const begunAt = performance.now();
-    waiting.set(client, begunAt);
+    const startedAt = performance.now();
+    waiting.set(client, startedAt);
     try {
-      const answer = await client.command(field, input);
-      if (options.readsBack && typeof answer === 'object') await readBack(client, field, input, answer);
-      return answer;
+      const result = await client.command(field, input);
+      if (options.readsBack && typeof result === 'object') await readBack(client, field, input, result);
+      return result;
     } finally {
       waiting.delete(client);
       answered += 1;
-      longest = Math.max(longest, performance.now() - begunAt);
+      longest = Math.max(longest, performance.now() - startedAt);
     }
   }
 
-  interface Own {
+  interface VirtualUser {
     readonly client: StubbornClient;
-    /** What it has open, if it subscribes. */
+    /** The client's subscriptions, if it has any. */
     page: LivePage | undefined;
   }
 
-  async function live(own: Own, random: Random, index: number): Promise<void> {
+  async function runUser(own: VirtualUser, random: Random, index: number): Promise<void> {
     const { client } = own;
     const registered = await command(client, 'register', { handle: client.handle, password: 'correct horse battery' });
     if (typeof registered === 'string') throw new Error(`${client.handle}: ${registered}`);
@@ -99,23 +99,23 @@ export function startLoad(options: LoadOptions): Load {
   }
 
   async function act(client: StubbornClient, random: Random): Promise<void> {
-    const dice = random.float();
+    const roll = random.float();
     const other = handles[Math.floor(random.float() * handles.length)]!;
-    // "No such user" is an answer as well: that one has not registered yet.
-    if (dice < 0.25 && other !== client.handle) await command(client, 'follow', { handle: other });
-    else if (dice < 0.33 && other !== client.handle) await command(client, 'unfollow', { handle: other });
-    else if (dice < 0.4 && posts.length > 0) {
+    // The other user may not have registered yet, so a "no such user" rejection is expected.
+    if (roll < 0.25 && other !== client.handle) await command(client, 'follow', { handle: other });
+    else if (roll < 0.33 && other !== client.handle) await command(client, 'unfollow', { handle: other });
+    else if (roll < 0.4 && posts.length > 0) {
       const mine = posts.findLastIndex(({ author }) => author === client.handle);
       if (mine >= 0) await command(client, 'deletePost', { id: posts.splice(mine, 1)[0]!.id });
     } else {
-      const yes = await command(client, 'createPost', { text: `${client.handle} says ${random.float()}` });
-      if (typeof yes === 'object' && yes.postId !== undefined) posts.push({ id: yes.postId, author: client.handle });
+      const created = await command(client, 'createPost', { text: `${client.handle} says ${random.float()}` });
+      if (typeof created === 'object' && created.postId !== undefined) posts.push({ id: created.postId, author: client.handle });
     }
   }
 
-  const stories = Promise.all(clients.map(({ story }) => story));
-  // Whoever waits for the end is told.
-  stories.catch(() => undefined);
+  const allRunning = Promise.all(clients.map(({ running }) => running));
+  // `finish` rethrows the error.
+  allRunning.catch(() => undefined);
   return {
     get errors() {
       return new Set(clients.flatMap(({ own }) => [...own.client.errors]));
@@ -129,26 +129,26 @@ export function startLoad(options: LoadOptions): Load {
     },
     async finish() {
       stopping.abort();
-      await stories;
-      // Entries come in order: whoever has the last one has all before it.
+      await allRunning;
+      // Events arrive in order, so once the marker has arrived, all earlier events should have too.
       for (const [index, { own }] of clients.entries()) {
         if (own.page === undefined) continue;
         const { handle } = own.client;
         const last = await command(own.client, 'createPost', { text: 'the last one' });
         const other = clients[(index + 1) % clients.length]!.own.client;
         const mention = await command(other, 'createPost', { text: `the last one for @${handle}` });
-        if (typeof last === 'string' || typeof mention === 'string') throw new Error('the last post was refused');
+        if (typeof last === 'string' || typeof mention === 'string') throw new Error('the marker post was rejected');
         await own.page.waitFor(last, mention);
       }
     },
     commandRecords: () =>
       clients.flatMap(({ own: { client } }) =>
-        client.answered.map(({ field, ...answer }) => ({ handle: client.handle, type: field, ...answer })),
+        client.answered.map(({ field, ...result }) => ({ handle: client.handle, type: field, ...result })),
       ),
     pushRecords: () => clients.flatMap(({ own }) => own.page?.records() ?? []),
     async close() {
       closing.abort();
-      await Promise.all(clients.map(async ({ own }) => own.page?.over));
+      await Promise.all(clients.map(async ({ own }) => own.page?.closed));
     },
   };
 }

@@ -1,17 +1,17 @@
 import type { Clock } from '../../src/platform/clock.ts';
 
 export interface ManualClock extends Clock {
-  /** Lets time pass: wakes sleepers in the order in which they are due, and lets what they start run before the next. */
+  /** Advances time. Timers fire in order, and the work that each one starts runs before the next fires. */
   advance(ms: number): Promise<void>;
-  /** How many sleep. */
+  /** The number of pending timers. */
   sleepers(): number;
 }
 
-/** A clock that stands still until a test moves it. */
+/** Creates a clock that moves only when the test advances it. */
 export function createManualClock(startAt = 1_700_000_000_000): ManualClock {
   let now = 0;
   const sleeping = new Set<{ dueAt: number; wake: () => void }>();
-  // One turn of the event loop: every promise that can go on has gone on.
+  // Waits for one event loop iteration, which drains the microtask queue.
   const settle = () => new Promise<void>((resolve) => void setImmediate(resolve));
   return {
     now: () => startAt + now,

@@ -1,6 +1,6 @@
 import { createOAuthAPIClient, createRestAPIClient, createStreamingAPIClient } from 'masto';
 
-// A web app on another origin, which logs in as Phanpy does and shows what its stream brings. It is opened with `?server=URL`.
+// A cross-origin web app that logs in like Phanpy and displays its streaming updates. Open it with `?server=URL`.
 
 const query = new URLSearchParams(location.search);
 const url = (sessionStorage.server ??= query.get('server'));
@@ -23,7 +23,7 @@ async function askPermission() {
     .replaceAll('/', '_')
     .replace('=', '');
   const server = await (await fetch(`${url}/.well-known/oauth-authorization-server`)).json();
-  const asked = {
+  const params = {
     response_type: 'code',
     client_id: clientId,
     redirect_uri: redirectUri,
@@ -31,7 +31,7 @@ async function askPermission() {
     code_challenge: challenge,
     code_challenge_method: 'S256',
   };
-  location.assign(`${server.authorization_endpoint}?${new URLSearchParams(asked).toString()}`);
+  location.assign(`${server.authorization_endpoint}?${new URLSearchParams(params).toString()}`);
 }
 
 async function listen() {

@@ -4,27 +4,27 @@ import type { AddressInfo } from 'node:net';
 import { WebSocketServer } from 'ws';
 import type { WebSocket } from 'ws';
 
-// A double of the streaming server of Mastodon 4, since tests reach none. It sends what comes while somebody listens, and nothing again.
+// A test double of the Mastodon 4 streaming server, since tests have no internet access. It sends only live events, and never replays.
 
 export interface MastodonDouble {
   readonly url: string;
-  /** The `Authorization` of each request to connect. */
-  readonly asked: readonly (string | undefined)[];
+  /** The `Authorization` header of each connection request. */
+  readonly authorizations: readonly (string | undefined)[];
   /** A new status of `author`. */
   post(id: string, html: string, author?: string): void;
   edit(id: string, html: string, author?: string): void;
   delete(id: string): void;
-  /** Any frame, as it is. */
+  /** Sends a raw frame. */
   send(frame: object): void;
-  /** Ends all connections without a word. */
+  /** Drops all connections without a close frame. */
   cut(): void;
   listeners(): number;
   close(): Promise<void>;
 }
 
 /**
- * `token`: it refuses requests without this one. `streamsFrom`: the address of another server that has the stream. `lacksScope`: it takes the token, and
- * refuses the stream over the open socket.
+ * `token` requires this access token. `streamsFrom` redirects to another streaming server. `lacksScope` accepts the connection, and then
+ * sends a missing-scope error over the socket.
  */
 export async function startMastodonDouble({
   token,
@@ -33,15 +33,15 @@ export async function startMastodonDouble({
 }: { token?: string; streamsFrom?: string; lacksScope?: boolean } = {}): Promise<MastodonDouble> {
   const server = createServer();
   const sockets = new WebSocketServer({ noServer: true });
-  const asked: (string | undefined)[] = [];
+  const authorizations: (string | undefined)[] = [];
   server.on('upgrade', (request, socket, head) => {
     const { authorization } = request.headers;
-    asked.push(authorization);
-    const answer = (status: string, header: string) =>
+    authorizations.push(authorization);
+    const respond = (status: string, header: string) =>
       socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: 0\r\n${header}\r\n\r\n`);
-    if (streamsFrom !== undefined) return answer('301 Moved Permanently', `Location: ${streamsFrom}${request.url}`);
+    if (streamsFrom !== undefined) return respond('301 Moved Permanently', `Location: ${streamsFrom}${request.url}`);
     if (token !== undefined && authorization !== `Bearer ${token}`)
-      return answer('401 Unauthorized', `X-Error-Message: ${authorization === undefined ? 'Missing' : 'Invalid'} access token`);
+      return respond('401 Unauthorized', `X-Error-Message: ${authorization === undefined ? 'Missing' : 'Invalid'} access token`);
     sockets.handleUpgrade(request, socket, head, (listener) => {
       if (lacksScope) listener.send(JSON.stringify({ error: 'Access token does not have the required scopes', status: 401 }));
     });
@@ -59,7 +59,7 @@ export async function startMastodonDouble({
     });
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
-    asked,
+    authorizations,
     post: (id, html, author = 'ana') => send({ stream: ['public'], event: 'update', payload: status(id, html, author) }),
     edit: (id, html, author = 'ana') => send({ stream: ['public'], event: 'status.update', payload: status(id, html, author) }),
     delete: (id) => send({ stream: ['public'], event: 'delete', payload: id }),

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll } from 'vitest';
-import { gqlAnswer, register } from './graphql-client.ts';
+import { gqlResponse, register } from './graphql-client.ts';
 import { tokenOf } from './lived-in/log-in.ts';
 import { password } from './lived-in/people.ts';
 import { appAt } from './mastodon-app.ts';
@@ -22,7 +22,12 @@ function memberOf(system: WholeSystem, handle: string, token: string) {
     app: appAt(url, token),
     /** Returns `ok`, or the code of the error. */
     async act(mutation: string, input = ''): Promise<string> {
-      const { data, errors } = await gqlAnswer(url, `mutation { it: ${mutation}(input: { ${input} }) { userErrors { code } } }`, {}, token);
+      const { data, errors } = await gqlResponse(
+        url,
+        `mutation { it: ${mutation}(input: { ${input} }) { userErrors { code } } }`,
+        {},
+        token,
+      );
       await system.caughtUp();
       return errors[0]?.extensions?.code ?? data.it.userErrors[0]?.code ?? 'ok';
     },

@@ -1,5 +1,5 @@
 import { gql } from './graphql-client.ts';
-import { faultsOf } from './mastodon-schema.ts';
+import { schemaViolationsOf } from './mastodon-schema.ts';
 import { eventually } from './wait-for.ts';
 
 export const allowing = 'mutation ($query: String!) { allowApp(input: { query: $query }) { code url userErrors { code } } }';
@@ -10,7 +10,7 @@ export async function askAsApp(url: string, line: string, token?: string, body?:
   const headers = { 'content-type': 'application/json', ...(token && { authorization: `Bearer ${token}` }) };
   const answer = await fetch(`${url}${path}`, { method, headers, body: body ? JSON.stringify(body) : null });
   const got = { status: answer.status, body: JSON.parse(await answer.text()) };
-  const faults = faultsOf(method, path, got.status, got.body);
+  const faults = schemaViolationsOf(method, path, got.status, got.body);
   if (faults.length > 0) throw new Error(faults.join('; '));
   return got;
 }

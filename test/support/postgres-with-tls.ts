@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { freePorts } from '../../src/operations/cluster/free-ports.ts';
 import { findPostgresBinaries } from '../../src/projections/postgres/embedded/binaries.ts';
 import { collectOutput, spawnUnprivileged } from '../../src/projections/postgres/embedded/run-binaries.ts';
-import { makeCertificates } from './certificates.ts';
+import { createCertificates } from './certificates.ts';
 import type { Certificates } from './certificates.ts';
 import { copyPostgresTemplate } from './postgres-template.ts';
 import { makeTempDir } from './temp-dir.ts';
@@ -28,7 +28,7 @@ export async function startPostgresWithTls(
   const [cluster, socket] = [join(directory.path, 'cluster'), join(directory.path, 'socket')];
   await mkdir(socket);
   await copyPostgresTemplate(cluster);
-  const certificates = await makeCertificates(directory.path);
+  const certificates = await createCertificates(directory.path);
   await chmod(certificates.server.key, 0o600);
   await writeFile(join(cluster, 'pg_hba.conf'), ['local all,replication all trust', ...access, ''].join('\n'));
   // Both begin with the same files, so the replica needs only what was written since.

@@ -1,5 +1,5 @@
-import { gqlAnswer } from './graphql-client.ts';
-import type { GraphqlAnswer } from './graphql-client.ts';
+import { gqlResponse } from './graphql-client.ts';
+import type { GraphqlResponse } from './graphql-client.ts';
 import { eventually } from './wait-for.ts';
 
 /** A yes that a client was given. */
@@ -66,10 +66,10 @@ export function createStubbornClient(options: StubbornOptions): StubbornClient {
   let token: string | undefined;
   let number = 0;
 
-  async function once<Data>(document: string, variables: object): Promise<GraphqlAnswer<Data> | undefined> {
+  async function once<Data>(document: string, variables: object): Promise<GraphqlResponse<Data> | undefined> {
     const at = await url();
     try {
-      return await gqlAnswer(at, document, variables, token, cut?.());
+      return await gqlResponse(at, document, variables, token, cut?.());
     } catch (cause) {
       // The connection broke, or there is none: whether a command was carried out is not known.
       errors.add(`connection: ${(cause as Error).message.slice(0, 60)}`);
@@ -78,7 +78,7 @@ export function createStubbornClient(options: StubbornOptions): StubbornClient {
   }
 
   /** Notes the errors of an answer; one that repeating cannot help comes back. */
-  function lasting({ errors: found }: GraphqlAnswer<unknown>, what: string): Error | undefined {
+  function lasting({ errors: found }: GraphqlResponse<unknown>, what: string): Error | undefined {
     for (const { extensions, message } of found) errors.add(`${extensions?.code}: ${message}`);
     const worst = found.find(({ extensions }) => !passing.has(extensions?.code ?? ''));
     return worst && new Error(`${handle}: ${what}: ${worst.extensions?.code} ${worst.message}`);

@@ -1,4 +1,4 @@
-import { gql, gqlAnswer, register } from './graphql-client.ts';
+import { gql, gqlResponse, register } from './graphql-client.ts';
 import type { WholeSystem } from './whole-system.ts';
 
 export const password = 'correct horse battery';
@@ -10,7 +10,7 @@ export function clientOf(system: () => WholeSystem) {
 
   /** `call` is a mutation with its arguments. Returns the payload, whose `outcome` is `ok` or an error code. */
   async function mutate(call: string, token?: string, fields = '') {
-    const { data, errors } = await gqlAnswer(url(), `mutation { result: ${call} { ${fields} userErrors { code } } }`, {}, token);
+    const { data, errors } = await gqlResponse(url(), `mutation { result: ${call} { ${fields} userErrors { code } } }`, {}, token);
     return { ...data?.result, outcome: errors[0]?.extensions?.code ?? data.result.userErrors[0]?.code ?? 'ok' };
   }
 

@@ -8,8 +8,8 @@ import type { Node } from '../../src/node/node.ts';
 import { createShutdownStack } from '../../src/node/shutdown-stack.ts';
 import { startGateway } from '../../src/node/start-gateway.ts';
 import { readProjectionStatuses } from '../../src/projections/runner/statuses.ts';
-import { makeFreshData } from './fresh-data.ts';
-import { makeLivedInData } from './lived-in/lived-in-data.ts';
+import { createFreshData } from './fresh-data.ts';
+import { createLivedInData } from './lived-in/lived-in-data.ts';
 import { makeTempDir } from './temp-dir.ts';
 import { projections } from '../../src/network/tables.ts';
 import { loadNetworkApiModule } from '../../src/node/network-api.ts';
@@ -33,7 +33,7 @@ export async function startWholeSystem({
   ...settings
 }: NonNullable<Parameters<typeof readConfig>[0]> & { readonly livedIn?: boolean; readonly logger?: Logger } = {}): Promise<WholeSystem> {
   const folder = await makeTempDir('whole');
-  const data = settings.data ?? (await (livedIn ? makeLivedInData : makeFreshData)(join(folder.path, 'data')));
+  const data = settings.data ?? (await (livedIn ? createLivedInData : createFreshData)(join(folder.path, 'data')));
   const config = readConfig({ ...settings, data, port: '0' }, {}, false);
   const { node, runJob, stop } = await runNode(config, config.roles, logger);
   const readSide = node.readSide!;

@@ -6,8 +6,8 @@ import { silentLogger } from '../../src/platform/logger.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
 import { seededRandom } from '../../src/platform/random.ts';
 import { password } from '../support/lived-in/people.ts';
-import { gql, gqlAnswer } from '../support/graphql-client.ts';
-import { livedInData, makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { gql, gqlResponse } from '../support/graphql-client.ts';
+import { livedInData, createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { endOrphans, launchStarling, runStarling, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
@@ -45,7 +45,7 @@ async function createSources(users: number, posts: number): Promise<Sources> {
   await writeFile(follows, gzipSync(`follower\tfollowee\n${[...pairs].join('\n')}\n`));
   const path = join(folder, 'posts.txt');
   await writeFile(path, Array.from({ length: posts }, (_, index) => `post ${index % (posts - 10)} 🐦\n`).join(''));
-  return { folder, dataDirectory: await makeLivedInData(join(folder, 'data')), follows, posts: path };
+  return { folder, dataDirectory: await createLivedInData(join(folder, 'data')), follows, posts: path };
 }
 
 const importArguments = ({ dataDirectory, follows, posts }: Sources) => [
@@ -159,7 +159,7 @@ describe('import', () => {
 describe('backup and restore', () => {
   test('preserve users, posts and sessions, and reject damaged files and existing targets', async () => {
     const folder = await tempDir('backup');
-    const dataDirectory = await makeLivedInData(join(folder, 'data'));
+    const dataDirectory = await createLivedInData(join(folder, 'data'));
     const node = await start(dataDirectory);
     const { token } = (await gql(node.url, login, { handle: 'ada' })).login as { token: string };
     const before = await gql(node.url, viewQuery, {}, token);
@@ -230,7 +230,7 @@ describe('backup and restore', () => {
       ['query ($given: Position!) { publicTimeline(first: 1, atLeast: $given) { edges { cursor } } }', position],
       ['query ($given: String!) { user(handle: "ben") { posts(first: 1, after: $given) { edges { cursor } } } }', posts.edges[0].cursor],
     ])
-      expect((await gqlAnswer(again.url, query, { given })).errors).toMatchObject([{ extensions: { code: 'CURSOR_INVALID' } }]);
+      expect((await gqlResponse(again.url, query, { given })).errors).toMatchObject([{ extensions: { code: 'CURSOR_INVALID' } }]);
   });
 });
 

@@ -6,7 +6,7 @@ import { readSchemaText } from '../../src/api/graphql/schema-text.ts';
 import { startCuttableProxy } from '../support/cuttable-proxy.ts';
 import { endWithRunner } from '../support/end-with-runner.ts';
 import { gql } from '../support/graphql-client.ts';
-import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { readPage } from '../support/page-links.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
@@ -20,7 +20,7 @@ let directory: TempDir;
 let starling: StarlingProcess;
 beforeAll(async () => {
   directory = await makeTempDir('clients');
-  starling = await startStarling({ dataDirectory: await makeLivedInData(join(directory.path, 'data')) });
+  starling = await startStarling({ dataDirectory: await createLivedInData(join(directory.path, 'data')) });
 });
 afterAll(async () => {
   await starling?.stop();

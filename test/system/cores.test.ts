@@ -5,9 +5,9 @@ import { json } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { requestJob } from '../../src/operations/control/client.ts';
 import { controlSocketOf } from '../../src/platform/disk/data-directory.ts';
-import { makeFreshData } from '../support/fresh-data.ts';
+import { createFreshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
-import type { gqlAnswer } from '../support/graphql-client.ts';
+import type { gqlResponse } from '../support/graphql-client.ts';
 import { subscribeLive } from '../support/live-entries.ts';
 import { isRunning, postgresPidOf } from '../support/postgres-of.ts';
 import { endOrphans, startStarling } from '../support/starling-process.ts';
@@ -31,7 +31,7 @@ const agents = [new Agent({ keepAlive: true }), new Agent({ keepAlive: true })] 
 async function send(agent: Agent | false, query: string, token?: string) {
   const headers = { 'content-type': 'application/json', ...(token && { authorization: `Bearer ${token}` }) };
   const [response] = await once(request(node.graphqlUrl, { agent, method: 'POST', headers }).end(JSON.stringify({ query })), 'response');
-  return json(response) as ReturnType<typeof gqlAnswer<Record<string, Record<string, unknown>>>>;
+  return json(response) as ReturnType<typeof gqlResponse<Record<string, Record<string, unknown>>>>;
 }
 
 const post = 'mutation { createPost(input: { text: "Hello" }) { position } }';
@@ -41,7 +41,7 @@ const haveWorkersExited = async () => !(await Promise.all(workers.map(isRunning)
 
 beforeAll(async () => {
   const folder = await makeTempDir('cores');
-  dataDirectory = await makeFreshData(join(folder.path, 'data'));
+  dataDirectory = await createFreshData(join(folder.path, 'data'));
   await start();
   for (const agent of agents) await send(agent, '{ __typename }');
   return () => folder.remove();

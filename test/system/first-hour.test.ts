@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
-import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
+import { gql, gqlResponse, register } from '../support/graphql-client.ts';
 import { subscribeLive } from '../support/live-entries.ts';
 import { startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
@@ -87,7 +87,7 @@ test(
       bob.token,
     );
     expect(await texts(ada.token, { atLeast: deleted.deletePost.position })).toEqual(['to myself', 'hello, world']);
-    expect((await gqlAnswer(node.url, '{ post(id: "' + second.post.id + '") { id } }')).data).toEqual({ post: null });
+    expect((await gqlResponse(node.url, '{ post(id: "' + second.post.id + '") { id } }')).data).toEqual({ post: null });
     const unfollowed = await follow('unfollow', 'bob', ada.token);
     expect(await texts(ada.token, { atLeast: unfollowed })).toEqual(['to myself']);
     await post('nobody listens', bob.token);
@@ -106,7 +106,7 @@ test(
     await eventually(() => other.closed, 'the socket of the ended session is closed', 1_000);
     expect(other.closed).toMatchObject({ code: 4403 });
     const refused = async () =>
-      (await gqlAnswer(node.url, '{ viewer { id } }', {}, login.token)).errors[0]?.extensions?.code === 'UNAUTHENTICATED';
+      (await gqlResponse(node.url, '{ viewer { id } }', {}, login.token)).errors[0]?.extensions?.code === 'UNAUTHENTICATED';
     await eventually(refused, 'the token is refused', 1_000);
     expect(live.closed).toBeUndefined();
 
@@ -142,7 +142,7 @@ test(
     await rm(join(dataDirectory, 'postgres'), { recursive: true });
     node = await start();
     await eventually(async () => (await fetch(`${node.url}/readyz`)).status === 200, 'the read models are back');
-    expect((await gqlAnswer(node.url, '{ viewer { id } }', {}, ada.token)).errors[0]?.extensions?.code).toBe('UNAUTHENTICATED');
+    expect((await gqlResponse(node.url, '{ viewer { id } }', {}, ada.token)).errors[0]?.extensions?.code).toBe('UNAUTHENTICATED');
     const again = await ask('mutation ($input: LoginInput!) { login(input: $input) { token userErrors { code } } }', {
       input: { handle: 'ada', password },
     });

@@ -2,7 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { gql } from '../support/graphql-client.ts';
 import { readPage } from '../support/page-links.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
@@ -17,7 +17,7 @@ let starling: StarlingProcess;
 let dataDirectory: string;
 beforeAll(async () => {
   directory = await makeTempDir('load');
-  dataDirectory = await makeLivedInData(join(directory.path, 'data'));
+  dataDirectory = await createLivedInData(join(directory.path, 'data'));
   starling = await startStarling({ dataDirectory });
 });
 afterAll(async () => {

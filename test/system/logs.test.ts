@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
-import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
+import { gql, gqlResponse, register } from '../support/graphql-client.ts';
 import { livedInData } from '../support/lived-in/lived-in-data.ts';
 import { subscribeLive } from '../support/live-entries.ts';
 import { postgresPidOf } from '../support/postgres-of.ts';
@@ -21,7 +21,7 @@ test('logs hold nothing personal: no handle, name, text, password, token, comman
     await endOrphans(data);
   });
   const { token } = await register(node.url, `${mark}_ann`, password);
-  const ask = (query: string, own = token) => gqlAnswer(node.url, query, {}, own);
+  const ask = (query: string, own = token) => gqlResponse(node.url, query, {}, own);
   const codes = async (query: string, own = token) => (await ask(query, own)).errors.map((error) => error.extensions?.code);
   const post = (text: string) =>
     `mutation { createPost(input: { text: "${mark} ${text}" }) { post { text } position userErrors { code } } }`;

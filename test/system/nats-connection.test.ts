@@ -10,7 +10,7 @@ import { openNatsConnection } from '../../src/platform/nats/nats-connection.ts';
 import type { NatsOptions } from '../../src/platform/nats/nats-connection.ts';
 import { createNatsRequests } from '../../src/platform/nats/nats-requests.ts';
 import { systemRandom } from '../../src/platform/random.ts';
-import { makeCertificates } from '../support/certificates.ts';
+import { createCertificates } from '../support/certificates.ts';
 import { startCuttableProxy } from '../support/cuttable-proxy.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import type { NatsServer, NatsServerOptions } from '../support/nats-server.ts';
@@ -73,7 +73,7 @@ it('connects with the nkey whose seed a file holds, and not with another one', a
 });
 
 it('connects in secret to a server whose certificate it can check, and shows its own where one is asked for', async () => {
-  const { ca, server: own, client } = await makeCertificates(await tempDir('certificates'));
+  const { ca, server: own, client } = await createCertificates(await tempDir('certificates'));
   const tls = (verify: boolean) => ({
     config: `tls { cert_file: "${own.cert}", key_file: "${own.key}", ca_file: "${ca}", verify: ${verify} }`,
   });

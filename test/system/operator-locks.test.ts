@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { limits } from '../../src/config/limits.ts';
-import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
+import { gql, gqlResponse, register } from '../support/graphql-client.ts';
 import { livedInData } from '../support/lived-in/lived-in-data.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 
@@ -31,7 +31,7 @@ test('an operator closes and opens registration, and lifts the locks on log-ins'
   expect(await told('registration', 'maybe')).toMatchObject({ exitCode: 2 });
 
   const logIn = (password: string) =>
-    gqlAnswer(url, 'mutation ($input: LoginInput!) { login(input: $input) { token } }', { input: { handle: 'alma', password } });
+    gqlResponse(url, 'mutation ($input: LoginInput!) { login(input: $input) { token } }', { input: { handle: 'alma', password } });
   for (let time = 0; time < limits.logInAttemptsPerHandleMax; time++) await logIn('wrong horse');
   expect((await logIn('correct horse')).errors).toMatchObject([{ extensions: { code: 'RATE_LIMITED' } }]);
   expect(await told('unlock')).toEqual({ exitCode: 0, output: 'Cleared all login lockouts.\n' });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { gql, gqlAnswer } from '../support/graphql-client.ts';
+import { gql, gqlResponse } from '../support/graphql-client.ts';
 import { livedInData } from '../support/lived-in/lived-in-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { endOrphans, runScripted, startStarling } from '../support/starling-process.ts';
@@ -46,7 +46,7 @@ test('operators see reports and users and give passwords, while Starling runs an
 
   expect((await gql(running.url, '{ viewer { handle } }', {}, iris)).viewer).toEqual({ handle: 'iris' });
   expect(await told('user password iris --generate')).toMatchObject({ exitCode: 0 });
-  const refused = async () => (await gqlAnswer(running.url, '{ viewer { handle } }', {}, iris)).errors.length > 0;
+  const refused = async () => (await gqlResponse(running.url, '{ viewer { handle } }', {}, iris)).errors.length > 0;
   await eventually(refused, 'the session of iris has ended', 2_000);
 
   const posting = 'mutation { createPost(input: { text: "hello" }) { post { id } } }';

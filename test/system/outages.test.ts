@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parsePosition } from '../../src/events/position.ts';
-import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
+import { gql, gqlResponse, register } from '../support/graphql-client.ts';
 import { livedInData } from '../support/lived-in/lived-in-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { subscribeLive } from '../support/live-entries.ts';
@@ -80,7 +80,7 @@ test('recovers from a PostgreSQL crash under load without losing or duplicating 
   const writing = writers.map((writer) => writeUntil(() => isDone, writer));
   const errors = new Set<string>();
   const read = async () => {
-    const response = await gqlAnswer(node.url, '{ homeTimeline(first: 5) { edges { node { author { handle } } } } }', {}, reader.token);
+    const response = await gqlResponse(node.url, '{ homeTimeline(first: 5) { edges { node { author { handle } } } } }', {}, reader.token);
     for (const error of response.errors) errors.add(`${error.extensions?.code}: ${error.message}`);
     return response;
   };
@@ -113,30 +113,34 @@ test('recovers from a PostgreSQL crash under load without losing or duplicating 
   expect(replayed.exitCode, replayed.output).toBe(0);
 });
 
-test('preserves read-your-writes after a PostgreSQL crash on an idle site', { timeout: 60_000 }, async () => {
-  const data = await livedInData('crash');
-  const node = await startNode(data);
-  const alma = createStubbornClient({ handle: 'alma', url: () => node.url });
-  await alma.command('register', { handle: 'alma', password: 'correct horse battery' });
-  for (let crash = 1; crash <= 2; crash += 1) {
-    const done = await alma.command('createPost', { text: `post ${crash}` });
-    if (typeof done === 'string') throw new Error(done);
-    const pid = (await postgresPidOf(data))!;
-    process.kill(pid, 'SIGKILL');
-    await eventually(async () => (await postgresPidOf(data)) !== pid, 'PostgreSQL has restarted', 30_000);
-    const query = 'query ($atLeast: Position) { user(handle: "alma", atLeast: $atLeast) { postCount } }';
-    const response = await eventually(
-      async () => {
-        const { data: shown, errors } = await gqlAnswer(node.url, query, { atLeast: done.position });
-        return errors.length === 0 && shown;
-      },
-      'a response without errors',
-      30_000,
-      1,
-    );
-    expect(response).toEqual({ user: { postCount: crash } });
+test(
+  'preserves read-your-writes after aPostgreSQL crash on an idle site',
+  { timeout: 60_000 },
+  async () => {
+    const data = await livedInData('crash');
+    const node = await startNode(data);
+    const alma = createStubbornClient({ handle: 'alma', url: () => node.url });
+    await alma.command('register', { handle: 'alma', password: 'correct horse battery' });
+    for (let crash = 1; crash <= 2; crash += 1) {
+      const done = await alma.command('createPost', { text: `post ${crash}` });
+      if (typeof done === 'string') throw new Error(done);
+      const pid = (await postgresPidOf(data))!;
+      process.kill(pid, 'SIGKILL');
+      await eventually(async () => (await postgresPidOf(data)) !== pid, 'PostgreSQL has restarted', 30_000);
+      const query = 'query ($atLeast: Position) { user(handle: "alma", atLeast: $atLeast) { postCount } }';
+      const response = await eventually(
+        async () => {
+          const { data: shown, errors } = await gqlResponse(node.url, query, { atLeast: done.position });
+          return errors.length === 0 && shown;
+        },
+        'a response without errors',
+        30_000,
+        1,
+      );
+      expect(response).toEqual({ user: { postCount: crash } });
+    }
   }
-});
+);
 
 test('SIGTERM under load keeps all acknowledged writes and stops PostgreSQL', { timeout: 60_000 }, async () => {
   const data = await livedInData('term');
@@ -148,7 +152,7 @@ test('SIGTERM under load keeps all acknowledged writes and stops PostgreSQL', { 
   const query = 'mutation ($text: String!) { createPost(input: { text: $text }) { post { id } position userErrors { code } } }';
   const writing = Array.from({ length: 16 }, async (_, writer) => {
     for (let number = 0; ; number += 1) {
-      const response = await gqlAnswer(node.url, query, { text: `${writer}/${number}` }, token).catch((cause: Error) => cause);
+      const response = await gqlResponse(node.url, query, { text: `${writer}/${number}` }, token).catch((cause: Error) => cause);
       // A refused or closed connection means that the node is stopping.
       if (response instanceof Error) return;
       if (response.data?.createPost?.post) acknowledged.push(response.data.createPost.post.id);
@@ -222,7 +226,7 @@ test.skipIf(!canMount())(
     const query = 'mutation ($text: String!) { createPost(input: { text: $text }) { position userErrors { code } } }';
     let number = 0;
     const post = async () => {
-      const response = await gqlAnswer(node.url, query, { text: largeText((number += 1)) }, token);
+      const response = await gqlResponse(node.url, query, { text: largeText((number += 1)) }, token);
       expect(response.data?.createPost?.userErrors ?? []).toEqual([]);
       if (response.data?.createPost?.position) acknowledged.push(largeText(number));
       return response;

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { freshData } from '../support/fresh-data.ts';
-import { gqlAnswer, register } from '../support/graphql-client.ts';
+import { gqlResponse, register } from '../support/graphql-client.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { password } from '../support/lived-in/people.ts';
 import { quietJob } from '../support/moderated-site.ts';
@@ -39,7 +39,7 @@ async function withSystem<Result>(
 /** Mentions one stranger more often than any account may by default. */
 async function isLimited({ urls: [url] }: WholeSystem, handle: string): Promise<boolean> {
   const token = await tokenOf(url, handle);
-  const mention = () => gqlAnswer(url, 'mutation { createPost(input: { text: "@stranger" }) { position } }', {}, token);
+  const mention = () => gqlResponse(url, 'mutation { createPost(input: { text: "@stranger" }) { position } }', {}, token);
   const responses = await Promise.all(Array.from({ length: 31 }, mention));
   return responses.some(({ errors }) => errors[0]?.extensions?.code === 'RATE_LIMITED');
 }

@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { buildClientSchema, buildSchema, findBreakingChanges, getIntrospectionQuery } from 'graphql';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { gql, gqlAnswer } from '../support/graphql-client.ts';
-import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { gql, gqlResponse } from '../support/graphql-client.ts';
+import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { download } from '../support/pictures.ts';
 import { runStarling, startStarling } from '../support/starling-process.ts';
@@ -34,7 +34,7 @@ let node: StarlingProcess;
 let token: string;
 beforeAll(async () => {
   folder = await makeTempDir('contract');
-  node = await startStarling({ dataDirectory: await makeLivedInData(join(folder.path, 'data')) });
+  node = await startStarling({ dataDirectory: await createLivedInData(join(folder.path, 'data')) });
   token = await tokenOf(node.url, 'ada');
 });
 afterAll(async () => {
@@ -113,7 +113,7 @@ describe('the gateway', () => {
   });
 
   test.each(contract.errors)('refuses %s with %s', async (query, code) => {
-    expect((await gqlAnswer(node.url, query)).errors).toMatchObject([{ extensions: { code } }]);
+    expect((await gqlResponse(node.url, query)).errors).toMatchObject([{ extensions: { code } }]);
   });
 
   test.each(contract.userErrors)('answers %s %j with %s', async (mutation, input, code) => {

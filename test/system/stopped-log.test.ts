@@ -1,7 +1,7 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { endWithRunner } from '../support/end-with-runner.ts';
-import { gqlAnswer } from '../support/graphql-client.ts';
+import { gqlResponse } from '../support/graphql-client.ts';
 import { livedInData } from '../support/lived-in/lived-in-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { startStarling } from '../support/starling-process.ts';
@@ -24,13 +24,13 @@ test.skipIf(!canTrace())(
     await eventually(() => says.includes('attached'), 'strace is attached');
     const query = 'mutation { createPost(input: { text: "lost?" }) { position } }';
     // The connection may break before the answer comes.
-    await gqlAnswer(node.url, query, {}, token).catch(() => undefined);
+    await gqlResponse(node.url, query, {}, token).catch(() => undefined);
     expect(await node.ended).toBe(1);
     expect(node.output()).toContain('starling: the event log has failed: the log was stopped');
 
     const next = await startStarling({ dataDirectory });
     onTestFinished(async () => void (await next.stop()));
-    const answer = await gqlAnswer(next.url, 'mutation { createPost(input: { text: "again" }) { post { text } } }', {}, token);
+    const answer = await gqlResponse(next.url, 'mutation { createPost(input: { text: "again" }) { post { text } } }', {}, token);
     expect(answer).toMatchObject({ data: { createPost: { post: { text: 'again' } } } });
   },
 );

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { endWithRunner } from '../support/end-with-runner.ts';
 import { gql } from '../support/graphql-client.ts';
-import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
@@ -19,7 +19,7 @@ test.skipIf(!canTrace())(
   'the sync of a post returns before its reply is written (needs strace that may attach)',
   async ({ onTestFinished }) => {
     const folder = await tempDir('sync');
-    const node = await startStarling({ dataDirectory: await makeLivedInData(join(folder, 'data')) });
+    const node = await startStarling({ dataDirectory: await createLivedInData(join(folder, 'data')) });
     onTestFinished(async () => void (await node.stop()));
     const token = await tokenOf(node.url, 'ada');
 

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
 import { startEsdbDouble } from '../support/esdb-protocol-double/server.ts';
-import { makeFreshData } from '../support/fresh-data.ts';
+import { createFreshData } from '../support/fresh-data.ts';
 import { register } from '../support/graphql-client.ts';
 import { startTestPostgres } from '../support/postgres.ts';
 import type { TestPostgres } from '../support/postgres.ts';
@@ -23,7 +23,7 @@ const at = (name: string) => join(folder.path, name);
 
 beforeAll(async () => {
   [folder, postgres] = await Promise.all([makeTempDir('copy'), startTestPostgres({ own: true })]);
-  const node = await startStarling({ dataDirectory: await makeFreshData(at('data')) });
+  const node = await startStarling({ dataDirectory: await createFreshData(at('data')) });
   site = await fillSmallSite(node.url, at('data')).finally(() => node.stop());
 });
 

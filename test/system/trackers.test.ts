@@ -6,7 +6,7 @@ import { WebSocket } from 'ws';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { publicPosts } from '../../src/operations/track/public-posts.ts';
 import { gql } from '../support/graphql-client.ts';
-import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { endOrphans, launchStarling, runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
@@ -20,7 +20,7 @@ let env: Record<string, string>;
 let dataDirectory: string;
 beforeAll(async () => {
   directory = await makeTempDir('trackers');
-  dataDirectory = await makeLivedInData(join(directory.path, 'data'));
+  dataDirectory = await createLivedInData(join(directory.path, 'data'));
   await writeFile(join(directory.path, 'outside.ndjson'), '');
   env = { STARLING_SOURCES: `log=${join(directory.path, 'outside.ndjson')}` };
   starling = await startStarling({ dataDirectory, env });

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
+import { gql, gqlResponse, register } from '../support/graphql-client.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
@@ -22,7 +22,7 @@ it('runs a whole system over NATS, which goes on when NATS was killed and is bac
   // Reading needs no transport; a command says that it was not carried out, or that nobody knows.
   await eventually(() => starling.output().includes('lost the connection to NATS'), 'the node notices');
   expect(await gql(starling.url, '{ user(handle: "ann") { postCount } }')).toEqual({ user: { postCount: 1 } });
-  const asked = gqlAnswer(starling.url, post, { input: { text: 'meanwhile', commandId: 'meanwhile' } }, token);
+  const asked = gqlResponse(starling.url, post, { input: { text: 'meanwhile', commandId: 'meanwhile' } }, token);
   await nats.restart();
   await asked;
 

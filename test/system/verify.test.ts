@@ -7,7 +7,7 @@ import { openDataDirectory } from '../../src/platform/disk/data-directory.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
 import { writeClientRecords } from '../support/client-records.ts';
-import { makeFreshData } from '../support/fresh-data.ts';
+import { createFreshData } from '../support/fresh-data.ts';
 import { writeGrowingLog } from '../support/growing-log.ts';
 import { startLoad } from '../support/load.ts';
 import { startPostgresWithTls } from '../support/postgres-with-tls.ts';
@@ -23,7 +23,7 @@ interface Verified {
 
 test('verify finds nothing in a sound system, running and stopped, and what was done to it', async () => {
   const folder = await tempDir('verify');
-  const data = await makeFreshData(join(folder, 'data'));
+  const data = await createFreshData(join(folder, 'data'));
   const node = await startStarling({ dataDirectory: data });
   onTestFinished(async () => {
     await node.stop();

@@ -35,17 +35,17 @@ export function jobFailureOf({ error }: Failure, messages: Partial<Record<UserEr
 
 /** @throws {JobFailed} unless the actor accepts or rejects the command. */
 async function send(node: Node, userId: UserId, command: Command, context: JobContext): Promise<CommandResult> {
-  const { answer, commandId } = await node.commands.send(userId, command);
-  switch (answer.outcome) {
+  const { reply, commandId } = await node.commands.send(userId, command);
+  switch (reply.outcome) {
     case 'accepted':
-      await waitUntilReadable(node, context, answer.position);
-      return { accepted: true, ...answer, commandId };
+      await waitUntilReadable(node, context, reply.position);
+      return { accepted: true, ...reply, commandId };
     case 'rejected':
-      return { accepted: false, rejection: answer.rejection, commandId };
+      return { accepted: false, rejection: reply.rejection, commandId };
     case 'overloaded':
       throw new JobFailed('OVERLOADED', 'too many commands are queued for this account, so nothing was changed: try again');
     case 'unavailable':
-      throw new JobFailed('UNAVAILABLE', unavailableMessages[answer.reason]);
+      throw new JobFailed('UNAVAILABLE', unavailableMessages[reply.reason]);
     case 'unknown':
       throw new JobFailed('TIMEOUT', 'the command timed out and may or may not have been applied: it is safe to run it again');
   }

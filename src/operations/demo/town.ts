@@ -35,7 +35,7 @@ export function createTown(node: DemoNode, random: Random, signal: AbortSignal) 
   /** Returns false if the command is rejected, which is expected because visitors can change demo accounts. */
   async function send(handle: string, command: Command): Promise<boolean> {
     signal.throwIfAborted();
-    const { outcome } = (await node.commands.send(idOf(handle), command)).answer;
+    const { outcome } = (await node.commands.send(idOf(handle), command)).reply;
     if (outcome !== 'accepted' && outcome !== 'rejected') throw new Error(`a command failed with the outcome "${outcome}"`);
     return outcome === 'accepted';
   }

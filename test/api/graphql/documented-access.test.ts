@@ -4,7 +4,7 @@ import type { GraphQLArgument, GraphQLInputField, GraphQLInputType } from 'graph
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { commonErrorCodes, errorCodesIn, operations } from '../../../scripts/reference/schema.ts';
 import type { Operation } from '../../../scripts/reference/schema.ts';
-import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
+import { gql, gqlResponse, register } from '../../support/graphql-client.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
 
@@ -67,7 +67,7 @@ async function call({ root, field }: Operation, token: string | undefined): Prom
       : '{ __typename }';
   const args = argumentsOf(field.args);
   const document = `${root.name.toLowerCase()} { result: ${field.name}${args && `(${args})`} ${selection} }`;
-  const { status, data, errors } = await gqlAnswer<{ result: { userErrors?: { code: string }[] } | null }>(url, document, {}, token);
+  const { status, data, errors } = await gqlResponse<{ result: { userErrors?: { code: string }[] } | null }>(url, document, {}, token);
   expect(status, document).toBe(200);
   return [...errors.map(({ extensions }) => String(extensions?.code)), ...(data?.result?.userErrors ?? []).map(({ code }) => code)];
 }

@@ -5,8 +5,8 @@ import { WebSocket } from 'ws';
 import { errorCodes } from '../../../src/gateway/errors.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
-import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
-import type { GraphqlAnswer } from '../../support/graphql-client.ts';
+import { gql, gqlResponse, register } from '../../support/graphql-client.ts';
+import type { GraphqlResponse } from '../../support/graphql-client.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
@@ -115,7 +115,7 @@ test(`any query and mutation, as anybody ${again}`, async () => {
     const kind: OperationKind = random.float() < 0.6 ? 'query' : 'mutation';
     const clientInfo = oneOf([signedOut, friend, friend, stranger, stranger, stranger, revoked], random);
     const operation = generateOperation(schema, kind, known, random);
-    const answer = await gqlAnswer(url, operation.query, operation.variables, clientInfo.token);
+    const answer = await gqlResponse(url, operation.query, operation.variables, clientInfo.token);
     check(clientInfo, operation, answer);
     asked.add(operation.field);
     if (answer.data !== null) answered += 1;
@@ -149,7 +149,7 @@ test.each(['query', 'mutation', 'subscription'] as const)(
         for (let tries = 0; tries < 50 && !/UNAUTHENTICATED|FORBIDDEN/.test(refused); tries += 1) {
           const { query, variables } = generateOperation(schema, kind, known, random, field);
           const { data, errors } =
-            kind === 'subscription' ? await subscribeOnce({ query, variables }) : await gqlAnswer(url, query, variables, token);
+            kind === 'subscription' ? await subscribeOnce({ query, variables }) : await gqlResponse(url, query, variables, token);
           expect(data?.[field] ?? null, `${handle || 'nobody'} asks ${query}`).toBeNull();
           refused = errors[0]?.extensions?.code ?? '';
         }
@@ -165,11 +165,11 @@ test.each(['query', 'mutation', 'subscription'] as const)(
 async function subscribeOnce(operation: {
   query: string;
   variables: Readonly<Record<string, unknown>>;
-}): Promise<GraphqlAnswer<Record<string, unknown>>> {
+}): Promise<GraphqlResponse<Record<string, unknown>>> {
   const client = createClient({ url: `${url.replace('http', 'ws')}/graphql`, webSocketImpl: WebSocket, retryAttempts: 0 });
   try {
     return await new Promise((resolve, reject) => {
-      const answered = ({ data, errors }: object & Partial<GraphqlAnswer<Record<string, unknown>>>) =>
+      const answered = ({ data, errors }: object & Partial<GraphqlResponse<Record<string, unknown>>>) =>
         resolve({ status: 200, data: data ?? null, errors: errors ?? [], extensions: {} });
       client.subscribe(operation, {
         next: (answer) => answered(answer as object),
@@ -245,7 +245,7 @@ test(`what somebody does in private changes no answer to others ${again}`, async
   const answers = async () => {
     const all: object[] = [];
     for (const [at, { query, variables }] of asked.entries()) {
-      const answer = await gqlAnswer(url, query, variables, at % 2 === 0 ? friend.token : undefined);
+      const answer = await gqlResponse(url, query, variables, at % 2 === 0 ? friend.token : undefined);
       for (const id of ownIds) expect(JSON.stringify(answer), query).not.toContain(id);
       // If several items of a list fail, the error's path names whichever failed first.
       all.push({

@@ -4,7 +4,7 @@ import { WebSocket } from 'ws';
 import { limits } from '../../../src/config/limits.ts';
 import { joinWithApp } from '../../support/app-users.ts';
 import type { AppUser } from '../../support/app-users.ts';
-import { gql, gqlAnswer } from '../../support/graphql-client.ts';
+import { gql, gqlResponse } from '../../support/graphql-client.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
@@ -87,7 +87,7 @@ it.each([
 ])('does not normalize a long run of combining marks, which takes quadratic time: %s', async (document) => {
   const normalize = vi.spyOn(String.prototype, 'normalize');
   onTestFinished(() => normalize.mockRestore());
-  await gqlAnswer(url, document, { text: `a${'\u0301\u0316'.repeat(5_000)}` });
+  await gqlResponse(url, document, { text: `a${'\u0301\u0316'.repeat(5_000)}` });
   expect(Math.max(...normalize.mock.contexts.map((text) => String(text).length))).toBeLessThan(2_000);
 });
 

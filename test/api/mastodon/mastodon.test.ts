@@ -7,9 +7,9 @@ import { newApp } from '../../support/oauth-app.ts';
 import { gql } from '../../support/graphql-client.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { password } from '../../support/lived-in/people.ts';
-import { appAt, asked } from '../../support/mastodon-app.ts';
+import { appAt, requestLog } from '../../support/mastodon-app.ts';
 import type { App } from '../../support/mastodon-app.ts';
-import { faultsOf, hasMastodonSchema, templateOf } from '../../support/mastodon-schema.ts';
+import { schemaViolationsOf, hasMastodonSchema, templateOf } from '../../support/mastodon-schema.ts';
 import { download, formOf, sample } from '../../support/pictures.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
@@ -489,13 +489,13 @@ describe('the whole surface', () => {
     await ada.get('/api/v2/notifications/policy');
     await ada.post(`accounts/${amy.id}/note`, { comment: 'Met at the harbour' });
     const lines = routes.filter(({ scope }) => scope).map(({ method, path }) => `${method} ${path}`);
-    const walked = new Set(asked.filter(({ status }) => status === 200).map(({ line }) => templateOf(line, lines)));
+    const walked = new Set(requestLog.filter(({ status }) => status === 200).map(({ line }) => templateOf(line, lines)));
     expect(lines.filter((line) => !walked.has(line))).toEqual([]);
   });
 
   it('is validated against the OpenAPI description, which notices a single wrong field', async ({ skip }) => {
     skip(!hasMastodonSchema, 'Mastodon responses were not validated: put mastodon-openapi.json.gz into STARLING_TEST_DATA');
     const [status] = await ada.get('timelines/home');
-    expect(faultsOf('GET', '/api/v1/timelines/home', 200, [{ ...status, mentions: null }])).toHaveLength(1);
+    expect(schemaViolationsOf('GET', '/api/v1/timelines/home', 200, [{ ...status, mentions: null }])).toHaveLength(1);
   });
 });

@@ -48,7 +48,7 @@ test('at three times the capacity of the database, the gateway sheds load and ke
     body,
     perSecond: 3 * capacityPerSecond,
     forMs: seconds * 1_000,
-    patienceMs,
+    timeoutMs: patienceMs,
   });
   expect(answered).toBeGreaterThan(0);
   expect(refused).toBeGreaterThan(0);

@@ -41,7 +41,7 @@ import { createTrackerStore } from '../../../src/network/reporting/trackers/stor
 import { startTrackerWorker } from '../../../src/network/reporting/trackers/worker.ts';
 import { createLocalTransport } from '../../../src/transport/local-transport.ts';
 import { fixedMembership } from '../../support/fixed-membership.ts';
-import { gql, gqlAnswer } from '../../support/graphql-client.ts';
+import { gql, gqlResponse } from '../../support/graphql-client.ts';
 import { startTestPostgres } from '../../support/postgres.ts';
 import { decider } from '../../../src/network/commands.ts';
 import { eventTypes } from '../../../src/network/events.ts';
@@ -165,7 +165,7 @@ export async function startSystem(
     /** Returns the names of the statements sent since the last call, except the session feed's background queries. */
     takeStatements: () => statements.splice(0).filter((name) => name !== 'session-beat' && name !== 'check-sessions'),
     gql: (query: string, variables?: object, token?: string) => gql(url, query, variables, token),
-    request: (query: string, variables?: object, token?: string) => gqlAnswer(url, query, variables, token),
+    request: (query: string, variables?: object, token?: string) => gqlResponse(url, query, variables, token),
     stopProjections: () => Promise.all(running.map((projection) => projection.stop())),
     /** Sends a raw request, for testing malformed input. */
     post: async (body: string | Buffer, headers: Record<string, string> = { 'content-type': 'application/json' }) => {

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { UserId } from '../../../src/events/ids.ts';
 import { applyRetention } from '../../../src/network/retention.ts';
 import { issueResetLink } from '../../../src/network/identity/password-reset/link.ts';
-import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
+import { gql, gqlResponse, register } from '../../support/graphql-client.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { startSmtpServer } from '../../support/smtp-server.ts';
 import type { SmtpServer } from '../../support/smtp-server.ts';
@@ -32,7 +32,7 @@ const sql = (text: string, ...values: unknown[]) => system.node.readSide!.databa
 /** Returns the payload, plus the code of its user error or GraphQL error as `outcome`. */
 async function act(name: string, input: Record<string, string>, { token = undefined as string | undefined, at = url, more = '' } = {}) {
   const fields = Object.entries(input).map(([field, value]) => `${field}: ${JSON.stringify(value)}`);
-  const { data, errors } = await gqlAnswer(
+  const { data, errors } = await gqlResponse(
     at,
     `mutation { ${name}(input: { ${fields.join()} }) { ${more} userErrors { code } } }`,
     {},
@@ -44,7 +44,7 @@ const outcomeOf = async (...args: Parameters<typeof act>): Promise<string> => (a
 const requestReset = (account: string, at = url) => outcomeOf('requestPasswordReset', { account }, { at });
 const reset = (token: string, chosen = 'a new password', at = url) => outcomeOf('resetPassword', { token, password: chosen }, { at });
 const emailOf = (token: string) => gql(url, '{ email { address refused } unconfirmedEmail { address refused } }', {}, token);
-const isSignedIn = async (token: string) => (await gqlAnswer(url, '{ viewer { id } }', {}, token)).errors.length === 0;
+const isSignedIn = async (token: string) => (await gqlResponse(url, '{ viewer { id } }', {}, token)).errors.length === 0;
 const waitForEmptyQueue = () => eventually(async () => (await sql('select from starling.mails')).length === 0, 'the queue is empty');
 
 async function createUser(name: string, address = `${name}@example.org`, language = 'en') {

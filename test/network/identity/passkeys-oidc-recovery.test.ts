@@ -5,8 +5,8 @@ import { limits } from '../../../src/config/limits.ts';
 import { parseProviderAddress } from '../../../src/config/addresses/provider-address.ts';
 import { live } from '../../../src/network/model/live-schema.ts';
 import { passkeyDomainWarnings } from '../../../src/network/identity/passkeys/queries.ts';
-import { makeAuthenticator } from '../../support/authenticator.ts';
-import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
+import { createAuthenticator } from '../../support/authenticator.ts';
+import { gql, gqlResponse, register } from '../../support/graphql-client.ts';
 import { startIdentityProvider } from '../../support/identity-provider.ts';
 import type { TestProvider } from '../../support/identity-provider.ts';
 import { startSmtpServer } from '../../support/smtp-server.ts';
@@ -41,7 +41,7 @@ let calls = 0;
 async function call(field: string, input?: object, token?: string, selection = '') {
   const fields = Object.entries(input ?? {}).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
   const query = `mutation { ${field}${input ? `(input: { ${fields.join(' ')} })` : ''} { ${selection} userErrors { code } } }`;
-  const { data, errors } = await gqlAnswer(system.urls[calls++ % 2]!, query, {}, token);
+  const { data, errors } = await gqlResponse(system.urls[calls++ % 2]!, query, {}, token);
   return { ...data?.[field], errorCode: errors[0]?.extensions?.code ?? data[field].userErrors[0]?.code };
 }
 const errorCodeOf = async (...args: Parameters<typeof call>) => (await call(...args)).errorCode;
@@ -60,7 +60,7 @@ const secretOf = async (token: string): Promise<string> => (await call('makeLogi
 
 /** Returns a function that signs a login challenge with the new passkey. */
 async function addPasskey(token: string) {
-  const key = makeAuthenticator();
+  const key = createAuthenticator();
   expect(
     await errorCodeOf('addPasskey', { credential: key.create(await options('beginPasskey', token), { origin }) }, token),
   ).toBeUndefined();
@@ -158,7 +158,9 @@ describe('a passkey', () => {
       expect(await errorCodeOf('loginByPasskey', { credential })).toBe('BAD_USER_INPUT');
     expect(await errorCodeOf('proveByPasskey', await sign(), other.token)).toBe('wrong-credentials');
 
-    const create = async (at: string) => ({ credential: makeAuthenticator().create(await options('beginPasskey', token), { origin: at }) });
+    const create = async (at: string) => ({
+      credential: createAuthenticator().create(await options('beginPasskey', token), { origin: at }),
+    });
     expect(await errorCodeOf('addPasskey', await create('https://other.test'), token)).toBe('wrong-credentials');
     expect(await errorCodeOf('addPasskey', await create(origin), other.token)).toBe('wrong-credentials');
     expect(await errorCodeOf('addPasskey', { ...(await create(origin)), name: 'a\nb' }, token)).toBe('BAD_USER_INPUT');
@@ -283,7 +285,7 @@ describe('logging in with the identity provider', () => {
 
   test('fails during an outage of the provider, and recovers afterward', async () => {
     const callback = await visit('a');
-    provider.goAway();
+    provider.goOffline();
     expect(await errorCodeOf('loginByProvider', callback)).toBe('OVERLOADED');
     expect([await errorCodeOf('beginProviderLogin'), await errorCodeOf('beginProviderLogin')]).toContain('OVERLOADED');
     await signUp('meanwhile');

@@ -7,7 +7,7 @@ import { readCommits } from '../../../src/operations/log-copy/read-commits.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
 import { startMeasureExpiry } from '../../../src/network/moderation/decisions/expiry.ts';
-import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
+import { gql, gqlResponse, register } from '../../support/graphql-client.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { password } from '../../support/lived-in/people.ts';
 import { download, postPictures, upload } from '../../support/pictures.ts';
@@ -50,12 +50,12 @@ async function join(...handles: string[]): Promise<void> {
 /** Returns the payload, plus the `code` of its GraphQL error or user error, or `ok`. */
 async function act(caller: string, field: string, input: object, more = '') {
   const document = `mutation ($input: ${field[0]!.toUpperCase()}${field.slice(1)}Input!) { ${field}(input: $input) { userErrors { code } ${more} } }`;
-  const { data, errors } = await gqlAnswer(url(), document, { input }, tokens[caller]);
+  const { data, errors } = await gqlResponse(url(), document, { input }, tokens[caller]);
   return { ...data?.[field], code: errors[0]?.extensions?.code ?? data[field].userErrors[0]?.code ?? 'ok' };
 }
 
 const codeOf = async (...all: Parameters<typeof act>) => (await act(...all)).code;
-const errorOf = async (query: string, token?: string) => (await gqlAnswer(url(), query, {}, token)).errors[0]?.extensions?.code;
+const errorOf = async (query: string, token?: string) => (await gqlResponse(url(), query, {}, token)).errors[0]?.extensions?.code;
 const post = async (caller: string, text: string, inReplyTo?: string) =>
   (await act(caller, 'createPost', { text, inReplyTo }, 'post { id }')).post.id;
 const logIn = (handle: string) => act('nobody', 'login', { handle, password }, 'token pass');

@@ -8,7 +8,7 @@ export type AppendHeader = { readonly stream: string; readonly expected: Expecte
 
 export function appendHeader(request: InstanceType<typeof AppendReq>): AppendHeader {
   const options = request.getOptions();
-  if (options === undefined) throw new Error('the first message of an append holds its options');
+  if (options === undefined) throw new Error('the first message of an append must contain its options');
   const expected: Expected = options.hasRevision()
     ? Number(options.getRevision())
     : options.hasNoStream()
@@ -25,7 +25,7 @@ export function nameOf(identifier: InstanceType<typeof shared.StreamIdentifier> 
 
 export function proposedEvent(request: InstanceType<typeof AppendReq>): ProposedEvent {
   const message = request.getProposedMessage();
-  if (message === undefined) throw new Error('an append goes on with proposed messages');
+  if (message === undefined) throw new Error('the later messages of an append must be proposed messages');
   return {
     id: message.getId()?.getString() ?? '',
     type: message.getMetadataMap().get('type') ?? '',
@@ -35,7 +35,7 @@ export function proposedEvent(request: InstanceType<typeof AppendReq>): Proposed
   };
 }
 
-// Services/Transport/Grpc/Streams.Append.cs: a wrong expected version is an answer, not an error.
+// Services/Transport/Grpc/Streams.Append.cs: a wrong expected version is a normal response, not a gRPC error.
 export function appendResponse(outcome: AppendOutcome, expected: Expected): InstanceType<typeof AppendResp> {
   const response = new AppendResp();
   if (outcome.kind === 'appended') {
@@ -54,8 +54,8 @@ export function appendResponse(outcome: AppendOutcome, expected: Expected): Inst
 
 const noPosition = '18446744073709551615';
 
-// Services/Transport/Grpc/Enumerators.cs, ConvertToRecordedEvent. `positioned`: since 22.6 (Data/ResolvedEvent.cs) the events of a stream carry their
-// position as well, before it the largest number stood there.
+// Services/Transport/Grpc/Enumerators.cs, ConvertToRecordedEvent. Since 22.6 (Data/ResolvedEvent.cs), stream reads include each event's
+// position. With `positioned` false, this sends the maximum 64-bit value, as earlier versions did.
 export function eventResponse(event: StoredEvent, positioned: boolean): InstanceType<typeof ReadResp> {
   const position = positioned ? String(event.position) : noPosition;
   const recorded = new ReadResp.ReadEvent.RecordedEvent();

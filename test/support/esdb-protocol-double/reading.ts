@@ -7,25 +7,25 @@ import type { Store, StoredEvent } from './store.ts';
 type ReadCall = ServerWritableStream<ReadReq, ReadResp>;
 
 export interface ReadingOptions {
-  /** Servers before 22.6 leave it out when a stream is read. */
+  /** Servers before 22.6 omit positions from stream reads. */
   readonly positionsInStreams: boolean;
-  /** True while a subscription is to be kept silent, its connection alive. */
+  /** Returns true while subscriptions should stall without losing their connection. */
   silent(): boolean;
 }
 
-// Services/Transport/Grpc/Enumerators.cs: events considered per page; the window of a filter unless it names one.
+// Services/Transport/Grpc/Enumerators.cs: the number of events per page, which is also a filter's default window.
 const pageSize = 32;
 
-/** Services/Transport/Grpc/Streams.Read.cs: one call for reads and subscriptions, of a stream and of everything. */
-export async function answerRead(call: ReadCall, store: Store, options: ReadingOptions): Promise<void> {
+/** Services/Transport/Grpc/Streams.Read.cs: one RPC handles both reads and subscriptions, for a single stream or for $all. */
+export async function handleRead(call: ReadCall, store: Store, options: ReadingOptions): Promise<void> {
   const request = call.request.getOptions();
-  if (request === undefined) throw new Error('a read has options');
+  if (request === undefined) throw new Error('a read must have options');
   if (request.hasSubscription()) return subscribeToAll(call, request, store, options);
   const backwards = request.getReadDirection() === streams.ReadReq.Options.ReadDirection.BACKWARDS;
   const stream = request.getStream();
   const events = stream ? eventsOfStream(stream, store, backwards) : eventsOfAll(request, store, backwards);
   if (events === undefined) {
-    // Services/Transport/Enumerators/Enumerator.ReadStreamForwards.cs: a message of its own, then the end.
+    // Services/Transport/Enumerators/Enumerator.ReadStreamForwards.cs: a missing stream gets a dedicated message, and then the call ends.
     const missing = new streams.ReadResp.StreamNotFound().setStreamIdentifier(identifierOf(nameOf(stream?.getStreamIdentifier())));
     call.write(new streams.ReadResp().setStreamNotFound(missing));
   } else {
@@ -33,7 +33,7 @@ export async function answerRead(call: ReadCall, store: Store, options: ReadingO
     for (const event of events) {
       if (left <= 0 || call.cancelled) break;
       left -= 1;
-      await written(call, eventResponse(event, stream === undefined || options.positionsInStreams));
+      await write(call, eventResponse(event, stream === undefined || options.positionsInStreams));
     }
   }
   call.end();
@@ -47,7 +47,7 @@ function eventsOfStream(stream: ReadReq.Options.StreamOptions, store: Store, bac
   return stream.hasEnd() ? [] : events.slice(stream.hasRevision() ? Number(stream.getRevision()) : 0);
 }
 
-// Services/Storage/ReaderIndex/AllReader.cs: forwards from the position on, it included; backwards what stands before it.
+// Services/Storage/ReaderIndex/AllReader.cs: the start position is inclusive when reading forwards, and exclusive when reading backwards.
 function eventsOfAll(request: ReadReq.Options, store: Store, backwards: boolean): StoredEvent[] {
   const from = request.getAll();
   const at = from?.hasPosition() ? store.indexAt(Number(from.getPosition()?.getCommitPosition())) : undefined;
@@ -55,8 +55,8 @@ function eventsOfAll(request: ReadReq.Options, store: Store, backwards: boolean)
   return store.all.slice(at ?? (from?.hasEnd() ? store.all.length : 0));
 }
 
-// Services/Transport/Enumerators/Enumerator.AllSubscriptionFiltered.cs: after the position, never at it; a confirmation first, checkpoints while
-// searching and when the end is reached, then a message that it has caught up, then live ones.
+// Services/Transport/Enumerators/Enumerator.AllSubscriptionFiltered.cs: the start position is exclusive. The server sends a confirmation,
+// then existing events with checkpoints (periodically and at the end), then a caught-up message, and then live events.
 async function subscribeToAll(call: ReadCall, request: ReadReq.Options, store: Store, options: ReadingOptions): Promise<void> {
   const from = request.getAll();
   const filter = request.getFilter();
@@ -74,7 +74,7 @@ async function subscribeToAll(call: ReadCall, request: ReadReq.Options, store: S
     if (event === undefined) {
       if (!caughtUp) {
         await checkpoint(call, store.all[next - 1]);
-        await written(call, new streams.ReadResp().setCaughtUp(new streams.ReadResp.CaughtUp()));
+        await write(call, new streams.ReadResp().setCaughtUp(new streams.ReadResp.CaughtUp()));
         caughtUp = true;
         continue;
       }
@@ -86,8 +86,7 @@ async function subscribeToAll(call: ReadCall, request: ReadReq.Options, store: S
     }
     next += 1;
     considered += 1;
-    if (prefixes.length === 0 || prefixes.some((prefix) => event.stream.startsWith(prefix)))
-      await written(call, eventResponse(event, true));
+    if (prefixes.length === 0 || prefixes.some((prefix) => event.stream.startsWith(prefix))) await write(call, eventResponse(event, true));
     if (considered % checkpointEvery === 0) await checkpoint(call, event);
   }
   stopListening();
@@ -96,19 +95,19 @@ async function subscribeToAll(call: ReadCall, request: ReadReq.Options, store: S
 async function checkpoint(call: ReadCall, event: StoredEvent | undefined): Promise<void> {
   if (event === undefined) return;
   const reached = new streams.ReadResp.Checkpoint().setCommitPosition(String(event.position)).setPreparePosition(String(event.position));
-  await written(call, new streams.ReadResp().setCheckpoint(reached));
+  await write(call, new streams.ReadResp().setCheckpoint(reached));
 }
 
-/** Waits until the client takes more: the server's channel is bounded as well. */
-async function written(call: ReadCall, response: ReadResp): Promise<void> {
+/** Writes with backpressure, because the real server's channel is bounded too. */
+async function write(call: ReadCall, response: ReadResp): Promise<void> {
   if (call.cancelled || call.write(response)) return;
   await new Promise<void>((resolve) => {
-    const goOn = () => {
-      call.off('drain', goOn);
-      call.off('cancelled', goOn);
+    const resume = () => {
+      call.off('drain', resume);
+      call.off('cancelled', resume);
       resolve();
     };
-    call.on('drain', goOn);
-    call.on('cancelled', goOn);
+    call.on('drain', resume);
+    call.on('cancelled', resume);
   });
 }

@@ -6,11 +6,18 @@ import type { AppendReq, AppendResp, ReadReq, ReadResp } from '@eventstore/db-cl
 import { features, gossip, GossipService, grpc, ServerFeaturesService, StreamsService } from './generated.ts';
 import { appendHeader, appendResponse, proposedEvent, refusals } from './messages.ts';
 import type { Refusal } from './messages.ts';
-import { answerRead } from './reading.ts';
+import { handleRead } from './reading.ts';
 import { Store } from './store.ts';
 import type { ProposedEvent } from './store.ts';
 
-/** What happens to an append that is complete: `lost`, neither written nor answered; `unanswered`, written; `late`, written at `release`; `broken-off`, written, then every connection breaks. */
+/**
+ * A fault to inject once an append has been fully received:
+ * - `lost`: not written, and no response.
+ * - `unanswered`: written, but no response.
+ * - `late`: written when `release` is called.
+ * - `broken-off`: written, and then all connections are closed.
+ * - `no-position`, `begun-anew` and `older-refusal`: unusual responses, described in `injectFault`.
+ */
 export type AppendFault = 'lost' | 'unanswered' | 'late' | 'broken-off' | 'no-position' | 'begun-anew' | 'older-refusal' | Refusal;
 
 export interface EsdbDouble {
@@ -21,27 +28,27 @@ export interface EsdbDouble {
   readonly calls: { appends: number; batchAppends: number; reads: number; subscriptions: number; features: number };
   /** Reads and subscriptions that the server has open now. */
   readonly openReads: number;
-  /** Taken by the next append, in order; `always` by every one. */
+  /** A queue of faults, one per append. When it is empty, `always` applies. */
   readonly appendFaults: AppendFault[];
   always: AppendFault | undefined;
-  /** Every read is refused with it. */
+  /** A fault for every read. */
   readFault: Refusal | 'unanswered' | undefined;
   silentSubscriptions: boolean;
   offersBatchAppend: boolean;
   positionsInStreams: boolean;
-  /** Answers every call that asks for the leader, which is what our adapter does. */
+  /** An error for every call that requires the leader, which includes all of our adapter's calls. */
   refusesLeaderCalls: Refusal | undefined;
-  /** Where the leader is, for who asks by gossip; itself by default. */
+  /** The leader that gossip reports. Defaults to this server. */
   leader: { readonly host: string; readonly port: number } | undefined;
-  /** Takes questions for the leader and never answers them. */
+  /** Accepts gossip requests but never responds. */
   silentGossip: boolean;
-  /** Lets the appends go on that are `late`. */
+  /** Completes the `late` appends. */
   release(): void;
-  /** Ends the open subscriptions as if nothing were wrong. */
+  /** Ends the open subscriptions without an error. */
   endSubscriptions(): void;
-  /** Breaks every connection; nothing listens until `restart`. */
+  /** Closes all connections and stops listening until `restart`. */
   stop(): Promise<void>;
-  /** Comes back at the same port with the same events. */
+  /** Restarts on the same port with the same events. */
   restart(): Promise<void>;
   close(): Promise<void>;
 }
@@ -49,7 +56,10 @@ export interface EsdbDouble {
 // ClusterNodeOptions.cs, MaxAppendSize: 1 MiB unless configured.
 const appendBytesMax = 1024 * 1024;
 
-/** A server that speaks the part of EventStoreDB's protocol which the adapter uses, and stages what a real one cannot be asked for. */
+/**
+ * Starts a test double that implements the part of EventStoreDB's protocol that the adapter uses, and can inject faults that a real server
+ * cannot.
+ */
 export async function startEsdbDouble(store = new Store()): Promise<EsdbDouble> {
   const openReads = new Set<ServerWritableStream<ReadReq, ReadResp>>();
   let late: (() => void)[] = [];
@@ -74,7 +84,7 @@ export async function startEsdbDouble(store = new Store()): Promise<EsdbDouble> 
     leader: undefined,
     silentGossip: false,
     release() {
-      for (const goOn of late.splice(0)) goOn();
+      for (const resume of late.splice(0)) resume();
     },
     endSubscriptions() {
       for (const call of openReads) if (call.request.getOptions()?.hasSubscription()) call.end();
@@ -106,11 +116,11 @@ export async function startEsdbDouble(store = new Store()): Promise<EsdbDouble> 
     return created;
   }
 
-  function append(call: ServerReadableStream<AppendReq, AppendResp>, answer: sendUnaryData<AppendResp>): void {
+  function append(call: ServerReadableStream<AppendReq, AppendResp>, respond: sendUnaryData<AppendResp>): void {
     double.calls.appends += 1;
     let header: ReturnType<typeof appendHeader> | undefined;
     const events: ProposedEvent[] = [];
-    // A call whose connection broke off before its end was never complete.
+    // Ignore a call whose connection closed before it was fully received.
     call.on('error', () => {});
     call.on('data', (request: AppendReq) => {
       if (header === undefined) header = appendHeader(request);
@@ -120,44 +130,45 @@ export async function startEsdbDouble(store = new Store()): Promise<EsdbDouble> 
       const complete = header;
       if (complete === undefined || call.cancelled) return;
       const refused = leaderRefusal(call);
-      if (refused) return answer(refused);
-      // Services/Transport/Grpc/Streams.Append.cs: counted before anything is written.
+      if (refused) return respond(refused);
+      // Services/Transport/Grpc/Streams.Append.cs: the size is checked before anything is written.
       const bytes = events.reduce((sum, { type, data, metadata }) => sum + type.length + data.length + metadata.length, 0);
-      if (bytes > appendBytesMax) return answer(refusals.tooLarge(appendBytesMax));
+      if (bytes > appendBytesMax) return respond(refusals.tooLarge(appendBytesMax));
       const write = () => appendResponse(store.append(complete.stream, complete.expected, events), complete.expected);
       const fault = double.appendFaults.shift() ?? double.always;
-      if (fault === undefined) return answer(null, write());
-      if (typeof fault === 'object') return answer(fault);
-      stage(fault, write, answer);
+      if (fault === undefined) return respond(null, write());
+      if (typeof fault === 'object') return respond(fault);
+      injectFault(fault, write, respond);
     });
   }
 
-  function stage(fault: Exclude<AppendFault, Refusal>, write: () => AppendResp, answer: sendUnaryData<AppendResp>): void {
+  function injectFault(fault: Exclude<AppendFault, Refusal>, write: () => AppendResp, respond: sendUnaryData<AppendResp>): void {
     switch (fault) {
       case 'lost':
         return;
       case 'unanswered':
         return void write();
       case 'late':
-        return void late.push(() => answer(null, write()));
+        return void late.push(() => respond(null, write()));
       case 'broken-off':
         write();
         return void double.restart();
       case 'no-position': {
-        // Services/Storage/ReaderIndex/IndexWriter.cs: -1 where an idempotent write's event cannot be read.
+        // Services/Storage/ReaderIndex/IndexWriter.cs: the position is -1 if an idempotent write's event cannot be read.
         const response = write();
         response.getSuccess()?.clearPosition();
-        return answer(null, response);
+        return respond(null, response);
       }
       case 'begun-anew': {
-        // Services/Storage/ReaderIndex/IndexWriter.cs, CheckCommit: a stream that was deleted softly takes "no stream" and goes on where it was.
+        // Services/Storage/ReaderIndex/IndexWriter.cs, CheckCommit: a soft-deleted stream accepts "no stream" and continues its old
+        // revisions.
         const response = write();
         response.getSuccess()?.setCurrentRevision('99');
-        return answer(null, response);
+        return respond(null, response);
       }
       case 'older-refusal':
-        // Services/Transport/Grpc/RpcExceptions.cs, WrongExpectedVersion: how it was told before 20.10.
-        return answer(refusals.wrongExpectedVersion('a stream', 1, 2));
+        // Services/Transport/Grpc/RpcExceptions.cs, WrongExpectedVersion: before 20.10, this was a gRPC error.
+        return respond(refusals.wrongExpectedVersion('a stream', 1, 2));
     }
   }
 
@@ -170,40 +181,40 @@ export async function startEsdbDouble(store = new Store()): Promise<EsdbDouble> 
     call.on('cancelled', () => openReads.delete(call));
     call.on('finish', () => openReads.delete(call));
     if (refused === 'unanswered') return;
-    await answerRead(call, store, { positionsInStreams: double.positionsInStreams, silent: () => double.silentSubscriptions });
+    await handleRead(call, store, { positionsInStreams: double.positionsInStreams, silent: () => double.silentSubscriptions });
   }
 
-  // Services/VNode/ClusterVNodeController.cs, HandleAsNonLeader: who asks for the leader is sent there, nothing is written.
+  // Services/VNode/ClusterVNodeController.cs, HandleAsNonLeader: a call that requires the leader is redirected, and nothing is written.
   function leaderRefusal(call: { metadata: { get(key: string): unknown[] } }): Refusal | undefined {
     return call.metadata.get('requires-leader')[0] === 'true' ? double.refusesLeaderCalls : undefined;
   }
 
   function batchAppend(call: ServerDuplexStream<unknown, unknown>): void {
     double.calls.batchAppends += 1;
-    call.emit('error', { code: grpc.status.UNIMPLEMENTED, details: 'the double does not speak BatchAppend' });
+    call.emit('error', { code: grpc.status.UNIMPLEMENTED, details: 'the double does not implement BatchAppend' });
   }
 
   // Services/Transport/Grpc/ServerFeatures.cs: the methods that this version has.
-  function getSupportedMethods(_: ServerUnaryCall<Empty, SupportedMethods>, answer: sendUnaryData<SupportedMethods>): void {
+  function getSupportedMethods(_: ServerUnaryCall<Empty, SupportedMethods>, respond: sendUnaryData<SupportedMethods>): void {
     double.calls.features += 1;
     const methods = (double.offersBatchAppend ? ['append', 'batchappend', 'read'] : ['append', 'read']).map((name) =>
       new features.SupportedMethod().setServiceName('event_store.client.streams.streams').setMethodName(name),
     );
-    answer(null, new features.SupportedMethods().setEventStoreServerVersion('0.0.0').setMethodsList(methods));
+    respond(null, new features.SupportedMethods().setEventStoreServerVersion('0.0.0').setMethodsList(methods));
   }
 
   // Services/Transport/Grpc/Gossip.Read.cs: the members with their states, from which the client picks the leader.
-  function readGossip(_: ServerUnaryCall<Empty, ClusterInfo>, answer: sendUnaryData<ClusterInfo>): void {
+  function readGossip(_: ServerUnaryCall<Empty, ClusterInfo>, respond: sendUnaryData<ClusterInfo>): void {
     if (double.silentGossip) return;
     const { host, port: leaderPort } = double.leader ?? { host: '127.0.0.1', port };
     const member = new gossip.MemberInfo().setState(gossip.MemberInfo.VNodeState.LEADER).setIsAlive(true).setTimeStamp('0');
     member.setHttpEndPoint(new gossip.EndPoint().setAddress(host).setPort(leaderPort));
-    answer(null, new gossip.ClusterInfo().setMembersList([member]));
+    respond(null, new gossip.ClusterInfo().setMembersList([member]));
   }
 }
 
-function unimplemented(_: unknown, answer: sendUnaryData<never>): void {
-  answer({ code: grpc.status.UNIMPLEMENTED, details: 'not part of the double' });
+function unimplemented(_: unknown, respond: sendUnaryData<never>): void {
+  respond({ code: grpc.status.UNIMPLEMENTED, details: 'not part of the double' });
 }
 
 function listen(server: InstanceType<typeof grpc.Server>, port: number): Promise<number> {

@@ -1,5 +1,5 @@
-// What the double remembers, in memory: one log of records at byte offsets, and an index of streams over it. Names of files are those of the
-// repository EventStore/EventStore, below src/EventStore.Core/.
+// The double's in-memory storage: a log of records at byte offsets, and an index by stream. File names in the comments refer to
+// src/EventStore.Core/ in the EventStore/EventStore repository.
 
 export interface ProposedEvent {
   readonly id: string;
@@ -22,31 +22,31 @@ export type AppendOutcome =
   | { readonly kind: 'appended'; readonly revision: number; readonly position: number }
   | { readonly kind: 'wrong-expected-version'; readonly current: number };
 
-/** Bytes of a record beside its content: only that positions are not dense matters. */
+/** The overhead per record. The value is arbitrary, and only makes the positions non-consecutive. */
 const recordBytes = 150;
 
 export class Store {
   readonly all: StoredEvent[] = [];
   readonly streams = new Map<string, StoredEvent[]>();
-  /** Where the next record begins; the log starts with a record of the server's own. */
+  /** The offset of the next record. A real log starts with a system record. */
   #end = recordBytes;
   readonly #appended = new Set<() => void>();
 
-  // Services/Storage/ReaderIndex/IndexWriter.cs, CheckCommit: the expected version must be the last one; an older one is a success, answered with what
-  // stands there, if the very ids of the events stand there.
+  // Services/Storage/ReaderIndex/IndexWriter.cs, CheckCommit: the expected version must be the current one. An older version succeeds
+  // idempotently if the events that follow it have the same ids.
   append(stream: string, expected: Expected, events: readonly ProposedEvent[]): AppendOutcome {
     const existing = this.streams.get(stream) ?? [];
     const current = existing.length - 1;
     const wanted = expected === 'no-stream' ? -1 : expected;
     if (wanted === 'stream-exists' && current < 0) return { kind: 'wrong-expected-version', current };
     if (typeof wanted === 'number') {
-      const there = existing.slice(wanted + 1, wanted + 1 + events.length);
-      const same = there.length === events.length && there.every(({ id }, index) => id === events[index]?.id);
-      const last = there.at(-1);
+      const following = existing.slice(wanted + 1, wanted + 1 + events.length);
+      const same = following.length === events.length && following.every(({ id }, index) => id === events[index]?.id);
+      const last = following.at(-1);
       if (wanted < current && same && last) return { kind: 'appended', revision: last.revision, position: last.position };
       if (wanted !== current) return { kind: 'wrong-expected-version', current };
     }
-    // Services/Storage/StorageWriterService.cs, WritePrepares: every event of a write is a record of its own, one after the other, all flushed together.
+    // Services/Storage/StorageWriterService.cs, WritePrepares: the events of a write are consecutive records that are flushed together.
     for (const event of events) {
       const stored: StoredEvent = { ...event, stream, revision: existing.length, position: this.#end };
       this.#end += recordBytes + stream.length + event.data.length + event.metadata.length;
@@ -54,8 +54,8 @@ export class Store {
       this.all.push(stored);
     }
     this.streams.set(stream, existing);
-    // Services/RequestManager/Managers/RequestManagerBase.cs, CommitIndexed, and WriteEvents.cs: answered once it is indexed, with the position of the
-    // write's last record as both the commit and the prepare position.
+    // Services/RequestManager/Managers/RequestManagerBase.cs, CommitIndexed, and WriteEvents.cs: a write is acknowledged once it is
+    // indexed, with the position of its last record as both the commit and the prepare position.
     const last = existing.at(-1);
     for (const wake of this.#appended) wake();
     return { kind: 'appended', revision: existing.length - 1, position: last?.position ?? 0 };

@@ -11,41 +11,41 @@ import { systemClock } from '../../../src/platform/clock.ts';
 import { readConfig } from '../../../src/config/config.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { systemRandom } from '../../../src/platform/random.ts';
-import { makeFreshData } from '../fresh-data.ts';
+import { createFreshData } from '../fresh-data.ts';
 import { tempDir } from '../temp-dir.ts';
 import { eventually } from '../wait-for.ts';
 import { createLivedInLog } from './lived-in-log.ts';
 
-/** A data directory in which the people of `people.ts` have lived for a month, ready to start. Goes when the running test ends. */
+/** Creates a data directory with a month of activity by the users in `people.ts`. It is removed when the test ends. */
 export async function livedInData(name: string): Promise<string> {
-  return makeLivedInData(join(await tempDir(name), 'data'));
+  return createLivedInData(join(await tempDir(name), 'data'));
 }
 
-/** The same at `path`; whoever makes it removes it. */
-export async function makeLivedInData(path: string): Promise<string> {
+/** Like `livedInData`, but at `path`, which the caller must remove. */
+export async function createLivedInData(path: string): Promise<string> {
   await promisify(execFile)('cp', ['-Rp', await template(), path]);
   return path;
 }
 
-/** The first test that wants one makes it, for all processes of this run. The others copy it, which takes a fifth of a second. */
+/** The first test that needs the template builds it for all processes of the test run. Copying it then takes about 200 ms. */
 async function template(): Promise<string> {
-  const made = `${inject('postgresTemplate')}-lived-in`;
-  const making = `${made}.making`;
-  const isMine = await mkdir(making).then(
+  const path = `${inject('postgresTemplate')}-lived-in`;
+  const staging = `${path}.making`;
+  const isBuilder = await mkdir(staging).then(
     () => true,
     () => false,
   );
-  if (!isMine) await eventually(() => existsSync(made), 'the lived-in data directory is made', 60_000);
-  else if (!existsSync(made)) {
+  if (!isBuilder) await eventually(() => existsSync(path), 'the lived-in data directory has been created', 60_000);
+  else if (!existsSync(path)) {
     try {
-      await fill(await makeFreshData(join(making, 'data')));
-      await rename(join(making, 'data'), made);
+      await fill(await createFreshData(join(staging, 'data')));
+      await rename(join(staging, 'data'), path);
     } catch (error) {
-      await rm(making, { recursive: true });
+      await rm(staging, { recursive: true });
       throw error;
     }
   }
-  return made;
+  return path;
 }
 
 async function fill(data: string): Promise<void> {
@@ -54,7 +54,7 @@ async function fill(data: string): Promise<void> {
   const target = await openCopyTarget({ engine: 'lmdb', directory: data }, log, ports);
   await copyLog(log, target, { signal: new AbortController().signal, report: () => undefined });
   await target.close();
-  // The read models are made by a start, as everywhere.
+  // Start a node once to build the read models.
   const config = readConfig({ data, port: '0' }, {}, false);
   const { node, stop } = await runNode(config, config.roles, silentLogger);
   const { position } = (await node.log.tail())!;

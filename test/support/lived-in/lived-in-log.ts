@@ -10,12 +10,12 @@ import { createMetrics } from '../../../src/platform/metrics.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { createLocalTransport } from '../../../src/transport/local-transport.ts';
 import { fixedMembership } from '../fixed-membership.ts';
-import { liveForAMonth } from './history.ts';
+import { simulateMonth } from './history.ts';
 import { password } from './people.ts';
 import { decider } from '../../../src/network/commands.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 
-/** The log of a month in which the people of `people.ts` have lived, decided by real actors. Always the same, down to its ids. */
+/** Creates a log with a month of simulated activity, using real actors. The activity is deterministic, including the ids. */
 export async function createLivedInLog(): Promise<EventLog> {
   const random = seededRandom(1);
   let now = Date.UTC(2025, 4, 1);
@@ -33,14 +33,14 @@ export async function createLivedInLog(): Promise<EventLog> {
     space: 'lived-in',
   });
   const commands = createCommandClient({ decider, ...ports, transport, space: 'lived-in' });
-  await liveForAMonth({
+  await simulateMonth({
     namespace: log.namespace,
     random,
     clock,
     passwordHash: await hashPassword(password),
     async send(user, command) {
-      const { answer } = await commands.send(user, command);
-      if (answer.outcome !== 'accepted') throw new Error(`${JSON.stringify(command)}: ${JSON.stringify(answer)}`);
+      const { reply } = await commands.send(user, command);
+      if (reply.outcome !== 'accepted') throw new Error(`${JSON.stringify(command)}: ${JSON.stringify(reply)}`);
     },
   });
   await host.stop();

@@ -1,7 +1,7 @@
 import { gql } from '../graphql-client.ts';
 import { password } from './people.ts';
 
-/** A token of one of the people of `people.ts`. */
+/** Logs in as one of the users in `people.ts`, and returns the token. */
 export async function tokenOf(url: string, handle: string): Promise<string> {
   const document = 'mutation ($input: LoginInput!) { login(input: $input) { token userErrors { code } } }';
   const { login } = await gql(url, document, { input: { handle, password } });

@@ -4,20 +4,20 @@ import { placeOf } from '../../../src/events/position.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { readUserLists } from '../../../src/network/graph/relationships/user-lists.ts';
 import type { UserList } from '../../../src/network/graph/relationships/user-lists.ts';
-import type { Comparing } from './compare-rows.ts';
+import type { CompareContext } from './compare-rows.ts';
 import type { NetworkModel } from './network-model.ts';
 import type { ModelUser } from './model-rows.ts';
 import type { MarksModel } from './marks-model.ts';
 
-/** By user: the place where somebody came into a list. */
+/** Maps each user id to the log place at which the user joined the list. */
 type Listed = ReadonlyMap<string, string>;
 
 /**
- * Compares lists of people as some viewers see them, with the query of the gateway: whom they mute and block, who follows the next of them and whom that one
- * follows, and who likes and reposts that one's best liked post.
+ * Compares user lists with the model, using the gateway's query. For each viewer, it checks their own mutes and blocks, the next viewer's
+ * followers and followees, and the likes and reposts of that user's most liked post.
  */
 export async function compareLists(
-  { session, model, findings, report, signal }: Comparing,
+  { session, model, findings, report, signal }: CompareContext,
   marks: MarksModel,
   logId: LogId,
   viewers: readonly UserId[],
@@ -26,7 +26,7 @@ export async function compareLists(
   for (const [index, viewer] of viewers.entries()) {
     signal.throwIfAborted();
     const owner = model.users.get(viewers[(index + 1) % viewers.length]!)!;
-    const post = bestLiked(owner);
+    const post = mostLiked(owner);
     const lists: readonly (readonly [UserList, UserId | PostId, Listed | undefined])[] = [
       ['followers', owner.id, followers.get(owner.id)],
       ['following', owner.id, new Map([...owner.followees].map(([id, { place }]) => [id, place]))],
@@ -39,19 +39,22 @@ export async function compareLists(
             ['repostedBy', post, marks.rows.reposts.get(post)],
           ] as const)),
     ];
-    for (const [list, of, listed] of lists) {
+    for (const [list, subject, listed] of lists) {
       const range = { take: 'first', count: limits.pageSizeMax } as const;
-      const [page] = await readUserLists(session, logId, viewer, list, [of], range);
+      const [page] = await readUserLists(session, logId, viewer, list, [subject], range);
       const shown = page!.rows.map(({ user, position }) => `${user.id} ${placeOf(position)}`);
-      const expected = expectedPage(model, model.users.get(viewer)!, list, of, listed);
+      const expected = expectedPage(model, model.users.get(viewer)!, list, subject, listed);
       if (shown.join() !== expected.join())
-        findings.found('lists', `${list} of ${of}, as ${model.users.get(viewer)!.handle} sees it: ${shown.length} for ${expected.length}`);
+        findings.found(
+          'lists',
+          `${list} of ${subject}, as ${model.users.get(viewer)!.handle} sees it: ${shown.length} for ${expected.length}`,
+        );
     }
-    report({ phase: 'lists of people', done: index + 1, total: viewers.length, unit: 'users' });
+    report({ phase: 'user lists', done: index + 1, total: viewers.length, unit: 'users' });
   }
 }
 
-/** The last who came, first. */
+/** Most recently added first. */
 function expectedPage(
   { users }: NetworkModel,
   viewer: ModelUser,
@@ -74,7 +77,7 @@ function followersOf({ users }: NetworkModel, owners: ReadonlySet<UserId>): Read
   return found;
 }
 
-function bestLiked({ posts }: ModelUser): PostId | undefined {
+function mostLiked({ posts }: ModelUser): PostId | undefined {
   let best: { readonly id: PostId; readonly likes: ReadonlySet<UserId> } | undefined;
   for (const post of posts.values()) if (best === undefined || post.likes.size > best.likes.size) best = post;
   return best?.id;

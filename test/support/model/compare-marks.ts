@@ -1,14 +1,14 @@
-import type { Comparing } from './compare-rows.ts';
+import type { CompareContext } from './compare-rows.ts';
 import { rowsOf } from './compare-rows.ts';
 import { markTables } from './marks-model.ts';
 import type { MarksModel, MarkTable } from './marks-model.ts';
 
 /** Compares likes, reposts, bookmarks, hashtags, blocks and mutes with the model, row by row. */
-export async function compareMarks(comparing: Comparing, marks: MarksModel): Promise<void> {
+export async function compareMarks(comparing: CompareContext, marks: MarksModel): Promise<void> {
   for (const table of Object.keys(markTables) as MarkTable[]) await compareTable(comparing, marks, table);
 }
 
-async function compareTable({ session, findings, report, signal }: Comparing, marks: MarksModel, table: MarkTable): Promise<void> {
+async function compareTable({ session, findings, report, signal }: CompareContext, marks: MarksModel, table: MarkTable): Promise<void> {
   const [one, other] = markTables[table];
   const expected = marks.rows[table];
   const total = [...expected.values()].reduce((sum, { size }) => sum + size, 0);
@@ -17,10 +17,10 @@ async function compareTable({ session, findings, report, signal }: Comparing, ma
   for await (const row of rowsOf<Readonly<Record<string, string>>, string>(session, table, `${one}, ${other}, place`, key, signal)) {
     const [a, b] = [row[one]!, row[other]!];
     const place = expected.get(a)?.get(b);
-    // A tag is a text of users.
-    const what = `${table} of ${a}${table === 'hashtags' ? '' : ` and ${b}`}`;
-    if (place === undefined) findings.found('marks', `${what}: unexpected, the log has none`);
-    else if (place !== row['place']) findings.found('marks', `${what}: since another place`);
+    // Hashtags are user content, so they are left out of messages.
+    const label = `${table} of ${a}${table === 'hashtags' ? '' : ` and ${b}`}`;
+    if (place === undefined) findings.found('marks', `${label}: unexpected, the log has none`);
+    else if (place !== row['place']) findings.found('marks', `${label}: the position differs`);
     seen.add(`${a} ${b}`);
     if (seen.size % 1_000 === 0) report({ phase: table, done: seen.size, total, unit: table });
   }

@@ -2,13 +2,13 @@ import type { LogId, UserId } from '../../../src/events/ids.ts';
 import { placeOf } from '../../../src/events/position.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { readNotifications } from '../../../src/network/feeds/notifications/queries.ts';
-import type { Comparing } from './compare-rows.ts';
+import type { CompareContext } from './compare-rows.ts';
 import type { NetworkModel } from './network-model.ts';
 import type { MarksModel, Told } from './marks-model.ts';
 
-/** Compares the newest notifications of some users with the model. It reads them with the query of the gateway. */
+/** Compares the newest notifications of some users with the model, using the gateway's query. */
 export async function compareNotifications(
-  { session, model, findings, report, signal }: Comparing,
+  { session, model, findings, report, signal }: CompareContext,
   marks: MarksModel,
   logId: LogId,
   recipients: readonly UserId[],
@@ -16,15 +16,17 @@ export async function compareNotifications(
   let entries = 0;
   for (const [index, recipient] of recipients.entries()) {
     signal.throwIfAborted();
-    const expected = new Set(newest([...marks.toldTo(recipient)].filter((told) => holds(model, recipient, told))).map(nameOf));
+    const expected = new Set(
+      newest([...marks.toldTo(recipient)].filter((notification) => isVisible(model, recipient, notification))).map(nameOf),
+    );
     const { rows } = await readNotifications(session, logId, recipient, { take: 'first', count: limits.pageSizeMax });
-    const whose = `notifications of ${model.users.get(recipient)!.handle}`;
+    const label = `notifications of ${model.users.get(recipient)!.handle}`;
     for (const { kind, actor, postId, position } of rows) {
-      const waits = kind === 'FOLLOW_REQUEST' && model.users.get(recipient)!.requests?.has(actor.id);
-      const name = nameOf({ kind: waits ? 'FOLLOW' : kind, actor: actor.id, postId, place: placeOf(position).toString() });
-      if (!expected.delete(name)) findings.found('notifications', `${whose}: ${name}: unexpected or duplicated`);
+      const isPending = kind === 'FOLLOW_REQUEST' && model.users.get(recipient)!.requests?.has(actor.id);
+      const name = nameOf({ kind: isPending ? 'FOLLOW' : kind, actor: actor.id, postId, place: placeOf(position).toString() });
+      if (!expected.delete(name)) findings.found('notifications', `${label}: ${name}: unexpected or duplicated`);
     }
-    for (const name of expected) findings.found('notifications', `${whose}: ${name}: missing`);
+    for (const name of expected) findings.found('notifications', `${label}: ${name}: missing`);
     entries += rows.length;
     report({ phase: 'notifications', done: index + 1, total: recipients.length, unit: 'users' });
   }
@@ -35,12 +37,12 @@ function nameOf({ kind, actor, postId, place }: Told): string {
   return `${kind} by ${actor}${postId === null ? '' : ` of ${postId}`} at ${place}`;
 }
 
-function newest(told: readonly Told[]): readonly Told[] {
-  return told.toSorted((a, b) => (BigInt(a.place) < BigInt(b.place) ? 1 : -1)).slice(0, limits.pageSizeMax);
+function newest(all: readonly Told[]): readonly Told[] {
+  return all.toSorted((a, b) => (BigInt(a.place) < BigInt(b.place) ? 1 : -1)).slice(0, limits.pageSizeMax);
 }
 
-/** Has nothing undone it, and is its actor there, and nobody whom a block or a mute hides? */
-function holds({ users, posts }: NetworkModel, recipient: UserId, { kind, actor, postId }: Told): boolean {
+/** A notification is visible if its action has not been undone, and its actor is active and is not blocked or muted. */
+function isVisible({ users, posts }: NetworkModel, recipient: UserId, { kind, actor, postId }: Told): boolean {
   const { blocked, blockedBy, muted } = users.get(recipient)!;
   if (blocked.has(actor) || blockedBy.has(actor) || muted.has(actor)) return false;
   if (users.get(actor)!.standing !== 'there') return false;

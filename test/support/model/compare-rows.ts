@@ -10,16 +10,15 @@ import type { ModelUser } from './model-rows.ts';
 
 // Compares the tables of the network with the model, row by row, in the order of their keys.
 
-/** Rows that are read with one statement. */
 const rowsPerStatement = 5_000;
 
-export interface Comparing extends JobContext {
+export interface CompareContext extends JobContext {
   readonly session: Session;
   readonly model: NetworkModel;
   readonly findings: Findings;
 }
 
-export async function compareUsers({ session, model, findings, report, signal }: Comparing): Promise<void> {
+export async function compareUsers({ session, model, findings, report, signal }: CompareContext): Promise<void> {
   const unseen = new Set(model.users.keys());
   let done = 0;
   const columns = 'id, place, created_at, post_count, follower_count, following_count, handle, name, bio, password_hash';
@@ -37,20 +36,20 @@ export async function compareUsers({ session, model, findings, report, signal }:
 }
 
 function compareUser(user: ModelUser, row: UserColumns, findings: Findings): void {
-  const who = `${user.handle} (${user.id})`;
-  if (row.handle !== user.handle) findings.found('users', `${who}: the handle is another one`);
+  const label = `${user.handle} (${user.id})`;
+  if (row.handle !== user.handle) findings.found('users', `${label}: the handle differs`);
   else if (row.place !== user.place || Number(row.created_at) !== user.createdAt)
-    findings.found('users', `${who}: registered at another place or time`);
-  else if (!isDeepStrictEqual(digestsOf(row), user.texts)) findings.found('users', `${who}: name, bio or password is another one`);
+    findings.found('users', `${label}: the position or time of registration differs`);
+  else if (!isDeepStrictEqual(digestsOf(row), user.texts)) findings.found('users', `${label}: the name, bio or password differs`);
   const counts = { posts: user.posts.size, followers: user.followers, following: user.followees.size };
   const shown = { posts: row.post_count, followers: row.follower_count, following: row.following_count };
   for (const [what, count] of Object.entries(counts)) {
-    const says = shown[what as keyof typeof counts];
-    if (Number(says) !== count) findings.found('counts', `${who}: ${says} ${what}, and the log has ${count}`);
+    const actual = shown[what as keyof typeof counts];
+    if (Number(actual) !== count) findings.found('counts', `${label}: ${actual} ${what}, but the log has ${count}`);
   }
 }
 
-export async function compareFollows({ session, model, findings, report, signal }: Comparing): Promise<void> {
+export async function compareFollows({ session, model, findings, report, signal }: CompareContext): Promise<void> {
   const unseen = new Set(model.users.keys());
   let follower: UserId | undefined;
   let followees = new Set<UserId>();
@@ -78,7 +77,7 @@ export async function compareFollows({ session, model, findings, report, signal 
     if (followees.has(row.followee)) findings.found('follows', `${what}: twice`);
     else if (expected === undefined) findings.found('follows', `${what}: unexpected, the log has no such follow`);
     else if (expected.place !== row.place || expected.time !== Number(row.followed_at))
-      findings.found('follows', `${what}: since another place or time`);
+      findings.found('follows', `${what}: the position or time differs`);
     if (expected !== undefined) followees.add(row.followee);
   }
   finish(follower);
@@ -88,7 +87,7 @@ export async function compareFollows({ session, model, findings, report, signal 
   findings.checked('read models', { follows: done });
 }
 
-export async function comparePosts({ session, model, findings, report, signal }: Comparing): Promise<void> {
+export async function comparePosts({ session, model, findings, report, signal }: CompareContext): Promise<void> {
   const unseen = new Set(model.posts.keys());
   let done = 0;
   const columns = 'id, author_id, place, created_at, in_reply_to, text, reply_count, repost_count, like_count';
@@ -98,13 +97,13 @@ export async function comparePosts({ session, model, findings, report, signal }:
     const post = model.posts.get(row.id);
     if (post === undefined) findings.found('posts', `${row.id}: unexpected, the log has no such post`);
     else if (!unseen.delete(row.id)) findings.found('posts', `${row.id}: twice`);
-    else if (post.author !== row.author_id) findings.found('posts', `${row.id}: is said to be by ${row.author_id}, not by ${post.author}`);
+    else if (post.author !== row.author_id) findings.found('posts', `${row.id}: the author is ${row.author_id} instead of ${post.author}`);
     else if (post.place !== row.place || post.createdAt !== Number(row.created_at))
-      findings.found('posts', `${row.id}: created at another place or time`);
+      findings.found('posts', `${row.id}: the position or time of creation differs`);
     else if (post.inReplyTo !== row.in_reply_to || post.text !== digestOf(row.text))
-      findings.found('posts', `${row.id}: the text, or what it answers, is another one`);
+      findings.found('posts', `${row.id}: the text or the parent post differs`);
     else if ([row.reply_count, row.repost_count, row.like_count].join() !== [post.replies, post.reposters.size, post.likes.size].join())
-      findings.found('counts', `post ${row.id}: the log has other counts of answers, reposts or likes`);
+      findings.found('counts', `post ${row.id}: the reply, repost or like count differs from the log`);
   }
   report({ phase: 'posts', done, total: done, unit: 'posts' });
   for (const id of unseen) findings.found('posts', `${id} by ${model.posts.get(id)!.author}: missing`);

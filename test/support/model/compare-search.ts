@@ -5,33 +5,33 @@ import { partsOfName, wordsOfUser } from '../../../src/network/feeds/search/tabl
 import { authorWord } from '../../../src/network/feeds/search/terms.ts';
 import { textArray } from '../../../src/projections/postgres/database.ts';
 import { wordsOf } from '../../../src/text/search-words.ts';
-import type { Comparing } from './compare-rows.ts';
+import type { CompareContext } from './compare-rows.ts';
 import { rowsOf } from './compare-rows.ts';
 
-/** Words of posts, and as many of people, whose finds are counted. */
+/** The number of sampled words, for posts and for users. */
 const wordsCounted = 100;
 
-/** Counts who has a word, in texts that were compared with the log before, and what the index finds by it. */
-export async function compareSearch({ session, findings, signal }: Comparing): Promise<void> {
-  const ofPosts = createWordSample();
+/** Compares the search index's hit counts with word counts from the texts, which have already been checked against the log. */
+export async function compareSearch({ session, findings, signal }: CompareContext): Promise<void> {
+  const postWords = createWordSample();
   const postColumns = 'id, author_id, text, content_warning, unlisted';
   for await (const row of rowsOf<PostTexts, 'id'>(session, 'posts', postColumns, ['id'], signal))
-    if (!row.unlisted) ofPosts.add([authorWord(row.author_id), ...wordsOf(`${row.content_warning ?? ''} ${row.text}`)]);
-  const ofPeople = createWordSample();
+    if (!row.unlisted) postWords.add([authorWord(row.author_id), ...wordsOf(`${row.content_warning ?? ''} ${row.text}`)]);
+  const userWords = createWordSample();
   for await (const { handle, name } of rowsOf<UserTexts, 'id'>(session, 'users', 'id, handle, name', ['id'], signal))
     // A deleted account has no name any more.
-    if (name !== '') ofPeople.add(new Set([...partsOfName(handle), ...partsOfName(name)]));
+    if (name !== '') userWords.add(new Set([...partsOfName(handle), ...partsOfName(name)]));
 
   const compare = async (what: string, { counts }: WordSample, found: string) => {
     for (const [word, count] of counts) {
       const [row] = await session.query<{ count: string }>({ text: `select count(*) from ${found}`, values: [textArray([word])] });
-      // A word is a text of users.
-      if (Number(row!.count) !== count) findings.found('search', `${what}: a word finds ${row!.count}, and ${count} have it`);
+      // The word is user content, so it is left out of the message.
+      if (Number(row!.count) !== count) findings.found('search', `${what}: a word has ${row!.count} hits instead of ${count}`);
     }
   };
-  await compare('posts', ofPosts, 'network5.post_words where words @> $1::text[]');
-  await compare('people', ofPeople, `network5.user_words where ${wordsOfUser} @@ array_to_tsvector($1::text[])::text::tsquery`);
-  findings.checked('read models', { 'words searched': ofPosts.counts.size + ofPeople.counts.size });
+  await compare('posts', postWords, 'network5.post_words where words @> $1::text[]');
+  await compare('people', userWords, `network5.user_words where ${wordsOfUser} @@ array_to_tsvector($1::text[])::text::tsquery`);
+  findings.checked('read models', { 'words searched': postWords.counts.size + userWords.counts.size });
 }
 
 interface WordSample {
@@ -40,7 +40,10 @@ interface WordSample {
   add(words: Iterable<string>): void;
 }
 
-/** Counts the words with the lowest checksums. Each of them is counted from its first time on, since the bound only falls. */
+/**
+ * Samples the words with the lowest checksums. The threshold only decreases, so each sampled word has been counted since its first
+ * occurrence.
+ */
 function createWordSample(): WordSample {
   const counts = new Map<string, number>();
   let bound = Infinity;

@@ -5,15 +5,15 @@ import type { Position } from '../../../src/events/position.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { readHomeTimeline } from '../../../src/network/feeds/timelines/home.ts';
 import type { PostRow } from '../../../src/network/model/post-row.ts';
-import type { Comparing } from './compare-rows.ts';
+import type { CompareContext } from './compare-rows.ts';
 import type { NetworkModel } from './network-model.ts';
 import type { ModelPost, ModelUser, When } from './model-rows.ts';
 
-interface Timelines extends Comparing {
+interface Timelines extends CompareContext {
   readonly logId: LogId;
 }
 
-/** Compares the newest entries of home timelines with the model. It reads them in pages, with the query of the gateway. */
+/** Compares the newest entries of home timelines with the model, using the gateway's paginated query. */
 export async function compareTimelines(comparing: Timelines, viewers: readonly UserId[]): Promise<void> {
   const { model, findings, report, signal } = comparing;
   let entries = 0;
@@ -36,7 +36,7 @@ async function compareTimeline(comparing: Timelines, viewer: UserId): Promise<nu
     const place = placeOf(position).toString();
     const what = `timeline of ${model.users.get(viewer)!.handle}: post ${id} by ${author.handle}`;
     if (seen.has(place)) findings.found('entriesDoubled', what);
-    else if (!missing.delete(place)) findings.found('entriesForeign', `${what}, ${whyForeign(model, id, author.id)}`);
+    else if (!missing.delete(place)) findings.found('entriesForeign', `${what}, ${explainUnexpected(model, id, author.id)}`);
     if (before !== undefined && comparePositions(position, before) > 0) findings.found('entriesUnordered', what);
     seen.add(place);
     before = position;
@@ -52,7 +52,7 @@ interface Expected {
   readonly what: 'post' | 'repost of';
 }
 
-/** The newest entries by their place, by the rules of the home timeline. */
+/** Returns the newest entries that the home timeline should contain, keyed by place. */
 function expectedEntries({ users, posts }: NetworkModel, viewer: ModelUser): Map<string, Expected> {
   const known = [viewer, ...[...viewer.followees.keys()].flatMap((followee) => users.get(followee) ?? [])];
   const owners = known.filter(({ standing }) => standing === 'there');
@@ -75,7 +75,7 @@ function expectedEntries({ users, posts }: NetworkModel, viewer: ModelUser): Map
   return new Map(all.slice(0, limits.verifyEntriesPerUserMax).map((expected) => [expected.place, expected]));
 }
 
-/** The last of those that fulfil the condition, as many as are compared. */
+/** Returns the newest matching items, up to the comparison limit. */
 function newest<Item>(items: readonly Item[], shows: (item: Item) => boolean): Item[] {
   const found: Item[] = [];
   for (let at = items.length - 1; at >= 0 && found.length < limits.verifyEntriesPerUserMax; at -= 1)
@@ -85,21 +85,22 @@ function newest<Item>(items: readonly Item[], shows: (item: Item) => boolean): I
 
 function showsPost(post: ModelPost, viewer: ModelUser): boolean {
   if (post.author === viewer.id) return true;
-  const answered = post.parentAuthor;
-  const toStranger = answered !== null && answered !== post.author && answered !== viewer.id && !viewer.followees.has(answered);
-  return !toStranger && showsPeople([post.author, answered, ...post.mentioned], viewer);
+  const parentAuthor = post.parentAuthor;
+  const toStranger =
+    parentAuthor !== null && parentAuthor !== post.author && parentAuthor !== viewer.id && !viewer.followees.has(parentAuthor);
+  return !toStranger && showsUsers([post.author, parentAuthor, ...post.mentioned], viewer);
 }
 
 function showsRepost(post: ModelPost, reposter: UserId, { time }: When, viewer: ModelUser): boolean {
   const others = post.author === viewer.id ? [] : [post.author, post.parentAuthor, ...post.mentioned];
-  if (!showsPeople([reposter, ...others], viewer)) return false;
+  if (!showsUsers([reposter, ...others], viewer)) return false;
   const isKnown = post.author === viewer.id || viewer.followees.has(post.author);
   const wasSeen = isKnown && showsPost(post, viewer) && time - post.createdAt < 24 * 3_600_000;
   return !wasSeen;
 }
 
-function showsPeople(people: readonly (UserId | null)[], { blocked, blockedBy, muted }: ModelUser): boolean {
-  return !people.some((id) => id !== null && (blocked.has(id) || blockedBy.has(id) || muted.has(id)));
+function showsUsers(userIds: readonly (UserId | null)[], { blocked, blockedBy, muted }: ModelUser): boolean {
+  return !userIds.some((id) => id !== null && (blocked.has(id) || blockedBy.has(id) || muted.has(id)));
 }
 
 async function* entriesOf({ session, logId }: Timelines, viewer: UserId): AsyncGenerator<PostRow> {
@@ -115,8 +116,8 @@ async function* entriesOf({ session, logId }: Timelines, viewer: UserId): AsyncG
   }
 }
 
-function whyForeign({ posts }: NetworkModel, id: PostId, author: UserId): string {
+function explainUnexpected({ posts }: NetworkModel, id: PostId, author: UserId): string {
   const post = posts.get(id);
-  if (post === undefined) return 'which is gone or never was';
-  return post.author === author ? 'whom the user does not follow' : 'which is by somebody else';
+  if (post === undefined) return 'which was deleted or never existed';
+  return post.author === author ? 'whom the user does not follow' : 'which has a different author';
 }

@@ -48,8 +48,8 @@ async function expireDue(ports: Ports, signal: AbortSignal): Promise<number> {
 async function convertWordGroups({ database, commands }: Ports, owner: UserId): Promise<void> {
   let remaining = await listFilters(database, owner);
   for (const group of remaining.filter(({ storedAs }) => storedAs === 'word group')) {
-    const { answer } = await commands.send(owner, conversionOf(group, remaining));
-    if (answer.outcome === 'accepted') remaining = remaining.filter((each) => each !== group);
-    else if (answer.outcome !== 'rejected') throw new Error(`a filter could not be converted: ${answer.outcome}`);
+    const { reply } = await commands.send(owner, conversionOf(group, remaining));
+    if (reply.outcome === 'accepted') remaining = remaining.filter((each) => each !== group);
+    else if (reply.outcome !== 'rejected') throw new Error(`a filter could not be converted: ${reply.outcome}`);
   }
 }

@@ -22,7 +22,7 @@ async function endExpiredMeasures(services: Services, signal: AbortSignal): Prom
   });
   for (const { user, decisionId } of due) {
     if (signal.aborted) return;
-    const { answer } = await commands.send(user, { type: 'EndMeasures', decisionId });
-    if (answer.outcome === 'accepted' && !answer.repeated) await notifyUser(services, user, { kind: 'ENDED' });
+    const { reply } = await commands.send(user, { type: 'EndMeasures', decisionId });
+    if (reply.outcome === 'accepted' && !reply.repeated) await notifyUser(services, user, { kind: 'ENDED' });
   }
 }

@@ -7,7 +7,7 @@ import type { UserId } from '../../../../src/events/ids.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
 import { newPostId } from '../../../../src/network/model/post-id.ts';
 import type { PostId } from '../../../../src/network/model/post-id.ts';
-import { gql, gqlAnswer, register } from '../../../support/graphql-client.ts';
+import { gql, gqlResponse, register } from '../../../support/graphql-client.ts';
 import { subscribeLive } from '../../../support/live-entries.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
@@ -69,7 +69,7 @@ test('a user who is quoted in a reply remains a participant of the thread', asyn
 
 test('nested thread queries are rejected as too complex', async () => {
   const query = '{ post(id: "x") { linesBelow(first: 500) { post { linesAbove { post { text } } } } } }';
-  expect((await gqlAnswer(system.urls[0], query)).errors).toMatchObject([{ extensions: { code: 'QUERY_TOO_COMPLEX' } }]);
+  expect((await gqlResponse(system.urls[0], query)).errors).toMatchObject([{ extensions: { code: 'QUERY_TOO_COMPLEX' } }]);
 });
 
 test('participants are notified about replies until they are excluded or leave the thread', async () => {

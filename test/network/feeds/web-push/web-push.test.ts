@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { systemClock } from '../../../../src/platform/clock.ts';
 import { placeText } from '../../../../src/events/position.ts';
 import { createPushSender, generateKeys } from '../../../../src/network/feeds/web-push/send.ts';
-import { gql, gqlAnswer, register } from '../../../support/graphql-client.ts';
+import { gql, gqlResponse, register } from '../../../support/graphql-client.ts';
 import { startPushService } from '../../../support/push-service.ts';
 import type { Device, PushService } from '../../../support/push-service.ts';
 import { eventually } from '../../../support/wait-for.ts';
@@ -144,7 +144,7 @@ describe.concurrent('Web Push', () => {
     const token = await signUp('p_lu');
     const good = { ...service.newDevice('').subscription, mentions: true, answers: true };
     const codeOf = async (bad: object, as?: string) =>
-      (await gqlAnswer(system.urls[0], subscribeMutation, { input: { ...good, ...bad } }, as)).errors?.[0]?.extensions?.code;
+      (await gqlResponse(system.urls[0], subscribeMutation, { input: { ...good, ...bad } }, as)).errors?.[0]?.extensions?.code;
     for (const bad of [{ endpoint: system.urls[1] }, { endpoint: '\0' }, { auth: 'short' }, { p256dh: `B${'A'.repeat(86)}` }]) {
       expect(await codeOf(bad, token)).toBe('BAD_USER_INPUT');
     }

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
-import { gqlAnswer } from '../../../support/graphql-client.ts';
+import { gqlResponse } from '../../../support/graphql-client.ts';
 import { newApp } from '../../../support/oauth-app.ts';
 import { startSmtpServer } from '../../../support/smtp-server.ts';
 import type { SmtpServer } from '../../../support/smtp-server.ts';
@@ -86,7 +86,7 @@ test('sign-up sends no email once the client’s IP address is over its limit, a
 describe('unfinished anonymous logins', () => {
   test('cannot be multiplied with aliases', async () => {
     await sql('delete from starling.challenges');
-    await gqlAnswer(url(), `mutation { ${Array.from({ length: 30 }, (_, n) => `a${n}: beginPasskeyLogin { options }`).join(' ')} }`);
+    await gqlResponse(url(), `mutation { ${Array.from({ length: 30 }, (_, n) => `a${n}: beginPasskeyLogin { options }`).join(' ')} }`);
     expect((await sql('select from starling.challenges')).length).toBe(2);
   });
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { limits } from '../../../../src/config/limits.ts';
-import { gql, gqlAnswer, register } from '../../../support/graphql-client.ts';
+import { gql, gqlResponse, register } from '../../../support/graphql-client.ts';
 import { allowing, askAsApp, newApp } from '../../../support/oauth-app.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
@@ -82,14 +82,14 @@ test('an invalid app registration or authorization request gets an error that na
   const app = await newApp(url, 'read');
   const mistakes = { client_id: '\0', redirect_uri: 'icecubesapp:///', scope: 'write', response_type: 'token', code_challenge: verifier };
   for (const [name, value] of Object.entries(mistakes)) {
-    const { errors } = await gqlAnswer(url, allowing, { query: app.query({ [name]: value }) }, ada);
+    const { errors } = await gqlResponse(url, allowing, { query: app.query({ [name]: value }) }, ada);
     expect(errors?.[0]?.message).toContain(name === 'client_id' ? 'not registered' : name);
   }
 });
 
 test('an app token is rejected by GraphQL, REST, exports and uploads', async () => {
   const token = await (await newApp(url)).logIn(ada);
-  expect((await gqlAnswer(url, '{ viewer { id } }', {}, token)).errors[0]?.extensions?.code).toBe('FORBIDDEN');
+  expect((await gqlResponse(url, '{ viewer { id } }', {}, token)).errors[0]?.extensions?.code).toBe('FORBIDDEN');
   const headers = { authorization: `Bearer ${token}` };
   expect((await fetch(`${url}/export`, { headers })).status).toBe(403);
   expect((await fetch(`${url}/rest/session`, { method: 'DELETE', headers })).status).toBe(403);

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { silentLogger } from '../../../../src/platform/logger.ts';
-import { makeFreshData } from '../../../support/fresh-data.ts';
+import { createFreshData } from '../../../support/fresh-data.ts';
 import { makeTempDir } from '../../../support/temp-dir.ts';
 import type { TempDir } from '../../../support/temp-dir.ts';
 import { startSmtpServer } from '../../../support/smtp-server.ts';
@@ -23,7 +23,7 @@ async function restart(operators?: string): Promise<void> {
 
 beforeAll(async () => {
   [folder, smtp] = await Promise.all([makeTempDir('revoked'), startSmtpServer()]);
-  await makeFreshData(join(folder.path, 'data'));
+  await createFreshData(join(folder.path, 'data'));
   await restart('boss,deputy');
   boss = await createUser('boss');
 });

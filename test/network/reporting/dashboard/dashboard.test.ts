@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
-import { gql, gqlAnswer, register } from '../../../support/graphql-client.ts';
+import { gql, gqlResponse, register } from '../../../support/graphql-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 
 let system: WholeSystem;
@@ -31,10 +31,10 @@ test('an operator’s handle cannot be claimed by signing up', () => {
 test('only operators can see the operations dashboard', async () => {
   const query = '{ machineRoom { at } }';
   for (const token of [undefined, tokens.ada]) {
-    const { errors } = await gqlAnswer(url, query, {}, token);
+    const { errors } = await gqlResponse(url, query, {}, token);
     expect(errors?.[0]?.extensions?.['code']).toBe('FORBIDDEN');
   }
-  expect((await gqlAnswer(url, query, {}, tokens.olga)).errors).toEqual([]);
+  expect((await gqlResponse(url, query, {}, tokens.olga)).errors).toEqual([]);
 });
 
 test('the dashboard shows the node’s process and shards, and the state of the projections', async () => {

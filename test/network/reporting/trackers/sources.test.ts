@@ -187,7 +187,7 @@ test('follows a Mastodon server to its streaming host, without sending the token
   await eventually(() => stream.listeners() === 1, 'the worker has connected');
   stream.post('1', 'moth');
   expect((await first).value.messages).toMatchObject([{ text: 'moth' }]);
-  expect([front.asked, stream.asked]).toEqual([['Bearer secret'], [undefined]]);
+  expect([front.authorizations, stream.authorizations]).toEqual([['Bearer secret'], [undefined]]);
   ending.abort();
   await batches.return!();
   await Promise.all([front.close(), stream.close()]);
