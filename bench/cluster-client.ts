@@ -54,7 +54,7 @@ async function runConcurrently(count: number, limit: number, work: (index: numbe
 
 async function post(user: number): Promise<string> {
   const { commands, users, newPostId } = connection();
-  const { answer } = await commands.send(users[user % users.length]!, { type: 'CreatePost', postId: newPostId(), text });
+  const { reply: answer } = await commands.send(users[user % users.length]!, { type: 'CreatePost', postId: newPostId(), text });
   return answer.outcome;
 }
 
@@ -111,7 +111,7 @@ const handlers = {
     await runConcurrently(count, 64, async (index) => {
       const handle = parseHandle(`bench_${index}`)!;
       const userId = userIdOf(handle, log.namespace);
-      const { answer } = await commands.send(userId, { type: 'RegisterUser', handle, name: handle, passwordHash: '!' });
+      const { reply: answer } = await commands.send(userId, { type: 'RegisterUser', handle, name: handle, passwordHash: '!' });
       if (answer.outcome !== 'accepted') throw new Error(`register: ${answer.outcome}`);
       users[index] = userId;
     });

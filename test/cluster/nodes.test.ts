@@ -109,7 +109,7 @@ test('routes every command to its shard owner while nodes join and leave', { tim
     Array.from({ length: 8 }, async () => {
       while (running) {
         const name = `u${sent++}`;
-        outcomes.push((await first.commands.send(userOf(name), registerCommand(name))).answer.outcome);
+        outcomes.push((await first.commands.send(userOf(name), registerCommand(name))).reply.outcome);
       }
     }),
   );
@@ -148,17 +148,17 @@ test('uses new events and commands only once every node supports them', { timeou
   const name = nameOn(newer);
   const unfollow: Command = { type: 'UnfollowUser', followeeId: userOf('somebody') };
   const { commands } = newer;
-  expect((await commands.send(userOf(name), registerCommand(name))).answer).toMatchObject({ outcome: 'accepted' });
-  expect((await commands.send(userOf(name), { type: 'FollowUser', followeeId: userOf('somebody') })).answer).toMatchObject({
+  expect((await commands.send(userOf(name), registerCommand(name))).reply).toMatchObject({ outcome: 'accepted' });
+  expect((await commands.send(userOf(name), { type: 'FollowUser', followeeId: userOf('somebody') })).reply).toMatchObject({
     outcome: 'accepted',
   });
-  expect((await commands.send(userOf(name), unfollow)).answer).toEqual({ outcome: 'unavailable', reason: 'upgrade-in-progress' });
+  expect((await commands.send(userOf(name), unfollow)).reply).toEqual({ outcome: 'unavailable', reason: 'upgrade-in-progress' });
   expect(await log.head(userStreamOf(userOf(name)))).toMatchObject({ version: 1 });
   const postId = newPostId(systemClock, systemRandom);
   const post: Command = { type: 'CreatePost', postId, text: 'old and new' };
   const deletePost: Command = { type: 'DeletePost', postId, authorId: userOf(name) };
-  expect((await commands.send(userOf(name), post)).answer).toMatchObject({ outcome: 'accepted' });
-  expect((await commands.send(userOf(name), deletePost)).answer).toEqual({ outcome: 'unavailable', reason: 'upgrade-in-progress' });
+  expect((await commands.send(userOf(name), post)).reply).toMatchObject({ outcome: 'accepted' });
+  expect((await commands.send(userOf(name), deletePost)).reply).toEqual({ outcome: 'unavailable', reason: 'upgrade-in-progress' });
   expect(await log.head(userStreamOf(userOf(name)))).toMatchObject({ version: 2 });
 
   await old.stop();
@@ -168,8 +168,8 @@ test('uses new events and commands only once every node supports them', { timeou
     'all nodes understand the new event',
     limits.memberSilentMs * 10,
   );
-  expect((await commands.send(userOf(name), unfollow)).answer).toMatchObject({ outcome: 'accepted' });
-  expect((await commands.send(userOf(name), deletePost)).answer).toMatchObject({ outcome: 'accepted' });
+  expect((await commands.send(userOf(name), unfollow)).reply).toMatchObject({ outcome: 'accepted' });
+  expect((await commands.send(userOf(name), deletePost)).reply).toMatchObject({ outcome: 'accepted' });
   expect(await log.head(userStreamOf(userOf(name)))).toMatchObject({ version: 4 });
 });
 

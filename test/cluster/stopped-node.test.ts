@@ -70,7 +70,7 @@ test('an actor node that was frozen during a failover never replies from stale s
     .filter(({ id }) => owner(id) === stopped) as [User, User];
   const bob = userIdOf(parseHandle('bob')!, log.namespace);
   const send = async ({ id }: User, command: Command) => {
-    const { answer } = await commands.send(id, command);
+    const { reply: answer } = await commands.send(id, command);
     if (answer.outcome !== 'accepted') throw new Error(`${command.type}: ${answer.outcome}`);
     return answer.position.commit;
   };

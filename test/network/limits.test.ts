@@ -137,7 +137,7 @@ describe('a text', () => {
   async function registerQuickly(handle: string): Promise<void> {
     const { commands, namespace } = system.services;
     const command = { type: 'RegisterUser', handle: handle as Handle, name: handle, passwordHash: '-' } as const;
-    expect((await commands.send(userIdOf(handle as Handle, namespace), command)).answer.outcome).toBe('accepted');
+    expect((await commands.send(userIdOf(handle as Handle, namespace), command)).reply.outcome).toBe('accepted');
   }
 });
 

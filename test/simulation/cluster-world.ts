@@ -125,7 +125,7 @@ export async function simulateCluster(seed: number, mutant?: Mutant): Promise<re
     const length = () => lengths.get(userStreamOf(userId)) ?? 0;
     const commitsBefore = length();
     const gateway = pick(entrances);
-    const { answer, commandId } = await gateway.commands.send(userId, command, chosen === undefined ? {} : { commandId: chosen });
+    const { reply: answer, commandId } = await gateway.commands.send(userId, command, chosen === undefined ? {} : { commandId: chosen });
     const seen = { userId, commandId, clientChose: chosen !== undefined, command, commitsBefore, commitsAfter: length(), answer };
     sent.push(seen);
     return seen;

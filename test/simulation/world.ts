@@ -111,7 +111,7 @@ export async function simulate(seed: number, mutant?: LogMutant): Promise<readon
   async function send(client: CommandClient, userId: UserId, command: Command, chosen: CommandId | undefined): Promise<Sent> {
     const length = () => lengths.get(userStreamOf(userId)) ?? 0;
     const commitsBefore = length();
-    const { answer, commandId } = await client.send(userId, command, chosen === undefined ? {} : { commandId: chosen });
+    const { reply: answer, commandId } = await client.send(userId, command, chosen === undefined ? {} : { commandId: chosen });
     const seen = { userId, commandId, clientChose: chosen !== undefined, command, commitsBefore, commitsAfter: length(), answer };
     sent.push(seen);
     return seen;

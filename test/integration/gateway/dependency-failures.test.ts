@@ -21,7 +21,7 @@ beforeAll(async () => {
       ...real,
       send: async (...args) => {
         const sent = await real.send(...args);
-        return forcedReply ? { ...sent, answer: forcedReply } : sent;
+        return forcedReply ? { ...sent, reply: forcedReply } : sent;
       },
     }),
     caughtUp: (real) => ({ ...real, waitFor: async (...args) => !behind && real.waitFor(...args) }),

@@ -107,7 +107,7 @@ describe('when shards move', () => {
     expect(first.host.activeActors).toBe(names.length);
     gate.open();
     const answers = await passed(world, Promise.all(followed));
-    expect(answers.every(({ answer }) => answer.outcome === 'accepted')).toBe(true);
+    expect(answers.every(({ reply }) => reply.outcome === 'accepted')).toBe(true);
     expect(first.host.activeActors).toBe(names.length - moved.length);
     await passed(world, first.commands.send(userOf(moved[0]!), { type: 'UnfollowUser', followeeId: bob }));
     expect([first.host.activeActors, second.host.activeActors]).toEqual([names.length - moved.length, 1]);
@@ -157,9 +157,9 @@ describe('a command', () => {
     await world.advance(3_000);
     const begunAt = world.now();
     await join('a');
-    expect((await passed(world, patient)).answer).toMatchObject({ outcome: 'accepted' });
+    expect((await passed(world, patient)).reply).toMatchObject({ outcome: 'accepted' });
     expect(world.now() - begunAt).toBeLessThan(soon);
-    expect((await hasty).answer).toEqual({ outcome: 'unavailable', reason: 'stopping' });
+    expect((await hasty).reply).toEqual({ outcome: 'unavailable', reason: 'stopping' });
   });
 
   test.each([0, 300_000, -300_000])(
@@ -184,7 +184,7 @@ describe('a command', () => {
       const postId = newPostId(world, random);
       const send = async (command: Command, commandId?: string): Promise<CommandReply> =>
         (await passed(world, gateway.commands.send(ann, command, commandId === undefined ? {} : { commandId: commandId as CommandId })))
-          .answer;
+          .reply;
       expect(await send(register('ann'))).toMatchObject({ outcome: 'accepted' });
       expect(await send({ type: 'DeletePost', postId, authorId: ann }, 'late')).toEqual({
         outcome: 'rejected',

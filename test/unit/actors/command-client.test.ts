@@ -71,7 +71,7 @@ async function send(outcomes: readonly Outcome[], { seed = 1, cutOffMs = 0, look
     random: seededRandom(seed),
     logger: silentLogger,
   });
-  let result: { answer?: CommandReply; commandId?: CommandId; error?: unknown } | undefined;
+  let result: { reply?: CommandReply; commandId?: CommandId; error?: unknown } | undefined;
   void client.send(ann, followBob, options).then(
     (value) => (result = value),
     (error: unknown) => (result = { error }),
@@ -81,8 +81,8 @@ async function send(outcomes: readonly Outcome[], { seed = 1, cutOffMs = 0, look
 }
 
 test('one try is enough when the answer is certain', async () => {
-  expect(await send([accepted])).toMatchObject({ answer: accepted, tookMs: 0, tries: [{ timeoutMs: 5_000 }] });
-  expect(await send([rejected])).toMatchObject({ answer: rejected, tookMs: 0 });
+  expect(await send([accepted])).toMatchObject({ reply: accepted, tookMs: 0, tries: [{ timeoutMs: 5_000 }] });
+  expect(await send([rejected])).toMatchObject({ reply: rejected, tookMs: 0 });
 });
 
 describe('several commands of one user', () => {
@@ -161,7 +161,7 @@ test('a command that some node does not know yet is not sent, and may be repeate
   const upgrading: CommandReply = { outcome: 'unavailable', reason: 'upgrade-in-progress' };
   const post: Command = { type: 'CreatePost', postId: post1, text: 'new' };
   const answers: unknown[] = [];
-  void client.send(ann, post).then(({ answer }) => answers.push(answer));
+  void client.send(ann, post).then(({ reply }) => answers.push(reply));
   await clock.runUntil(() => answers.length === 1, 60_000);
   const wanted = [post, followBob].map((command, n) => ({ commandId: `c${n}` as CommandId, clientChose: false, command }));
   void client.sendAll(ann, [wanted[0]!, wanted[1]!]).then((both) => answers.push(both));
@@ -190,7 +190,7 @@ describe('what may pass by itself is tried again under the same id', () => {
     ['a node that does not know the format yet', refusalMessage('newer-format')],
   ])('%s', async (_what, outcome) => {
     const result = await send([outcome, accepted]);
-    expect(result.answer).toEqual(accepted);
+    expect(result.reply).toEqual(accepted);
     expect(result.tries).toHaveLength(2);
     expect(result.tries[0]?.envelope.commandId).toBe(result.tries[1]?.envelope.commandId);
   });
@@ -220,16 +220,16 @@ describe('at the deadline', () => {
     ['time-outs leave the outcome unknown', [timeOut], { outcome: 'unknown' }],
     ['a single time-out leaves it unknown, whatever came after it', [timeOut, overloaded], { outcome: 'unknown' }],
     ['unknown stays unknown', [{ outcome: 'unknown' }], { outcome: 'unknown' }],
-  ])('%s', async (_what, outcomes, answer) => {
+  ])('%s', async (_what, outcomes, reply) => {
     const result = await send(outcomes, { deadlineMs: 8_000 });
-    expect(result.answer).toEqual(answer);
+    expect(result.reply).toEqual(reply);
     expect(result.tookMs).toBeLessThanOrEqual(8_001);
     expect(result.tookMs).toBeGreaterThanOrEqual(7_900);
   });
 
   test('a log of which nobody can say whether it may be written to: unavailable', async () => {
-    const { answer, tries, tookMs } = await send([accepted], { looksMs: Infinity });
-    expect([answer, tries]).toEqual([logGone, []]);
+    const { reply, tries, tookMs } = await send([accepted], { looksMs: Infinity });
+    expect([reply, tries]).toEqual([logGone, []]);
     expect(tookMs).toBeLessThanOrEqual(limits.commandDeadlineMs + 1);
   });
 
@@ -248,21 +248,21 @@ describe('at the deadline', () => {
 
 describe('a node that is cut off', () => {
   test('says so long before the deadline, and sends nothing', async () => {
-    const { answer, tries, tookMs } = await send([accepted], { cutOffMs: Infinity });
-    expect(answer).toMatchObject({ outcome: 'unavailable' });
+    const { reply, tries, tookMs } = await send([accepted], { cutOffMs: Infinity });
+    expect(reply).toMatchObject({ outcome: 'unavailable' });
     expect(tries).toEqual([]);
     expect(tookMs).toBeLessThanOrEqual(commandStuckMs);
   });
 
   test('goes on when it hears the others in time', async () => {
-    expect((await send([accepted], { cutOffMs: commandStuckMs / 2 })).answer).toEqual(accepted);
+    expect((await send([accepted], { cutOffMs: commandStuckMs / 2 })).reply).toEqual(accepted);
   });
 });
 
 describe('a log that takes nothing', () => {
   test('is told after some tries, long before the deadline', async () => {
     const result = await send([logGone]);
-    expect(result.answer).toEqual(logGone);
+    expect(result.reply).toEqual(logGone);
     expect(result.tries.length).toBeGreaterThan(3);
     expect(result.tookMs).toBeGreaterThan(commandStuckMs / 4);
     expect(result.tookMs).toBeLessThanOrEqual(commandStuckMs);
@@ -270,25 +270,25 @@ describe('a log that takes nothing', () => {
 
   test('and comes back in time is no trouble', async () => {
     const result = await send([logGone, logGone, logGone, accepted]);
-    expect(result.answer).toEqual(accepted);
+    expect(result.reply).toEqual(accepted);
   });
 
   test('counts from when it began, not from when nobody was there', async () => {
     const silent = Array.from({ length: 10 }, () => noResponders);
     const result = await send([...silent, logGone, logGone, accepted]);
-    expect(result.answer).toEqual(accepted);
+    expect(result.reply).toEqual(accepted);
   });
 });
 
 test.each([1, 2, 3, 4, 5])('a node that has just started carries out what it must first know all others for (seed %i)', async (seed) => {
   const unsure: CommandReply = { outcome: 'unavailable', reason: 'upgrade-in-progress' };
   const result = await send([(sinceMs) => (sinceMs < limits.memberSilentMs ? unsure : accepted)], { seed });
-  expect(result.answer).toEqual(accepted);
+  expect(result.reply).toEqual(accepted);
 });
 
 test('a rejection counts only when no lost try can be carried out after it', async () => {
   const result = await send([closed, rejected]);
-  expect(result.answer).toEqual(rejected);
+  expect(result.reply).toEqual(rejected);
   expect(result.tookMs).toBeGreaterThanOrEqual(attemptTimeoutMs);
   expect(result.tries).toHaveLength(3);
 });

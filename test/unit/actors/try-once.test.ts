@@ -16,11 +16,11 @@ import { ann, bob } from '../../support/given.ts';
 import { decider } from '../../../src/network/commands.ts';
 
 const wanted = { commandId: 'c1' as CommandId, clientChose: true, command: { type: 'FollowUser', followeeId: bob } } as const;
-const answer: CommandReply = { outcome: 'unknown' };
-const reply: Message = { type: 'Answer', format: 3, body: [answer] };
+const reply: CommandReply = { outcome: 'unknown' };
+const encodedReply: Message = { type: 'Answer', format: 3, body: [reply] };
 
 /** A node that sees `owner` own everything; what was asked is noted, and `respond` says how the transport takes it. */
-function setUp(respond: () => Promise<Message> = () => Promise.resolve(reply)) {
+function setUp(respond: () => Promise<Message> = () => Promise.resolve(encodedReply)) {
   const clock = createSimulatedClock();
   const asked: { subject: string; deadline: Deadline }[] = [];
   const seen: { owner: Peer | undefined; alive: boolean; losses: number } = {
@@ -89,14 +89,14 @@ describe('a node that', () => {
   });
 
   test('has lost its connection since it was asked gives no answer any more, and is asked again', async () => {
-    const answers = [new Promise<Message>(() => {}), Promise.resolve(reply)];
+    const answers = [new Promise<Message>(() => {}), Promise.resolve(encodedReply)];
     const { asked, seen, ask, change } = setUp(() => answers.shift()!);
     const lost = ask();
     seen.losses = 1;
     change();
     expect(await lost).toBe('lost');
     change();
-    expect(await ask()).toEqual({ answer });
+    expect(await ask()).toEqual({ reply });
     expect(asked).toHaveLength(2);
   });
 

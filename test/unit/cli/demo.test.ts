@@ -19,7 +19,7 @@ async function startSystem() {
       async send(userId, command) {
         if (left-- <= 0) death.abort();
         death.signal.throwIfAborted();
-        return { answer: await tell(userId, command), commandId: newCommandId(random) };
+        return { reply: await tell(userId, command), commandId: newCommandId(random) };
       },
       sendAll: () => Promise.reject(new Error('the people of the demo send one command at a time')),
     };

@@ -19,7 +19,7 @@ async function registerAll(...handles: string[]) {
 
 /** Sends a command directly, as the CLI does, and returns its position. */
 async function operate(handle: string, command: Command): Promise<string> {
-  const { answer: result } = await system.services.commands.send(accounts.get(handle)!.id as UserId, command, {});
+  const { reply: result } = await system.services.commands.send(accounts.get(handle)!.id as UserId, command, {});
   if (result.outcome !== 'accepted') throw new Error(JSON.stringify(result));
   return formatPosition(result.position);
 }
