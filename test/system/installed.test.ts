@@ -14,16 +14,16 @@ const run = promisify(execFile);
 const checkout = fileURLToPath(new URL('../..', import.meta.url));
 const post = 'mutation { createPost(input: { text: "installed" }) { post { text } } }';
 
-test('packed and installed elsewhere, it starts, takes a post, and runs inside another program', { timeout: 600_000 }, async () => {
+test('the installed package starts, accepts a post, and can be embedded', { timeout: 600_000 }, async () => {
   const folder = await tempDir('installed');
-  // `npm test` has built it already.
+  // The test script has already built the package.
   await run('npm', ['pack', '--ignore-scripts', '--pack-destination', folder], { cwd: checkout });
   const [archive] = (await readdir(folder)).filter((name) => name.endsWith('.tgz'));
   await writeFile(join(folder, 'package.json'), '{ "private": true, "type": "module" }');
-  // Without install scripts, as many do. What npm has fetched for the checkout is in its cache.
+  // Many users disable install scripts. The dependencies are already in npm's cache.
   const flags = ['--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund'];
   const { stderr } = await run('npm', ['install', ...flags, join(folder, archive!)], { cwd: folder });
-  // No package wants another Node than Starling does.
+  // Every dependency supports this version of Node.js.
   expect(stderr).not.toContain('EBADENGINE');
 
   const installed = join(folder, 'node_modules', 'starling');
@@ -46,7 +46,7 @@ test('packed and installed elsewhere, it starts, takes a post, and runs inside a
   expect(await node.stop()).toBe(0);
 
   if (process.getuid?.() === 0) {
-    // Root has installed it, and an ordinary user, who may change nothing there, starts it with the PostgreSQL of npm.
+    // An ordinary user can run root's read-only installation, including the PostgreSQL from npm.
     const nobody = 65_534;
     const data = await createFreshData(join(folder, 'data of another user'), { packaged: true });
     await chmod(folder, 0o755);
@@ -59,19 +59,19 @@ test('packed and installed elsewhere, it starts, takes a post, and runs inside a
 
   const program = `import { startStarling } from 'starling';
     const starling = await startStarling({ data: 'embedded' });
-    const answer = await fetch(starling.url + '/graphql', {
+    const response = await fetch(starling.url + '/graphql', {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify({ query: '{ publicTimeline(first: 1) { edges { cursor } } }' }),
     });
-    console.log(await answer.text());
+    console.log(await response.text());
     await starling.stop();`;
   await writeFile(join(folder, 'program.js'), program);
   const { stdout } = await run(process.execPath, ['program.js'], { cwd: folder });
   expect(JSON.parse(stdout)).toMatchObject({ data: { publicTimeline: { edges: [] } } });
 });
 
-/** The links to PostgreSQL's libraries, which an earlier start by root has made. */
+/** Finds the symbolic links to PostgreSQL's libraries, which an earlier start by root created. */
 async function linksBelow(folder: string): Promise<string[]> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   return entries.filter((entry) => entry.isSymbolicLink()).map((entry) => join(entry.parentPath, entry.name));

@@ -26,18 +26,18 @@ afterAll(async () => {
   await directory.remove();
 });
 
-const load = (...given: string[]) =>
-  runStarling(['load', '--url', starling.url, '--users', '10', '--duration', '2', '--ramp', '0', ...given]);
+const load = (...args: string[]) =>
+  runStarling(['load', '--url', starling.url, '--users', '10', '--duration', '2', '--ramp', '0', ...args]);
 const inFolder = (name: string) => join(directory.path, name);
 
-test('subscribers whose connections break get exactly their timelines, by their own records', async () => {
+test('reconnecting subscribers receive exactly their timelines', async () => {
   const { exitCode, output } = await load(
     '--scenario',
     'reconnect',
     '--rate',
     '30',
     '--records',
-    inFolder('told'),
+    inFolder('records'),
     '--out',
     inFolder('r.json'),
   );
@@ -48,12 +48,12 @@ test('subscribers whose connections break get exactly their timelines, by their 
   expect(whole.pushes.count).toBeGreaterThan(10);
   expect([perSecond.length, pushesMissing]).toEqual([expect.any(Number), 0]);
 
-  const records = ['--acknowledged', inFolder('told/acknowledged.ndjson'), '--pushes', inFolder('told/pushes.ndjson')];
+  const records = ['--acknowledged', inFolder('records/acknowledged.ndjson'), '--pushes', inFolder('records/pushes.ndjson')];
   const verified = await runStarling(['verify', '--json', '--data', dataDirectory, ...records]);
   expect(verified.exitCode, verified.output).toBe(0);
 });
 
-test('people of an own network write own posts', async () => {
+test('the replay scenario uses the given follows and posts', async () => {
   const files = ['--follows', join(root, 'examples/follows.csv'), '--posts', join(root, 'examples/posts.csv')];
   const { exitCode, output } = await load('--json', '--seed', '3', '--rate', '20', '--scenario', 'replay', ...files);
   expect(exitCode, output).toBe(0);
@@ -62,13 +62,13 @@ test('people of an own network write own posts', async () => {
   expect(whole.operations.post.count).toBeGreaterThan(5);
 });
 
-describe('a scenario of one’s own', () => {
-  const runFile = async (name: string, text: string, ...given: string[]) => {
+describe('a custom scenario', () => {
+  const runFile = async (name: string, text: string, ...args: string[]) => {
     await writeFile(inFolder(name), text);
-    return load('--json', '--seed', '2', '--scenario', inFolder(name), ...given);
+    return load('--json', '--seed', '2', '--scenario', inFolder(name), ...args);
   };
 
-  test('runs, as docs/lab/load-testing.md shows one, and people answer others', async () => {
+  test('from docs/lab/load-testing.md runs, and its users reply to each other', async () => {
     const [, text] = /```ts\n([\s\S]+?)```/.exec(readPage('docs/lab/load-testing.md'))!;
     const { exitCode, output } = await runFile('mine.ts', text!, '--rate', '50');
     expect(exitCode, output).toBe(0);
@@ -76,9 +76,9 @@ describe('a scenario of one’s own', () => {
       starling.url,
       '{ publicTimeline(first: 100) { edges { node { text author { handle } } } } }',
     );
-    const answers = publicTimeline.edges.map(({ node }) => node).filter(({ text: said }) => said.startsWith('I agree with'));
-    expect(answers.length).toBeGreaterThan(0);
-    expect(answers.filter(({ text: said, author }) => said.endsWith(` ${author.handle}`))).toEqual([]);
+    const replies = publicTimeline.edges.map(({ node }) => node).filter(({ text: message }) => message.startsWith('I agree with'));
+    expect(replies.length).toBeGreaterThan(0);
+    expect(replies.filter(({ text: message, author }) => message.endsWith(` ${author.handle}`))).toEqual([]);
   });
 
   test.each([
@@ -86,14 +86,14 @@ describe('a scenario of one’s own', () => {
     ['wrong.ts', 'const one: number = 1;\nexport const act = async () => {\n  nothing(one);\n};', /nothing is not defined.*wrong\.ts:3/],
     ['half.js', 'export const act = async (user) => {\n', /half\.js:2/],
     ['empty.js', 'export const other = 1;\n', /neither a function "begin" nor/],
-  ])('names the line of a mistake: %s', async (name, text, said) => {
+  ])('reports where an error is: %s', async (name, text, message) => {
     const { exitCode, output } = await runFile(name, text);
     expect(exitCode).toBeGreaterThan(0);
-    expect(output).toMatch(said);
+    expect(output).toMatch(message);
   });
 });
 
-test('says what is missing before it begins', async () => {
+test('reports an unreachable gateway or unknown scenario before starting', async () => {
   const nowhere = await runStarling(['load', '--url', 'http://127.0.0.1:1']);
   expect(nowhere).toMatchObject({
     exitCode: 1,

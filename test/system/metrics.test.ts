@@ -6,10 +6,10 @@ import { tokenOf } from '../support/lived-in/log-in.ts';
 import { startStarling } from '../support/starling-process.ts';
 import { eventually } from '../support/wait-for.ts';
 
-/** One for each stage of the way from a client to its followers. */
+/** The stages that a post passes through between its author and a subscriber. */
 const stages = ['http_request', 'transport_request', 'actor_request', 'append', 'projection_delay', 'push_delay'];
 
-test('metrics have a port of their own, all series from the start, and the time that each stage takes', async ({ onTestFinished }) => {
+test('serves metrics on a separate port, initializes all series, and measures each stage', async ({ onTestFinished }) => {
   const [port] = await freePorts(1);
   const dataDirectory = await livedInData('metrics');
   const node = await startStarling({ dataDirectory, args: ['--metrics-port', String(port)] });
@@ -22,7 +22,7 @@ test('metrics have a port of their own, all series from the start, and the time 
 
   expect(await valueOf('starling_commands_total{command="CreatePost",outcome="accepted"}')).toBe(0);
   expect(await valueOf('starling_graphql_errors_total{code="INTERNAL"}')).toBe(0);
-  await eventually(async () => (await valueOf('starling_ready')) === 1, 'it is ready');
+  await eventually(async () => (await valueOf('starling_ready')) === 1, 'the node is ready');
   expect(await valueOf('starling_shards')).toBe(256);
   expect(await valueOf('starling_log_bytes')).toBeGreaterThan(0);
   expect(JSON.parse(await page('/healthz'))).toEqual({ status: 'ok' });
@@ -38,7 +38,7 @@ test('metrics have a port of their own, all series from the start, and the time 
   }
 });
 
-test('a page leaves next to nothing for the old generation, whose collection holds up everybody', async ({ onTestFinished }) => {
+test("serving a page promotes almost nothing to V8's old generation, whose collection pauses all requests", async ({ onTestFinished }) => {
   const node = await startStarling({ dataDirectory: await livedInData('garbage') });
   onTestFinished(async () => void (await node.stop()));
   const token = await tokenOf(node.url, 'ada');
@@ -55,7 +55,7 @@ test('a page leaves next to nothing for the old generation, whose collection hol
   };
   const sizes: number[] = [];
   for (let round = 0; round < 8; round++) sizes.push(await oldBytesAfterPages());
-  // The first rounds fill caches, and the median leaves out a collection.
+  // Skip the first rounds, which fill caches. The median ignores rounds with a garbage collection.
   const growths = sizes.slice(3).map((bytes, at) => (bytes - sizes[at + 2]!) / (clients * turns));
   expect(growths.toSorted((a, b) => a - b)[2]).toBeLessThan(2_500);
 });

@@ -24,40 +24,40 @@ async function server(options: NatsServerOptions): Promise<NatsServer> {
   return started;
 }
 
-/** A message goes there and back: connected and let in. */
-async function works(url: string, files: NonNullable<NatsOptions['files']> = {}): Promise<boolean> {
+/** Connects, authenticates and completes a round trip. */
+async function canConnect(url: string, files: NonNullable<NatsOptions['files']> = {}): Promise<boolean> {
   const connection = await openNatsConnection({ servers: [url], name: 'test', files, random: systemRandom });
   await connection.flush();
   await connection.close();
   return true;
 }
 
-async function troubleWith(url: string, files: NonNullable<NatsOptions['files']> = {}): Promise<string> {
-  const error: unknown = await works(url, files).catch((cause: unknown) => cause);
+async function connectionError(url: string, files: NonNullable<NatsOptions['files']> = {}): Promise<string> {
+  const error: unknown = await canConnect(url, files).catch((cause: unknown) => cause);
   expect(error).toMatchObject({ code: 'NATS_UNREACHABLE' });
   return (error as Error).message;
 }
 
-const as = (who: string, url: string) => url.replace('nats://', `nats://${who}@`);
+const withCredentials = (credentials: string, url: string) => url.replace('nats://', `nats://${credentials}@`);
 
-it('connects with a user and password from the address, whatever characters they have', async () => {
+it('connects with a user and password from the URL, including special characters', async () => {
   const { url } = await server({ user: 'starling', pass: 'p@ss:word/' });
-  expect(await works(as(`starling:${encodeURIComponent('p@ss:word/')}`, url))).toBe(true);
-  const trouble = await troubleWith(as('starling:wr0ng', url));
-  expect(trouble).toContain('rejected the credentials');
-  expect(trouble).not.toContain('wr0ng');
+  expect(await canConnect(withCredentials(`starling:${encodeURIComponent('p@ss:word/')}`, url))).toBe(true);
+  const message = await connectionError(withCredentials('starling:wr0ng', url));
+  expect(message).toContain('rejected the credentials');
+  expect(message).not.toContain('wr0ng');
 });
 
-it('connects with a token from the address', async () => {
+it('connects with a token from the URL', async () => {
   const { url } = await server({ token: 'tok' });
-  expect(await works(as('tok', url))).toBe(true);
-  const trouble = await troubleWith(as('another', url));
-  expect(trouble).toContain('rejected the credentials');
-  expect(trouble).not.toContain('another');
-  expect(await troubleWith(url)).toContain('rejected the credentials');
+  expect(await canConnect(withCredentials('tok', url))).toBe(true);
+  const message = await connectionError(withCredentials('another', url));
+  expect(message).toContain('rejected the credentials');
+  expect(message).not.toContain('another');
+  expect(await connectionError(url)).toContain('rejected the credentials');
 });
 
-it('connects with the nkey whose seed a file holds, and not with another one', async () => {
+it('authenticates with an nkey seed file, and rejects a wrong one', async () => {
   const directory = await tempDir('nkeys');
   const [mine, other] = [nkeys.createUser(), nkeys.createUser()];
   const { url } = await server({ config: `authorization { users: [{ nkey: ${mine.getPublicKey()} }] }` });
@@ -66,30 +66,30 @@ it('connects with the nkey whose seed a file holds, and not with another one', a
     return { nkeyFile: join(directory, name) };
   };
   const seedOf = (key: typeof mine) => new TextDecoder().decode(key.getSeed());
-  expect(await works(url, await fileWith('mine', `${seedOf(mine)}\n`))).toBe(true);
-  expect(await troubleWith(url, await fileWith('other', seedOf(other)))).toContain('NATS_NKEY_FILE');
-  expect(await troubleWith(url, await fileWith('none', 'not a seed'))).toContain('cannot connect to NATS');
-  expect(await troubleWith(url, { nkeyFile: join(directory, 'absent') })).toContain('absent');
+  expect(await canConnect(url, await fileWith('mine', `${seedOf(mine)}\n`))).toBe(true);
+  expect(await connectionError(url, await fileWith('other', seedOf(other)))).toContain('NATS_NKEY_FILE');
+  expect(await connectionError(url, await fileWith('none', 'not a seed'))).toContain('cannot connect to NATS');
+  expect(await connectionError(url, { nkeyFile: join(directory, 'absent') })).toContain('absent');
 });
 
-it('connects in secret to a server whose certificate it can check, and shows its own where one is asked for', async () => {
+it('verifies the server certificate, and sends a client certificate when required', async () => {
   const { ca, server: own, client } = await createCertificates(await tempDir('certificates'));
   const tls = (verify: boolean) => ({
     config: `tls { cert_file: "${own.cert}", key_file: "${own.key}", ca_file: "${ca}", verify: ${verify} }`,
   });
-  // Certificates name hosts, not numbers.
+  // The certificate is for the host name, not the IP address.
   const byName = (url: string) => url.replace('127.0.0.1', 'localhost');
   const url = byName((await server(tls(false))).url);
-  expect(await works(url.replace('nats://', 'tls://'), { caFile: ca })).toBe(true);
-  expect(await works(url, { caFile: ca })).toBe(true);
-  expect(await troubleWith(url.replace('nats://', 'tls://'))).toContain('its certificate is trusted (NATS_CA_FILE)');
+  expect(await canConnect(url.replace('nats://', 'tls://'), { caFile: ca })).toBe(true);
+  expect(await canConnect(url, { caFile: ca })).toBe(true);
+  expect(await connectionError(url.replace('nats://', 'tls://'))).toContain('its certificate is trusted (NATS_CA_FILE)');
 
   const strict = byName((await server(tls(true))).url);
-  expect(await works(strict, { caFile: ca, certFile: client.cert, keyFile: client.key })).toBe(true);
-  expect(await troubleWith(strict, { caFile: ca })).toContain('NATS_CERT_FILE');
+  expect(await canConnect(strict, { caFile: ca, certFile: client.cert, keyFile: client.key })).toBe(true);
+  expect(await connectionError(strict, { caFile: ca })).toContain('NATS_CERT_FILE');
 });
 
-it('asks the system for names, so that a name server which answers nothing holds up no connection', async () => {
+it("uses the system's resolver, so an unresponsive DNS server does not delay connecting to localhost", async () => {
   const nats = await server({});
   const silent = createSocket('udp4');
   await new Promise<void>((resolve) => void silent.bind(0, '127.0.0.1', resolve));
@@ -100,11 +100,11 @@ it('asks the system for names, so that a name server which answers nothing holds
   });
   setServers([`127.0.0.1:${silent.address().port}`]);
   const began = performance.now();
-  expect(await works(nats.url.replace('127.0.0.1', 'localhost'))).toBe(true);
+  expect(await canConnect(nats.url.replace('127.0.0.1', 'localhost'))).toBe(true);
   expectTiming(performance.now() - began).toBeLessThan(4_000);
 });
 
-/** A connection to a server of its own, by a way that can be cut; and what the connection tells of itself. */
+/** Connects to a new server through a proxy that can be cut, and records the connection's status events. */
 async function cuttableConnection() {
   const [monitor] = (await freePorts(1)) as [number];
   const { hostname: host, port } = new URL((await server({ config: `http: "127.0.0.1:${monitor}"` })).url);
@@ -112,47 +112,47 @@ async function cuttableConnection() {
   onTestFinished(() => proxy.close());
   const connection = await openNatsConnection({ servers: [`nats://127.0.0.1:${proxy.port}`], name: 'test', random: systemRandom });
   onTestFinished(() => connection.close());
-  const told: string[] = [];
+  const events: string[] = [];
   const listen = async () => {
-    for await (const { type } of connection.status()) told.push(type);
+    for await (const { type } of connection.status()) events.push(type);
   };
   void listen();
-  const countOf = (type: Events | DebugEvents) => told.filter((each) => each === type).length;
+  const countOf = (type: Events | DebugEvents) => events.filter((each) => each === type).length;
   /** How many connections the server has. */
   const connections = async () => {
-    const answer = await fetch(`http://127.0.0.1:${monitor}/connz`);
-    return ((await answer.json()) as { num_connections: number }).num_connections;
+    const response = await fetch(`http://127.0.0.1:${monitor}/connz`);
+    return ((await response.json()) as { num_connections: number }).num_connections;
   };
   return { connection, proxy, countOf, connections };
 }
 
-it('gives a server up within seconds whose machine vanishes without a word, also with much on its way there', async () => {
+it('detects an unreachable server within seconds, even with a full send buffer', async () => {
   const { connection, proxy, countOf } = await cuttableConnection();
   proxy.abandon();
-  // More than TCP takes while nobody reads.
+  // This is more than the TCP buffers hold.
   for (let sent = 0; sent < 64; sent++) connection.publish('much', new Uint8Array(512 * 1024));
   const began = performance.now();
-  await eventually(() => countOf(Events.Disconnect) > 0, 'it is given up', 30_000);
+  await eventually(() => countOf(Events.Disconnect) > 0, 'the client disconnects', 30_000);
   expectTiming(performance.now() - began).toBeLessThan(10_000);
-  await eventually(() => countOf(Events.Reconnect) > 0, 'it is connected again');
+  await eventually(() => countOf(Events.Reconnect) > 0, 'the client reconnects');
 });
 
-it('has one connection, and keeps it, when the network is back after several tries to connect', async () => {
+it('ends up with one stable connection after several failed reconnect attempts', async () => {
   const { connection, proxy, countOf, connections } = await cuttableConnection();
   proxy.cut('both');
-  await eventually(() => countOf(DebugEvents.Reconnecting) > 2, 'tries have failed', 30_000);
+  await eventually(() => countOf(DebugEvents.Reconnecting) > 2, 'several attempts have failed', 30_000);
   proxy.heal();
-  await eventually(() => connection.flush().then(() => true), 'it is connected again');
+  await eventually(() => connection.flush().then(() => true), 'the client reconnects');
   await eventually(async () => (await connections()) === 1, 'the server has one connection');
   expect(countOf(Events.Disconnect)).toBe(1);
 });
 
-it('does not take for undone what was sent before the right to send it was taken away', async () => {
+it('reports an uncertain outcome for a request sent before its permission was revoked', async () => {
   const allowing = (subject: string): NatsServerOptions => ({
     config: `authorization { users: [{ user: a, password: b, permissions: { publish: "${subject}", subscribe: ">" } }] }`,
   });
   const nats = await server(allowing('orders'));
-  const connection = await openNatsConnection({ servers: [as('a:b', nats.url)], name: 'test', random: systemRandom });
+  const connection = await openNatsConnection({ servers: [withCredentials('a:b', nats.url)], name: 'test', random: systemRandom });
   onTestFinished(() => connection.close());
   const requests = createNatsRequests(connection, { clock: systemClock, timeoutMs: 30_000, resendMs: 30_000 });
   onTestFinished(() => requests.close());
@@ -160,15 +160,15 @@ it('does not take for undone what was sent before the right to send it was taken
   connection.subscribe('orders', { callback: (_, message) => void received.push(message.string()) });
   const failureOf = (text: string) => requests.request('orders', Buffer.from(text)).catch((cause: unknown) => cause);
 
-  const carriedOut = failureOf('before');
-  await eventually(() => received.includes('before'), 'somebody has it');
+  const delivered = failureOf('before');
+  await eventually(() => received.includes('before'), 'the request is received');
   await nats.reload(allowing('other'));
   const later: Promise<unknown>[] = [];
-  const isRefused = async () => {
+  const isRejected = async () => {
     later.push(failureOf(`later ${later.length}`));
     await connection.flush();
-    return Promise.race([carriedOut, connection.flush().then(() => undefined)]);
+    return Promise.race([delivered, connection.flush().then(() => undefined)]);
   };
-  expect(await eventually(isRefused, 'the server refuses what comes now')).toMatchObject({ why: 'not-allowed', certain: false });
+  expect(await eventually(isRejected, 'the server rejects new requests')).toMatchObject({ why: 'not-allowed', certain: false });
   expect(await later.at(-1)).toMatchObject({ why: 'not-allowed' });
 });

@@ -4,37 +4,37 @@ import { gql, gqlResponse, register } from '../support/graphql-client.ts';
 import { livedInData } from '../support/lived-in/lived-in-data.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 
-test('an operator closes and opens registration, and lifts the locks on log-ins', async ({ onTestFinished }) => {
+test('an operator can close and open registration, and clear login lockouts', async ({ onTestFinished }) => {
   const data = await livedInData('locks');
   const { url, stop } = await startStarling({ dataDirectory: data });
   onTestFinished(async () => {
     await stop();
     await endOrphans(data);
   });
-  const told = async (...command: string[]) => runStarling([...command, '--data', data]);
+  const run = async (...command: string[]) => runStarling([...command, '--data', data]);
   const registering = 'mutation ($input: RegisterInput!) { register(input: $input) { token userErrors { code field } } }';
   const alma = { handle: 'alma', password: 'correct horse', commandId: 'once' };
-  const openAccount = async (input: object) => (await gql(url, registering, { input })).register;
+  const signUp = async (input: object) => (await gql(url, registering, { input })).register;
 
-  expect((await openAccount(alma)).token).toMatch(/^st_/);
-  expect(await told('registration', 'close')).toEqual({ exitCode: 0, output: 'Registration is closed.\n' });
-  expect(await openAccount({ ...alma, handle: 'bert', commandId: 'other' })).toEqual({
+  expect((await signUp(alma)).token).toMatch(/^st_/);
+  expect(await run('registration', 'close')).toEqual({ exitCode: 0, output: 'Registration is closed.\n' });
+  expect(await signUp({ ...alma, handle: 'bert', commandId: 'other' })).toEqual({
     token: null,
     userErrors: [{ code: 'registration-closed', field: null }],
   });
   expect(await gql(url, '{ registrationOpen }')).toEqual({ registrationOpen: false });
-  // Its answer may have been lost.
-  expect((await openAccount(alma)).token).toMatch(/^st_/);
-  expect(await told('registration', 'open')).toEqual({ exitCode: 0, output: 'Registration is open.\n' });
+  // Retrying an earlier sign-up still succeeds, because its response may have been lost.
+  expect((await signUp(alma)).token).toMatch(/^st_/);
+  expect(await run('registration', 'open')).toEqual({ exitCode: 0, output: 'Registration is open.\n' });
   expect(await gql(url, '{ registrationOpen }')).toEqual({ registrationOpen: true });
   await register(url, 'bert');
-  expect(await told('registration', 'maybe')).toMatchObject({ exitCode: 2 });
+  expect(await run('registration', 'maybe')).toMatchObject({ exitCode: 2 });
 
   const logIn = (password: string) =>
     gqlResponse(url, 'mutation ($input: LoginInput!) { login(input: $input) { token } }', { input: { handle: 'alma', password } });
   for (let time = 0; time < limits.logInAttemptsPerHandleMax; time++) await logIn('wrong horse');
   expect((await logIn('correct horse')).errors).toMatchObject([{ extensions: { code: 'RATE_LIMITED' } }]);
-  expect(await told('unlock')).toEqual({ exitCode: 0, output: 'Cleared all login lockouts.\n' });
-  expect(await told('unlock')).toEqual({ exitCode: 0, output: 'Nobody was locked out.\n' });
+  expect(await run('unlock')).toEqual({ exitCode: 0, output: 'Cleared all login lockouts.\n' });
+  expect(await run('unlock')).toEqual({ exitCode: 0, output: 'Nobody was locked out.\n' });
   expect((await logIn('correct horse')).data).toMatchObject({ login: { token: expect.stringMatching(/^st_/) } });
 });

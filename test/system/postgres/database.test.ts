@@ -12,7 +12,7 @@ import { usePostgres } from '../../integration/projections/setup.ts';
 const postgres = usePostgres();
 
 describe('the database', () => {
-  it('commits what resolves and rolls back what throws', async () => {
+  it('commits a transaction that resolves, and rolls back one that throws', async () => {
     const database = await postgres.createDatabase();
     await database.query({ text: 'create table x (n int unique)' });
     await database.transaction({}, (session) => session.query({ text: 'insert into x values (1)' }));
@@ -25,11 +25,11 @@ describe('the database', () => {
     expect(await database.query({ text: 'select n from x' })).toEqual([{ n: 1 }]);
     await expect(
       database.transaction({ readOnly: true }, (session) => session.query({ text: 'insert into x values (3)' })),
-      // As on the old primary after a fail-over, whose sessions live on: it passes.
+      // A former primary returns the same error after a failover, so it is treated as transient.
     ).rejects.toMatchObject({ code: 'DATABASE_UNAVAILABLE', message: expect.stringContaining('25006') });
   });
 
-  it('defers statements until a query or the commit, tells the first failure, and keeps nothing of them', async () => {
+  it('defers statements until a query or the commit, and rolls all back on the first failure', async () => {
     const database = await postgres.createDatabase();
     await database.query({ text: 'create table x (n int unique)' });
     const add = (n: number, name = 'add') => ({ name, text: 'insert into x values ($1)', values: [String(n)] });
@@ -52,7 +52,7 @@ describe('the database', () => {
     expect(await database.query({ text: 'select sum(n)::int as sum from x' })).toEqual([{ sum: 24 }]);
   });
 
-  it('carries out no deferred statement behind a beginning that fails', async () => {
+  it('executes no deferred statement if BEGIN fails', async () => {
     const database = await postgres.createDatabase();
     await database.query({ text: 'create table x (n int)' });
     const failing = database.transaction({ deferring: true, isolation: 'of no kind' as never }, (session) =>
@@ -62,22 +62,22 @@ describe('the database', () => {
     expect(await database.query({ text: 'select from x' })).toEqual([]);
   });
 
-  it('waits for one answer in a transaction of deferred statements, and for more where a socket would not take them at once', async () => {
+  it('sends deferred statements in one round trip, unless they exceed the socket buffer', async () => {
     const database = await postgres.createDatabase();
     await database.query({ text: 'create table x (text text)' });
-    const asked = vi.spyOn(pg.Client.prototype, 'query');
-    onTestFinished(() => asked.mockRestore());
-    const answersFor = async (...lengths: number[]) => {
-      asked.mockClear();
+    const querySpy = vi.spyOn(pg.Client.prototype, 'query');
+    onTestFinished(() => querySpy.mockRestore());
+    const roundTripsFor = async (...lengths: number[]) => {
+      querySpy.mockClear();
       const statements = lengths.map((length) => ({ text: 'insert into x values ($1)', values: ['x'.repeat(length)] }));
       await database.transaction({ deferring: true }, (session) => runAll(session, statements));
-      return asked.mock.calls.length;
+      return querySpy.mock.calls.length;
     };
-    expect([await answersFor(10, 1_000, 10), await answersFor(40_000, 40_000, 10)]).toEqual([1, 2]);
+    expect([await roundTripsFor(10, 1_000, 10), await roundTripsFor(40_000, 40_000, 10)]).toEqual([1, 2]);
     expect(await database.query({ text: 'select sum(length(text))::int as sum from x' })).toEqual([{ sum: 81_030 }]);
   });
 
-  it('says DatabaseUnavailable when the server ends the connection, and works again after', async () => {
+  it('throws DatabaseUnavailable when the server closes the connection, and then recovers', async () => {
     const database = await postgres.createDatabase();
     const broken = database.transaction({}, async (session) => {
       const [found] = await session.query<{ pid: number }>({ text: 'select pg_backend_pid() as pid' });
@@ -88,7 +88,7 @@ describe('the database', () => {
     expect(await database.query({ text: 'select 1 as one' })).toEqual([{ one: 1 }]);
   });
 
-  it('says DatabaseUnavailable when there is nobody', async () => {
+  it('throws DatabaseUnavailable when no server is listening', async () => {
     const options = { logger: silentLogger };
     await expect(openDatabase({ host: '/nowhere', user: 'starling', database: 'postgres' }, options)).rejects.toMatchObject({
       code: 'DATABASE_UNAVAILABLE',
@@ -96,7 +96,7 @@ describe('the database', () => {
     await expect(openDatabase({ url: 'postgres://127.0.0.1:1/x' }, options)).rejects.toMatchObject({ code: 'DATABASE_UNAVAILABLE' });
   });
 
-  it.each([false, true])('is there again soon after its machine vanished without a word (deferring: %s)', async (deferring) => {
+  it.each([false, true])('recovers quickly after its connections go silent (deferring: %s)', async (deferring) => {
     const { target } = await postgres.createDatabaseAt();
     const proxy = await startCuttableProxy({ path: `${target.host}/.s.PGSQL.5432` });
     const url = `postgres://${target.user}@127.0.0.1:${proxy.port}/${target.database}`;
@@ -105,23 +105,23 @@ describe('the database', () => {
       await proxy.close();
       await database.close();
     });
-    const ask = () => database.query({ text: 'select 1 as one' });
+    const ping = () => database.query({ text: 'select 1 as one' });
     await Promise.all(Array.from({ length: 8 }, () => database.query({ text: 'select pg_sleep(0.2)' })));
     proxy.abandon();
     const silent = { code: 'DATABASE_UNAVAILABLE' };
-    await expect(ask()).rejects.toMatchObject(silent);
-    expect(await ask(), 'the other idle connections are not tried in turn').toEqual([{ one: 1 }]);
+    await expect(ping()).rejects.toMatchObject(silent);
+    expect(await ping(), 'the other idle connections are not tried in turn').toEqual([{ one: 1 }]);
     const cutInside = database.transaction({ deferring }, async (session) => {
       proxy.abandon();
       await runAll(session, [{ text: 'select 1' }, { text: 'select 2' }]);
     });
     await expect(cutInside).rejects.toMatchObject(silent);
-    expect(await ask()).toEqual([{ one: 1 }]);
-    // A job may take its time.
+    expect(await ping()).toEqual([{ one: 1 }]);
+    // Unlimited transactions are exempt from the response timeout.
     if (!deferring) await database.transaction({ unlimited: true }, (session) => session.query({ text: 'select pg_sleep(3.5)' }));
   });
 
-  it('tells who listens that its machine vanished without a word', async () => {
+  it('notifies a listener when its connection goes silent', async () => {
     const { target } = await postgres.createDatabaseAt();
     const proxy = await startCuttableProxy({ path: `${target.host}/.s.PGSQL.5432` });
     const url = `postgres://${target.user}@127.0.0.1:${proxy.port}/${target.database}`;
@@ -139,19 +139,19 @@ describe('the database', () => {
       );
     await listen();
     proxy.abandon();
-    await eventually(() => lost.length === 1, 'the loss is told', 20_000);
+    await eventually(() => lost.length === 1, 'the loss is reported', 20_000);
     expect(lost[0]).toMatchObject({ code: 'DATABASE_UNAVAILABLE' });
     await (
       await listen()
     )();
   });
 
-  it('does not take a wrong statement of ours for an outage', async () => {
+  it('does not mistake an invalid statement for an outage', async () => {
     const database = await postgres.createDatabase();
     await expect(database.query({ text: 'select $1::int + $2::int', values: [1] })).rejects.toMatchObject({ code: '08P01' });
   });
 
-  it('takes no notice of variables that are meant for another server', async () => {
+  it('ignores PG* variables when connecting to the embedded server', async () => {
     const { target } = await postgres.createDatabaseAt();
     const others = {
       PGHOST: 'nowhere.invalid',
@@ -181,7 +181,7 @@ describe('the database', () => {
     }
   });
 
-  it('takes a transaction that the server finds too long for one that may pass, and lets jobs have none of its limits', async (context) => {
+  it('treats transaction_timeout as transient, and exempts unlimited transactions from it', async (context) => {
     const { database: first, target } = await postgres.createDatabaseAt();
     const known = await first.query({ text: `select from pg_settings where name = 'transaction_timeout'` });
     context.skip(known.length === 0, 'PostgreSQL before 17 has no such limit');
@@ -193,18 +193,18 @@ describe('the database', () => {
     await sleep(true);
   });
 
-  it('listens, and tells when the connection is lost', async () => {
+  it('delivers notifications, and reports a lost LISTEN connection', async () => {
     const database = await postgres.createDatabase();
-    const heard: string[] = [];
+    const received: string[] = [];
     const lost: unknown[] = [];
     const stop = await database.listen(
       'a channel',
-      (payload) => heard.push(payload),
+      (payload) => received.push(payload),
       (cause) => lost.push(cause),
     );
     await database.query({ text: `select pg_notify('a channel', 'hello')` });
-    await eventually(() => heard.length === 1, 'the notification has arrived');
-    expect(heard).toEqual(['hello']);
+    await eventually(() => received.length === 1, 'the notification has arrived');
+    expect(received).toEqual(['hello']);
     await stop();
     expect(lost).toEqual([]);
     await database.listen(
@@ -215,11 +215,11 @@ describe('the database', () => {
     await database.query({
       text: `select pg_terminate_backend(pid) from pg_stat_activity where application_name = 'starling listener' and datname = current_database()`,
     });
-    await eventually(() => lost.length === 1, 'the loss is told');
+    await eventually(() => lost.length === 1, 'the loss is reported');
     expect(lost[0]).toMatchObject({ code: 'DATABASE_UNAVAILABLE' });
   });
 
-  it('is migrated once, by many at the same time', async () => {
+  it('applies concurrent migrations once, and rejects changed or newer ones', async () => {
     const database = await postgres.createDatabase();
     await Promise.all([migrate(database), migrate(database), migrate(database)]);
     const done = await database.query<{ name: string }>({ text: 'select name from starling.migrations' });

@@ -20,10 +20,10 @@ async function start(dataDirectory: string, env: Record<string, string> = {}) {
 async function decoderOf(pid: number): Promise<number> {
   for (const child of (await readFile(`/proc/${pid}/task/${pid}/children`, 'utf8')).trim().split(' '))
     if ((await readFile(`/proc/${child}/cmdline`, 'utf8')).includes('decoder.js')) return Number(child);
-  throw new Error('no decoder runs');
+  throw new Error('no decoder is running');
 }
 
-/** Four clients post pictures without a pause, until `kill` has ended each of them. Returns the ids of the posts that were acknowledged. */
+/** Four clients post images continuously until `kill` makes them fail. Returns the ids of the acknowledged posts. */
 async function postUntil(kill: () => Promise<void>, url: string, token: string): Promise<string[]> {
   const posts: string[] = [];
   const clients = Promise.allSettled(
@@ -31,14 +31,14 @@ async function postUntil(kill: () => Promise<void>, url: string, token: string):
       for (;;) posts.push((await postPictures(url, token, [{ id: (await upload(url, token)).id }])).post.id);
     }),
   );
-  await eventually(() => posts.length >= 6, 'pictures are posted', 60_000, 50);
+  await eventually(() => posts.length >= 6, 'images are posted', 60_000, 50);
   await kill();
   await clients;
   return posts;
 }
 
-/** Their files are those that the same photo gives now. */
-async function expectWhole(posts: readonly string[], url: string, token: string): Promise<void> {
+/** Checks that the posts' files are identical to a fresh upload of the same photo. */
+async function expectIntact(posts: readonly string[], url: string, token: string): Promise<void> {
   const fresh = await upload(url, token);
   await postPictures(url, token, [{ id: fresh.id }]);
   const expected = { url: await download(fresh.url), previewUrl: await download(fresh.previewUrl) };
@@ -51,13 +51,13 @@ async function expectWhole(posts: readonly string[], url: string, token: string)
   }
 }
 
-test('kill -9 of the decoder costs one upload, and of the node no picture of a post; a replay gives the same rows', async ({ skip }) => {
-  skip(process.platform !== 'linux', 'it finds the decoder in /proc');
+test('killing the decoder fails one upload, and killing the node loses no posted image', async ({ skip }) => {
+  skip(process.platform !== 'linux', 'needs /proc to find the decoder');
   const data = await livedInData('pictures');
   const node = await start(data);
   const token = await tokenOf(node.url, 'ada');
-  const face = await upload(node.url, token, formOf(sample('photo.avif'), { purpose: 'avatar' }));
-  for (const avatar of [face.id, null, face.id, face.id])
+  const avatarImage = await upload(node.url, token, formOf(sample('photo.avif'), { purpose: 'avatar' }));
+  for (const avatar of [avatarImage.id, null, avatarImage.id, avatarImage.id])
     await gql(node.url, 'mutation ($avatar: ID) { updateProfile(input: { avatar: $avatar }) { user { id } } }', { avatar }, token);
   const first = await decoderOf(node.pid);
   for (const thread of await readdir(`/proc/${first}/task`)) expect(getPriority(Number(thread))).toBeGreaterThanOrEqual(10);
@@ -71,18 +71,18 @@ test('kill -9 of the decoder costs one upload, and of the node no picture of a p
 
   const second = await decoderOf(node.pid);
   const [deleted, ...posts] = await postUntil(() => node.kill(), node.url, token);
-  await eventually(async () => !(await isRunning(second)), 'the decoder follows its node');
+  await eventually(async () => !(await isRunning(second)), 'the decoder exits with its node');
   const again = await start(data);
   await gql(again.url, `mutation { deletePost(input: { id: "${deleted}" }) { position } }`, {}, token);
   for (const command of ['replay', 'verify']) {
     const { exitCode, output } = await runStarling([command, '--data', data]);
     expect(exitCode, output).toBe(0);
   }
-  await expectWhole(posts, again.url, token);
+  await expectIntact(posts, again.url, token);
   expect(await again.stop()).toBe(0);
 });
 
-test('kill -9 of the S3 server loses no picture of a post, and text goes on meanwhile', async ({ skip }) => {
+test('killing the S3 server loses no posted image, and text posts keep working', async ({ skip }) => {
   skip(s3Missing !== undefined, s3Missing);
   const server = await startS3Server();
   onTestFinished(() => server.remove());
@@ -100,10 +100,10 @@ test('kill -9 of the S3 server loses no picture of a post, and text goes on mean
   expect(node.output()).not.toContain('secret');
   server.startAgain();
   await eventually(async () => (await download(early.url)).status === 200, 'S3 is back', 60_000, 100);
-  await expectWhole(posts, url, token);
+  await expectIntact(posts, url, token);
 });
 
-test('links name the address for pictures, and the pages may load from there', async () => {
+test('uses STARLING_MEDIA_URL in image URLs and in the content security policy', async () => {
   const { url } = await start(await livedInData('links'), { STARLING_MEDIA_URL: 'https://pictures.example' });
   expect((await upload(url, await tokenOf(url, 'ada'))).url).toMatch(/^https:\/\/pictures\.example\/media\//);
   expect((await download(url)).headers['content-security-policy']).toContain("img-src 'self' blob: data: https://pictures.example;");

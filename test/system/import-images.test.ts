@@ -7,7 +7,7 @@ import { download, sample } from '../support/pictures.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 
-test('pictures are imported without a node and with one, and a report tells of them', async () => {
+test('imports images with and without a running node, and lists them in reports', async () => {
   const [dataDirectory, folder] = [await freshData('import'), await tempDir('import')];
   const starling = async (...args: string[]) => (await runStarling([...args, '--data', dataDirectory])).output;
   const table = join(folder, 'posts.csv');

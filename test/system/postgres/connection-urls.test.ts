@@ -8,7 +8,7 @@ import { eventually } from '../../support/wait-for.ts';
 
 const password = 'p@ss/w:o?r#d%';
 let server: PostgresWithTls;
-/** Of that server. It does not wait for queries that are in its way. */
+/** A replica of `server` that cancels conflicting queries immediately. */
 let replica: PostgresWithTls;
 
 beforeAll(async () => {
@@ -35,7 +35,7 @@ async function open(url: string): Promise<Database> {
   return database;
 }
 
-async function lookAt(url: string): Promise<unknown> {
+async function inspectConnection(url: string): Promise<unknown> {
   const database = await open(url);
   const [found] = await database.query({
     text: `select ssl, application_name as name from pg_stat_ssl join pg_stat_activity using (pid) where pid = pg_backend_pid()`,
@@ -43,8 +43,8 @@ async function lookAt(url: string): Promise<unknown> {
   return found;
 }
 
-describe('an address as people have them', () => {
-  const at = (role: string, more = '') => `postgresql://${role}:${password}@localhost:${server.port}/postgres${more}`;
+describe('DATABASE_URL', () => {
+  const urlOf = (role: string, more = '') => `postgresql://${role}:${password}@localhost:${server.port}/postgres${more}`;
 
   it.each([
     ['encrypted', '', true],
@@ -56,12 +56,12 @@ describe('an address as people have them', () => {
     ['plain', '?sslmode=prefer', false],
     ['plain', '?sslmode=disable', false],
   ])('%s%s', async (role, more, ssl) => {
-    expect(await lookAt(at(role, more.replace('CA', server.certificates.ca)))).toMatchObject({ ssl, name: 'starling' });
+    expect(await inspectConnection(urlOf(role, more.replace('CA', server.certificates.ca)))).toMatchObject({ ssl, name: 'starling' });
   });
 
-  it('with a socket and a name of its own', async () => {
+  it('supports a Unix socket and application_name', async () => {
     const url = `postgres://starling:x@/postgres?host=${server.socket}&port=${server.port}&application_name=town&sslmode=require`;
-    expect(await lookAt(url)).toEqual({ ssl: false, name: 'town' });
+    expect(await inspectConnection(url)).toEqual({ ssl: false, name: 'town' });
   });
 
   it.each([
@@ -69,28 +69,28 @@ describe('an address as people have them', () => {
     ['encrypted', '?sslmode=disable', /^DATABASE_URL: .*no encryption: the server requires TLS: add sslmode=require/],
     ['encrypted', '?sslmode=require&sslrootcert=/nowhere', /^DATABASE_URL: sslrootcert .*ENOENT/],
     ['nobody', '', /^DATABASE_URL: no pg_hba.conf entry for host .*: correct the address/],
-  ])('says what is wrong with %s%s', async (role, more, message) => {
-    await expect(open(at(role, more))).rejects.toThrow(message);
-    await expect(open(at(role, more))).rejects.not.toThrow(password);
+  ])('explains the error for %s%s', async (role, more, message) => {
+    await expect(open(urlOf(role, more))).rejects.toThrow(message);
+    await expect(open(urlOf(role, more))).rejects.not.toThrow(password);
   });
 
-  it('says that a password is wrong, or missing', async () => {
+  it('reports a wrong or missing password', async () => {
     await expect(open(`postgresql://plain:x@localhost:${server.port}/postgres`)).rejects.toThrow(
       'DATABASE_URL: password authentication failed for user "plain": correct the address',
     );
     await expect(open(`postgresql://plain@localhost:${server.port}/postgres`)).rejects.toThrow('but the URL has none');
   });
 
-  it('with several hosts uses the one that takes writes', async () => {
-    const only = `postgresql://starling@localhost:${replica.port}/postgres`;
-    await expect(open(only)).rejects.toThrow(/^DATABASE_URL: this server is a read-only replica.*: use the URL of the primary/);
-    const reading = await openDatabase({ url: only }, { logger: silentLogger, readOnly: true });
+  it('selects the writable server among several hosts', async () => {
+    const replicaUrl = `postgresql://starling@localhost:${replica.port}/postgres`;
+    await expect(open(replicaUrl)).rejects.toThrow(/^DATABASE_URL: this server is a read-only replica.*: use the URL of the primary/);
+    const reading = await openDatabase({ url: replicaUrl }, { logger: silentLogger, readOnly: true });
     await reading.close();
     const database = await open(`postgresql://plain:${password}@localhost:1,localhost:${replica.port},localhost:${server.port}/postgres`);
     expect(await database.query({ text: `select current_setting('port')::int as port` })).toEqual([{ port: server.port }]);
   });
 
-  it('says what to set when a replica ends a long query', async () => {
+  it('suggests hot_standby_feedback when a replica cancels a long query', async () => {
     const primary = await open(`postgresql:///postgres?user=starling&host=${server.socket}&port=${server.port}`);
     const reading = await openDatabase(
       { url: `postgresql://starling@localhost:${replica.port}/postgres` },
@@ -98,7 +98,7 @@ describe('an address as people have them', () => {
     );
     onTestFinished(() => reading.close());
     await primary.query({ text: 'create table swept as select generate_series(1, 1000) as x' });
-    await eventually(() => reading.query({ text: 'select 1 from swept' }), 'the table is there, too');
+    await eventually(() => reading.query({ text: 'select 1 from swept' }), 'the table is replicated');
     const long = reading.transaction({ isolation: 'repeatable read', readOnly: true }, async (session) => {
       await session.query({ text: 'select count(*) from swept' });
       await primary.query({ text: 'delete from swept' });
@@ -108,7 +108,7 @@ describe('an address as people have them', () => {
     await expect(long).rejects.toThrow(/conflict with recovery.*: set hot_standby_feedback = on in that replica/);
   });
 
-  it('goes on with another host when the first one takes no writes any more', async () => {
+  it('fails over when the first host becomes read-only', async () => {
     const access = ['host all all 127.0.0.1/32 trust'];
     const [first, second] = [await startPostgresWithTls(access), await startPostgresWithTls(access)];
     onTestFinished(() => Promise.all([first.stop(), second.stop()]).then(() => undefined));
@@ -127,13 +127,13 @@ describe('an address as people have them', () => {
         const [found] = await database.query<{ port: number }>({ text: `select current_setting('port')::int as port` });
         return found!.port === second.port;
       },
-      'the second one is used',
+      'the second host is used',
       30_000,
     );
-    await eventually(() => lost.length === 1, 'who listens is told');
+    await eventually(() => lost.length === 1, 'the listener is notified of the lost connection');
   });
 
-  it('goes on with another host when that has taken over', async () => {
+  it('fails over when the first host stops', async () => {
     const first = await startPostgresWithTls(['host all all 127.0.0.1/32 trust']);
     const second = await startPostgresWithTls(['host all all 127.0.0.1/32 trust']);
     onTestFinished(() => second.stop());
@@ -141,12 +141,12 @@ describe('an address as people have them', () => {
     const port = async () => (await database.query<{ port: number }>({ text: `select current_setting('port')::int as port` }))[0]!.port;
     expect(await port()).toBe(first.port);
     await first.stop();
-    await eventually(async () => (await port()) === second.port, 'the second one is used', 30_000);
+    await eventually(async () => (await port()) === second.port, 'the second host is used', 30_000);
   });
 });
 
-it('shares the connections that there are when the server gives fewer than are wanted', async () => {
+it('shares the available connections when the server allows fewer than the pool size', async () => {
   const database = await open(`postgresql://few@/postgres?host=${server.socket}&port=${server.port}`);
-  const answers = await Promise.all(Array.from({ length: 60 }, () => database.query({ text: 'select pg_sleep(0.01)' })));
-  expect(answers).toHaveLength(60);
+  const results = await Promise.all(Array.from({ length: 60 }, () => database.query({ text: 'select pg_sleep(0.01)' })));
+  expect(results).toHaveLength(60);
 });

@@ -32,7 +32,7 @@ function systemAt(data: string, bucket?: string) {
   };
 }
 
-test.for(['files', 'S3'])('backup, restore, verify and status know pictures in %s', async (kind, { skip }) => {
+test.for(['files', 'S3'])('backup, restore, verify and status handle images stored in %s', async (kind, { skip }) => {
   skip(kind === 'S3' && s3Missing !== undefined, s3Missing);
   const s3 = kind === 'S3' ? await startS3Server() : undefined;
   onTestFinished(() => s3?.remove());
@@ -42,16 +42,16 @@ test.for(['files', 'S3'])('backup, restore, verify and status know pictures in %
   const node = await first.start();
   const { token } = await register(node.url, 'ada');
   const [posted, unused] = [await upload(node.url, token), await upload(node.url, token)];
-  const face = await upload(node.url, token, formOf(sample('photo.avif'), { purpose: 'avatar' }));
-  await gql(node.url, `mutation { updateProfile(input: { avatar: "${face.id}" }) { position } }`, {}, token);
+  const avatar = await upload(node.url, token, formOf(sample('photo.avif'), { purpose: 'avatar' }));
+  await gql(node.url, `mutation { updateProfile(input: { avatar: "${avatar.id}" }) { position } }`, {}, token);
   const { post } = await postPictures(node.url, token, [{ id: posted.id }]);
   const { bytes } = await download(posted.url);
   expect(await first.run(0, 'status')).toMatch(/images +3 \(1 MB\), in /);
   expect(await first.run(0, 'backup', file)).toContain('3 images');
   await node.stop();
-  // Who forgets to name the bucket gets no backup that looks good.
+  // Without STARLING_MEDIA, the backup must fail instead of silently omitting the images.
   if (s3) expect(await systemAt(first.data).run(1, 'backup', `${file}.2`)).toContain('set its location with STARLING_MEDIA');
-  else await expectDamageRefused(file, `media/${face.id.slice(0, 2)}/${face.id}.small`);
+  else await expectCorruptionRejected(file, `media/${avatar.id.slice(0, 2)}/${avatar.id}.small`);
 
   const second = systemAt(join(folder, 'data'), await s3?.createBucket());
   if (s3)
@@ -59,23 +59,23 @@ test.for(['files', 'S3'])('backup, restore, verify and status know pictures in %
       'restore again',
     );
   expect(await second.run(0, 'restore', file)).toContain('Restored 3 images');
-  // Quicker than a new PostgreSQL.
+  // Copying a template is faster than initializing PostgreSQL.
   await rename(join(await freshData('second'), 'postgres'), join(second.data, 'postgres'));
   const { url } = await second.start();
   expect((await postPictures(url, token, [{ id: unused.id }])).userErrors).toEqual([]);
   expect((await download(`${url}/media/${posted.id}/original`)).bytes.equals(bytes)).toBe(true);
   expect(await second.run(0, 'verify', '--media')).toContain('3 in use, 3 stored, 6 files compared');
 
-  for (const key of [`${face.id}.original`, `${face.id}.small`, `${posted.id}.small`] as const) await second.store.delete(key);
+  for (const key of [`${avatar.id}.original`, `${avatar.id}.small`, `${posted.id}.small`] as const) await second.store.delete(key);
   for (const key of [`${posted.id}.original`, 'stray.small'] as const) {
     await writeFile(join(folder, key), Buffer.alloc(bytes.length));
     await second.store.put(key, join(folder, key));
   }
-  const amongLogLines = await second.run(1, 'verify', '--media', '--json');
-  const { faults } = JSON.parse(/^\{$.*^\}$/ms.exec(amongLogLines)![0]) as Report;
+  const verifyOutput = await second.run(1, 'verify', '--media', '--json');
+  const { faults } = JSON.parse(/^\{$.*^\}$/ms.exec(verifyOutput)![0]) as Report;
   expect(Object.fromEntries(faults.filter(({ count }) => count > 0).map((fault) => [fault.kind, fault.examples]))).toEqual({
     mediaMissing: [
-      ...['original', 'small'].map((variant) => expect.stringContaining(`${face.id}.${variant} of the avatar`)),
+      ...['original', 'small'].map((variant) => expect.stringContaining(`${avatar.id}.${variant} of the avatar`)),
       `${posted.id}.small of post ${post.id}`,
     ],
     mediaDamaged: [`${posted.id}.original of post ${post.id}: SHA-256 mismatch`],
@@ -89,8 +89,8 @@ test.for(['files', 'S3'])('backup, restore, verify and status know pictures in %
   expect(await second.run(0, 'backup', file, '--force', '--without-media')).not.toMatch(/\d images/);
 });
 
-/** Changes one file of the backup, with the tar of the system. */
-async function expectDamageRefused(backup: string, name: string): Promise<void> {
+/** Corrupts one file in the backup, and expects the restore to fail. */
+async function expectCorruptionRejected(backup: string, name: string): Promise<void> {
   const folder = await tempDir('damaged');
   const [cwd, file] = [join(folder, 'unpacked'), join(folder, 'damaged.tar.gz')];
   await mkdir(cwd);
