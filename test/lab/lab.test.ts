@@ -67,7 +67,8 @@ test.skipIf(!hasMininet)('partitions an actor node on links with the requested d
   const sizes = ['--clients', '8', '--hosts', '8', '--duration', '16', '--delay', '30', '--jitter', '20', '--cpu', '50'];
   const { exitCode, output } = await lab('cut-actors', ...sizes, '--out', out);
   expect(exitCode, output).toBe(0);
-  expect(output).toMatch(outputPattern(findExample(readPage('README.md'), 'cut-actors').output));
+  const documented = findExample(readPage('README.md'), 'cut-actors').output.replace('lab-results', out);
+  for (const line of documented.split('\n')) expect(output).toMatch(outputPattern(line));
   expect(readdirSync('/sys/fs/cgroup', { recursive: true, encoding: 'utf8' }).filter((name) => name.includes('starling-lab'))).toEqual([]);
   const { network, faults, verified, cpu, toLast } = await resultIn(out);
   expect(Math.max(...cpu.map((second: Record<string, number>) => second['gateways'] ?? 0))).toBeLessThan(1.2);
