@@ -11,18 +11,18 @@ import type { StarlingProcess } from '../support/starling-process.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 
-// What programs, scripts and dashboards rely on since the released version: more may come, nothing may go. See test/released/README.md.
+// The public interface of released versions can be extended, but nothing may be removed. See test/released/README.md.
 
 interface Contract {
   /** Options with `=` take a value. */
   readonly commands: Readonly<Record<string, { readonly flags: readonly string[]; readonly environment: readonly string[] }>>;
-  /** `MISSING` stands for the path of nothing. */
+  /** `MISSING` is replaced with a path that does not exist. */
   readonly exitCodes: readonly (readonly [commandLine: string, exitCode: number])[];
   readonly routes: Readonly<Record<string, string>>;
   /** Name and type. */
   readonly metrics: readonly string[];
   readonly errors: readonly (readonly [query: string, code: string])[];
-  /** To somebody who is signed in as "ada". */
+  /** These mutations are sent as the user "ada". */
   readonly userErrors: readonly (readonly [mutation: string, input: object, code: string])[];
 }
 
@@ -44,14 +44,14 @@ afterAll(async () => {
 
 const offered = (await released('offered-v4.txt')).split('\n');
 
-/** The lines of `offered-v4.txt` that begin with this word, without it. */
+/** Returns the lines of `offered-v4.txt` with this prefix, without the prefix. */
 function offeredAs(kind: string): string[] {
   const lines = offered.filter((line) => line.startsWith(`${kind} `));
   expect(lines).not.toEqual([]);
   return lines.map((line) => line.slice(kind.length + 1));
 }
 
-describe('everything that b93d5a16 offered is still there', () => {
+describe('the public interface of b93d5a16 is preserved', () => {
   test('flags and variables', async () => {
     const helps = new Map<string, string>();
     for (const line of offeredAs('starling')) {
@@ -76,18 +76,15 @@ describe('everything that b93d5a16 offered is still there', () => {
 });
 
 describe('the command line', () => {
-  test.each(Object.entries(contract.commands))(
-    '%s takes every option and variable that it took',
-    async (command, { flags, environment }) => {
-      const { exitCode, output } = await runStarling([command, '--help']);
-      expect(exitCode).toBe(0);
-      const options = [...output.matchAll(/^ +(--[a-z-]+)( [A-Z]+)? {2}/gm)].map(([, flag, value]) => (value ? `${flag}=` : flag));
-      expect(options).toEqual(expect.arrayContaining([...flags]));
-      expect(output.match(/\b[A-Z]+_[A-Z_]+\b/g)).toEqual(expect.arrayContaining([...environment]));
-    },
-  );
+  test.each(Object.entries(contract.commands))('%s accepts every released option and variable', async (command, { flags, environment }) => {
+    const { exitCode, output } = await runStarling([command, '--help']);
+    expect(exitCode).toBe(0);
+    const options = [...output.matchAll(/^ +(--[a-z-]+)( [A-Z]+)? {2}/gm)].map(([, flag, value]) => (value ? `${flag}=` : flag));
+    expect(options).toEqual(expect.arrayContaining([...flags]));
+    expect(output.match(/\b[A-Z]+_[A-Z_]+\b/g)).toEqual(expect.arrayContaining([...environment]));
+  });
 
-  test.each(contract.exitCodes)('"starling %s" ends with %i', async (commandLine, exitCode) => {
+  test.each(contract.exitCodes)('"starling %s" exits with %i', async (commandLine, exitCode) => {
     const args = commandLine.replaceAll('MISSING', join(folder.path, 'missing')).split(' ').filter(Boolean);
     expect(await runStarling(args)).toMatchObject({ exitCode });
   });
@@ -99,24 +96,24 @@ describe('the gateway', () => {
     expect(findBreakingChanges(buildSchema(await released(file)), schema)).toEqual([]);
   });
 
-  test.each(Object.entries(contract.routes))('answers %s with %s', async (route, type) => {
+  test.each(Object.entries(contract.routes))('serves %s as %s', async (route, type) => {
     const response = await fetch(`${node.url}${route}`);
     expect(response.status).toBe(200);
     expect(response.headers.get('content-type')).toContain(type);
     await response.body?.cancel();
   });
 
-  test('shows every metric that it showed', async () => {
+  test('exports every released metric', async () => {
     const page = await (await fetch(`${node.url}/metrics`)).text();
     const shown = [...page.matchAll(/^# TYPE (.+)$/gm)].map(([, metric]) => metric);
     expect(shown).toEqual(expect.arrayContaining([...contract.metrics]));
   });
 
-  test.each(contract.errors)('refuses %s with %s', async (query, code) => {
+  test.each(contract.errors)('rejects %s with %s', async (query, code) => {
     expect((await gqlResponse(node.url, query)).errors).toMatchObject([{ extensions: { code } }]);
   });
 
-  test.each(contract.userErrors)('answers %s %j with %s', async (mutation, input, code) => {
+  test.each(contract.userErrors)('rejects %s %j with %s', async (mutation, input, code) => {
     const type = `${mutation[0]!.toUpperCase()}${mutation.slice(1)}Input`;
     const document = `mutation ($input: ${type}!) { ${mutation}(input: $input) { userErrors { code } } }`;
     expect(await gql(node.url, document, { input }, token)).toEqual({ [mutation]: { userErrors: [{ code }] } });

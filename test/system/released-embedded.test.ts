@@ -6,8 +6,8 @@ import { endOrphans, runStarling, startStarling } from '../support/starling-proc
 import { createStubbornClient } from '../support/stubborn-client.ts';
 import type { CommandField, StubbornClient } from '../support/stubborn-client.ts';
 
-// Whoever upgrades may go back, until something is written that the released version cannot read: then it refuses the data directory. It would also refuse a
-// newer format, and it has only the PostgreSQL of npm.
+// A downgrade works until the log contains an event that the released version cannot read. This requires an unchanged directory format, and
+// npm's PostgreSQL, which is the only one that the released version supports.
 
 let released: Awaited<ReturnType<typeof releasedProgram>>;
 beforeAll(async () => void (released = await releasedProgram('first')), 300_000);
@@ -19,13 +19,13 @@ const everything = `query ($atLeast: Position) {
   bo: user(handle: "bo", atLeast: $atLeast) { followingCount following { edges { followedAt node { handle } } } }
 }`;
 
-/** Every kind of command, by two users; the position of the last. */
+/** Sends every kind of command as two users, and returns the last position. */
 async function write(clients: readonly [StubbornClient, StubbornClient], round: string): Promise<string> {
   const [ada, bo] = clients;
   const accepted = async (client: StubbornClient, field: CommandField, input: object) => {
-    const answer = await client.command(field, input);
-    if (typeof answer === 'string') throw new Error(`${field}: ${answer}`);
-    return answer;
+    const result = await client.command(field, input);
+    if (typeof result === 'string') throw new Error(`${field}: ${result}`);
+    return result;
   };
   await accepted(ada, 'createPost', { text: `${round}: Grüße 🐦` });
   const { postId } = await accepted(bo, 'createPost', { text: `${round}: soon gone` });
@@ -35,7 +35,7 @@ async function write(clients: readonly [StubbornClient, StubbornClient], round: 
   return (await accepted(ada, 'unfollow', { handle: 'bo' })).position;
 }
 
-test('the released version reads and continues what this version has written, and this one goes on from there', async () => {
+test('a data directory can be downgraded and upgraded until it contains a newer event', async () => {
   const program = 'program' in released ? released.program : undefined;
   const dataDirectory = await freshData('back', { packaged: true });
   onTestFinished(() => endOrphans(dataDirectory));
@@ -53,7 +53,7 @@ test('the released version reads and continues what this version has written, an
     return result;
   };
 
-  // A node that has just started may still be reading what the one before wrote.
+  // A node that has just started may still be catching up.
   let atLeast = '';
   const read = () => gql(url, everything, { atLeast });
   const written = await runWith(undefined, async () => {
@@ -76,7 +76,7 @@ test('the released version reads and continues what this version has written, an
     await clients[0].command('createPost', { text: 'new to the log', language: 'en' });
     await write(clients, 'last');
   });
-  const refused = await runStarling(['start', '--data', dataDirectory, '--port', '0'], { program });
-  expect(refused).toMatchObject({ exitCode: 1, output: expect.stringContaining('does not know') });
-  expect(refused.output).not.toContain('ready');
+  const failedStart = await runStarling(['start', '--data', dataDirectory, '--port', '0'], { program });
+  expect(failedStart).toMatchObject({ exitCode: 1, output: expect.stringContaining('does not know') });
+  expect(failedStart.output).not.toContain('ready');
 });

@@ -8,7 +8,7 @@ import { startStarling } from '../support/starling-process.ts';
 import { eventually } from '../support/wait-for.ts';
 
 test.skipIf(!canTrace())(
-  'a node whose disk fails during a sync ends with an error, and the next start goes on (needs strace that may attach)',
+  'a node exits with an error when a sync fails, and recovers on restart (needs strace that may attach)',
   async ({ onTestFinished }) => {
     const dataDirectory = await livedInData('stopped');
     const node = await startStarling({ dataDirectory });
@@ -19,19 +19,19 @@ test.skipIf(!canTrace())(
       stdio: ['ignore', 'ignore', 'pipe'],
     });
     endWithRunner(strace);
-    let says = '';
-    strace.stderr.setEncoding('utf8').on('data', (text: string) => (says += text));
-    await eventually(() => says.includes('attached'), 'strace is attached');
+    let straceOutput = '';
+    strace.stderr.setEncoding('utf8').on('data', (text: string) => (straceOutput += text));
+    await eventually(() => straceOutput.includes('attached'), 'strace is attached');
     const query = 'mutation { createPost(input: { text: "lost?" }) { position } }';
-    // The connection may break before the answer comes.
+    // The connection may close before the response arrives.
     await gqlResponse(node.url, query, {}, token).catch(() => undefined);
     expect(await node.ended).toBe(1);
     expect(node.output()).toContain('starling: the event log has failed: the log was stopped');
 
     const next = await startStarling({ dataDirectory });
     onTestFinished(async () => void (await next.stop()));
-    const answer = await gqlResponse(next.url, 'mutation { createPost(input: { text: "again" }) { post { text } } }', {}, token);
-    expect(answer).toMatchObject({ data: { createPost: { post: { text: 'again' } } } });
+    const response = await gqlResponse(next.url, 'mutation { createPost(input: { text: "again" }) { post { text } } }', {}, token);
+    expect(response).toMatchObject({ data: { createPost: { post: { text: 'again' } } } });
   },
 );
 

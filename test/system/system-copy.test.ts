@@ -49,7 +49,7 @@ async function start(name: string, env: Environment = {}) {
   return node;
 }
 
-test('a copy with --forget, made as the help says, lacks what was deleted and nothing else', async () => {
+test('a copy with --forget omits deleted content and nothing else', async () => {
   expect(await succeed(['log', 'copy', at('data'), at('forgot'), '--forget', '--verify'])).not.toContain('NOT COPIED');
   const files = (await readdir(at('forgot'), { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
   for (const { parentPath, name } of files) expect((await readFile(join(parentPath, name))).includes('erased'), name).toBe(false);
@@ -97,7 +97,7 @@ test('an unavailable database fails the command, but the log is copied', async (
 });
 
 // No EventStoreDB server is available, so this uses the double of its protocol.
-test('a copy with new positions leaves out the tables that refer to the old ones, and names them', async () => {
+test('a copy with new positions skips and lists the tables that refer to the old ones', async () => {
   const double = await startEsdbDouble();
   onTestFinished(() => double.close());
   const env = { EVENTSTOREDB_URL: double.url, DATABASE_URL: await newDatabaseUrl(postgres) };
@@ -118,16 +118,16 @@ test('the log alone keeps a registration mode that was set while stopped, and st
   expect(await status()).toMatchObject({ exitCode: 1, output: expect.stringMatching(/PostgreSQL|database/) });
 });
 
-test('a backup that would not fit is refused with the sizes, and leaves nothing behind', async () => {
+test('a backup that would not fit fails with the sizes, and leaves no files', async () => {
   const env = { DATABASE_URL: await newDatabaseUrl(postgres) };
   await succeed(['log', 'copy', at('data'), at('large')]);
   await start('large', env);
-  // Rows that claim 200 TB of pictures take the place of a small disk.
+  // Rows that claim 200 TB of images simulate a small disk.
   const text = `insert into starling.uploads select n, gen_random_uuid(), 'post', 'new', null, null, '{}', 2e9 from generate_series(1, 1e5) n`;
   await sql(env.DATABASE_URL, text);
   expect(await runStarling(['backup', at('refused'), '--data', at('large')])).toMatchObject({
     exitCode: 1,
-    output: expect.stringMatching(/MB free, but the backup needs .* 200,000,00\d MB for pictures, and must leave 269 MB/),
+    output: expect.stringMatching(/MB free, but the backup needs .* 200,000,00\d MB for images, and must leave 269 MB/),
   });
   expect((await readdir(folder.path)).filter((name) => name.startsWith('refused'))).toEqual([]);
 });

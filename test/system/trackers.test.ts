@@ -35,7 +35,7 @@ const launch = 'mutation ($input: LaunchTrackerInput!) { launchTracker(input: $i
 const post = (token: string, text: string) =>
   gql(starling.url, 'mutation ($text: String!) { createPost(input: { text: $text }) { position } }', { text }, token);
 
-test('a tracker misses and doubles nothing when the system dies, and pushes what it keeps', async () => {
+test('a tracker stores and delivers each message exactly once across a crash and a restore', async () => {
   const token = await tokenOf(starling.url, 'ada');
   const { launchTracker } = await gql(starling.url, launch, { input: { track: ['moth'] } }, token);
   const { id } = launchTracker.tracker;
@@ -46,7 +46,7 @@ test('a tracker misses and doubles nothing when the system dies, and pushes what
   await appendFile(join(directory.path, 'outside.ndjson'), '{"text": "a moth outside", "author": "grace"}\n');
   starling = await startStarling({ dataDirectory, env });
 
-  const pushed: string[] = [];
+  const received: string[] = [];
   const client = createClient({
     url: starling.webSocketUrl,
     webSocketImpl: WebSocket,
@@ -57,30 +57,30 @@ test('a tracker misses and doubles nothing when the system dies, and pushes what
   client.subscribe<{ trackedMessages: { node: { text: string } } }>(
     { query, variables: { id, since: statistics.runs.pageInfo.position } },
     {
-      next: ({ data }) => void pushed.push(data!.trackedMessages.node.text),
-      error: (error) => pushed.push(JSON.stringify(error)),
+      next: ({ data }) => void received.push(data!.trackedMessages.node.text),
+      error: (error) => received.push(JSON.stringify(error)),
       complete: () => undefined,
     },
   );
   for (let number = 20; number < 30; number++) await post(token, `moth ${number}`);
-  await eventually(() => pushed.length >= 30, 'all are pushed', 30_000);
-  expect(pushed).toEqual(Array.from({ length: 30 }, (_, number) => `moth ${number}`));
+  await eventually(() => received.length >= 30, 'all messages are received', 30_000);
+  expect(received).toEqual(Array.from({ length: 30 }, (_, number) => `moth ${number}`));
   await client.dispose();
 
   const read = 'query ($id: ID!) { tracker(id: $id) { amount messages { edges { node { text authorName } } } } }';
   const outside = () => gql(starling.url, read, { id: own.launchTracker.tracker.id }, token);
-  await eventually(async () => (await outside()).tracker.amount === 1, 'the one from outside is kept');
+  await eventually(async () => (await outside()).tracker.amount === 1, 'the external message is stored');
   expect((await outside()).tracker.messages.edges).toEqual([{ node: { text: 'a moth outside', authorName: 'grace' } }]);
   const summary = await fetch(`${starling.url}/rest/statistics`, { headers: { authorization: `Bearer ${token}` } });
   expect(await summary.json()).toMatchObject({ amount: 31, elapsed_time: expect.any(Number) });
 
-  const goes = await tokenOf(starling.url, 'jack');
-  await gql(starling.url, launch, { input: { track: ['sesame'] } }, goes);
+  const jackToken = await tokenOf(starling.url, 'jack');
+  await gql(starling.url, launch, { input: { track: ['sesame'] } }, jackToken);
   const { deleteAccount } = await gql(
     starling.url,
     'mutation { deleteAccount(input: { password: "correct horse" }) { position } }',
     {},
-    goes,
+    jackToken,
   );
   await gql(starling.url, 'query ($p: Position) { user(handle: "jack", atLeast: $p) { id } }', { p: deleteAccount.position });
 
@@ -95,31 +95,35 @@ test('a tracker misses and doubles nothing when the system dies, and pushes what
   await eventually(async () => (await fetch(`${other.url}/readyz`)).ok, 'the read models are rebuilt', 30_000);
   const later = () => gql(other.url, read, { id }, token);
   await gql(other.url, 'mutation { createPost(input: { text: "moth 30" }) { position } }', {}, token);
-  await eventually(async () => (await later()).tracker.amount === 31, 'the tracker goes on after a restore');
+  await eventually(async () => (await later()).tracker.amount === 31, 'the tracker resumes after a restore');
   const register = 'mutation { register(input: { handle: "late", password: "correct horse" }) { userErrors { code } } }';
   expect((await gql(other.url, register)).register.userErrors).toEqual([{ code: 'registration-closed' }]);
   await other.stop();
   await runStarling(['registration', 'open', '--data', dataDirectory]);
 });
 
-test('the terminal shows what comes, and writes it as a table that calculates nothing', async () => {
+test('the track command prints matching posts, and writes CSV with formulas escaped', async () => {
   const token = await tokenOf(starling.url, 'iris');
   const out = join(directory.path, 'kept.csv');
   const { child, output, ended } = launchStarling(['track', 'sum, moth', '--url', starling.url, '--out', out]);
-  // It follows from now on: what it shows first tells that it listens.
-  await eventually(async () => (await post(token, 'is a moth there?'), output().includes('iris: is a moth there?')), 'it listens', 30_000);
+  // The command sees only new posts, so keep posting until one appears.
+  await eventually(
+    async () => (await post(token, 'is a moth there?'), output().includes('iris: is a moth there?')),
+    'the command has subscribed',
+    30_000,
+  );
   await post(token, '=SUM(A1) \u202e"quoted"');
-  await eventually(() => output().includes('=SUM(A1)'), 'it shows the formula');
+  await eventually(() => output().includes('=SUM(A1)'), 'the formula is printed');
   expect(output()).not.toContain('\u202e');
   child.kill('SIGINT');
   expect(await ended).toBe(0);
   expect(await readFile(out, 'utf8')).toMatch(/^\uFEFF"time","author","text","id"\r\n[\s\S]*,"iris","'=SUM\(A1\) \u202e""quoted""",/);
 
-  // What an error quotes may come from others too.
-  const { output: refusal, exitCode } = await runStarling(['track', 'moth', '--url', starling.url, '--out', '/nowhere/\u202e.csv']);
-  expect([exitCode, refusal]).toEqual([2, expect.stringMatching(/--out: ENOENT[^\u202e]*$/)]);
+  // Error messages are sanitized too, because they can quote untrusted input.
+  const { output: errorOutput, exitCode } = await runStarling(['track', 'moth', '--url', starling.url, '--out', '/nowhere/\u202e.csv']);
+  expect([exitCode, errorOutput]).toEqual([2, expect.stringMatching(/--out: ENOENT[^\u202e]*$/)]);
 
-  // A place from which the gateway cannot go on, such as one of last week.
+  // A cursor from which the gateway cannot resume is reported as a gap.
   const posts = publicPosts(starling.url).read('long ago', new AbortController().signal)[Symbol.asyncIterator]();
   const { value: gap } = await posts.next();
   expect(gap).toMatchObject({ seen: 0, dropped: 1, cursor: expect.stringMatching(/^since /) });

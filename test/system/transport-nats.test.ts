@@ -37,8 +37,8 @@ async function node(url: string, more: Partial<NatsTransportOptions> = {}): Prom
   return transport;
 }
 
-/** What of a failure to connect reaches people. */
-async function troubleOf(connecting: Promise<Transport>): Promise<string> {
+/** Expects the connection to fail, and returns the error message. */
+async function connectionError(connecting: Promise<Transport>): Promise<string> {
   const error: unknown = await connecting.then(
     (transport) => transport.close().then(() => 'connected'),
     (cause: unknown) => cause,
@@ -47,93 +47,93 @@ async function troubleOf(connecting: Promise<Transport>): Promise<string> {
   return (error as Error).message;
 }
 
-const passed = (ms: number, what: string) => {
+const waitMs = (ms: number, what: string) => {
   const until = performance.now() + ms;
   return eventually(() => performance.now() > until, what);
 };
 
 describe('when the connection breaks', () => {
-  it('wakes who waits for it also after tries that the server refused, and counts one loss', async () => {
+  it('sends waiting requests after rejected reconnect attempts, and counts one loss', async () => {
     const nats = await server({ token: 'right' });
     const here = await node(nats.url.replace('//', '//right@'));
     await here.respond('t.echo', 'q', echo);
     await nats.kill();
-    await eventually(() => !here.connected(), 'it notices');
-    let answeredAt = Infinity;
-    const asked = here.request('t.echo', message(1), { timeoutMs: 20_000 }).then(() => (answeredAt = performance.now()));
+    await eventually(() => !here.connected(), 'the client is disconnected');
+    let repliedAt = Infinity;
+    const pending = here.request('t.echo', message(1), { timeoutMs: 20_000 }).then(() => (repliedAt = performance.now()));
     await nats.restart({ token: 'wrong' });
-    await passed(3_000, 'some tries were refused');
+    await waitMs(3_000, 'several attempts were rejected');
     expect(here.connected()).toBe(false);
     await nats.kill();
     await nats.restart({ token: 'right' });
-    await eventually(() => here.connected(), 'it is back');
+    await eventually(() => here.connected(), 'the client reconnects');
     const backAt = performance.now();
-    await asked;
-    expectTiming(answeredAt - backAt).toBeLessThan(1_000);
+    await pending;
+    expectTiming(repliedAt - backAt).toBeLessThan(1_000);
     expect(here.losses()).toBe(1);
   });
 
-  it('is back soon after a server that died while it let us in', async () => {
+  it('reconnects quickly after a server died during the handshake', async () => {
     const nats = await server();
     const { hostname: host, port } = new URL(nats.url);
     const proxy = await startCuttableProxy({ host, port: Number(port) });
     onTestFinished(() => proxy.close());
     const here = await node(`nats://127.0.0.1:${proxy.port}`);
     await nats.kill();
-    await eventually(() => !here.connected(), 'it notices');
-    // It hears who the server is, and not whether it may come in.
+    await eventually(() => !here.connected(), 'the client is disconnected');
+    // The client receives the server's INFO, but no reply to its CONNECT.
     proxy.cut('to-server');
     await nats.restart();
-    await passed(1_000, 'a try waits for its answer');
+    await waitMs(1_000, 'an attempt is waiting for a reply');
     await nats.kill();
     proxy.heal();
     await nats.restart();
     const began = performance.now();
-    await eventually(() => here.connected(), 'it is back');
+    await eventually(() => here.connected(), 'the client reconnects');
     expectTiming(performance.now() - began).toBeLessThan(3_500);
   });
 
-  it('comes back after the server was killed and started again, and serves as before', async () => {
+  it('restores responders and subscriptions after a server restart', async () => {
     const nats = await server();
     const [here, there] = [await node(nats.url), await node(nats.url)];
-    const heard: unknown[] = [];
+    const bodies: unknown[] = [];
     await there.respond('t.echo', 'q', echo);
-    await there.subscribe('t.news', (received) => void heard.push(received.body));
+    await there.subscribe('t.news', (received) => void bodies.push(received.body));
 
     for (const round of [1, 2]) {
       await nats.kill();
-      await eventually(() => !here.connected() && !there.connected(), 'both notice');
+      await eventually(() => !here.connected() && !there.connected(), 'both clients are disconnected');
       await nats.restart();
-      await eventually(() => here.connected() && there.connected(), 'both are back');
-      // The other one has told the server what it serves and hears; the server may not have come to that yet.
-      expect(await eventually(() => here.request('t.echo', message(round), inTime), 'the other one serves again')).toEqual(message(round));
+      await eventually(() => here.connected() && there.connected(), 'both clients reconnect');
+      // The server may not have processed the other client's resubscriptions yet.
+      expect(await eventually(() => here.request('t.echo', message(round), inTime), 'the responder replies again')).toEqual(message(round));
       await eventually(() => {
         here.publish('t.news', message(round));
-        return heard.includes(round);
-      }, 'the subscriber hears again');
+        return bodies.includes(round);
+      }, 'the subscriber receives messages again');
     }
   });
 
-  it('waits no longer for answers that were under way, and counts what it lost', async () => {
+  it('fails in-flight requests immediately, and counts the loss', async () => {
     const nats = await server();
     const [here, there] = [await node(nats.url), await node(nats.url)];
     await there.respond('t.slow', 'q', () => new Promise(() => {}));
     const losses = [here.losses(), there.losses()];
-    const asked = here.request('t.slow', message('lost'), { timeoutMs: 60_000 });
-    const heard = expect(asked).rejects.toThrow(new RequestTimeout('no answer on t.slow: the connection to NATS was lost'));
+    const pending = here.request('t.slow', message('lost'), { timeoutMs: 60_000 });
+    const rejected = expect(pending).rejects.toThrow(new RequestTimeout('no answer on t.slow: the connection to NATS was lost'));
     await here.request('t.nobody', message('so that the first one has left'), inTime).catch(() => {});
     await nats.kill();
-    await heard;
-    await eventually(() => !there.connected(), 'the other one notices as well');
+    await rejected;
+    await eventually(() => !there.connected(), 'the other client is disconnected too');
     expect([losses, here.losses(), there.losses()]).toEqual([[0, 0], 1, 1]);
   });
 
-  it('holds a request until the connection is back, within its time-out', async () => {
+  it('queues a request until it reconnects or the request times out', async () => {
     const nats = await server();
     const [here, there] = [await node(nats.url), await node(nats.url)];
     await there.respond('t.echo', 'q', echo);
     await nats.kill();
-    await eventually(() => !here.connected(), 'it notices');
+    await eventually(() => !here.connected(), 'the client is disconnected');
 
     await expect(here.request('t.echo', message('early'), { timeoutMs: 100 })).rejects.toThrow(NoResponders);
     const held = eventually(() => here.request('t.echo', message('held'), { timeoutMs: 10_000 }), 'the responder is back too', 15_000);
@@ -141,28 +141,28 @@ describe('when the connection breaks', () => {
     expect(await held).toEqual(message('held'));
   });
 
-  it('drops what is published meanwhile, and takes a new subscriber that hears once it is back', async () => {
+  it('drops published messages, and activates new subscriptions after reconnecting', async () => {
     const nats = await server();
     const here = await node(nats.url);
     await nats.kill();
-    await eventually(() => !here.connected(), 'it notices');
-    const heard: unknown[] = [];
-    const subscribing = here.subscribe('t.news', (received) => void heard.push(received.body));
+    await eventually(() => !here.connected(), 'the client is disconnected');
+    const bodies: unknown[] = [];
+    const subscribing = here.subscribe('t.news', (received) => void bodies.push(received.body));
     here.publish('t.news', message('lost'));
     await nats.restart();
     await subscribing;
-    await eventually(() => here.connected(), 'it is back');
+    await eventually(() => here.connected(), 'the client reconnects');
     here.publish('t.news', message('heard'));
-    await eventually(() => heard.length > 0, 'the new subscriber hears');
-    expect(heard).toEqual(['heard']);
+    await eventually(() => bodies.length > 0, 'the new subscriber receives a message');
+    expect(bodies).toEqual(['heard']);
   });
 
-  it('closes without a connection, and whoever waits hears of it', async () => {
+  it('can be closed while disconnected, which rejects waiting requests', async () => {
     const nats = await server();
     const here = await node(nats.url);
     await here.respond('t.echo', 'q', echo);
     await nats.kill();
-    await eventually(() => !here.connected(), 'it notices');
+    await eventually(() => !here.connected(), 'the client is disconnected');
     const waiting = expect(here.request('t.echo', message('never'), { timeoutMs: 60_000 })).rejects.toThrow(TransportClosed);
     await here.close();
     await waiting;
@@ -170,39 +170,39 @@ describe('when the connection breaks', () => {
 });
 
 describe('when it cannot connect', () => {
-  it('says where and what to do when nothing listens', async () => {
+  it('reports the URL and a fix if no server is listening', async () => {
     const nats = await server();
     await nats.stop();
-    const trouble = await troubleOf(node(nats.url.replace('nats://', 'nats://someone:s3cret@')));
-    expect(trouble).toBe(
+    const error = await connectionError(node(nats.url.replace('nats://', 'nats://someone:s3cret@')));
+    expect(error).toBe(
       `cannot connect to NATS at ${nats.url} (connection refused): start nats-server there, or unset NATS_URL to run without it`,
     );
   });
 
-  it('says that the credentials are wrong, without telling them', async () => {
+  it('reports wrong credentials without revealing them', async () => {
     const nats = await server({ user: 'starling', pass: 'right' });
-    const wrong = await troubleOf(node(nats.url.replace('nats://', 'nats://starling:wr0ng@')));
+    const wrong = await connectionError(node(nats.url.replace('nats://', 'nats://starling:wr0ng@')));
     expect(wrong).toBe(
       `NATS at ${nats.url} rejected the credentials: check the user and password (or the token) in NATS_URL, or the nkey in NATS_NKEY_FILE`,
     );
-    expect(await troubleOf(node(nats.url))).toContain('rejected the credentials');
+    expect(await connectionError(node(nats.url))).toContain('rejected the credentials');
   });
 
-  it('says so when the server offers no TLS, and when the address is none', async () => {
+  it('reports a server without TLS and an invalid URL', async () => {
     const nats = await server();
-    expect(await troubleOf(node(nats.url.replace('nats://', 'tls://')))).toContain('cannot establish a TLS connection to NATS');
-    expect(await troubleOf(node('http://127.0.0.1:4222'))).toContain('the form nats://HOST:4222');
+    expect(await connectionError(node(nats.url.replace('nats://', 'tls://')))).toContain('cannot establish a TLS connection to NATS');
+    expect(await connectionError(node('http://127.0.0.1:4222'))).toContain('the form nats://HOST:4222');
   });
 });
 
-describe('with strangers on the same server', () => {
+describe('on a shared server', () => {
   let nats: NatsServer;
   beforeEach(async () => {
     nats = await startNatsServer({ maxPayloadBytes: 4_096 });
   });
   afterEach(() => nats.remove());
 
-  it('keeps two systems apart by their name spaces', async () => {
+  it('isolates two systems by namespace', async () => {
     const [one, two] = [await node(nats.url), await node(nats.url)];
     await one.respond(commandSubject('one', 'node', '*'), 'actors', () => Promise.resolve(message('one')));
     await expect(two.request(commandSubject('two', 'node', 7), message(null), inTime)).rejects.toThrow(NoResponders);
@@ -211,7 +211,7 @@ describe('with strangers on the same server', () => {
     expect(await two.request(commandSubject('two', 'node', 7), message(null), inTime)).toMatchObject({ body: 'two' });
   });
 
-  it('ignores, counts and logs (not each one) what is not in its format, and goes on', async () => {
+  it('ignores and counts malformed messages, and logs only the first', async () => {
     const metrics = createMetrics();
     const lines: string[] = [];
     const logger: Logger = { ...silentLogger, warn: (_, line) => void lines.push(line) };
@@ -219,9 +219,9 @@ describe('with strangers on the same server', () => {
     await there.respond('t.echo', 'q', echo);
     await there.subscribe('t.news', () => expect.unreachable());
 
-    const stranger = await connect({ servers: nats.url });
-    onTestFinished(() => stranger.close());
-    const odd = [
+    const rawClient = await connect({ servers: nats.url });
+    onTestFinished(() => rawClient.close());
+    const malformed = [
       '',
       'not json',
       '{"type":"ask"',
@@ -233,27 +233,27 @@ describe('with strangers on the same server', () => {
       '{"type":"ask","format":0}',
       '{"type":"ask","format":1.5}',
     ];
-    for (const text of odd) {
-      stranger.publish('t.echo', text, { reply: 't.reply' });
-      stranger.publish('t.news', text);
+    for (const text of malformed) {
+      rawClient.publish('t.echo', text, { reply: 't.reply' });
+      rawClient.publish('t.news', text);
     }
-    stranger.publish('t.news', new Uint8Array([0xff, 0xfe, 0x22]));
-    await stranger.flush();
-    await eventually(async () => (await metrics.malformedMessages.get()).values[0]?.value === 2 * odd.length + 1, 'all are counted');
+    rawClient.publish('t.news', new Uint8Array([0xff, 0xfe, 0x22]));
+    await rawClient.flush();
+    await eventually(async () => (await metrics.malformedMessages.get()).values[0]?.value === 2 * malformed.length + 1, 'all are counted');
     expect(lines).toHaveLength(1);
     expect(await here.request('t.echo', message('still here'), inTime)).toEqual(message('still here'));
   });
 
-  it('treats an answer that is not in its format as no answer', async () => {
+  it('treats a malformed reply as a timeout', async () => {
     const here = await node(nats.url);
-    const stranger = await connect({ servers: nats.url });
-    onTestFinished(() => stranger.close());
-    stranger.subscribe('t.echo', { callback: (_, received) => void received.respond('not json') });
-    await stranger.flush();
+    const rawClient = await connect({ servers: nats.url });
+    onTestFinished(() => rawClient.close());
+    rawClient.subscribe('t.echo', { callback: (_, received) => void received.respond('not json') });
+    await rawClient.flush();
     await expect(here.request('t.echo', message(1), inTime)).rejects.toThrow(RequestTimeout);
   });
 
-  it('says clearly when a message is too large for the server, and stays connected', async () => {
+  it('rejects a message that is too large for the server, and stays connected', async () => {
     const here = await node(nats.url);
     await here.respond('t.echo', 'q', (received) => Promise.resolve(message(String(received.body).repeat(100))));
     await expect(here.request('t.echo', message('x'.repeat(5_000)), inTime)).rejects.toThrow(
@@ -266,7 +266,7 @@ describe('with strangers on the same server', () => {
   });
 });
 
-it('says so when the user may not subscribe, and stays connected', async () => {
+it('reports a missing permission to subscribe, and stays connected', async () => {
   const nats = await server({
     config: 'authorization { users: [{ user: a, password: b, permissions: { publish: ">", subscribe: ["_INBOX.>", "t.mine"] } }] }',
   });
@@ -276,7 +276,7 @@ it('says so when the user may not subscribe, and stays connected', async () => {
   expect(await here.request('t.mine', message(1), inTime)).toEqual(message(1));
 });
 
-it('leaves nothing open once it is closed, on a server that lives and on one that died', async () => {
+it('leaks no handles after closing, whether or not the server is running', async () => {
   const leaks = watchLeaks();
   const nats = await server();
   const [first, second] = [await connectTo(nats.url), await connectTo(nats.url)];
@@ -284,7 +284,7 @@ it('leaves nothing open once it is closed, on a server that lives and on one tha
   await second.request('t.echo', message(1), inTime);
   await first.close();
   await nats.kill();
-  await eventually(() => !second.connected(), 'it notices');
+  await eventually(() => !second.connected(), 'the client is disconnected');
   await second.close();
   await nats.remove();
   await leaks.expectNone();

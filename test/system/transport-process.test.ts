@@ -7,7 +7,7 @@ import { eventually } from '../support/wait-for.ts';
 
 const post = 'mutation($input: CreatePostInput!) { createPost(input: $input) { post { id text } userErrors { code } } }';
 
-it('runs a whole system over NATS, which goes on when NATS was killed and is back', { timeout: 120_000 }, async () => {
+it('a node that uses NATS recovers after the NATS server is killed and restarted', { timeout: 120_000 }, async () => {
   const directory = await makeTempDir('nats-run');
   onTestFinished(() => endOrphans(directory.path).then(() => directory.remove()));
   const nats = await startNatsServer({ user: 'starling', pass: 'secret' });
@@ -19,12 +19,12 @@ it('runs a whole system over NATS, which goes on when NATS was killed and is bac
   expect(await gql(starling.url, post, { input: { text: 'before' } }, token)).toMatchObject({ createPost: { post: { text: 'before' } } });
 
   await nats.kill();
-  // Reading needs no transport; a command says that it was not carried out, or that nobody knows.
+  // Queries do not need the transport. A command may fail or time out, so it is retried.
   await eventually(() => starling.output().includes('lost the connection to NATS'), 'the node notices');
   expect(await gql(starling.url, '{ user(handle: "ann") { postCount } }')).toEqual({ user: { postCount: 1 } });
-  const asked = gqlResponse(starling.url, post, { input: { text: 'meanwhile', commandId: 'meanwhile' } }, token);
+  const pending = gqlResponse(starling.url, post, { input: { text: 'meanwhile', commandId: 'meanwhile' } }, token);
   await nats.restart();
-  await asked;
+  await pending;
 
   const repeated = await eventually(
     () => gql(starling.url, post, { input: { text: 'meanwhile', commandId: 'meanwhile' } }, token),
@@ -38,7 +38,7 @@ it('runs a whole system over NATS, which goes on when NATS was killed and is bac
   expect(await starling.stop()).toBe(0);
 });
 
-it('does not start without the NATS it was told to use, and says why without the password', async () => {
+it('fails to start if NATS is unreachable, without printing the password', async () => {
   const directory = await makeTempDir('nats-run');
   onTestFinished(() => endOrphans(directory.path).then(() => directory.remove()));
   const { exitCode, output } = await runStarling(['start', '--data', directory.path, '--port', '0'], {

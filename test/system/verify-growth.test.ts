@@ -24,25 +24,25 @@ const postgres = usePostgres({ own: true });
 const { signal } = new AbortController();
 const sample = { users: 3, seed: 1 };
 
-async function logOf(people: number) {
+async function logOf(users: number) {
   const directory = join(await tempDir('growing'), 'data');
-  await writeGrowingLog(directory, people);
+  await writeGrowingLog(directory, users);
   const { log } = await openLogToRead({ engine: 'lmdb', directory }, { clock: systemClock, random: systemRandom, logger: silentLogger });
   onTestFinished(() => log.close());
   return log;
 }
 
-/** What the checks hold when they have seen the whole log, or all their notes. */
-async function heapBytesOf(people: number): Promise<number> {
-  const [log, folder] = [await logOf(people), await tempDir('sorted')];
+/** The peak heap growth of `verify`, measured at the end of each phase. */
+async function heapBytesOf(users: number): Promise<number> {
+  const [log, folder] = [await logOf(users), await tempDir('sorted')];
   const idOf = (user: number) => userIdOf(`u${user}` as Handle, log.namespace);
-  async function* answers(): AsyncGenerator<RecordedResponse> {
-    for (let user = 0; user < people; user += 1)
+  async function* responses(): AsyncGenerator<RecordedResponse> {
+    for (let user = 0; user < users; user += 1)
       yield { userId: idOf(user), commandId: 'command number 1' as CommandId, outcome: 'accepted', position: undefined, type: 'follow' };
   }
-  const nothing = { since: undefined, until: undefined, resetAt: undefined, pushes: [], removed: new Set<never>(), notified: [] };
+  const defaults = { since: undefined, until: undefined, resetAt: undefined, pushes: [], removed: new Set<never>(), notified: [] };
   const subscribers = (['home', 'notifications'] as const).map((timeline): Subscriber => ({
-    ...nothing,
+    ...defaults,
     name: timeline,
     timeline,
     userId: idOf(1),
@@ -53,42 +53,42 @@ async function heapBytesOf(people: number): Promise<number> {
     { log, database: undefined },
     {
       sample,
-      answers: answers(),
+      answers: responses(),
       subscribers,
       media: { folder },
       sort: { folders: [folder], sizes: { recordsPerRun: 1_024, runsPerMerge: 8 } },
     },
     { signal, report: ({ done, total }) => void (done === total && seen.push(heapBytes())) },
   );
-  expect(report).toMatchObject({ sound: true, looked: { log: { streams: people }, 'acknowledged commands': { accepted: people } } });
+  expect(report).toMatchObject({ sound: true, looked: { log: { streams: users }, 'acknowledged commands': { accepted: users } } });
   return Math.max(...seen) - seen[0]!;
 }
 
-test('ten times the people, posts, follows and answers take no more memory', async () => {
+test('verify needs no more memory for ten times the users, posts, follows and responses', async () => {
   const [small, large] = [await heapBytesOf(410), await heapBytesOf(4_096)];
-  // 16 bytes for each commit.
+  // This allows 16 bytes per commit.
   expect(large - small).toBeLessThan(600_000);
 });
 
-/** How often a statement reads all posts, which have no index while rows are loaded. */
+/** Counts a statement's sequential scans of the posts table, which has no index during a rebuild. */
 async function scansOfPosts(session: Session, sql: string): Promise<number> {
   await session.query({ text: 'set local enable_seqscan = on' });
   const plan = JSON.stringify(await session.query({ text: `explain (analyze, timing off) ${sql}` }));
   return Math.max(0, ...[...plan.matchAll(/Seq Scan on posts[^"]*loops=(\d+)/g)].map(([, loops]) => Number(loops)));
 }
 
-test('of a larger network no more rows are fetched, and all posts are not read for each repost', async () => {
-  async function rowsOf(people: number): Promise<{ rows: number; scans: number }> {
-    const log = await logOf(people);
+test('verify fetches no more rows for a larger network, and scans the posts only once', async () => {
+  async function rowsOf(users: number): Promise<{ rows: number; scans: number }> {
+    const log = await logOf(users);
     const { database, reach } = await postgres.project(log, [networkProjection]);
     await reach((await log.tail())!.position);
     let [rows, scans] = [0, 0];
     const counting = (session: Session): Session => ({
       async query<Row extends object>(statement: Parameters<Session['query']>[0]) {
-        const leavingOut = /delete from pg_temp\.\w+ new [^;]*/.exec(statement.text)?.[0];
-        if (leavingOut) scans = Math.max(scans, await scansOfPosts(session, leavingOut));
+        const deleteSql = /delete from pg_temp\.\w+ new [^;]*/.exec(statement.text)?.[0];
+        if (deleteSql) scans = Math.max(scans, await scansOfPosts(session, deleteSql));
         const found = await session.query<Row>(statement);
-        // Several statements in one give none.
+        // A multi-statement query returns no rows.
         if (Array.isArray(found)) rows += found.length;
         return found;
       },
@@ -107,7 +107,7 @@ test('of a larger network no more rows are fetched, and all posts are not read f
   expect(large.scans).toBe(1);
 });
 
-test('to remove a deleted account, the others that wait are not read', async () => {
+test('cleaning up one deleted account does not scan the others in the queue', async () => {
   const { database, running } = await postgres.project(createWriter().log, [networkProjection]);
   await running[0]!.stop();
   await database.transaction({}, async (session) => {
@@ -118,13 +118,14 @@ test('to remove a deleted account, the others that wait are not read', async () 
   });
 });
 
-test.runIf(process.platform === 'linux')('the backends of its own PostgreSQL step back, and no others', async () => {
+test.runIf(process.platform === 'linux')("lowers the priority of the embedded PostgreSQL's backends only", async () => {
   const database = await postgres.createDatabase();
-  const ask = async (session: Session, sql: string) => (await session.query<{ said: string }>({ text: `select ${sql} as said` }))[0]!.said;
+  const selectValue = async (session: Session, sql: string) =>
+    (await session.query<{ value: string }>({ text: `select ${sql} as value` }))[0]!.value;
   const priorityWith = (cluster: string) =>
     withLowPriorityBackends(database, cluster).transaction({}, async (session) =>
-      getPriority(Number(await ask(session, 'pg_backend_pid()'))),
+      getPriority(Number(await selectValue(session, 'pg_backend_pid()'))),
     );
   expect(await priorityWith(await tempDir('other'))).toBe(getPriority());
-  expect(await priorityWith(await ask(database, `current_setting('data_directory')`))).toBeGreaterThanOrEqual(10);
+  expect(await priorityWith(await selectValue(database, `current_setting('data_directory')`))).toBeGreaterThanOrEqual(10);
 });

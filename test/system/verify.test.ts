@@ -21,7 +21,7 @@ interface Verified {
   readonly faults: readonly { readonly kind: string; readonly count: number; readonly examples: readonly string[] }[];
 }
 
-test('verify finds nothing in a sound system, running and stopped, and what was done to it', async () => {
+test('verify passes on a consistent system, and detects tampering whether or not a node is running', async () => {
   const folder = await tempDir('verify');
   const data = await createFreshData(join(folder, 'data'));
   const node = await startStarling({ dataDirectory: data });
@@ -41,19 +41,19 @@ test('verify finds nothing in a sound system, running and stopped, and what was 
     return { exitCode, sound, looked, found: faults.filter(({ count }) => count > 0) };
   };
 
-  // While it works.
-  await eventually(() => load.answered() > 60, 'some commands are answered', 60_000);
+  // Verify under load.
+  await eventually(() => load.answered() > 60, 'some commands have completed', 60_000);
   expect(await verify('--users', '5')).toMatchObject({ exitCode: 0, sound: true, found: [], looked: { 'home timelines': { users: 5 } } });
-  await eventually(() => load.answered() > 200, 'more commands are answered', 60_000);
+  await eventually(() => load.answered() > 200, 'more commands have completed', 60_000);
   await load.finish();
   const records = await writeClientRecords([load], folder);
   await load.close();
 
-  // What was not told so, or did not come. All other records are right.
-  const answers = (await readFile(records.acknowledged, 'utf8')).replace('"commandId":"', '"commandId":"never-');
-  await writeFile(records.acknowledged, answers);
+  // Falsify one acknowledgment and remove one subscription event. All other records are correct.
+  const acknowledged = (await readFile(records.acknowledged, 'utf8')).replace('"commandId":"', '"commandId":"never-');
+  await writeFile(records.acknowledged, acknowledged);
   const lines = (await readFile(records.pushes, 'utf8')).split('\n');
-  // The last one, for which it waited, tells of a mention: nothing can have excused it.
+  // The last event is a mention that the client waited for, so no later change can justify its absence.
   const last = lines.findLastIndex((line) => line.includes('"pushed"'));
   await writeFile(records.pushes, lines.toSpliced(last, 1).join('\n'));
   const running = await verify('--acknowledged', records.acknowledged, '--pushes', records.pushes, '--users', '0');
@@ -77,7 +77,7 @@ test('verify finds nothing in a sound system, running and stopped, and what was 
   const deleteOne = 'delete from network5.posts where place = (select min(place) from network5.posts)';
   await database.query({ text: deleteOne }).finally(() => database.close());
   await node.stop();
-  // Nothing runs: it starts what it needs, and leaves nothing behind.
+  // Without a running node, verify starts PostgreSQL itself and stops it afterwards.
   const stopped = await runStarling(['verify', '--data', data], { timeoutMs: 100_000 });
   expect(stopped.exitCode).toBe(1);
   expect(stopped.output).toMatch(/posts missing, wrong or unexpected +1\n[\s\S]*entries missing +[1-9][\s\S]*: missing\n[\s\S]*NOT SOUND/);
@@ -85,7 +85,7 @@ test('verify finds nothing in a sound system, running and stopped, and what was 
   await (await openDataDirectory(data)).release();
 });
 
-test('verify takes a replica, and a role that may only read, and leaves nothing when it is killed', async () => {
+test('verify works with a replica or a read-only role, and leaves nothing behind when killed', async () => {
   const access = ['host all all 127.0.0.1/32 trust'];
   const primary = await startPostgresWithTls(access, ['synchronous_commit=remote_apply', 'synchronous_standby_names=*']);
   onTestFinished(() => primary.stop());
@@ -108,19 +108,19 @@ test('verify takes a replica, and a role that may only read, and leaves nothing 
 
   const { child } = launchStarling(['verify', '--data', data], { TMPDIR, DATABASE_URL: url('reader', primary) });
   const lockFile = async () => readFile(join(TMPDIR, (await scratches())[0]!, 'postgres/cluster/postmaster.pid'), 'utf8');
-  const pid = await eventually(async () => Number.parseInt(await lockFile()), 'it has started a PostgreSQL', 60_000);
+  const pid = await eventually(async () => Number.parseInt(await lockFile()), 'verify has started a temporary PostgreSQL', 60_000);
   child.kill('SIGKILL');
   await eventually(async () => (await scratches()).length === 0, 'its files are gone');
   await eventually(async () => (await readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '')) === '', 'its server has ended');
 });
 
-test('with a long log, verify lets others have the CPU first', async () => {
+test('verify lowers its CPU priority for a large log', async () => {
   const folder = await tempDir('long');
-  const [data, answers] = [join(folder, 'data'), join(folder, 'answers')];
+  const [data, acknowledged] = [join(folder, 'data'), join(folder, 'answers')];
   await writeGrowingLog(data, 1_000);
-  // Nobody writes into it, so verify stays.
-  execFileSync('mkfifo', [answers]);
-  const { child } = launchStarling(['verify', '--data', data, '--acknowledged', answers], {});
+  // Nothing writes to this FIFO, so verify blocks and keeps running.
+  execFileSync('mkfifo', [acknowledged]);
+  const { child } = launchStarling(['verify', '--data', data, '--acknowledged', acknowledged], {});
   onTestFinished(() => void child.kill('SIGKILL'));
   await expect.poll(() => getPriority(child.pid), { timeout: 30_000 }).toBeGreaterThanOrEqual(10);
 });

@@ -16,8 +16,8 @@ import { copyPostgresTemplate, makePackagedFiles } from '../../support/postgres-
 import { tempDir } from '../../support/temp-dir.ts';
 import { eventually } from '../../support/wait-for.ts';
 
-/** A directory, or one below it, in which the files of a server have been made already. */
-async function withFiles(...below: string[]): Promise<string> {
+/** Creates a temporary directory, or the given subdirectory of one, with an initialized cluster. */
+async function initializedDirectory(...below: string[]): Promise<string> {
   const directory = join(await tempDir('pg'), ...below);
   await mkdir(directory, { recursive: true });
   await copyPostgresTemplate(join(directory, 'cluster'));
@@ -30,7 +30,7 @@ const start = async (directory: string) => {
   return server;
 };
 
-const ask = async <Row extends object>(server: Awaited<ReturnType<typeof start>>, text: string): Promise<Row[]> => {
+const query = async <Row extends object>(server: Awaited<ReturnType<typeof start>>, text: string): Promise<Row[]> => {
   const database = await openDatabase(server.connection, { logger: silentLogger });
   try {
     return await database.query<Row>({ text });
@@ -46,19 +46,19 @@ const isAlive = (pid: number) =>
   );
 
 describe('the embedded PostgreSQL', () => {
-  it('starts, keeps what was written, stops, and is open to its owner alone', async () => {
+  it('persists data across restarts, and is accessible only to its owner', async () => {
     const directory = join(await tempDir('pg'), 'postgres');
     const first = await start(directory);
     expect(
-      await ask(
+      await query(
         first,
         `select current_setting('server_encoding') as encoding, current_setting('listen_addresses') as addresses, current_setting('data_checksums') as checksums`,
       ),
     ).toEqual([{ encoding: 'UTF8', addresses: '', checksums: 'on' }]);
-    expect(await ask(first, `select current_setting('fsync') as fsync, current_setting('synchronous_commit') as sync`)).toEqual([
+    expect(await query(first, `select current_setting('fsync') as fsync, current_setting('synchronous_commit') as sync`)).toEqual([
       { fsync: 'on', sync: 'on' },
     ]);
-    await ask(first, `create table kept as select 'é💩' as x`);
+    await query(first, `create table kept as select 'é💩' as x`);
     expect((await stat(first.connection.host)).mode & 0o777).toBe(0o700);
     expect((await stat(join(first.connection.host, '.s.PGSQL.5432'))).mode & 0o777).toBe(0o700);
     expect((await stat(join(directory, 'cluster'))).mode & 0o777).toBe(0o700);
@@ -66,11 +66,11 @@ describe('the embedded PostgreSQL', () => {
     await first.stop();
     expect(await isAlive(pid)).toBe(false);
     const second = await start(directory);
-    expect(await ask(second, 'select * from kept')).toEqual([{ x: 'é💩' }]);
+    expect(await query(second, 'select * from kept')).toEqual([{ x: 'é💩' }]);
     expect(second.restarts()).toBe(0);
   });
 
-  it('has the same locale whatever the environment says', async () => {
+  it('uses the same locale regardless of the environment', async () => {
     const directory = await tempDir('pg');
     const script = `
       import { startEmbeddedPostgres } from '${join(process.cwd(), 'src/projections/postgres/embedded/server.ts')}';
@@ -85,21 +85,21 @@ describe('the embedded PostgreSQL', () => {
       stdio: 'inherit',
     });
     expect(await new Promise((resolve) => child.once('exit', resolve))).toBe(0);
-    const question =
+    const sql =
       'select pg_encoding_to_char(encoding) as encoding, datcollate, datctype from pg_database where datname = current_database()';
-    expect(await ask(await start(directory), question)).toEqual([{ encoding: 'UTF8', datcollate: 'C', datctype: 'C' }]);
+    expect(await query(await start(directory), sql)).toEqual([{ encoding: 'UTF8', datcollate: 'C', datctype: 'C' }]);
   });
 
   it('stops the server that a killed process left behind', async () => {
-    const directory = await withFiles();
+    const directory = await initializedDirectory();
     const left = await start(directory);
     const orphan = left.pid()!;
-    // Nobody told the first one: to it, its server dies and it must not start another. So it is put away first, as kill -9 would.
+    // Stop this server cleanly, or its supervisor would restart it. A child process creates the orphan instead.
     const database = await openDatabase(left.connection, { logger: silentLogger });
     await database.query({ text: 'create table kept (x int)' });
     await database.close();
     await left.stop();
-    const child = spawn(process.execPath, ['--import', 'tsx', '-e', leaving(directory)], { stdio: ['ignore', 'pipe', 'inherit'] });
+    const child = spawn(process.execPath, ['--import', 'tsx', '-e', orphanScript(directory)], { stdio: ['ignore', 'pipe', 'inherit'] });
     const pid = Number(await new Promise<string>((resolve) => child.stdout.once('data', (chunk: Buffer) => resolve(chunk.toString()))));
     child.kill('SIGKILL');
     await new Promise((resolve) => child.once('exit', resolve));
@@ -107,11 +107,11 @@ describe('the embedded PostgreSQL', () => {
     expect(await isAlive(pid)).toBe(true);
     const next = await start(directory);
     expect(await isAlive(pid)).toBe(false);
-    expect(await ask(next, 'select count(*) from kept')).toEqual([{ count: '0' }]);
+    expect(await query(next, 'select count(*) from kept')).toEqual([{ count: '0' }]);
   });
 
-  it('is not stopped by stale lock files, even if their process number lives on as something else', async () => {
-    const directory = await withFiles();
+  it('ignores stale lock files, even if another process has reused their PID', async () => {
+    const directory = await initializedDirectory();
     const first = await start(directory);
     const lock = await readFile(join(directory, 'cluster', 'postmaster.pid'), 'utf8');
     const host = first.connection.host;
@@ -121,21 +121,21 @@ describe('the embedded PostgreSQL', () => {
     await writeFile(join(directory, 'cluster', 'postmaster.pid'), lock.replace(/^\d+/, String(bystander.pid)));
     await writeFile(join(host, '.s.PGSQL.5432.lock'), `${bystander.pid}\n${join(directory, 'cluster')}\n`);
     await writeFile(join(host, '.s.PGSQL.5432'), '');
-    await ask(await start(directory), 'select 1');
+    await query(await start(directory), 'select 1');
     expect(bystander.exitCode).toBeNull();
     expect(bystander.signalCode).toBeNull();
   });
 
-  it('begins anew where its first start was killed in the middle', async () => {
+  it('initializes again if the first start was interrupted', async () => {
     const directory = await tempDir('pg');
     await mkdir(join(directory, 'cluster.unfinished-1', 'base'), { recursive: true });
     await writeFile(join(directory, 'cluster.unfinished-1', 'PG_VERSION'), '18\n');
     await mkdir(join(directory, 'cluster'));
-    await ask(await start(directory), 'select 1');
+    await query(await start(directory), 'select 1');
     expect((await readdir(directory)).filter((name) => name.includes('unfinished'))).toEqual([]);
   });
 
-  it('refuses files of a version that is not here, and leaves them alone', async () => {
+  it('rejects the files of a version that is not installed, without changing them', async () => {
     const directory = await tempDir('pg');
     await mkdir(join(directory, 'cluster'), { recursive: true });
     await writeFile(join(directory, 'cluster', 'PG_VERSION'), '9.6\n');
@@ -145,27 +145,27 @@ describe('the embedded PostgreSQL', () => {
     expect(await readdir(directory)).toEqual(['cluster']);
   });
 
-  it('opens what the PostgreSQL of npm has made with that one, whatever else is installed, also after kill -9', async () => {
+  it("keeps using npm's PostgreSQL for a cluster that it created, also after kill -9", async () => {
     const directory = await tempDir('pg');
     await makePackagedFiles(join(directory, 'cluster'));
     const server = await start(directory);
     const pid = server.pid()!;
-    await ask(server, 'create table kept as select 1 as x');
+    await query(server, 'create table kept as select 1 as x');
     process.kill(pid, 'SIGKILL');
-    await eventually(() => server.restarts() === 1, 'it runs again', 20_000);
-    expect(await ask(server, `select x, current_setting('server_version_num')::int / 10000 as major from kept`)).toEqual([
+    await eventually(() => server.restarts() === 1, 'the server has restarted', 20_000);
+    expect(await query(server, `select x, current_setting('server_version_num')::int / 10000 as major from kept`)).toEqual([
       { x: 1, major: (await findPackagedPostgres())!.major },
     ]);
   });
 
-  it('says what to do about damaged files', async () => {
-    const directory = await withFiles();
+  it('explains what to do about damaged files', async () => {
+    const directory = await initializedDirectory();
     await (await start(directory)).stop();
     await writeFile(join(directory, 'cluster', 'global', 'pg_control'), '');
     await expect(start(directory)).rejects.toThrow(/PANIC: .*\nIf its files are damaged, move the PostgreSQL folder away and start again/s);
   });
 
-  it.skipIf(process.getuid?.() !== 0)('says to root as whom to run on files of another user', async () => {
+  it.skipIf(process.getuid?.() !== 0)('tells root which user to run as if another user owns the files', async () => {
     const directory = await tempDir('pg');
     await mkdir(join(directory, 'cluster'));
     await writeFile(join(directory, 'cluster', 'PG_VERSION'), `${(await findPostgresBinaries(process.env)).major}\n`);
@@ -175,18 +175,18 @@ describe('the embedded PostgreSQL', () => {
     );
   });
 
-  it('finds a place for its socket below a very long path', async () => {
-    const directory = await withFiles('a-rather-long-name-'.repeat(6), 'data');
+  it('moves its socket elsewhere if the path is too long', async () => {
+    const directory = await initializedDirectory('a-rather-long-name-'.repeat(6), 'data');
     const server = await start(directory);
     expect(Buffer.byteLength(join(server.connection.host, '.s.PGSQL.5432'))).toBeLessThanOrEqual(107);
     expect((await stat(server.connection.host)).mode & 0o777).toBe(0o700);
-    await ask(server, 'select 1');
+    await query(server, 'select 1');
     await server.stop();
     await rm(server.connection.host, { recursive: true, force: true });
   });
 
-  it('refuses a socket folder that others could have made', async () => {
-    const directory = await withFiles('a-rather-long-name-'.repeat(6), 'data');
+  it('rejects a socket directory that other users can write to', async () => {
+    const directory = await initializedDirectory('a-rather-long-name-'.repeat(6), 'data');
     const server = await start(directory);
     const { host } = server.connection;
     await server.stop();
@@ -195,18 +195,18 @@ describe('the embedded PostgreSQL', () => {
     await rm(host, { recursive: true, force: true });
   });
 
-  it('is started again when it dies by itself', async () => {
-    const server = await start(await withFiles());
+  it('is restarted after a crash', async () => {
+    const server = await start(await initializedDirectory());
     const pid = server.pid()!;
     process.kill(pid, 'SIGKILL');
-    await eventually(() => server.restarts() === 1, 'it runs again', 20_000);
+    await eventually(() => server.restarts() === 1, 'the server has restarted', 20_000);
     expect(server.pid()).not.toBe(pid);
-    await ask(server, 'select 1');
+    await query(server, 'select 1');
     await server.stop();
     expect(await isAlive(server.pid()!)).toBe(false);
   });
 
-  it('waits longer before each start after deaths in a row, and not at all for one that was well', { timeout: 60_000 }, async () => {
+  it('backs off after repeated crashes, but restarts immediately after a healthy period', { timeout: 60_000 }, async () => {
     let ahead = 0;
     const pauses: number[] = [];
     const clock = {
@@ -217,62 +217,67 @@ describe('the embedded PostgreSQL', () => {
         return systemClock.sleep(Math.min(ms, 20), signal);
       },
     };
-    const server = await startEmbeddedPostgres({ directory: await withFiles(), logger: silentLogger, clock, environment: process.env });
+    const server = await startEmbeddedPostgres({
+      directory: await initializedDirectory(),
+      logger: silentLogger,
+      clock,
+      environment: process.env,
+    });
     onTestFinished(() => server.stop());
     const kill = async () => {
       const before = server.restarts();
       process.kill(server.pid()!, 'SIGKILL');
-      await eventually(() => server.restarts() > before, 'it runs again', 20_000);
+      await eventually(() => server.restarts() > before, 'the server has restarted', 20_000);
     };
-    for (let death = 0; death < 3; death++) await kill();
+    for (let crash = 0; crash < 3; crash++) await kill();
     expect(pauses).toEqual([postgresRestartPauseMs, 2 * postgresRestartPauseMs]);
-    for (let death = 0; death < 3; death++) {
+    for (let crash = 0; crash < 3; crash++) {
       ahead += postgresHealthyAfterMs + 1;
       await kill();
     }
     expect(pauses).toHaveLength(2);
   });
 
-  it('is tried again for as long as it does not start, and runs when what kept it from it is gone', async () => {
-    const directory = await withFiles();
-    let refused = 0;
-    const logger = { ...silentLogger, error: (_: object, message: string) => void (refused += Number(message.includes('could not be'))) };
-    // It would wait longer and longer.
+  it('keeps retrying a failed restart until it succeeds', async () => {
+    const directory = await initializedDirectory();
+    let failed = 0;
+    const logger = { ...silentLogger, error: (_: object, message: string) => void (failed += Number(message.includes('could not be'))) };
+    // Shorten the backoff.
     const clock = { ...systemClock, sleep: (ms: number, signal?: AbortSignal) => systemClock.sleep(Math.min(ms, 20), signal) };
     const server = await startEmbeddedPostgres({ directory, logger, clock, environment: process.env });
     onTestFinished(() => server.stop());
     const control = join(directory, 'cluster', 'global', 'pg_control');
     await rename(control, `${control}.away`);
     process.kill(server.pid()!, 'SIGKILL');
-    await eventually(() => refused >= 8, 'it was tried eight times', 60_000);
+    await eventually(() => failed >= 8, 'eight restarts have failed', 60_000);
     await rename(`${control}.away`, control);
-    await eventually(() => server.restarts() === 1, 'it runs again', 20_000);
-    await ask(server, 'select 1');
+    await eventually(() => server.restarts() === 1, 'the server has restarted', 20_000);
+    await query(server, 'select 1');
   });
 
-  it('is stopped at once also while it waits to be tried again', async () => {
-    const directory = await withFiles();
-    let refused = false;
+  it('stops immediately during a backoff', async () => {
+    const directory = await initializedDirectory();
+    let failed = false;
     let waits = false;
-    const logger = { ...silentLogger, error: (_: object, message: string) => void (refused ||= message.includes('could not be')) };
-    const forEver = (signal?: AbortSignal) => new Promise<void>((resolve) => void signal?.addEventListener('abort', () => resolve()));
+    const logger = { ...silentLogger, error: (_: object, message: string) => void (failed ||= message.includes('could not be')) };
+    const untilAborted = (signal?: AbortSignal) => new Promise<void>((resolve) => void signal?.addEventListener('abort', () => resolve()));
     const clock = {
       ...systemClock,
       sleep: (ms: number, signal?: AbortSignal) => {
-        if (!refused) return systemClock.sleep(ms);
+        if (!failed) return systemClock.sleep(ms);
         waits = true;
-        return forEver(signal);
+        return untilAborted(signal);
       },
     };
     const server = await startEmbeddedPostgres({ directory, logger, clock, environment: process.env });
     await rm(join(directory, 'cluster', 'global', 'pg_control'));
     process.kill(server.pid()!, 'SIGKILL');
-    await eventually(() => waits, 'it waits', 20_000);
+    await eventually(() => waits, 'the backoff has begun', 20_000);
     await server.stop();
   });
 });
 
-const leaving = (directory: string) => `
+const orphanScript = (directory: string) => `
   void (async () => {
     const { startEmbeddedPostgres } = await import('${join(process.cwd(), 'src/projections/postgres/embedded/server.ts')}');
     const { systemClock } = await import('${join(process.cwd(), 'src/platform/clock.ts')}');

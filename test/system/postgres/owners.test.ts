@@ -14,7 +14,7 @@ import { createWriter } from '../../integration/projections/writer.ts';
 
 const postgres = usePostgres({ own: true });
 
-/** A system that runs as a role of its own, and a way to connect as others. */
+/** Runs the projections as a dedicated role, and lets the test connect as other roles. */
 async function startAs(app: string) {
   const { database: admin, target } = await postgres.createDatabaseAt();
   await admin.query({ text: 'drop schema starling cascade' });
@@ -39,7 +39,7 @@ async function startAs(app: string) {
   return { admin, own, openAs, log: writer.log, ...projected, lastPost, replayAs };
 }
 
-it('goes on after a replay by an administrator or a colleague', async () => {
+it('keeps working after a replay by a superuser or a member of its role', async () => {
   const { admin, openAs, lastPost, replayAs, own } = await startAs('app');
   expect(await lastPost(1)).toBe(1);
   await replayAs(admin);
@@ -53,7 +53,7 @@ it('goes on after a replay by an administrator or a colleague', async () => {
   await replayAs(own);
 });
 
-it('is not ready while it may not read its tables, and names the right that it lacks', async () => {
+it('is not ready while it cannot read a table, and reports which one', async () => {
   const { admin, own, log, readModel, caughtUp, lastPost, replayAs } = await startAs('tenant');
   await lastPost(1);
   const logged: unknown[] = [];
@@ -72,7 +72,7 @@ it('is not ready while it may not read its tables, and names the right that it l
   expect(await lastPost(2)).toBe(2);
 });
 
-it('can read what a role made that may not give tables away', async () => {
+it('can read tables created by a role that cannot transfer their ownership', async () => {
   const { admin, own, openAs, log } = await startAs('parent');
   await admin.query({ text: 'create role heir login' });
   await admin.query({ text: 'grant usage on schema starling to heir; grant all on all tables in schema starling to heir' });

@@ -9,7 +9,7 @@ import { createWriter } from '../../integration/projections/writer.ts';
 const binary = await findPgBouncer();
 const postgres = usePostgres();
 
-async function behind(mode: 'session' | 'transaction' | 'statement'): Promise<string> {
+async function startPooler(mode: 'session' | 'transaction' | 'statement'): Promise<string> {
   const { target } = await postgres.createDatabaseAt();
   const pooler = await startPgBouncer(binary!, target, mode);
   postgres.cleanUp(() => pooler.stop());
@@ -18,20 +18,20 @@ async function behind(mode: 'session' | 'transaction' | 'statement'): Promise<st
 
 describe.skipIf(binary === undefined)('behind PgBouncer (skipped where it is not installed)', () => {
   it('works in session mode', async () => {
-    const url = await behind('session');
+    const url = await startPooler('session');
     const database = await openDatabase({ url }, { logger: silentLogger, applicationName: 'mine' });
     postgres.cleanUp(() => database.close());
-    const heard: string[] = [];
+    const received: string[] = [];
     const stop = await database.listen(
       'news',
-      (payload) => heard.push(payload),
+      (payload) => received.push(payload),
       () => undefined,
     );
     await database.query({ text: `select pg_notify('news', 'hello')` });
-    await eventually(() => heard.length === 1, 'the notification has arrived');
+    await eventually(() => received.length === 1, 'the notification has arrived');
     await stop();
     expect(await database.query({ text: 'show enable_seqscan' })).toEqual([{ enable_seqscan: 'off' }]);
-    // By their names nodes see whether others live.
+    // Nodes use application_name to tell whether other nodes are still connected.
     const sessions = `select application_name as name from pg_stat_activity where pid = pg_backend_pid()`;
     expect(await database.query({ text: sessions })).toEqual([{ name: 'mine' }]);
     const writer = createWriter();
@@ -40,8 +40,8 @@ describe.skipIf(binary === undefined)('behind PgBouncer (skipped where it is not
     await reach(await writer.post(1, 1));
   });
 
-  it.each(['transaction', 'statement'] as const)('says what to do about %s mode', async (mode) => {
-    await expect(openDatabase({ url: await behind(mode) }, { logger: silentLogger })).rejects.toThrow(
+  it.each(['transaction', 'statement'] as const)('rejects %s mode and explains the fix', async (mode) => {
+    await expect(openDatabase({ url: await startPooler(mode) }, { logger: silentLogger })).rejects.toThrow(
       `PgBouncer in ${mode} mode, but Starling needs dedicated sessions: set pool_mode=session`,
     );
   });

@@ -22,10 +22,10 @@ async function loaderOf(pid: number): Promise<number | undefined> {
   return undefined;
 }
 
-/** Field 41, by proc(5). */
-const isOfIdleClass = async (pid: number) => (await readFile(`/proc/${pid}/stat`, 'utf8')).split(') ')[1]!.split(' ')[38] === '5';
+/** Field 41 of /proc/PID/stat is the scheduling policy, and 5 is SCHED_IDLE. */
+const hasIdlePolicy = async (pid: number) => (await readFile(`/proc/${pid}/stat`, 'utf8')).split(') ')[1]!.split(' ')[38] === '5';
 
-/** A log that is long enough to be replayed apart. */
+/** Makes the log large enough to be replayed in a separate process. */
 async function importFollows(data: string): Promise<void> {
   const file = join(await tempDir('follows'), 'follows.tsv');
   const follows = Array.from({ length: 101 ** 2 }, (_, at) => `a${at % 101}\tb${Math.floor(at / 101)}\n`);
@@ -35,11 +35,11 @@ async function importFollows(data: string): Promise<void> {
 }
 
 test(
-  'beside people a replay and a backup work in a process of low priority, which ends with its job and with its node',
+  'on a busy site, replays and backups run in a low-priority process that exits with its job or node',
   { timeout: 300_000 },
   async ({ skip }) => {
-    skip(process.platform !== 'linux', 'it finds the process in /proc');
-    const data = await livedInData('replay-beside-people');
+    skip(process.platform !== 'linux', 'needs /proc to find the process');
+    const data = await livedInData('background-jobs');
     const node = await startStarling({ dataDirectory: data });
     onTestFinished(() => node.kill().then(() => endOrphans(data)));
     await importFollows(data);
@@ -47,19 +47,24 @@ test(
     const post = () => gql(node.url, 'mutation { createPost(input: { text: "meanwhile" }) { post { id } } }', {}, token);
     const home = () => gql(node.url, '{ homeTimeline(first: 1) { edges { node { id } } } }', {}, token);
 
-    // Gateways report once a second that they have served somebody.
+    // Gateways report their activity once a second.
     const servedUntil = performance.now() + 3_000;
-    await eventually(async () => (await home(), performance.now() > servedUntil), 'people have been served', 30_000, 100);
+    await eventually(async () => (await home(), performance.now() > servedUntil), 'the node counts as busy', 30_000, 100);
 
     async function beginReplay() {
       await home();
       const command = launchStarling(['replay', '--data', data]);
       let loader: number | undefined;
       await eventually(async () => (await home(), (loader = await loaderOf(node.pid))), 'the process has started', 60_000, 10);
-      await eventually(async () => getPriority(loader) >= 10 && (await isOfIdleClass(loader!)), 'it has stepped back', 60_000, 5);
+      await eventually(
+        async () => getPriority(loader) >= 10 && (await hasIdlePolicy(loader!)),
+        'the process has lowered its priority',
+        60_000,
+        5,
+      );
       return { ...command, loader: loader! };
     }
-    const isGone = (pid: number) => eventually(async () => !(await isRunning(pid)), 'the process has ended', 30_000);
+    const waitForExit = (pid: number) => eventually(async () => !(await isRunning(pid)), 'the process has ended', 30_000);
 
     const killed = await beginReplay();
     process.kill(killed.loader, 'SIGKILL');
@@ -68,14 +73,14 @@ test(
 
     const cancelled = await beginReplay();
     cancelled.child.kill('SIGINT');
-    await isGone(cancelled.loader);
+    await waitForExit(cancelled.loader);
     await eventually(async () => !(await (await fetch(`${node.url}/metrics`)).text()).includes('are="total"'), 'the job has ended', 30_000);
 
-    const whole = await beginReplay();
+    const completed = await beginReplay();
     const { createPost } = await post();
-    expect(await whole.ended, whole.output()).toBe(0);
-    expect(whole.output()).toMatch(/network: the rows are equal, swapped[\s\S]*statistics: the rows are equal, swapped/);
-    expect(await isRunning(whole.loader)).toBe(false);
+    expect(await completed.ended, completed.output()).toBe(0);
+    expect(completed.output()).toMatch(/network: the rows are equal, swapped[\s\S]*statistics: the rows are equal, swapped/);
+    expect(await isRunning(completed.loader)).toBe(false);
     expect((await home()).homeTimeline.edges).toEqual([{ node: createPost.post }]);
 
     const [archive, restored] = [join(await tempDir('backup'), 'backup.tar.gz'), join(await tempDir('restored'), 'data')];
@@ -97,7 +102,7 @@ test(
 
     const orphaned = await beginReplay();
     await node.kill();
-    await isGone(orphaned.loader);
+    await waitForExit(orphaned.loader);
     expect(await orphaned.ended).toBe(1);
   },
 );

@@ -6,7 +6,7 @@ import { releasedProgram } from '../support/released-version.ts';
 import { startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 
-test('a gateway of the last release lets nobody in unless joining is open', async ({ skip }) => {
+test('a gateway of the previous release rejects sign-ups in every mode except open', async ({ skip }) => {
   const released = await releasedProgram('second');
   if ('missing' in released) return skip(released.missing);
   const postgres = await startTestPostgres();
@@ -15,9 +15,9 @@ test('a gateway of the last release lets nobody in unless joining is open', asyn
   const env = { DATABASE_URL: `postgresql:///${target.database}?user=${target.user}&host=${encodeURIComponent(target.host)}` };
   const starling = await startStarling({ ...released, env, dataDirectory: await tempDir('released') });
   onTestFinished(async () => void (await starling.stop()));
-  for (const way of ['INVITED', 'APPROVAL', 'CLOSED'] as const) {
-    await writeCachedMode(database, way);
-    await expect(register(starling.url, 'stranger'), way).rejects.toThrow('registration-closed');
+  for (const mode of ['INVITED', 'APPROVAL', 'CLOSED'] as const) {
+    await writeCachedMode(database, mode);
+    await expect(register(starling.url, 'stranger'), mode).rejects.toThrow('registration-closed');
   }
   await writeCachedMode(database, 'OPEN');
   await register(starling.url, 'stranger');
