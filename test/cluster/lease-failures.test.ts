@@ -99,10 +99,10 @@ test('a PostgreSQL connection error names DATABASE_URL and explains the fix', as
   };
   const open = (user: string, name: string) =>
     openReadSide({ url: `postgresql:///${name}?user=${user}&host=${encodeURIComponent(target.host)}` }, ports, stack);
-  const advice = 'correct the address, or let that role create schemas in that database';
+  const advice = 'correct the URL, or let that role create schemas in that database';
   await expect(open('starling', 'nowhere')).rejects.toThrow(`DATABASE_URL: database "nowhere" does not exist: ${advice}`);
   await expect(open('nobody', target.database)).rejects.toThrow(`DATABASE_URL: role "nobody" does not exist: ${advice}`);
-  await expect(open('guest', target.database)).rejects.toThrow(/^DATABASE_URL: permission denied for .*: correct the address, or let/);
+  await expect(open('guest', target.database)).rejects.toThrow(/^DATABASE_URL: permission denied for .*: correct the URL, or let/);
 });
 
 test('a node opens no more connections than configured', async () => {

@@ -44,7 +44,7 @@ test('the commands in the manual move a whole system into a cluster and back', {
   // Earlier manuals set only NATS_URL.
   expect(await runStarling(copy, { env: { NATS_URL: env.NATS_URL } })).toMatchObject({
     exitCode: 0,
-    output: expect.stringMatching(/NOT COPIED: the tables.*DATABASE_URL.*\nNOT COPIED: 5 pictures.*\nNOT COPIED: the site key/),
+    output: expect.stringMatching(/NOT COPIED: the tables.*DATABASE_URL.*\nNOT COPIED: 5 images.*\nNOT COPIED: the site key/),
   });
   expect(await succeed(copy)).toContain('Copied 5 images');
   await succeed(['invitation', 'end', site.invitation, '--data', data]);
