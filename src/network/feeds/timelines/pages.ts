@@ -53,7 +53,7 @@ export class TimelinePages implements Hydration {
   /** A position that the index failed to reach in time. Pages do not wait again until it has. */
   #overdue: Position | undefined;
   /** The last check that PostgreSQL has everything in this index. It stays valid until the map of announced checkpoints is replaced. */
-  #checked: { readonly index: TimelineIndex; readonly told: unknown; readonly position: Position; readonly at: number } | undefined;
+  #checked: { readonly index: TimelineIndex; readonly positions: unknown; readonly position: Position; readonly at: number } | undefined;
 
   constructor(ports: TimelinePorts, updater: IndexUpdater) {
     this.#ports = ports;
@@ -152,7 +152,7 @@ export class TimelinePages implements Hydration {
     const { caughtUp, clock } = this.#ports;
     const { positions } = caughtUp;
     const checked = this.#checked;
-    if (positions === undefined || checked?.told !== positions || checked.index !== index) return undefined;
+    if (positions === undefined || checked?.positions !== positions || checked.index !== index) return undefined;
     if (this.#updater.isWaiting && !caughtUp.runsHere('network') && clock.monotonicMs() - checked.at > checkpointPollMs) return undefined;
     const position = positions.get('network');
     return position && comparePositions(position, checked.position) > 0 ? position : checked.position;
@@ -169,8 +169,8 @@ export class TimelinePages implements Hydration {
     if (checkpoint?.generation !== index.generation) updater.reload(index);
     const position = positionOrNull(before.logId, checkpoint?.place ?? null);
     const isValid = updater.index === index && position !== null && comparePositions(position, before) >= 0;
-    if (this.#checked?.told !== positions) updater.cache = undefined;
-    this.#checked = isValid ? { index, told: positions, position, at: clock.monotonicMs() } : undefined;
+    if (this.#checked?.positions !== positions) updater.cache = undefined;
+    this.#checked = isValid ? { index, positions, position, at: clock.monotonicMs() } : undefined;
     return this.#checked?.position;
   }
 
@@ -178,7 +178,7 @@ export class TimelinePages implements Hydration {
   async #cacheOf(index: TimelineIndex): Promise<IndexedHydrationCache | undefined> {
     const { database, log, clock } = this.#ports;
     const updater = this.#updater;
-    if (this.#checked?.told === undefined || updater.index !== index) return undefined;
+    if (this.#checked?.positions === undefined || updater.index !== index) return undefined;
     const cache = (updater.cache ??= new IndexedHydrationCache(database, log.id, index, clock));
     await cache.deletions.poll();
     return cache;

@@ -147,7 +147,11 @@ test('imports Mastodon lists saved by a spreadsheet into existing lists, adding 
     'private.json': JSON.stringify({ followedTags: Array.from({ length: limits.followedTagsMax + 1 }, (_, at) => `tag${at}`) }),
     'follows.csv': 'follower,followee\ngus,hal\ngus,ivy\n',
   });
-  expect((await run({ posts })).leftOut).toEqual([leftOut('other servers', 1), leftOut('hashtags beyond', 1), leftOut('--follows', 1)]);
+  expect((await run({ posts })).leftOut).toEqual([
+    leftOut('other servers', 1),
+    leftOut('hashtags over the limit', 1),
+    leftOut('--follows', 1),
+  ]);
   await run(filesIn(folder));
   expect((await listsOf(gus)).lists).toEqual([{ title: '#1', members: { edges: [{ node: { handle: 'hal' } }] } }]);
 });
@@ -156,7 +160,7 @@ test.each([
   ['lists.csv', 'A,b@old.example\nA,b\n', ':2: expected a list title and an account address'],
   ['lists.csv', ',b@old.example\n', ':1: "" is not a valid list title'],
   ['private.json', '{"followedTags":"birds"}', ': "followedTags" must be a list'],
-  ['private.json', '{"followedTags":["two words"]}', ': "two words" is no hashtag'],
+  ['private.json', '{"followedTags":["two words"]}', ': "two words" is not a valid hashtag'],
   ['messages.ndjson', line('joe', ['ada'], 'hi', { at: '01/02/2024' }), ':1: "at" must be a timestamp'],
   ['messages.ndjson', line('joe', ['a b'], 'hi'), ':1: "to" must be a list'],
   ['messages.ndjson', `${line('joe', ['ada'], 'hi')}{"at":`, ':2: the JSON is damaged'],
