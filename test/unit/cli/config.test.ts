@@ -4,7 +4,7 @@ import { ConfigError, narrowEnvironment, readConfig, unknownVariables } from '..
 import { defaultPostsMemoryMb, defaultTimelineMemoryMb } from '../../../src/platform/machine-memory.ts';
 
 describe('readConfig', () => {
-  it('has a default for everything', () => {
+  it('has a default for every setting', () => {
     expect(readConfig({}, {}, false)).toEqual({
       dataDirectory: resolve('data'),
       dataDirectoryGiven: false,
@@ -38,16 +38,16 @@ describe('readConfig', () => {
     });
   });
 
-  it('shows little where somebody watches, and takes an empty variable for none', () => {
+  it('logs only warnings on a terminal, and treats an empty variable as unset', () => {
     expect(readConfig({}, { STARLING_PORT: '', NATS_URL: '' }, true)).toMatchObject({ logLevel: 'warn', port: 8080, natsUrl: undefined });
   });
 
-  it('does not take for its port what Kubernetes sets beside a Service of the same name', () => {
+  it('ignores the STARLING_PORT that Kubernetes sets for a Service named starling', () => {
     expect(readConfig({}, { STARLING_PORT: 'tcp://10.0.0.11:8080' }, true).port).toBe(8080);
     expect(() => readConfig({ port: 'tcp://10.0.0.11:8080' }, {}, true)).toThrow('is not a port');
   });
 
-  it('takes what a command knows, and names the settings that it leaves', () => {
+  it('keeps the variables that a command uses, and lists the unused ones', () => {
     const environment = { STARLING_PORT: '1', DATABASE_URL: 'postgres:///x', STARLING_LOG: '', PATH: '/bin' };
     expect(narrowEnvironment(['port', 'log'], environment)).toEqual({
       environment: { STARLING_PORT: '1', STARLING_LOG: '', PATH: '/bin' },
@@ -55,16 +55,16 @@ describe('readConfig', () => {
     });
   });
 
-  it('finds variables that look like settings and are none', () => {
+  it('detects unknown STARLING_ variables', () => {
     const wrong = { STARLING_DATABASE_URL: 'x', STARLING_TRUSTPROXY: '::1', STARLING_DATTA: 'x', STARLING_COLOUR: 'red' };
-    const ofKubernetes = {
+    const fromKubernetes = {
       STARLING_SERVICE_HOST: '10.0.0.11',
       STARLING_SERVICE_PORT_HTTP: '8080',
       STARLING_API_PORT: 'tcp://10.0.0.11:8080',
       STARLING_PORT_8080_TCP_ADDR: '10.0.0.11',
     };
     const right = { STARLING_DATA: 'x', STARLING_POSTGRES_BIN: '/bin', STARLING_EMPTY: '', DATABASE_URL: 'x', PATH: '/bin' };
-    expect(unknownVariables({ ...right, ...ofKubernetes, ...wrong })).toEqual(Object.keys(wrong));
+    expect(unknownVariables({ ...right, ...fromKubernetes, ...wrong })).toEqual(Object.keys(wrong));
     expect(narrowEnvironment([], wrong).environment).toEqual({});
   });
 
@@ -78,7 +78,7 @@ describe('readConfig', () => {
     });
   });
 
-  it('reads addresses of other servers', () => {
+  it('reads the PostgreSQL and NATS URLs', () => {
     const config = readConfig(
       {},
       { DATABASE_URL: 'postgresql:///starling?host=/run/pg', NATS_URL: 'nats://a:4222, tls://me:secret@b' },
@@ -87,12 +87,12 @@ describe('readConfig', () => {
     expect(config).toMatchObject({ databaseUrl: 'postgresql:///starling?host=/run/pg', natsUrl: ['nats://a:4222', 'tls://me:secret@b'] });
   });
 
-  it('reads whom to believe about addresses of clients', () => {
+  it('reads the trusted proxies', () => {
     expect(readConfig({}, { STARLING_TRUST_PROXY: '127.0.0.1, 10.0.0.0/8' }, false).trustedProxies).toEqual(['127.0.0.1', '10.0.0.0/8']);
     expect(readConfig({ trustProxy: '::1' }, { STARLING_TRUST_PROXY: '127.0.0.1' }, false).trustedProxies).toEqual(['::1']);
   });
 
-  it('reads which web pages may use the gateway, and where people reach it', () => {
+  it('reads the allowed origins and the public URL', () => {
     const config = readConfig(
       { origins: 'https://app.example.org/, http://localhost:5173' },
       { STARLING_PUBLIC_URL: 'https://example.org/' },
@@ -121,7 +121,7 @@ describe('readConfig', () => {
     [{ space: 'a.b' }, {}, '--space: "a.b" is not a valid space name'],
     [{}, { DATABASE_URL: 'mysql://root:secret@h/x' }, 'DATABASE_URL: expected a PostgreSQL URL'],
     [{}, { NATS_URL: 'nats://a,http://u:secret@h' }, 'NATS_URL: expected comma-separated NATS URLs'],
-  ])('refuses %j %j by name and never repeats a password', (flags, environment, message) => {
+  ])('rejects %j %j, naming the setting without revealing a password', (flags, environment, message) => {
     const read = () => readConfig(flags, environment, false);
     expect(read).toThrow(ConfigError);
     expect(read).toThrow(message);

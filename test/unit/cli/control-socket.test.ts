@@ -28,20 +28,20 @@ async function serve(runJob: RunJob): Promise<string> {
   return path;
 }
 
-/** What the server answers to these bytes. */
+/** Sends raw bytes, and returns the server's response. */
 async function send(path: string, bytes: string): Promise<string> {
   const socket = connect(path);
   socket.setEncoding('utf8');
   socket.on('error', () => undefined);
-  let answer = '';
-  socket.on('data', (part) => (answer += part));
+  let response = '';
+  socket.on('data', (part) => (response += part));
   socket.write(bytes);
   await new Promise<void>((resolve) => socket.once('close', () => resolve()));
-  return answer;
+  return response;
 }
 
 describe('the control socket', () => {
-  it('is for its owner alone, and takes the place of one that was left over', async () => {
+  it('is accessible only to its owner, and replaces a stale socket file', async () => {
     const path = join(await tempDir(), 'control.sock');
     await writeFile(path, 'left over');
     const umask = process.umask(0);
@@ -53,9 +53,9 @@ describe('the control socket', () => {
     await expect(requestJob(path, status, quiet)).rejects.toThrow(NotRunning);
   });
 
-  it('says to another user whose it is', async () => {
+  it('tells another system user to run the command as the owner', async () => {
     const path = await serve(async () => 1);
-    // Root may open every socket, so it asks as somebody else.
+    // Root can open any socket, so the child process switches to another user.
     if (root) await chmod(join(path, '..'), 0o755);
     else await chmod(path, 0);
     const source = `
@@ -67,9 +67,9 @@ describe('the control socket', () => {
     expect(stdout).toMatch(/^FORBIDDEN permission denied for .*control\.sock: run the command as the user that runs Starling/);
   });
 
-  it('is not waited for without end when its process stands still', async () => {
+  it('times out if the node hangs', async () => {
     const path = join(await tempDir(), 'control.sock');
-    // The system takes connections for whoever listens, whether that runs or not.
+    // Simulate a hung node. The kernel accepts connections even if the listening process is stopped.
     const server = createServer((socket) => void socket.resume());
     await new Promise<void>((resolve) => void server.listen(path, resolve));
     onTestFinished(() => void server.close());
@@ -94,7 +94,7 @@ describe('the control socket', () => {
     expect(seen.map((progress) => progress.done)).toEqual([1, 2]);
   });
 
-  it('hands failures over with their words', async () => {
+  it('passes on a job’s error code and message', async () => {
     const path = await serve(async () => {
       throw new JobFailed('DIFFERENT', 'the rows differ');
     });
@@ -105,36 +105,36 @@ describe('the control socket', () => {
     });
   });
 
-  it('cancels the job when whoever asked goes away', async () => {
+  it('cancels the job when the client disconnects', async () => {
     let job: AbortSignal | undefined;
     const path = await serve(async (_, { signal }) => {
       job = signal;
       await once(signal, 'abort');
     });
-    const asker = new AbortController();
-    const asked = expect(requestJob(path, status, { signal: asker.signal, report: () => undefined })).rejects.toMatchObject({
+    const client = new AbortController();
+    const rejection = expect(requestJob(path, status, { signal: client.signal, report: () => undefined })).rejects.toMatchObject({
       code: 'CANCELLED',
     });
     await eventually(() => job, 'the job has begun');
-    asker.abort();
-    await asked;
+    client.abort();
+    await rejection;
     await eventually(() => job?.aborted, 'the job is cancelled');
-    await expect(requestJob(path, status, { signal: asker.signal, report: () => undefined })).rejects.toMatchObject({ code: 'CANCELLED' });
+    await expect(requestJob(path, status, { signal: client.signal, report: () => undefined })).rejects.toMatchObject({ code: 'CANCELLED' });
   });
 
-  it('cancels what runs when it closes, and says why', async () => {
+  it('cancels running jobs with STOPPING when it closes', async () => {
     const path = join(await tempDir(), 'control.sock');
-    let begun = false;
+    let started = false;
     const runJob: RunJob = async (_, { signal }) => {
-      begun = true;
+      started = true;
       await once(signal, 'abort');
       signal.throwIfAborted();
     };
     const server = await serveControl(path, runJob, { logger: silentLogger });
-    const asked = expect(requestJob(path, status, quiet)).rejects.toMatchObject({ code: 'STOPPING' });
-    await eventually(() => begun, 'the job has begun');
+    const rejection = expect(requestJob(path, status, quiet)).rejects.toMatchObject({ code: 'STOPPING' });
+    await eventually(() => started, 'the job has begun');
     await server.close();
-    await asked;
+    await rejection;
   });
 
   it.each([
@@ -144,12 +144,12 @@ describe('the control socket', () => {
     ['{"job":"__proto__"}\n', 'UNKNOWN_JOB', `there is no job "__proto__": the available jobs are ${jobNames.join(', ')}`],
     ['{"job":"status","arguments":[]}\n', 'BAD_REQUEST', '"arguments" must be a JSON object'],
     ['x'.repeat(controlRequestBytesMax + 1), 'BAD_REQUEST', 'a request can be at most 65536 bytes'],
-  ])('refuses %.60j', async (bytes, code, message) => {
+  ])('rejects %.60j', async (bytes, code, message) => {
     const path = await serve(async () => 1);
     expect(JSON.parse(await send(path, bytes))).toEqual({ error: { code, message } });
   });
 
-  it('takes a bounded number of connections', async () => {
+  it('limits the number of connections', async () => {
     const path = await serve(async () => 1);
     const sockets = Array.from({ length: controlConnectionsMax }, () => connect(path));
     for (const socket of sockets) socket.on('error', () => undefined);

@@ -8,7 +8,7 @@ import { DirectoryInUse, holderOf, lockDirectory } from '../../../src/platform/d
 import { tempDir } from '../../support/temp-dir.ts';
 
 describe('openDataDirectory', () => {
-  it('makes a private directory with a version', async () => {
+  it('creates a private directory with a version file', async () => {
     const path = join(await tempDir(), 'a', 'b');
     const directory = await openDataDirectory(path);
     expect((await stat(path)).mode & 0o777).toBe(0o700);
@@ -20,7 +20,7 @@ describe('openDataDirectory', () => {
     await again.release();
   });
 
-  it('of an older format becomes one that an older Starling refuses, before anybody writes to it', async () => {
+  it('upgrades an older format version before any write, so that older releases reject the directory', async () => {
     const path = await tempDir();
     await writeFile(join(path, 'version'), '1\n');
     const directory = await openDataDirectory(path);
@@ -29,7 +29,7 @@ describe('openDataDirectory', () => {
     await directory.release();
   });
 
-  it('is not made for who needs what is in it: an empty backup would look like a good one', async () => {
+  it('is not created by commands that need existing data, so that a typo cannot produce an empty backup', async () => {
     const path = join(await tempDir(), 'mistyped');
     await expect(requireDataDirectory(path)).rejects.toThrow(
       /there is no Starling data directory at .*mistyped: set its location with --data/,
@@ -41,29 +41,33 @@ describe('openDataDirectory', () => {
 
   it.each([
     [
-      'of a newer format',
+      'with a newer format',
       async (path: string) => writeFile(join(path, 'version'), '3\n'),
       /has format 3, but this version of Starling supports up to format 2: use the newer version/,
     ],
     [
-      'with a damaged version',
+      'with a corrupt version file',
       async (path: string) => writeFile(join(path, 'version'), 'x'),
       /version is damaged: it should contain the directory's format version, 2/,
     ],
-    ['of somebody else', async (path: string) => writeFile(join(path, 'letter.txt'), 'x'), /neither empty nor a Starling data directory/],
     [
-      'with half of a restore',
+      'with unrelated files',
+      async (path: string) => writeFile(join(path, 'letter.txt'), 'x'),
+      /neither empty nor a Starling data directory/,
+    ],
+    [
+      'with an unfinished restore',
       async (path: string) => void (await mkdir(join(path, 'restore.unfinished'))),
       /a restore to .* was interrupted: run it again/,
     ],
-  ])('refuses a directory %s and leaves it unlocked', async (_, prepare, message) => {
+  ])('rejects a directory %s and leaves it unlocked', async (_, prepare, message) => {
     const path = await tempDir();
     await prepare(path);
     await expect(openDataDirectory(path)).rejects.toThrow(message);
     expect(await holderOf(path)).toBeUndefined();
   });
 
-  it('leaves nothing in a folder of somebody else', async () => {
+  it('writes nothing to a directory with unrelated files', async () => {
     const path = await tempDir();
     await writeFile(join(path, 'letter.txt'), 'x');
     for (const forRestore of [false, true])
@@ -71,7 +75,7 @@ describe('openDataDirectory', () => {
     expect(await readdir(path)).toEqual(['letter.txt']);
   });
 
-  it('says so when it is a file, or goes round in a circle', async () => {
+  it('reports a path that is a file or a symlink loop', async () => {
     const path = await tempDir();
     await writeFile(join(path, 'file'), '');
     await symlink('circle', join(path, 'circle'));
@@ -80,10 +84,10 @@ describe('openDataDirectory', () => {
     await expect(openDataDirectory(join(path, 'circle'))).rejects.toThrow(/cannot be used: .*(loop|not a directory)/);
   });
 
-  it('says so when this user may not use it', async () => {
+  it('reports missing permissions', async () => {
     const path = await tempDir();
     await chmod(path, 0o500);
-    // Nothing is forbidden to root: the call is made as somebody else.
+    // Root bypasses permissions, so switch to another user.
     const root = process.geteuid?.() === 0;
     if (root) process.seteuid?.(65_534);
     try {
@@ -94,7 +98,7 @@ describe('openDataDirectory', () => {
     }
   });
 
-  it('finds a short place for the control socket of a long directory, the same one each time', async () => {
+  it('uses a short, stable path for the control socket if the directory’s path is too long', async () => {
     const long = join(await tempDir(), 'x'.repeat(120));
     const socket = await controlSocketOf(long);
     onTestFinished(() => rm(join(socket, '..'), { recursive: true }));
@@ -104,7 +108,7 @@ describe('openDataDirectory', () => {
   });
 });
 
-describe('the lock of a directory', () => {
+describe('the directory lock', () => {
   it('names the process that holds it', async () => {
     const path = await tempDir();
     const lock = await lockDirectory(path);
@@ -115,7 +119,7 @@ describe('the lock of a directory', () => {
     await (await lockDirectory(path)).release();
   });
 
-  it('opens when its holder is dead, even if the pid lives on in another process', async () => {
+  it('can be acquired if its holder has exited, even if the pid was reused', async () => {
     const path = await tempDir();
     const child = spawn('sleep', ['60']);
     try {
@@ -129,13 +133,13 @@ describe('the lock of a directory', () => {
     }
   });
 
-  it.each(['', '{', '{"pid":"x"}', 'null', '[]'])('opens when it holds %j', async (text) => {
+  it.each(['', '{', '{"pid":"x"}', 'null', '[]'])('can be acquired if the lock file contains %j', async (text) => {
     const path = await tempDir();
     await writeFile(join(path, 'lock.1'), text);
     await (await lockDirectory(path)).release();
   });
 
-  it('gives way to a higher one that a faster process took', async () => {
+  it('yields to a higher-numbered lock that a faster process acquired', async () => {
     const path = await tempDir();
     const lock = await lockDirectory(path);
     await writeFile(join(path, 'lock.1000'), await readFile(join(path, 'lock.1'), 'utf8'));
@@ -144,7 +148,7 @@ describe('the lock of a directory', () => {
     await lock.release();
   });
 
-  it('lets one of many win', async () => {
+  it('is acquired by exactly one of several competing processes', async () => {
     const path = await tempDir();
     await writeFile(join(path, 'lock.3'), 'of a dead one');
     const script = `
@@ -156,8 +160,8 @@ describe('the lock of a directory', () => {
       spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', script], { stdio: ['ignore', 'pipe', 'inherit'] }),
     );
     try {
-      const said = await Promise.all(children.map(async (child) => String((await once(child.stdout, 'data'))[0]).trim()));
-      expect(said.toSorted()).toEqual(['DATA_DIRECTORY_IN_USE', 'DATA_DIRECTORY_IN_USE', 'DATA_DIRECTORY_IN_USE', 'held']);
+      const outputs = await Promise.all(children.map(async (child) => String((await once(child.stdout, 'data'))[0]).trim()));
+      expect(outputs.toSorted()).toEqual(['DATA_DIRECTORY_IN_USE', 'DATA_DIRECTORY_IN_USE', 'DATA_DIRECTORY_IN_USE', 'held']);
     } finally {
       for (const child of children) child.kill('SIGKILL');
     }

@@ -9,21 +9,21 @@ import { silentLogger } from '../../../src/platform/logger.ts';
 import { readAll } from '../../support/whole-log.ts';
 import { startNode } from '../actors/actor-node.ts';
 
-/** A system to move into, whose process dies after so many commands. */
+/** `seedDemo` starts the demo, and simulates a crash after the given number of commands. */
 async function startSystem() {
   const { truth, clock, random, tell } = await startNode();
-  const moveIn = async (commandsUntilDeath: number) => {
-    const death = new AbortController();
-    let left = commandsUntilDeath;
+  const seedDemo = async (commandsUntilCrash: number) => {
+    const crash = new AbortController();
+    let left = commandsUntilCrash;
     const commands: CommandClient = {
       async send(userId, command) {
-        if (left-- <= 0) death.abort();
-        death.signal.throwIfAborted();
+        if (left-- <= 0) crash.abort();
+        crash.signal.throwIfAborted();
         return { reply: await tell(userId, command), commandId: newCommandId(random) };
       },
-      sendAll: () => Promise.reject(new Error('the people of the demo send one command at a time')),
+      sendAll: () => Promise.reject(new Error('the demo should not use sendAll')),
     };
-    const demo = await startDemo({ log: truth, commands, clock, random }, { signal: death.signal, logger: silentLogger });
+    const demo = await startDemo({ log: truth, commands, clock, random }, { signal: crash.signal, logger: silentLogger });
     onTestFinished(() => demo.stop());
     return demo;
   };
@@ -35,23 +35,23 @@ async function startSystem() {
     const handle = parseHandle(name)!;
     await tell(userIdOf(handle, truth.namespace), { type: 'RegisterUser', handle, name, passwordHash: await hashPassword(password) });
   };
-  return { moveIn, registered, count, register };
+  return { seedDemo, registered, count, register };
 }
 
-test('people whose system died while they moved in all live in it after the next start, each once', async () => {
-  const { moveIn, registered } = await startSystem();
-  await expect(moveIn(7)).rejects.toThrow();
+test('a restart after a crash during seeding creates each demo user exactly once', async () => {
+  const { seedDemo, registered } = await startSystem();
+  await expect(seedDemo(7)).rejects.toThrow();
   expect(await registered()).toHaveLength(7);
 
-  const { welcome } = await moveIn(Infinity);
+  const { welcome } = await seedDemo(Infinity);
   expect(welcome.join()).toContain(`Created the demo with ${handles.length} users.`);
   expect((await registered()).toSorted()).toEqual(handles.toSorted());
 });
 
-test('the town shows what the network can do, in six languages, and moves in once', async () => {
-  const { moveIn, count } = await startSystem();
-  await moveIn(Infinity);
-  expect((await moveIn(Infinity)).welcome.join()).toContain('Resumed the demo');
+test('the demo covers the main features in six languages, and is seeded only once', async () => {
+  const { seedDemo, count } = await startSystem();
+  await seedDemo(Infinity);
+  expect((await seedDemo(Infinity)).welcome.join()).toContain('Resumed the demo');
   for (const type of ['AnswerHidden', 'WordMuted', 'AccountLocked', 'TagFollowed', 'PostEdited'])
     expect(await count((event) => event.type === type), type).toBe(1);
   for (const type of ['PostLiked', 'PostReposted', 'ListMemberAdded', 'PollVoted', 'MessageSent'])
@@ -62,10 +62,10 @@ test('the town shows what the network can do, in six languages, and moves in onc
     expect(await count((event) => event.type === 'PostCreated' && event.details?.language === language), language).toBeGreaterThan(1);
 });
 
-test('the town moves in with the people of the former demo, unless somebody else has one of its handles', async () => {
+test('the demo can be added to the users of the previous demo, unless a real user has one of its handles', async () => {
   const [free, taken] = [await startSystem(), await startSystem()];
   for (const { register } of [free, taken]) await register('bruno', 'murmuration');
   await taken.register('lukas_b', 'a password of his own');
-  expect((await free.moveIn(Infinity)).welcome.join()).toContain('Created the demo');
-  expect((await taken.moveIn(Infinity)).welcome.join()).toContain('has no effect');
+  expect((await free.seedDemo(Infinity)).welcome.join()).toContain('Created the demo');
+  expect((await taken.seedDemo(Infinity)).welcome.join()).toContain('has no effect');
 });

@@ -6,7 +6,7 @@ import { readPosts } from '../../../src/operations/import/posts-file.ts';
 import { type FileUser, handleOf } from '../../../src/operations/import/users.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
-/** What is imported of the first file, with the others beside it. */
+/** Writes all files to one folder, and returns the posts that would be imported from the first. */
 async function read(files: Readonly<Record<string, unknown>>, author?: string) {
   const folder = await tempDir('archive');
   for (const [name, content] of Object.entries(files))
@@ -21,7 +21,7 @@ async function read(files: Readonly<Record<string, unknown>>, author?: string) {
   return { found, leftOut: checked.leftOut.map(({ count }) => count) };
 }
 
-describe('an archive of Twitter', () => {
+describe('a Twitter archive', () => {
   const tweet = (id: number, time: string, text: string, more: object = {}) => ({
     tweet: { id_str: `1626922779105759${id}`, created_at: `Sat Feb 18 ${time} +0000 2023`, full_text: text, ...more },
   });
@@ -45,7 +45,7 @@ describe('an archive of Twitter', () => {
     'account.js': 'window.YTD.account.part0 = [ { "account" : { "username" : "Amara_Sings", "accountId" : "17" } } ]',
   };
 
-  it('gives its owner the posts, the oldest first, with their dates, links and threads', async () => {
+  it('is read oldest first, with dates, links and threads', async () => {
     expect(await read(files)).toEqual({
       found: [
         ['amara_sings', '2023-02-18T09:00:00.000Z', 'Good morning'],
@@ -56,7 +56,7 @@ describe('an archive of Twitter', () => {
     });
   });
 
-  it('may have several parts, and another name here', async () => {
+  it('can have several parts, and be imported under another handle', async () => {
     const part = `window.YTD.tweets.part1 = ${JSON.stringify([tweet(400, '14:00:00', 'Good night')])}`;
     const { found } = await read({ ...files, 'tweets-part1.js': part }, 'amara');
     expect(found).toHaveLength(4);
@@ -65,7 +65,7 @@ describe('an archive of Twitter', () => {
 
   it.each<[string, Readonly<Record<string, string>>, RegExp]>([
     [
-      'nobody knows whose it is',
+      'its author is unknown',
       { 'tweets.js': files['tweets.js'] },
       /tweets.js: does not identify the author of its posts: put account.js next to it, or pass --author HANDLE/,
     ],
@@ -74,18 +74,22 @@ describe('an archive of Twitter', () => {
       { 'like.js': 'window.YTD.like.part0 = [ { "like" : { "tweetId" : "1" } } ]' },
       /like.js: has no posts: .* data\/tweets.js/,
     ],
-    ['it is cut', { ...files, 'tweets.js': files['tweets.js'].slice(0, 900) }, /tweets.js:\d+: the JSON is damaged .* may be truncated/],
     [
-      'one stands behind the other',
+      'it is truncated',
+      { ...files, 'tweets.js': files['tweets.js'].slice(0, 900) },
+      /tweets.js:\d+: the JSON is damaged .* may be truncated/,
+    ],
+    [
+      'two files were concatenated',
       { ...files, 'tweets.js': `${files['tweets.js']}\n${files['tweets.js']}` },
       /the JSON is damaged .* concatenated from several/,
     ],
-  ])('is refused with the cure where %s', async (_, wrong, message) => {
+  ])('is rejected with a hint if %s', async (_, wrong, message) => {
     await expect(read(wrong)).rejects.toThrow(message);
   });
 });
 
-describe('an outbox of Mastodon', () => {
+describe('a Mastodon outbox', () => {
   const everybody = 'https://www.w3.org/ns/activitystreams#Public';
   const actor = 'https://town.example/users/greta_knits';
   const note = (id: number, content: string, more: object = {}) => ({
@@ -109,7 +113,7 @@ describe('an outbox of Mastodon', () => {
     orderedItems,
   });
 
-  it('gives its owner the posts as text, but for those to single people', async () => {
+  it('is converted to plain text posts, without direct messages', async () => {
     const link =
       '<a href="https://wool.example/a/b"><span class="invisible">https://</span><span class="ellipsis">wool.example/a</span><span class="invisible">/b</span></a>';
     const mention = '<span class="h-card"><a href="https://far.example/@hiro" class="u-url mention">@<span>hiro</span></a></span>';
@@ -141,7 +145,7 @@ describe('an outbox of Mastodon', () => {
     });
   });
 
-  it('takes the name from the file beside it, where the address has a number', async () => {
+  it('takes the handle from actor.json if the actor’s URL has a numeric id', async () => {
     const files = { 'outbox.json': outbox({ ...note(1, '<p>hi</p>'), actor: 'https://town.example/ap/users/116' }) };
     expect((await read({ ...files, 'actor.json': { type: 'Person', preferredUsername: 'greta' } })).found).toEqual([
       ['greta', '2024-05-01T08:00:00.000Z', 'hi'],

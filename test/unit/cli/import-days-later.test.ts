@@ -17,10 +17,10 @@ const users = limits.rememberedCommandsMin + 50;
 const posts = 3 * limits.rememberedCommandsMin;
 const day = 24 * 3_600_000;
 
-test('an import that was interrupted goes on days later, when actors have forgotten its commands, and doubles nothing', async () => {
+test('an interrupted import resumes without duplicates days later, after actors have evicted its command ids', async () => {
   const folder = await tempDir('import');
   const [follows, texts] = [join(folder, 'follows.tsv'), join(folder, 'posts.txt')];
-  // The first user has more follows and posts than an actor remembers whatever their age.
+  // The first user has more follows and posts than the minimum number of command ids that an actor retains.
   const others = Array.from({ length: users - 1 }, (_, index) => index + 2);
   const lines = others.flatMap((other) => [`1\t${other}`, `${other}\t1`]);
   await writeFile(follows, `follower\tfollowee\n${lines.join('\n')}\n`);
@@ -32,11 +32,11 @@ test('an import that was interrupted goes on days later, when actors have forgot
     const interrupted = new AbortController();
     let sent = 0;
     const commands: CommandClient = {
-      send: () => Promise.reject(new Error('an import sends together what belongs together')),
+      send: () => Promise.reject(new Error('an import should only use sendAll')),
       async sendAll(userId, [first, ...rest]) {
         sent += 1 + rest.length;
         if (sent >= stopAfter) interrupted.abort(new Error('interrupted'));
-        const envelopeOf = (wanted: CommandRequest) => ({ userId, deadline: deadlineIn(node.clock, 10_000), ...wanted });
+        const envelopeOf = (request: CommandRequest) => ({ userId, deadline: deadlineIn(node.clock, 10_000), ...request });
         const reply = await node.ask(userId, commandMessage([envelopeOf(first), ...rest.map(envelopeOf)], decider));
         return reply.body as readonly CommandReply[];
       },
@@ -47,7 +47,7 @@ test('an import that was interrupted goes on days later, when actors have forgot
     );
   };
 
-  // What an actor forgets it forgets with the next event of its user.
+  // An actor only evicts old command ids when it records its next event.
   const daysLater = async () => {
     await node.clock.advance(3 * day);
     const text = `written on ${new Date(node.clock.now()).toISOString()}`;

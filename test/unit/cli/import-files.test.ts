@@ -35,27 +35,27 @@ describe('readLines', () => {
     ['a\r\nb\r\n', ['a', 'b']],
     ['\n\n', ['', '']],
     ['\uFEFFa\nb\n', ['a', 'b']],
-    // Old Macs.
+    // Classic Mac OS line endings.
     ['a\rb\rc\r', ['a', 'b', 'c']],
     ['a\rb', ['a', 'b']],
-    // A carriage return within a line of another system is a part of it.
+    // If the file uses line feeds, a lone carriage return is part of the line.
     ['a\rb\nc\nd\n', ['a\rb', 'c', 'd']],
     ['a\nb\r\nc\n', ['a', 'b', 'c']],
-    // Its second byte is that of gzip.
+    // Its second byte matches that of the gzip magic number.
     ['ы\n', ['ы']],
   ])('reads %j, plain and gzip', async (text, lines) => {
     expect(await linesOf(await fileOf(text))).toEqual(lines);
     expect(await linesOf(await fileOf(gzipSync(text)))).toEqual(lines);
   });
 
-  it('reads what is longer than a block, and characters that a block cuts', async () => {
+  it('reads files larger than one block, including characters that span two blocks', async () => {
     const lines = Array.from({ length: 20_000 }, (_, index) => `${index} ${'é🙂'.repeat(20)}`);
     const text = lines.join('\n');
     expect(await linesOf(await fileOf(text))).toEqual(lines);
     expect(await linesOf(await fileOf(gzipSync(text)))).toEqual(lines);
   });
 
-  it('reads gzip files that were put together, and refuses one with a hole', async () => {
+  it('reads concatenated gzip files, and rejects one with a run of zero bytes', async () => {
     const [first, second] = [gzipSync('a\nb\n'), gzipSync('c\n')];
     expect(await linesOf(await fileOf(Buffer.concat([first, second])))).toEqual(['a', 'b', 'c']);
     for (const after of [second, Buffer.alloc(0)]) {
@@ -66,7 +66,7 @@ describe('readLines', () => {
     }
   });
 
-  it('reads UTF-16 in both orders, with a byte-order mark and without', async () => {
+  it('reads UTF-16 in both byte orders, with and without a byte-order mark', async () => {
     const lines = Array.from({ length: 30_000 }, (_, index) => `${index} é🙂`);
     const little = Buffer.from(lines.join('\r\n'), 'utf16le');
     const big = Buffer.from(little).swap16();
@@ -84,45 +84,47 @@ describe('readLines', () => {
     );
   });
 
-  it('names the line that is in an old code page, and the cure', async () => {
+  it('reports the first line in a legacy code page, with a hint', async () => {
     const path = await fileOf(Buffer.from('one\ntwo\ncaf\u00e9\nfour\n', 'latin1'));
     await expect(linesOf(path)).rejects.toThrow(/file:3: not UTF-8, and probably a legacy code page: save the file again as UTF-8/);
   });
 
-  it('refuses a workbook, with the cure', async () => {
+  it('rejects a workbook, with a hint', async () => {
     const path = await fileOf(Buffer.from('PK\u0003\u0004 and so on'));
     await expect(linesOf(path)).rejects.toThrow(/file: is a workbook or an archive, not text: save the sheet as "CSV UTF-8"/);
   });
 
-  it('says that gzip data is cut or damaged', async () => {
+  it('reports truncated or corrupt gzip data', async () => {
     const whole = gzipSync(Array.from({ length: 50_000 }, (_, index) => `${index * 7919}`).join('\n'));
-    const cut = await fileOf(whole.subarray(0, whole.length - 20_000));
-    await expect(linesOf(cut)).rejects.toThrow(/file: the gzip data ends too soon \(after about line \d+\): the file may be truncated/);
+    const truncated = await fileOf(whole.subarray(0, whole.length - 20_000));
+    await expect(linesOf(truncated)).rejects.toThrow(
+      /file: the gzip data ends too soon \(after about line \d+\): the file may be truncated/,
+    );
     const altered = Buffer.from(whole);
     altered.fill(0x55, 60_000, 60_100);
     await expect(linesOf(await fileOf(altered))).rejects.toThrow(/the gzip data is damaged \(after about line \d+\)/);
   });
 
-  it('stops at a line without end', async () => {
+  it('rejects an overlong line', async () => {
     const path = await fileOf(`a\n${'x'.repeat(2 * 1024 * 1024)}`);
     await expect(linesOf(path)).rejects.toThrow(`${path}:2: the line is longer than 1048576 bytes`);
   });
 
-  it('says what is wrong with a path', async () => {
+  it('reports a path that is a directory or does not exist', async () => {
     const folder = await tempDir();
     await expect(linesOf(folder)).rejects.toThrow('a directory, not a file');
     await expect(linesOf(join(folder, 'none'))).rejects.toThrow('none: no such file');
   });
 
-  it('refuses a pipe without waiting for somebody who writes to it', async () => {
+  it('rejects a named pipe without waiting for a writer', async () => {
     const pipe = join(await tempDir(), 'pipe');
     execFileSync('mkfifo', [pipe]);
     await expect(linesOf(pipe)).rejects.toThrow('pipe: is not a regular file, and the import needs to read it more than once');
   });
 });
 
-describe('what an import derives from its content', () => {
-  it('makes ids that everybody accepts, the same each time', () => {
+describe('deriving ids and authors from imported content', () => {
+  it('produces valid, deterministic ids', () => {
     const namespace = 'b34a9a4f-08a0-4a37-8d4f-8a3c1b1f6f01';
     const importedCommandId = createCommandIds(namespace);
     fc.assert(
@@ -140,7 +142,7 @@ describe('what an import derives from its content', () => {
     expect(importedCommandId('follow', 'u1', 'u23')).not.toBe(importedCommandId('follow', 'u12', 'u3'));
   });
 
-  it('tells lines with the same text apart, wherever they stand', () => {
+  it('distinguishes lines with the same text, independently of their line numbers', () => {
     const first = createFingerprints();
     const second = createFingerprints();
     const of = (next: (text: string) => Buffer, texts: string[]) => texts.map((text) => next(text).toString('hex'));
@@ -149,12 +151,12 @@ describe('what an import derives from its content', () => {
     expect(of(second, ['new', 'a', 'a', 'b'])).toEqual(expect.arrayContaining([a1!, a2!, b1!]));
   });
 
-  it('remembers no more texts than one Map can hold', () => {
-    // V8 throws beyond it, which would be in the middle of an import.
+  it('tracks no more texts than one Map can hold', () => {
+    // V8 throws above this size, which would abort an import halfway.
     expect(limits.importPostsMax).toBeLessThan(2 ** 24);
   });
 
-  it('draws authors by their followers, and by the seed', () => {
+  it('picks authors in proportion to their followers, deterministically for a seed', () => {
     const followers = Uint32Array.of(0, 30, 10, 0, 60);
     const texts = Array.from({ length: 10_000 }, (_, index) => createFingerprints()(`text ${index}`));
     const draw = (seed: number) => texts.map(createAuthors(followers, seed));

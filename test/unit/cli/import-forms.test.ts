@@ -20,7 +20,7 @@ async function check(follows: Content, posts?: Content, options: { postsName?: s
   return checkFiles(files, { signal: new AbortController().signal, count: () => undefined });
 }
 
-/** Such as "u1 u2": the first follows the second. */
+/** Returns "follower followee" pairs, such as "u1 u2". */
 async function followsIn(content: Content): Promise<string[]> {
   const found: string[] = [];
   for await (const batch of readFollows((await check(content)).follows!))
@@ -30,7 +30,7 @@ async function followsIn(content: Content): Promise<string[]> {
 
 const adaAndBruno = 'ada,bruno\nbruno,ada\n';
 
-/** Texts, or "author: text" where the file says who wrote them. */
+/** Returns the texts, as "author: text" if the file has authors. */
 async function postsIn(content: Content, options?: Parameters<typeof check>[2]): Promise<string[]> {
   const { posts } = await check(adaAndBruno, content, options);
   const found: string[] = [];
@@ -48,42 +48,42 @@ describe('a follows file', () => {
     ['commas', tabs.replaceAll('\t', ',')],
     ['semicolons', tabs.replaceAll('\t', ';')],
     ['no header', rows],
-    ['no header, and spaces, as lists from research have it', `# Directed graph\n${rows.replaceAll(',', ' ')}`],
+    ['spaces and no header, as in research data sets', `# Directed graph\n${rows.replaceAll(',', ' ')}`],
     ['capitals and words in the header', `Follower ID;Followee ID\n${rows.replaceAll(',', ';')}`],
-    ['names of columns as programs write them', `follower_id,followeeId\n${rows}`],
+    ['snake_case and camelCase column names', `follower_id,followeeId\n${rows}`],
     ['a title above the header', `Who follows whom,\n,\nfollower,followee\n${rows}`],
-    ['the line that tells Excel the separator', `sep=;\n${tabs.replaceAll('\t', ';')}`],
+    ['Excel’s sep= line', `sep=;\n${tabs.replaceAll('\t', ';')}`],
     ['quotation marks', '"follower","followee"\r\n"1","2"\r\n"1","3"\r\n"2","3"\r\n'],
-    ['columns in the other order, and one more', 'since,followee,follower\n2024,2,1\n2024,3,1\n2025,3,2\n'],
-    ['the followed one called user', 'user,follower\n2,1\n3,1\n3,2\n'],
+    ['swapped columns and an extra column', 'since,followee,follower\n2024,2,1\n2024,3,1\n2025,3,2\n'],
+    ['a followee column named user', 'user,follower\n2,1\n3,1\n3,2\n'],
     ['blank rows, rows of separators, spaces', 'follower,followee\n\n1, 2\n , \n1 ,3\n2,3\n\n,\n'],
     ['an empty column at the end', 'follower,followee,\n1,2,\n1,3,\n2,3,\n'],
-    ['files put together, each with its header', `follower,followee\n1,2\n\uFEFFfollower,followee\n1,3\n2,3\n`],
-    ['numbers with a point and a zero', '1.0,2.0\n1.0,3.0\n2.0,3.0\n'],
-    ['files put together where the first one has no end of line', `\uFEFFfollower,followee\n1,2\uFEFFfollower,followee\n1,3\n2,3`],
+    ['concatenated parts, each with a header', `follower,followee\n1,2\n\uFEFFfollower,followee\n1,3\n2,3\n`],
+    ['ids written as floats', '1.0,2.0\n1.0,3.0\n2.0,3.0\n'],
+    ['concatenated parts without a newline between them', `\uFEFFfollower,followee\n1,2\uFEFFfollower,followee\n1,3\n2,3`],
     ["networkx's edges", '#made by a script\n1 2 {}\n1 3 {}\n2 3 {}\n'],
     ["networkx's edges with their weights", "1 2 {'weight': 1}\n1 3 {'weight': 2}\n2 3 {'weight': 7}\n"],
-    ['lines of notes as KONECT has them', '% asym unweighted\n% 3 3 3\n1 2\n1 3\n2 3\n'],
+    ['KONECT comment lines', '% asym unweighted\n% 3 3 3\n1 2\n1 3\n2 3\n'],
     ['spaces below a header', 'follower followee weight\n1 2 0.5\n1 3 NA\n2 3 1\n'],
     ["R's row names, which the header lacks", '"follower" "followee"\n"1" 1 2\n"2" 1 3\n"3" 2 3\n'],
     ["R's row names and tabs", '"follower"\t"followee"\n"1"\t1\t2\n"2"\t1\t3\n"5"\t2\t3\n'],
-    ['the index of pandas, and a missing value beside', ',follower,followee,since\n0,1,2,\n1,1,3,NaN\n2,2,3,2024\n'],
-    ['columns that a program has aligned', '   follower  followee\n0         1         2\n1         1         3\n2         2         3\n'],
+    ['a pandas index, and missing values in an extra column', ',follower,followee,since\n0,1,2,\n1,1,3,NaN\n2,2,3,2024\n'],
+    ['space-aligned columns', '   follower  followee\n0         1         2\n1         1         3\n2         2         3\n'],
     ['a second header in capitals', 'follower,followee\n1,2\nFollower,Followee\n1,3\n2,3\n'],
-    ['many notes, also between the rows', `${'# a note\n'.repeat(25)}1 2\n# part two\n1 3\n2 3\n`],
+    ['many comments, including between rows', `${'# a note\n'.repeat(25)}1 2\n# part two\n1 3\n2 3\n`],
     ['numbers as NumPy and R write them', '1.000000000000000000e+00 2.000000000000000000e+00\n1e+00 3\n2 3\n'],
     ['Markdown', '| follower | followee |\n| --- | --- |\n| 1 | 2 |\n| 1 | 3 |\n| 2 | 3 |\n'],
-    ['a list of JSON', '[{"follower":1,"followee":2.0},{"follower":1,"followee":3},\n{"follower":2,"followee":3,"since":null}]'],
-    ['lines of JSON', '{"follower":"1","followee":2}\n{"follower":1,"followee":3}\n\uFEFF{"follower":2,"followee":3}\n'],
+    ['a JSON array', '[{"follower":1,"followee":2.0},{"follower":1,"followee":3},\n{"follower":2,"followee":3,"since":null}]'],
+    ['JSON Lines', '{"follower":"1","followee":2}\n{"follower":1,"followee":3}\n\uFEFF{"follower":2,"followee":3}\n'],
     ['a byte-order mark', `\uFEFF${tabs}`],
-    ['carriage returns alone', tabs.replaceAll('\n', '\r')],
+    ['CR line endings', tabs.replaceAll('\n', '\r')],
     ['Unicode Text from Excel', Buffer.from(`\uFEFF${tabs.replaceAll('\n', '\r\n')}`, 'utf16le')],
     ['gzip', gzipSync(rows)],
   ])('may have %s', async (_, content) => {
     expect(await followsIn(content)).toEqual(three);
   });
 
-  it('keeps neighbours apart whose ids have 18 or 19 digits', async () => {
+  it('distinguishes consecutive ids of 18 or 19 digits', async () => {
     expect(await followsIn('900000000000000001,900000000000000002\n1234567890123456788,1234567890123456789\n')).toEqual([
       'u900000000000000001 u900000000000000002',
       'u1234567890123456788 u1234567890123456789',
@@ -96,7 +96,7 @@ describe('a follows file', () => {
     expect(await followsIn('follower,followee\nada,bruno\nfollower,followee\nbruno,ada\n')).toEqual(['ada bruno', 'bruno ada']);
   });
 
-  it('gives the users in the order of the file, and how many follow them', async () => {
+  it('lists the users in file order, with their follower counts', async () => {
     const { population } = await check('follower\tfollowee\n5\t0\n7\t5\n9\t5\n');
     expect(population).toMatchObject({ users: [5, 0, 7, 9], follows: 3 });
     expect([...population.followers]).toEqual([2, 1, 0, 0]);
@@ -140,13 +140,13 @@ describe('a follows file', () => {
     ['follower,followee\n1,2\n"1,3\n2,3\n', /:3: a quoted cell starts here but is never closed/],
     ['follower,followee\n1.23457E+17,1\n', /:2: a spreadsheet has rounded this number: "1.23457E\+17"/],
     ['123456789012345000,123456789012346000\n', /the long ids, such as 123456789012345000: they all end in zeros/],
-  ])('refuses %j', async (content, message) => {
+  ])('rejects %j', async (content, message) => {
     await expect(check(content)).rejects.toThrow(message);
   });
 });
 
 describe('a posts file', () => {
-  it('has a post in each line, as it stands there', async () => {
+  it('has one post per line, taken literally', async () => {
     const lines = ['Hello, world', ' "To be" or not', 'tab\tbed', 'She said "hi"', '"open', '#text'];
     expect(await postsIn(lines.join('\n'))).toEqual(lines);
     expect(await postsIn(`one\n\n  \ntwo\n`)).toEqual(['one', 'two']);
@@ -161,76 +161,76 @@ describe('a posts file', () => {
     ['a header', `Text\n${cells.join('\n')}\n`],
     ['a title above the header', `My posts\n\ntext\n${cells.join('\n')}\n`],
     ['no header', `${cells.join('\n')}\n`],
-    ['columns that nobody needs', `id;Post;likes\n${cells.map((cell, index) => `${index};${cell};0`).join('\n')}\n`],
+    ['unused columns', `id;Post;likes\n${cells.map((cell, index) => `${index};${cell};0`).join('\n')}\n`],
   ])('may be a table with %s', async (_, content) => {
     expect(await postsIn(content)).toEqual(texts);
     expect(await postsIn(content.replace(/\n(?!lines)/g, '\r\n'))).toEqual(texts);
   });
 
-  it('may say who wrote them, and name people who are not in the follows file', async () => {
+  it('may have authors, including users who are not in the follows file', async () => {
     const content = 'created_at,user_id,username,text\n2026-01-05,7,Ada,"Hi, all"\n2026-01-05,8,@carla,Hi @ada\n';
     expect(await postsIn(content)).toEqual(['ada: Hi, all', 'carla: Hi @ada']);
     expect((await check(adaAndBruno, content)).newcomers).toEqual(['carla']);
   });
 
-  it('has its authors in a column of names, if there is no other', async () => {
+  it('uses a Name column for the authors only if there is no username column', async () => {
     expect(await postsIn('Name,Message\nAda,one\n')).toEqual(['ada: one']);
     expect(await postsIn('Name,Message,Username\nAda L.,one,ada\n')).toEqual(['ada: one']);
   });
 
   it.each([
     ['lines', '{"author":"Ada","text":"Hi, all","likes":0}\n{"author":"ben","text":"Two\\nlines"}\n'],
-    ['a list, as pandas writes it', '[{"text":"Hi, all","author":"ada"},{"text":"Two\\nlines","author":"ben"}]'],
+    ['an array from pandas', '[{"text":"Hi, all","author":"ada"},{"text":"Two\\nlines","author":"ben"}]'],
     [
-      "lines of Twitter's API",
+      "JSON Lines from Twitter's API",
       '{"id":1626922779105759235,"id_str":"1626922779105759235","full_text":"Hi, all","user":{"id":17,"name":"Ada L.","screen_name":"Ada"}}\n' +
         '{"id":1626922779105759236,"full_text":"Two\\nlines","user":{"id":18,"name":"Ben","screen_name":"ben"}}\n',
     ],
     [
-      "a list of Mastodon's API",
+      "an array from Mastodon's API",
       '[{"id":"1","content":"<p>Hi, all</p>","account":{"username":"ada"}},{"id":"2","content":"<p>Two<br>lines</p>","account":{"username":"ben"}}]',
     ],
   ])('may be JSON: %s', async (_, content) => {
     expect(await postsIn(content)).toEqual(['ada: Hi, all', 'ben: Two\nlines']);
   });
 
-  it('has "&" where a table writes every one as Twitter gives it', async () => {
+  it('has its HTML entities decoded only if a table escapes every "&", as Twitter does', async () => {
     expect(await postsIn('text,author\nFish &amp; chips &gt; all,ada\n')).toEqual(['ada: Fish & chips > all']);
     const typed = ['Write &amp; for it in HTML', 'a & b'];
     expect(await postsIn(`text\n${typed.join('\n')}\n`)).toEqual(typed);
-    // In a file of lines every character belongs to the post.
+    // A plain text file is always taken literally.
     expect(await postsIn('Fish &amp; chips\n')).toEqual(['Fish &amp; chips']);
   });
 
-  it('has no marks of files that were put together', async () => {
+  it('has the byte-order marks and repeated headers of concatenated files removed', async () => {
     expect(await postsIn('one\n\uFEFFtwo\n\uFEFF\uFEFFthree')).toEqual(['one', 'two', 'three']);
     expect(await postsIn('\uFEFFone\uFEFFtwo\n')).toEqual(['one', 'two']);
     expect(await postsIn('\uFEFFauthor,text\r\nada,one\r\n\uFEFFauthor,text\r\nben,two\r\n')).toEqual(['ada: one', 'ben: two']);
   });
 
   it.each(['tweet_id,user,tweet', 'post_id,author,content', 'Tweet Id,Username,rawContent'])(
-    'does not post the ids of %s',
+    'does not mistake the id column for the text in %s',
     async (header) => {
       expect(await postsIn(`${header}\n17,ada,one\n`)).toEqual(['ada: one']);
     },
   );
 
-  it('has the whole text of a tweet that the stream has cut', async () => {
+  it('uses the full text of a tweet that the streaming API truncated', async () => {
     expect(await postsIn('{"text":"Low ti…","extended_tweet":{"full_text":"Low tide"}}')).toEqual(['Low tide']);
   });
 
-  it('is not code, unless the operator says so', async () => {
+  it('is rejected if it looks like code, unless the format is given explicitly', async () => {
     await expect(postsIn('- text: one\n', { postsName: 'posts.yaml' })).rejects.toThrow('code or markup');
     expect(await postsIn('- text: one\n', { postsName: 'posts.yaml', postsFormat: 'lines' })).toEqual(['- text: one']);
   });
 
-  it('is not a column of people', async () => {
+  it('is rejected if it has only an author column', async () => {
     await expect(postsIn('author\r\nada\r\nben\r\n', { postsName: 'posts.csv' })).rejects.toThrow(
       /:1: has only the column "author": put the posts in/,
     );
   });
 
-  it('asks where quotation marks may belong to the posts or to the table', async () => {
+  it('needs an explicit format if its quotation marks are ambiguous', async () => {
     const content = 'Good morning\n"Coffee, then code"\n';
     await expect(postsIn(content)).rejects.toThrow(/posts:2: the post is in quotation marks: pass --posts-format table if .* lines if/);
     expect(await postsIn(content, { postsFormat: 'table' })).toEqual(['Good morning', 'Coffee, then code']);
@@ -265,7 +265,7 @@ describe('a posts file', () => {
     ['fine\n\u200B\n', /:2: the post has no visible characters/],
     [`fine\n${'x'.repeat(501)}\n`, /:2: too long for a post: at most 500 characters/],
     ['fine\na\0b\n', /:2: the post contains a NUL character/],
-  ])('refuses %j', async (content, message) => {
+  ])('rejects %j', async (content, message) => {
     await expect(postsIn(content)).rejects.toThrow(message);
   });
 });

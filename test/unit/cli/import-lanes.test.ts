@@ -10,7 +10,7 @@ interface Item {
 
 const never = new AbortController().signal;
 const userOf = ({ user }: Item): string => user;
-/** "aab": the first and second item of a, the first of b. */
+/** Creates one item per letter. "aab" gives two items for user a and one for user b. */
 const itemsOf = (users: string): Item[] => [...users].map((user, number) => ({ user, number }));
 
 async function* inBatches(items: readonly Item[], size: number, read: (count: number) => void = () => undefined): AsyncGenerator<Item[]> {
@@ -21,28 +21,28 @@ async function* inBatches(items: readonly Item[], size: number, read: (count: nu
   }
 }
 
-/** Work that ends when the test says so. */
+/** A work function whose calls finish only when the test ends or fails them. */
 function heldWork() {
   const running = new Map<number, { end: () => void; fail: (cause: Error) => void }>();
-  const begun: number[] = [];
-  /** Held under the number of its first item. */
+  const started: number[] = [];
+  /** Each call is stored in `running` under the number of its first item. */
   const work = (items: readonly Item[]): Promise<void> =>
     new Promise((resolve, reject) => {
-      begun.push(...items.map(({ number }) => number));
+      started.push(...items.map(({ number }) => number));
       const { number } = items[0]!;
       const leave = () => running.delete(number);
       running.set(number, { end: () => (leave(), resolve()), fail: (cause) => (leave(), reject(cause)) });
     });
-  return { work, running, begun };
+  return { work, running, started };
 }
 
-/** Lets everything run that waits for nothing but its turn: what ends in one turn of the event loop makes room in the next. */
+/** Waits two event loop turns, because work that ends in one turn frees its slot in the next. */
 async function turn(): Promise<void> {
   for (let turns = 0; turns < 2; turns++) await nextTurn();
 }
 
 describe('forEachInLanes', () => {
-  it('does everything once, begun in order for each user in bunches, and never more than the bounds at once', async () => {
+  it('processes every item once, in ordered batches per user, within the concurrency limits', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.array(fc.constantFrom('a', 'b', 'c', 'd', 'e'), { maxLength: 300 }),
@@ -56,24 +56,24 @@ describe('forEachInLanes', () => {
         async (users, bounds, batchSize, scheduler) => {
           const items = itemsOf(users.join(''));
           const done: Item[] = [];
-          const begun: Item[] = [];
-          const atWork = new Set<Item>();
+          const started: Item[] = [];
+          const inFlight = new Set<Item>();
           let read = 0;
-          const work = async (bunch: readonly Item[]): Promise<void> => {
-            const [{ user }] = bunch as [Item];
-            expect(bunch.every((item) => item.user === user)).toBe(true);
-            expect(bunch.length).toBeLessThanOrEqual(bounds.togetherMax);
-            expect([...atWork].some((item) => item.user === user)).toBe(false);
-            for (const item of bunch) atWork.add(item);
-            begun.push(...bunch);
-            expect(atWork.size).toBeLessThanOrEqual(bounds.inFlightMax);
+          const work = async (batch: readonly Item[]): Promise<void> => {
+            const [{ user }] = batch as [Item];
+            expect(batch.every((item) => item.user === user)).toBe(true);
+            expect(batch.length).toBeLessThanOrEqual(bounds.togetherMax);
+            expect([...inFlight].some((item) => item.user === user)).toBe(false);
+            for (const item of batch) inFlight.add(item);
+            started.push(...batch);
+            expect(inFlight.size).toBeLessThanOrEqual(bounds.inFlightMax);
             await scheduler.schedule(Promise.resolve());
-            for (const item of bunch) atWork.delete(item);
-            done.push(...bunch);
+            for (const item of batch) inFlight.delete(item);
+            done.push(...batch);
           };
           const readMore = (count: number): void => {
-            // What is read and not done is at work or waits; the batch that comes now is the only one beyond the bound.
-            expect(read - done.length - atWork.size).toBeLessThan(bounds.aheadMax);
+            // Only the incoming batch may exceed the read-ahead limit.
+            expect(read - done.length - inFlight.size).toBeLessThan(bounds.aheadMax);
             read += count;
           };
           const finished = forEachInLanes(inBatches(items, batchSize, readMore), {
@@ -86,7 +86,7 @@ describe('forEachInLanes', () => {
           await scheduler.waitFor(finished);
           expect(done.toSorted((a, b) => a.number - b.number)).toEqual(items);
           for (const user of new Set(users)) {
-            const numbers = begun.filter((item) => item.user === user).map(({ number }) => number);
+            const numbers = started.filter((item) => item.user === user).map(({ number }) => number);
             expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));
           }
         },
@@ -94,9 +94,9 @@ describe('forEachInLanes', () => {
     );
   });
 
-  it('does everything at whatever moment the batches end and work does', async () => {
-    for (let apart = -8; apart <= 8; apart++) {
-      const { work, running, begun } = heldWork();
+  it('processes every item, however the end of the input interleaves with the end of a task', async () => {
+    for (let offset = -8; offset <= 8; offset++) {
+      const { work, running, started } = heldWork();
       let endBatches = () => {};
       const ending = new Promise<void>((resolve) => (endBatches = resolve));
       const batches = (async function* () {
@@ -106,26 +106,26 @@ describe('forEachInLanes', () => {
       const all = forEachInLanes(batches, { keyOf: userOf, togetherMax: () => 1, inFlightMax: 1, aheadMax: 10, signal: never, work });
       await turn();
       const ends = [endBatches, () => running.get(0)!.end()];
-      const [later, now] = apart < 0 ? ends : ends.toReversed();
-      // It takes its place among what runs before the other one does.
+      const [later, now] = offset < 0 ? ends : ends.toReversed();
+      // Delay one of the two by `offset` microtasks.
       const waited = (async () => {
-        for (let n = 0; n < Math.abs(apart); n++) await Promise.resolve();
+        for (let n = 0; n < Math.abs(offset); n++) await Promise.resolve();
       })();
       void waited.then(later);
       now!();
       await turn();
-      expect(begun).toEqual([0, 1]);
-      let isOver = false;
-      void all.then(() => (isOver = true));
+      expect(started).toEqual([0, 1]);
+      let isFinished = false;
+      void all.then(() => (isFinished = true));
       await turn();
-      expect(isOver).toBe(false);
+      expect(isFinished).toBe(false);
       running.get(1)!.end();
       await all;
     }
   });
 
-  it('goes on with other users while one is busy, and takes the one with the most to do first', async () => {
-    const { work, running, begun } = heldWork();
+  it('continues with other users while one is busy, and starts with the longest queue', async () => {
+    const { work, running, started } = heldWork();
     const finished = forEachInLanes(inBatches(itemsOf('abbbccd'), 7), {
       keyOf: userOf,
       togetherMax: () => 1,
@@ -135,21 +135,21 @@ describe('forEachInLanes', () => {
       work,
     });
     await turn();
-    expect(begun).toEqual([1, 4]);
+    expect(started).toEqual([1, 4]);
     running.get(4)!.end();
     await turn();
-    // Of a, c and d, with one item each, any.
-    expect(begun).toHaveLength(3);
+    // Users a, c and d each have one item left, so any of them may be next.
+    expect(started).toHaveLength(3);
     while (running.size > 0) {
       for (const { end } of [...running.values()]) end();
       await turn();
     }
     await finished;
-    expect(begun.toSorted()).toEqual([0, 1, 2, 3, 4, 5, 6]);
+    expect(started.toSorted()).toEqual([0, 1, 2, 3, 4, 5, 6]);
   });
 
-  it('hands over together what belongs together, and the next bunch when it has ended', async () => {
-    const { work, running, begun } = heldWork();
+  it('batches a user’s items, and starts their next batch when the previous one has finished', async () => {
+    const { work, running, started } = heldWork();
     const finished = forEachInLanes(inBatches(itemsOf('abbbbb'), 6), {
       keyOf: userOf,
       togetherMax: () => 3,
@@ -159,19 +159,19 @@ describe('forEachInLanes', () => {
       work,
     });
     await turn();
-    expect(begun).toEqual([1, 2, 3, 0]);
+    expect(started).toEqual([1, 2, 3, 0]);
     running.get(0)!.end();
     await turn();
-    expect(begun).toHaveLength(4);
+    expect(started).toHaveLength(4);
     running.get(1)!.end();
     await turn();
-    expect(begun).toEqual([1, 2, 3, 0, 4, 5]);
+    expect(started).toEqual([1, 2, 3, 0, 4, 5]);
     for (const { end } of [...running.values()]) end();
     await finished;
   });
 
-  it('begins nothing after a failure, awaits what runs, and throws the failure', async () => {
-    const { work, running, begun } = heldWork();
+  it('starts nothing after a failure, waits for running work, and rethrows the error', async () => {
+    const { work, running, started } = heldWork();
     const finished = forEachInLanes(inBatches(itemsOf('abcd'), 2), {
       keyOf: userOf,
       togetherMax: () => 1,
@@ -186,14 +186,14 @@ describe('forEachInLanes', () => {
     await turn();
     running.get(0)!.fail(new Error('no'));
     await turn();
-    expect({ begun: begun.toSorted(), ended }).toEqual({ begun: [0, 1], ended: false });
+    expect({ started: started.toSorted(), ended }).toEqual({ started: [0, 1], ended: false });
     running.get(1)!.end();
     await outcome;
-    expect(begun).toHaveLength(2);
+    expect(started).toHaveLength(2);
   });
 
-  it('stops in the same way when told to', async () => {
-    const { work, running, begun } = heldWork();
+  it('starts nothing after an abort, and throws its reason', async () => {
+    const { work, running, started } = heldWork();
     const stop = new AbortController();
     const finished = forEachInLanes(inBatches(itemsOf('abc'), 3), {
       keyOf: userOf,
@@ -206,13 +206,13 @@ describe('forEachInLanes', () => {
     const outcome = expect(finished).rejects.toThrow('enough');
     await turn();
     stop.abort(new Error('enough'));
-    running.get(begun[0]!)!.end();
+    running.get(started[0]!)!.end();
     await outcome;
-    expect(begun).toHaveLength(1);
+    expect(started).toHaveLength(1);
   });
 
-  it('stops in the same way when the items cannot be read on', async () => {
-    const { work, running, begun } = heldWork();
+  it('starts nothing after reading the input fails, and rethrows the error', async () => {
+    const { work, running, started } = heldWork();
     async function* broken(): AsyncGenerator<Item[]> {
       yield itemsOf('aab');
       throw new Error('line 4');
@@ -222,6 +222,6 @@ describe('forEachInLanes', () => {
     await turn();
     for (const { end } of [...running.values()]) end();
     await outcome;
-    expect(begun).toEqual([0]);
+    expect(started).toEqual([0]);
   });
 });

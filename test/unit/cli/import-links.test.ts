@@ -13,8 +13,8 @@ import { tempDir } from '../../support/temp-dir.ts';
 const namespace = '2b5e0d3c-7f5a-4d55-9f0e-6a3f3a4b0c11';
 const nameOf = new Map(['ada', 'ben', 'cat', 'dan'].map((handle) => [userIdOf(parseHandle(handle)!, namespace), handle]));
 
-/** What an import does after the follows, in the order in which it was answered, such as "ben answers one". */
-async function doneBy(posts: string, reactions?: string): Promise<string[]> {
+/** Imports the files, and describes the post and reaction commands in the order in which they completed. */
+async function importedActions(posts: string, reactions?: string): Promise<string[]> {
   const folder = await tempDir('import');
   const files = { follows: join(folder, 'follows.csv'), posts: join(folder, 'posts.csv'), reactions: join(folder, 'reactions.csv') };
   await writeFile(files.follows, 'ada,ben\nben,ada\n');
@@ -22,22 +22,24 @@ async function doneBy(posts: string, reactions?: string): Promise<string[]> {
   if (reactions !== undefined) await writeFile(files.reactions, reactions);
   const texts = new Map<string, string>();
   const done: string[] = [];
-  const tell = (user: UserId, command: Command) => {
-    const who = nameOf.get(user);
+  const record = (user: UserId, command: Command) => {
+    const handle = nameOf.get(user);
     if (command.type === 'CreatePost') {
       texts.set(command.postId, command.text);
       const { inReplyTo } = command;
-      done.push(inReplyTo ? `${who} answers "${texts.get(inReplyTo.postId)}" of ${nameOf.get(inReplyTo.authorId!)}` : `${who} posts`);
+      done.push(
+        inReplyTo ? `${handle} replies to "${texts.get(inReplyTo.postId)}" of ${nameOf.get(inReplyTo.authorId!)}` : `${handle} posts`,
+      );
     }
     if (command.type === 'LikePost' || command.type === 'Repost')
-      done.push(`${who}: ${command.type} "${texts.get(command.postId)}" of ${nameOf.get(command.authorId)}`);
+      done.push(`${handle}: ${command.type} "${texts.get(command.postId)}" of ${nameOf.get(command.authorId)}`);
   };
   const commands: CommandClient = {
-    send: () => Promise.reject(new Error('an import sends together what belongs together')),
+    send: () => Promise.reject(new Error('an import should only use sendAll')),
     async sendAll(user, all) {
-      // The first posts take longest: who does not wait for them comes too early.
+      // Earlier posts take longer, so a reply that does not wait for its parent would complete first.
       for (let turns = 20 - 4 * done.length; turns > 0; turns -= 1) await nextTurn();
-      for (const { command } of all) tell(user, command);
+      for (const { command } of all) record(user, command);
       return all.map(() => ({ outcome: 'accepted', repeated: false }) as never);
     },
   };
@@ -57,24 +59,24 @@ describe('posts with ids', () => {
     'id_str,screen_name,full_text,in_reply_to_status_id_str',
     'id,handle,content,inReplyToId',
     'Post ID,Author,Text,Parent ID',
-  ])('are answers where the file says so: %s', async (header) => {
-    expect(await doneBy([header, ...thread].join('\n'))).toEqual([
+  ])('are imported as replies with the header %s', async (header) => {
+    expect(await importedActions([header, ...thread].join('\n'))).toEqual([
       'ada posts',
-      'ben answers "one" of ada',
-      'ada answers "two" of ben',
+      'ben replies to "one" of ada',
+      'ada replies to "two" of ben',
       'ben posts',
     ]);
   });
 
-  it('are read from the end where the newest stand first, as networks give them', async () => {
+  it('are imported in reverse if the file is ordered newest first', async () => {
     const posts = ['id,author,text,in_reply_to', '100,ada,three,9', '9,ben,two,7', '7,ada,one,'].join('\n');
-    expect(await doneBy(posts)).toEqual(['ada posts', 'ben answers "one" of ada', 'ada answers "two" of ben']);
+    expect(await importedActions(posts)).toEqual(['ada posts', 'ben replies to "one" of ada', 'ada replies to "two" of ben']);
   });
 
-  it('are reposts where the file says so', async () => {
+  it('are imported as reposts if the file has a retweet column', async () => {
     const posts = 'id,user,text,retweeted_status_id\n7,ada,one,\n8,ben,RT @ada: one,7\n9,ben,RT @nobody: hm,99\n';
-    // Who likes a repost likes the post.
-    expect(await doneBy(posts, 'user,tweet_id\ncat,8\n')).toEqual([
+    // A like of a repost applies to the original post.
+    expect(await importedActions(posts, 'user,tweet_id\ncat,8\n')).toEqual([
       'ada posts',
       'ben: Repost "one" of ada',
       'ben posts',
@@ -84,17 +86,17 @@ describe('posts with ids', () => {
 
   it.each([
     [
-      'above what they answer',
+      'a reply precedes its parent',
       'id,author,text,in_reply_to\n8,ben,two,7\n7,ada,one,\n9,ada,last,\n',
       /post 7 appears after .* oldest first/,
     ],
     [
-      'rounded by a spreadsheet',
+      'a spreadsheet has rounded the ids',
       'id,author,text,in_reply_to\n1.23457E+17,ada,one,\n',
       /posts.csv:2: a spreadsheet has rounded this number/,
     ],
-  ])('are refused: %s', async (_, posts, message) => {
-    await expect(doneBy(posts)).rejects.toThrow(message);
+  ])('are rejected if %s', async (_, posts, message) => {
+    await expect(importedActions(posts)).rejects.toThrow(message);
   });
 });
 
@@ -106,7 +108,7 @@ describe('a file of likes and reposts', () => {
     ['type;tweet_id;username\nfavorite;7;@Cat\nretweet;8;dan\n\n', ['cat: LikePost "one" of ada', 'dan: Repost "two" of ben']],
     ['user,post,type\ncat,7,like\ndan,99,like\n', ['cat: LikePost "one" of ada']],
   ])('%s', async (reactions, expected) => {
-    expect((await doneBy(posts, reactions)).slice(2).toSorted()).toEqual(expected.toSorted());
+    expect((await importedActions(posts, reactions)).slice(2).toSorted()).toEqual(expected.toSorted());
   });
 
   it.each([
@@ -114,11 +116,13 @@ describe('a file of likes and reposts', () => {
     ['user,post,type\ncat,7,hate\n', /reactions.csv:2: "hate" is neither "like" nor "repost"/],
     ['user,post\ncat,\n', /reactions.csv:2: expected a post id, but the cell is empty/],
     ['user,post\ncat,99\n', /does not match any post in the posts file/],
-  ])('is refused: %s', async (reactions, message) => {
-    await expect(doneBy(posts, reactions)).rejects.toThrow(message);
+  ])('is rejected: %s', async (reactions, message) => {
+    await expect(importedActions(posts, reactions)).rejects.toThrow(message);
   });
 
   it('needs posts with ids', async () => {
-    await expect(doneBy('author,text\nada,one\n', 'user,post\ncat,7\n')).rejects.toThrow(/requires a posts file with an "id" column/);
+    await expect(importedActions('author,text\nada,one\n', 'user,post\ncat,7\n')).rejects.toThrow(
+      /requires a posts file with an "id" column/,
+    );
   });
 });

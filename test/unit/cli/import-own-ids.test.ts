@@ -11,7 +11,7 @@ import { startNode } from '../actors/actor-node.ts';
 import { deadlineIn } from '../../support/given.ts';
 import { decider } from '../../../src/network/commands.ts';
 
-test('an import does what it should, whatever ids users whose handles it takes have given to their commands', async () => {
+test('an existing user cannot disrupt an import by using command ids that look like the import’s', async () => {
   const follows = join(await tempDir('import'), 'follows.tsv');
   await writeFile(follows, 'follower\tfollowee\n1\t2\n1\t3\n');
   const node = await startNode();
@@ -21,9 +21,9 @@ test('an import does what it should, whatever ids users whose handles it takes h
   await node.tell(squatter, { type: 'UnfollowUser', followeeId: second }, { commandId: 'import:follow:u1:u3' });
 
   const commands: CommandClient = {
-    send: () => Promise.reject(new Error('an import sends together what belongs together')),
+    send: () => Promise.reject(new Error('an import should only use sendAll')),
     async sendAll(userId, [first, ...rest]) {
-      const envelopeOf = (wanted: CommandRequest) => ({ userId, deadline: deadlineIn(node.clock, 10_000), ...wanted });
+      const envelopeOf = (request: CommandRequest) => ({ userId, deadline: deadlineIn(node.clock, 10_000), ...request });
       const reply = await node.ask(userId, commandMessage([envelopeOf(first), ...rest.map(envelopeOf)], decider));
       return reply.body as readonly CommandReply[];
     },

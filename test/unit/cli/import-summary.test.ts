@@ -3,7 +3,7 @@ import { memoryBudget, startReading } from '../../../src/operations/import/archi
 import { examplesByReason, leftOutItem, sumByReason } from '../../../src/operations/import/left-out.ts';
 import { summaryLines } from '../../../src/cli/output/import-summary.ts';
 
-test('the summary says what existed before, and names examples without control characters', () => {
+test('the summary reports existing data, and lists examples without control characters', () => {
   const items = ['a\u001B[2J', 'b', 'c', 'd'].map((item) => leftOutItem('videos', item));
   const counts = { users: 1, knownUsers: 1, follows: 0, posts: 3, repeated: 2, reactions: 0, absent: [], elapsedMs: 0 };
   expect([...summaryLines({ ...counts, leftOut: sumByReason(items), examples: examplesByReason(items) }, {})].slice(1)).toEqual([
@@ -17,7 +17,7 @@ test('the summary says what existed before, and names examples without control c
   ]);
 });
 
-test('archives that exceed the memory limit together are refused', () => {
+test('archives that together exceed the memory limit are rejected', () => {
   const reading = startReading({ signal: new AbortController().signal, count: () => undefined }, 2 ** 20);
   reading.retain('ada.zip', 'x'.repeat(300_000));
   expect(() => reading.retain('ben.zip', 'x'.repeat(300_000))).toThrow('ben.zip: the import would need more than 1 MiB');

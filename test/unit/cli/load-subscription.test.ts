@@ -5,7 +5,7 @@ import { subscribeToHome } from '../../../src/operations/load/subscription.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import { eventually } from '../../support/wait-for.ts';
 
-it('a connection may be cut before it is open, and is opened again', async () => {
+it('a subscription reconnects if it is cut before the handshake completes', async () => {
   const connections: Socket[] = [];
   const silent = createServer((socket) => void connections.push(socket.on('error', () => undefined)));
   await new Promise<void>((resolve) => void silent.listen(0, '127.0.0.1', resolve));

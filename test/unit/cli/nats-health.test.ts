@@ -10,82 +10,82 @@ import { tempDir } from '../../support/temp-dir.ts';
 const second = 1e9;
 const replica = (name: string, active: number) => ({ name, active });
 const follows = { leader: 'a' };
-/** What the leader of three says of the two others: nanoseconds since it heard them. */
+/** The leader's report on the two other servers, in nanoseconds since its last contact with each. */
 const leads = (b: number, c: number) => ({ leader: 'a', replicas: [replica('b', b), replica('c', c)] });
 const three = (...metas: readonly (MetaCluster | undefined)[]) =>
   metas.map((meta, index) => ({ name: ['a', 'b', 'c'][index]!, meta, isStuck: false }));
 
-const well: NatsHealth = { isLeaderless: false, excluded: undefined, stuck: [] };
+const healthy: NatsHealth = { isLeaderless: false, excluded: undefined, stuck: [] };
 
-test('servers that the leader hears are one cluster, also while one of them is away', () => {
-  expect(natsHealthOf(three(leads(second, second), follows, follows))).toEqual(well);
-  expect(natsHealthOf(three(leads(second, 90 * second), follows, undefined))).toEqual(well);
+test('the cluster is healthy if the leader is in contact with every running server, even if one is down', () => {
+  expect(natsHealthOf(three(leads(second, second), follows, follows))).toEqual(healthy);
+  expect(natsHealthOf(three(leads(second, 90 * second), follows, undefined))).toEqual(healthy);
 });
 
-test('only the leader counts where every server lists replicas, as version 2.15 does', () => {
-  const hearsOnlyTheLeader = (other: string) => ({ leader: 'a', replicas: [replica('a', second), replica(other, 0)] });
-  expect(natsHealthOf(three(leads(second, second), hearsOnlyTheLeader('c'), hearsOnlyTheLeader('b')))).toEqual(well);
+test('only the leader’s report is used if every server lists replicas, as in NATS 2.15', () => {
+  const followerReport = (other: string) => ({ leader: 'a', replicas: [replica('a', second), replica(other, 0)] });
+  expect(natsHealthOf(three(leads(second, second), followerReport('c'), followerReport('b')))).toEqual(healthy);
   const leadBy = (leader: string, ...replicas: ReturnType<typeof replica>[]) => ({ leader, replicas });
   const ledByTheLast = [
     leadBy('c', replica('b', 0), replica('c', second)),
     leadBy('c', replica('a', 0), replica('c', second)),
     leadBy('c', replica('a', second), replica('b', second)),
   ];
-  expect(natsHealthOf(three(...ledByTheLast))).toEqual(well);
+  expect(natsHealthOf(three(...ledByTheLast))).toEqual(healthy);
 });
 
-test('one that runs, and is not known or not heard, is left out', () => {
-  expect(natsHealthOf(three({ leader: 'a', replicas: [replica('b', second)] }, follows, {}))).toEqual({ ...well, excluded: 'c' });
-  expect(natsHealthOf(three(leads(second, 44 * second), follows, follows))).toEqual({ ...well, excluded: 'c' });
-  expect(natsHealthOf(three(leads(second, 0), follows, follows)), 'never heard').toEqual({ ...well, excluded: 'c' });
+test('a running server is excluded if the leader does not list it or has lost contact with it', () => {
+  expect(natsHealthOf(three({ leader: 'a', replicas: [replica('b', second)] }, follows, {}))).toEqual({ ...healthy, excluded: 'c' });
+  expect(natsHealthOf(three(leads(second, 44 * second), follows, follows))).toEqual({ ...healthy, excluded: 'c' });
+  expect(natsHealthOf(three(leads(second, 0), follows, follows)), 'never heard').toEqual({ ...healthy, excluded: 'c' });
 });
 
-test('nobody is left out while nobody leads', () => {
-  expect(natsHealthOf(three({}, {}, undefined))).toEqual(well);
-  expect(natsHealthOf(three(undefined, follows, follows))).toEqual(well);
-  expect(natsHealthOf(three({}, {}, {}))).toEqual({ ...well, isLeaderless: true });
+test('no server counts as excluded while there is no leader', () => {
+  expect(natsHealthOf(three({}, {}, undefined))).toEqual(healthy);
+  expect(natsHealthOf(three(undefined, follows, follows))).toEqual(healthy);
+  expect(natsHealthOf(three({}, {}, {}))).toEqual({ ...healthy, isLeaderless: true });
 });
 
-test('where all are there and nobody leads for long, all are started again', async () => {
-  const { clock, ending, restarted, find } = supervised();
-  find({ isLeaderless: true });
+test('all servers are restarted if they are running but stay leaderless', async () => {
+  const { clock, ending, restarted, setHealth } = supervised();
+  setHealth({ isLeaderless: true });
   await clock.advance((natsLeaderlessPolls - 1) * natsHealthPollMs);
-  find({});
+  setHealth({});
   await clock.advance(natsHealthPollMs);
-  find({ isLeaderless: true });
+  setHealth({ isLeaderless: true });
   await clock.advance((natsLeaderlessPolls - 1) * natsHealthPollMs);
   expect(restarted).toEqual([]);
   await clock.advance(natsHealthPollMs);
   expect(restarted).toEqual(['a', 'b', 'c']);
-  // They get as long again.
+  // The timeout starts over after the restart.
   await clock.advance((natsLeaderlessPolls - 1) * natsHealthPollMs);
-  find({});
+  setHealth({});
   await clock.advance(10 * natsLeaderlessPolls * natsHealthPollMs);
   expect(restarted).toEqual(['a', 'b', 'c']);
   ending.abort();
 });
 
-test('who is left out twice in a row is started again, whenever that comes', async () => {
-  const { clock, ending, restarted, find } = supervised();
+test('a server that is excluded in two consecutive polls is restarted', async () => {
+  const { clock, ending, restarted, setHealth } = supervised();
   await clock.advance(100 * natsHealthPollMs);
-  find({ excluded: 'c' });
+  setHealth({ excluded: 'c' });
   await clock.advance(natsHealthPollMs);
-  find({});
+  setHealth({});
   await clock.advance(natsHealthPollMs);
   expect(restarted).toEqual([]);
-  find({ excluded: 'c' });
+  setHealth({ excluded: 'c' });
   await clock.advance(2 * natsHealthPollMs);
   expect(restarted).toEqual(['c']);
-  find({});
+  setHealth({});
   await clock.advance(10 * natsHealthPollMs);
   expect(restarted).toEqual(['c']);
   ending.abort();
 });
 
-test('servers that a full disk has stopped are started again, but not before there is room', async () => {
-  const { clock, ending, restarted, find, disk } = supervised();
+test('servers that a full disk has stopped are restarted only once there is free space', async () => {
+  const { clock, ending, restarted, setHealth, disk } = supervised();
   disk.hasFreeSpace = false;
-  find({ stuck: ['a', 'c'] });
+  setHealth({ stuck: ['a', 'c'] });
   await clock.advance(10 * natsHealthPollMs);
   expect(restarted).toEqual([]);
   disk.hasFreeSpace = true;
@@ -94,7 +94,7 @@ test('servers that a full disk has stopped are started again, but not before the
   ending.abort();
 });
 
-test('each server syncs before it acknowledges, and may grow by a quarter of what is free, however large its log is', async () => {
+test('each server syncs before it acknowledges, and may grow by a quarter of the free space, whatever the size of its log', async () => {
   const directory = await tempDir('nats');
   const configure = async () => {
     const { programs } = await configureNatsServers('nats-server', { directory, ports: [1, 2, 3], env: {} });
@@ -105,13 +105,13 @@ test('each server syncs before it acknowledges, and may grow by a quarter of wha
   const before = await configure();
   const log = join(directory, 'nats-1', 'jetstream', 'streams');
   await mkdir(log, { recursive: true });
-  // A file with a hole takes no room, and counts as a log of its length.
+  // A sparse file uses no disk space, but counts as a log of its full length.
   await writeFile(join(log, '1.blk'), '');
   await truncate(join(log, '1.blk'), 2 ** 40);
   expect(await configure()).toBeGreaterThan(2 ** 40 + before / 2);
 });
 
-test('one server is no cluster, and a directory keeps its number of servers', async () => {
+test('a single server has no cluster configuration, and the server count can be read from the directory', async () => {
   const directory = await tempDir('nats');
   expect(countNatsServers(directory)).toBeUndefined();
   const { programs } = await configureNatsServers('nats-server', { directory, ports: [1], env: {} });
@@ -121,15 +121,15 @@ test('one server is no cluster, and a directory keeps its number of servers', as
   expect(countNatsServers(directory)).toBe(3);
 });
 
-/** Supervised servers. `find` sets their health. */
+/** Supervises fake servers, whose health the test controls with `setHealth`. */
 function supervised() {
   const clock = createSimulatedClock();
   const ending = new AbortController();
   const disk = { hasFreeSpace: true };
-  let found = well;
+  let found = healthy;
   const restarted: string[] = [];
   const servers = { names: ['a', 'b', 'c'], health: async () => found, hasFreeSpace: async () => disk.hasFreeSpace };
   void superviseNatsHealth(servers, { restart: (name) => void restarted.push(name) }, clock, ending.signal);
-  const find = (health: Partial<NatsHealth>): void => void (found = { ...well, ...health });
-  return { clock, ending, restarted, find, disk };
+  const setHealth = (health: Partial<NatsHealth>): void => void (found = { ...healthy, ...health });
+  return { clock, ending, restarted, setHealth, disk };
 }

@@ -2,7 +2,7 @@ import { tmpdir } from 'node:os';
 import { expect, test } from 'vitest';
 import { networkFileSystemOf } from '../../../src/platform/disk/network-file-system.ts';
 
-test.skipIf(process.platform !== 'linux')('knows file systems on other machines, also where the number has a sign', async () => {
+test.skipIf(process.platform !== 'linux')('recognizes network file systems, even if the type number is signed', async () => {
   const typed = (type: number) => networkFileSystemOf('/data', async () => ({ type }));
   expect(await typed(0x6969)).toBe('NFS');
   expect(await typed(0xff534d42 | 0)).toBe('SMB');

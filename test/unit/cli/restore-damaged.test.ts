@@ -18,26 +18,26 @@ const given = (file: string, data: string) => ({
   flags: { data },
 });
 
-it('a backup that was cut is named as such, and leaves nothing', async () => {
+it('a truncated backup fails with BACKUP_DAMAGED, and leaves no files behind', async () => {
   const folder = await tempDir('restore');
-  const [gathered, whole, cut] = [join(folder, 'gathered'), join(folder, 'whole.tar.gz'), join(folder, 'cut.tar.gz')];
-  await mkdir(gathered);
-  await writeFile(join(gathered, manifestName), '{}');
-  await writeFile(join(gathered, logFileName), Buffer.alloc(4096));
-  await writeFile(join(gathered, savedSessionsName), '');
-  await pack(gathered, [manifestName, logFileName, savedSessionsName], whole, { replace: false, signal: new AbortController().signal });
-  await writeFile(cut, (await readFile(whole)).subarray(0, -20));
+  const [staging, whole, truncated] = [join(folder, 'gathered'), join(folder, 'whole.tar.gz'), join(folder, 'cut.tar.gz')];
+  await mkdir(staging);
+  await writeFile(join(staging, manifestName), '{}');
+  await writeFile(join(staging, logFileName), Buffer.alloc(4096));
+  await writeFile(join(staging, savedSessionsName), '');
+  await pack(staging, [manifestName, logFileName, savedSessionsName], whole, { replace: false, signal: new AbortController().signal });
+  await writeFile(truncated, (await readFile(whole)).subarray(0, -20));
   const data = join(folder, 'data');
   for (let time = 0; time < 100; time++) {
-    await expect(run(given(cut, data), {} as CommandContext)).rejects.toMatchObject({ code: 'BACKUP_DAMAGED' });
+    await expect(run(given(truncated, data), {} as CommandContext)).rejects.toMatchObject({ code: 'BACKUP_DAMAGED' });
     await expect(readdir(data)).rejects.toMatchObject({ code: 'ENOENT' });
   }
 });
 
 it.each([
   ['is missing', 'missing.tar.gz', 'NO_SUCH_FILE'],
-  ['is no backup', 'letter.txt', 'BACKUP_DAMAGED'],
-])('a file that %s leaves everything as it was', async (_, name, code) => {
+  ['is not a backup', 'letter.txt', 'BACKUP_DAMAGED'],
+])('restoring a file that %s changes nothing on disk', async (_, name, code) => {
   const folder = await tempDir('restore');
   await writeFile(join(folder, 'letter.txt'), 'Dear flock');
   await mkdir(join(folder, 'empty'));
@@ -47,13 +47,13 @@ it.each([
   }
 });
 
-it('a restore to a full disk says where, and goes on when there is room', async ({ skip }) => {
+it('a restore to a full disk reports the path, and can be rerun once there is space', async ({ skip }) => {
   skip(process.getuid?.() !== 0, 'Run as root to let this test mount a small file system.');
   const [folder, data] = [await tempDir('restore'), await tempDir('full')];
-  const [gathered, file] = [join(folder, 'gathered'), join(folder, 'whole.tar.gz')];
-  await mkdir(gathered);
-  await writeFile(join(gathered, logFileName), Buffer.alloc(256 * 1024));
-  await pack(gathered, [logFileName], file, { replace: false, signal: new AbortController().signal });
+  const [staging, file] = [join(folder, 'gathered'), join(folder, 'whole.tar.gz')];
+  await mkdir(staging);
+  await writeFile(join(staging, logFileName), Buffer.alloc(256 * 1024));
+  await pack(staging, [logFileName], file, { replace: false, signal: new AbortController().signal });
   execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=64k', 'tmpfs', data]);
   onTestFinished(() => void execFileSync('umount', ['-l', data]));
   await expect(run(given(file, data), {} as CommandContext)).rejects.toThrow(/^the disk is full at .*: free some space and restore again$/);

@@ -13,26 +13,26 @@ function listen(): { readonly terminal: Terminal; readonly lines: string[] } {
   return { terminal: { print: (line) => void lines.push(line), say: () => {}, motion: false, bold: same, dim: same, red: same }, lines };
 }
 
-// Nobody waits in these tests.
+// Sleeps take no time in these tests.
 const clock = { ...systemClock, sleep: (_ms: number, signal?: AbortSignal) => systemClock.sleep(0, signal) };
 
-test('a process whose start cannot be written down runs all the same, and is started again when it ends', async () => {
+test('a process runs even if its pid file cannot be written, and is restarted when it exits', async () => {
   const { terminal, lines } = listen();
   const note = () => Promise.reject(new Error('ENOSPC: no space left on device'));
   const processes = superviseProcesses({ output: terminal, clock, started: { record: note, killOrphans: async () => [] } });
   onTestFinished(() => processes.stop());
   processes.start({ name: 'brief', command: process.execPath, args: ['-e', ''], env: {} });
-  await eventually(() => lines.filter((line) => /brief runs with pid \d+/.test(line)).length >= 2, 'it was started again');
+  await eventually(() => lines.filter((line) => /brief runs with pid \d+/.test(line)).length >= 2, 'the process was restarted');
   expect(lines).toContain('brief has no pid file: ENOSPC: no space left on device');
   expect(lines.some((line) => line.startsWith('brief exited with code 0'))).toBe(true);
 });
 
-test('a process that cannot be started, since too many files are open, is started later', async () => {
+test('a process that fails to spawn with EMFILE is started later', async () => {
   const { terminal, lines } = listen();
-  // As Node does it: without a pid, without streams, and with the error a moment later.
-  let tries = 0;
+  // Mimic Node: the child has no pid or streams, and emits the error asynchronously.
+  let attempts = 0;
   const spawnLater = ((command: string, args: readonly string[], options: SpawnOptions) => {
-    if (++tries > 1) return spawn(command, args, options);
+    if (++attempts > 1) return spawn(command, args, options);
     const child = new EventEmitter();
     process.nextTick(() => child.emit('error', new Error('spawn EMFILE')));
     return child;
@@ -41,6 +41,6 @@ test('a process that cannot be started, since too many files are open, is starte
   const processes = superviseProcesses({ output: terminal, clock, started, spawn: spawnLater });
   onTestFinished(() => processes.stop());
   processes.start({ name: 'brief', command: process.execPath, args: ['-e', ''], env: {} });
-  await eventually(() => lines.some((line) => /brief runs with pid \d+/.test(line)), 'it was started later');
+  await eventually(() => lines.some((line) => /brief runs with pid \d+/.test(line)), 'the process has started');
   expect(lines[0]).toMatch(/^brief cannot be run: spawn EMFILE; restarting/);
 });

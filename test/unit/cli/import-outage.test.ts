@@ -11,18 +11,18 @@ import { tempDir } from '../../support/temp-dir.ts';
 
 const logId = '16708f7d-f48b-4346-a704-3323942f000b';
 const position = { logId: logId as LogId, commit: 1, index: 0 };
-const away: CommandReply = { outcome: 'unavailable', reason: 'log-unavailable' };
+const unavailable: CommandReply = { outcome: 'unavailable', reason: 'log-unavailable' };
 
-/** One user follows another, in a system whose log is away for so many answers. */
-async function importWhileAway(answersAway: number) {
+/** Imports one follow, while the event log is unavailable for the first `failures` requests. */
+async function importDuringOutage(failures: number) {
   const follows = join(await tempDir('import'), 'follows.tsv');
   await writeFile(follows, 'follower\tfollowee\n1\t2\n');
-  let left = answersAway;
+  let left = failures;
   const commands = {
-    send: () => Promise.reject(new Error('an import sends together what belongs together')),
-    async sendAll(_userId, wanted) {
-      const answer: CommandReply = left-- > 0 ? away : { outcome: 'accepted', position, repeated: false };
-      return wanted.map(() => answer);
+    send: () => Promise.reject(new Error('an import should only use sendAll')),
+    async sendAll(_userId, requests) {
+      const reply: CommandReply = left-- > 0 ? unavailable : { outcome: 'accepted', position, repeated: false };
+      return requests.map(() => reply);
     },
   } satisfies CommandClient;
   const clock = { ...systemClock, sleep: async () => undefined };
@@ -32,12 +32,12 @@ async function importWhileAway(answersAway: number) {
   );
 }
 
-test('an import waits for a log that is away, as one is whose leader died', async () => {
-  expect(await importWhileAway(importAttemptsMax - 1)).toMatchObject({ users: 2, follows: 1 });
+test('an import retries while the event log is unavailable, as during a leader election', async () => {
+  expect(await importDuringOutage(importAttemptsMax - 1)).toMatchObject({ users: 2, follows: 1 });
 });
 
-test('a log that stays away ends it, with the cure', async () => {
-  await expect(importWhileAway(Infinity)).rejects.toMatchObject({
+test('an import fails with a hint if the event log stays unavailable', async () => {
+  await expect(importDuringOutage(Infinity)).rejects.toMatchObject({
     code: 'LOG_UNAVAILABLE',
     message: expect.stringContaining('check that its disk has free space and that a majority of its servers are running'),
   });
