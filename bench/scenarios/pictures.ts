@@ -1,6 +1,6 @@
 import { readFile, readdir, stat } from 'node:fs/promises';
 import sharp from 'sharp';
-import { download, formOf, postPictures, upload } from '../../test/support/pictures.ts';
+import { download, formOf, postImages, upload } from '../../test/support/images.ts';
 import { cpuSecondsOf } from '../cpu.ts';
 import { expected, homeTimeline } from '../documents.ts';
 import { interleave, ratioResult, spreadOf } from '../harness.ts';
@@ -30,7 +30,7 @@ export async function measureImages(testbed: Testbed): Promise<readonly Result[]
   };
   // This also starts the decoder.
   const { id, token } = await send();
-  const { post } = await postPictures(url, token, [{ id }]);
+  const { post } = await postImages(url, token, [{ id }]);
   const [serving, pages] = [await measureServing(testbed, post.media[0].previewUrl), await measurePages(testbed, send)];
   // Measured last, after PostgreSQL has finished its background work from the import.
   return [...(await measurePhoto(testbed, send, photo.length)), pages, serving];

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createSchema } from '../../src/gateway/graphql/schema.ts';
 import { createGateway } from '../../src/gateway/http/server.ts';
 import type { Gateway } from '../../src/gateway/http/server.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { startSystem } from '../integration/gateway/system.ts';
 import type { System } from '../integration/gateway/system.ts';
@@ -26,7 +26,7 @@ let url: string;
 let token: string;
 beforeAll(async () => {
   system = await startSystem();
-  directory = await makeTempDir('site');
+  directory = await createTempDir('site');
   await mkdir(join(directory.path, 'assets'));
   await writeFile(join(directory.path, 'index.html'), index);
   await writeFile(join(directory.path, 'icon.svg'), '<svg xmlns="http://www.w3.org/2000/svg"/>');

@@ -14,12 +14,12 @@ import { gql, register } from '../support/graphql-client.ts';
 import { startIdentityProvider } from '../support/identity-provider.ts';
 import type { TestProvider } from '../support/identity-provider.ts';
 import { createFreshData } from '../support/fresh-data.ts';
-import { askAsApp, newApp, untilSubscribed } from '../support/oauth-app.ts';
-import { sample } from '../support/pictures.ts';
+import { requestAsApp, newApp, untilSubscribed } from '../support/oauth-app.ts';
+import { sample } from '../support/images.ts';
 import { startPushService } from '../support/push-service.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { openWindows } from '../support/windows.ts';
@@ -50,7 +50,7 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
   );
 
   beforeAll(async () => {
-    [directory, provider, pushes] = await Promise.all([makeTempDir('apps'), startIdentityProvider({}), startPushService()]);
+    [directory, provider, pushes] = await Promise.all([createTempDir('apps'), startIdentityProvider({}), startPushService()]);
     const dataDirectory = await createFreshData(join(directory.path, 'data'));
     const settings = { env: { STARLING_OIDC: provider.address }, args: ['--push-services', pushes.url] };
     [windows, starling] = await Promise.all([openWindows(), startStarling({ dataDirectory, ...settings })]);
@@ -196,8 +196,8 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     await Promise.all([events.text(), starling.stop(), runStarling(['restore', backup, '--data', restored])]);
     starling = await startStarling({ dataDirectory: restored });
     await eventually(async () => (await fetch(`${starling.url}/readyz`)).ok, 'the read models are built', 30_000, 50);
-    expect((await askAsApp(starling.url, 'GET /api/v1/apps/verify_credentials', accessToken)).body.name).toBe('Perch');
-    expect((await askAsApp(starling.url, 'GET /api/v1/push/subscription', accessToken)).body.endpoint).toBe(endpoint);
+    expect((await requestAsApp(starling.url, 'GET /api/v1/apps/verify_credentials', accessToken)).body.name).toBe('Perch');
+    expect((await requestAsApp(starling.url, 'GET /api/v1/push/subscription', accessToken)).body.endpoint).toBe(endpoint);
     await expect(gql(starling.url, '{ viewer { id } }', {}, accessToken)).rejects.toThrow('token of an app');
   });
 });

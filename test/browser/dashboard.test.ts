@@ -9,10 +9,10 @@ import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { endOrphans, runScripted, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
-import { upload } from '../support/pictures.ts';
+import { upload } from '../support/images.ts';
 
 const chromium = await findBrowser();
 
@@ -22,7 +22,7 @@ let starling: StarlingProcess;
 let browser: Browser;
 beforeAll(async () => {
   if (chromium === undefined) return;
-  directory = await makeTempDir('machine-room');
+  directory = await createTempDir('machine-room');
   const dataDirectory = await createLivedInData(join(directory.path, 'data'));
   proxy = await startPathProxy('/sky');
   starling = await startStarling({ dataDirectory, args: ['--operators', 'chief', '--name', 'actors-7', '--public-url', proxy.url] });

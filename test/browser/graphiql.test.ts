@@ -8,7 +8,7 @@ import { tokenOf } from '../support/lived-in/log-in.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { endOrphans, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
@@ -22,7 +22,7 @@ let browser: Browser | undefined;
 let token: string;
 beforeAll(async () => {
   if (chromium === undefined) return;
-  directory = await makeTempDir('graphiql');
+  directory = await createTempDir('graphiql');
   proxy = await startPathProxy('/starling');
   starling = await startStarling({
     dataDirectory: await createLivedInData(join(directory.path, 'data')),

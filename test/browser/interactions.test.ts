@@ -5,12 +5,12 @@ import { userIdOf } from '../../src/events/ids.ts';
 import type { Handle } from '../../src/platform/handle.ts';
 import type { PostId } from '../../src/network/model/post-id.ts';
 import { findBrowser } from '../support/browser.ts';
-import { signUp } from '../support/people-online.ts';
-import type { Online } from '../support/people-online.ts';
+import { signUp } from '../support/user-client.ts';
+import type { UserClient } from '../support/user-client.ts';
 import { eventually } from '../support/wait-for.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
-import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import { axeViolations, openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
 
 const phone = { width: 390, height: 700 };
@@ -37,7 +37,7 @@ async function keepScreenshots(window: Window, name: string): Promise<void> {
 describe.skipIf((await findBrowser()) === undefined)('replies, edits, messages and menus on a phone (skipped without Chromium)', () => {
   let system: WholeSystem;
   let windows: Windows;
-  let ann: Online, ben: Online;
+  let ann: UserClient, ben: UserClient;
   let number = 0;
   beforeAll(async () => void ([system, windows] = await Promise.all([startWholeSystem(), openWindows()])));
   beforeEach(async () => void ([ann, ben] = await signUp(system.urls[0], `ann${++number}`, `ben${number}`)));
@@ -47,9 +47,9 @@ describe.skipIf((await findBrowser()) === undefined)('replies, edits, messages a
     await system?.stop();
   });
 
-  const idOf = ({ handle }: Online) => userIdOf(handle as Handle, system.node.log.namespace);
+  const idOf = ({ handle }: UserClient) => userIdOf(handle as Handle, system.node.log.namespace);
 
-  async function open(user: Online | null, path: string): Promise<Window> {
+  async function open(user: UserClient | null, path: string): Promise<Window> {
     await system.caughtUp();
     const window = await windows.open({ viewport: phone });
     if (user) await window.signIn(system.urls[0], user.token);
@@ -57,7 +57,7 @@ describe.skipIf((await findBrowser()) === undefined)('replies, edits, messages a
     return window;
   }
 
-  async function lastPostOf(user: Online): Promise<object> {
+  async function lastPostOf(user: UserClient): Promise<object> {
     const { viewer } = await user.ask(
       '{ viewer { posts(first: 1, replies: true) { edges { node { text visibility contentWarning } } } } }',
     );
@@ -173,7 +173,7 @@ describe.skipIf((await findBrowser()) === undefined)('replies, edits, messages a
     const dialog = await chooseFromMenu(window, 'Edit');
     await dialog.getByText('Tea is best').waitFor();
     await dialog.getByLabel('Option 1').fill('Yes');
-    expect(await objectionsOfAxe(window, 'dialog[open]')).toEqual([]);
+    expect(await axeViolations(window, 'dialog[open]')).toEqual([]);
     await keepScreenshots(window, 'edit');
     await button(dialog, 'Save').click();
     await window.getByText('changed after voting began').waitFor();

@@ -10,7 +10,7 @@ import type { PushService } from '../support/push-service.ts';
 import { eventually } from '../support/wait-for.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
-import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import { axeViolations, openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
 
 const chromium = await findBrowser({ full: true });
@@ -71,7 +71,7 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
     await window.getByRole('link', { name: 'Startseite' }).press('Enter');
     await window.getByRole('button', { name: 'Sprache' }).press('Enter');
     await window.getByText('von einem Sprachmodell').waitFor();
-    expect(await objectionsOfAxe(window, 'dialog[open]')).toEqual([]);
+    expect(await axeViolations(window, 'dialog[open]')).toEqual([]);
     await window.getByRole('button', { name: '日本語' }).press('Enter');
     await window.locator('html[lang=ja]').getByRole('heading', { name: '最新の投稿' }).waitFor();
     expect([loaded, window.complaints]).toEqual([['de-first', 'de-rest', 'ja-first'], []]);
@@ -157,7 +157,7 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
       const show = registration.showNotification.bind(registration);
       void (self.isShown = new Promise((resolve) => (registration.showNotification = (...all) => show(...all).then(resolve))));`);
     const url = await write('hola @pilar');
-    const pushed = await eventually(() => device.got[0], 'the service has the push');
+    const pushed = await eventually(() => device.received[0], 'the service has the push');
     await browser.send('ServiceWorker.deliverPushMessage', {
       origin: new URL(proxy.url).origin,
       registrationId,

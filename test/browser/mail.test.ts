@@ -13,10 +13,10 @@ import { startSmtpServer } from '../support/smtp-server.ts';
 import type { SmtpServer } from '../support/smtp-server.ts';
 import { endOrphans, runScripted, runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
-import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import { axeViolations, openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
 
 const chromium = await findBrowser();
@@ -35,7 +35,7 @@ async function start(name: string): Promise<void> {
 
 // As a provider has it: STARTTLS, and a password.
 beforeAll(async () => {
-  [directory, proxy] = await Promise.all([makeTempDir('site-mail'), startPathProxy('/sky')]);
+  [directory, proxy] = await Promise.all([createTempDir('site-mail'), startPathProxy('/sky')]);
   const [{ ca, server }] = await Promise.all([createCertificates(directory.path), createFreshData(inside('data'))]);
   smtp = await startSmtpServer({
     cert: await readFile(server.cert),
@@ -97,7 +97,7 @@ describe.skipIf(chromium === undefined)('the way back, below a path of a proxy (
     await sees(desk, 'أرسل لي رابطًا');
     await type(desk, 'account', address);
     await sees(desk, 'تفقّد بريدك');
-    expect(await objectionsOfAxe(desk, 'main')).toEqual([]);
+    expect(await axeViolations(desk, 'main')).toEqual([]);
     const link = (await smtp.next(address)).links[0]!;
     // Opening it, as a scanner does, uses nothing up.
     await phone.goto(link);
@@ -150,8 +150,8 @@ async function act(name: string, input: string): Promise<string | undefined> {
 test('a backup brings addresses back, but no link and no waiting mail; log lines have none of them', async () => {
   const address = 'kept@example.org';
   const { token } = await register(starling.url, 'new_kept');
-  await smtp.giveAddress(starling.url, token, address);
-  smtp.makeTrouble(address, ...Array<string>(50).fill('451 4.3.0 later'));
+  await smtp.addConfirmedAddress(starling.url, token, address);
+  smtp.injectFaults(address, ...Array<string>(50).fill('451 4.3.0 later'));
   await act('requestPasswordReset', 'account: "new_kept"');
   await eventually(() => starling.output().includes('RCPT TO with 451 4.3.0'), 'the operator is warned');
   const [page, secret] = (await runScripted(['user', 'link', 'new_kept', '--data', inside('data')])).results.trim().split('#');

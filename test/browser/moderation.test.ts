@@ -3,8 +3,8 @@ import { findBrowser } from '../support/browser.ts';
 import { password } from '../support/lived-in/people.ts';
 import { useModeratedSite } from '../support/moderated-site.ts';
 import type { Member } from '../support/moderated-site.ts';
-import { online } from '../support/people-online.ts';
-import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import { userClient } from '../support/user-client.ts';
+import { axeViolations, openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
 
 const button = (window: Window, name: string) => window.getByRole('button', { name, exact: true });
@@ -16,7 +16,7 @@ async function inspect(window: Window, name: string, part = 'main'): Promise<voi
     expect(await window.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
     if (folder) await window.screenshot({ path: `${folder}/moderation-${name}-${width}.png` });
   }
-  expect([...(await objectionsOfAxe(window, part)), ...window.complaints]).toEqual([]);
+  expect([...(await axeViolations(window, part)), ...window.complaints]).toEqual([]);
 }
 
 describe.skipIf((await findBrowser()) === undefined)('moderation and self-protection on the site (skipped without Chromium)', () => {
@@ -122,7 +122,7 @@ describe.skipIf((await findBrowser()) === undefined)('moderation and self-protec
       `decisionId: "${(await caseOf(site.mod, ben, 'person { lastDecision }')).person.lastDecision}" words: "Unfair"`,
     );
     await site.root.ask('mutation { setJoining(way: APPROVAL) { userErrors { code } } }');
-    await online(site.system.urls[0], 'visitor').act('register', `handle: "applicant" password: "${password}" reason: "I like birds"`);
+    await userClient(site.system.urls[0], 'visitor').act('register', `handle: "applicant" password: "${password}" reason: "I like birds"`);
     const window = await open(site.mod, '/moderation');
     await window.getByText('Another staff member has to decide this appeal.').waitFor();
     await inspect(window, 'queue');

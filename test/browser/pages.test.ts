@@ -6,13 +6,13 @@ import { tokenOf } from '../support/lived-in/log-in.ts';
 import { languageGroups, password } from '../support/lived-in/people.ts';
 import { newApp } from '../support/oauth-app.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
-import { online } from '../support/people-online.ts';
-import { upload } from '../support/pictures.ts';
+import { userClient } from '../support/user-client.ts';
+import { upload } from '../support/images.ts';
 import { startSmtpServer } from '../support/smtp-server.ts';
 import type { SmtpServer } from '../support/smtp-server.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
-import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import { axeViolations, openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
 
 // Every page in Arabic, at 390 and 1280 px, by keyboard and by axe. STARLING_SCREENSHOTS names a folder for pictures of them.
@@ -108,7 +108,7 @@ describe.skipIf((await findBrowser()) === undefined)('all pages (skipped without
       await window.emulateMedia({ colorScheme: 'dark' });
       await window.follow(urlOf('/@layla/POST'));
       await window.evaluate('inspector.settle()');
-      expect(await objectionsOfAxe(window, 'body', ['color-contrast', 'link-in-text-block'])).toEqual([]);
+      expect(await axeViolations(window, 'body', ['color-contrast', 'link-in-text-block'])).toEqual([]);
       await window.emulateMedia({ colorScheme: 'light' });
     });
 
@@ -137,7 +137,7 @@ async function faultsOf(window: Window, name: string, withFrame = false): Promis
   for (const width of window.viewportSize()!.width === 390 ? [390, 1280] : [1280, 390]) {
     await window.setViewportSize({ width, height: 720 });
     const overflow = await window.evaluate<number>('scrollTo(0, 0), inspector.overflow()');
-    const found = await objectionsOfAxe(window, { exclude }, width === 390 || withFrame ? undefined : rulesOfLayout);
+    const found = await axeViolations(window, { exclude }, width === 390 || withFrame ? undefined : rulesOfLayout);
     if (overflow > 0) found.push(`${overflow} px too wide`);
     const folder = process.env['STARLING_SCREENSHOTS'];
     if (folder) await window.screenshot({ path: join(folder, `${width}-${name.replaceAll('/', '-')}.png`) });
@@ -152,7 +152,7 @@ async function faultsOf(window: Window, name: string, withFrame = false): Promis
 
 /** Gives each page something to show. `addresses`: of the routes that need more than their path. */
 async function furnish(url: string, smtp: SmtpServer) {
-  const logIn = async (handle: string) => online(url, handle, await tokenOf(url, handle));
+  const logIn = async (handle: string) => userClient(url, handle, await tokenOf(url, handle));
   const [layla, sami, huda] = await Promise.all([logIn('layla'), logIn('sami'), logIn('huda')]);
   const act = async (who: typeof layla, mutation: string, input: string) => expect(await who.act(mutation, input)).toBeUndefined();
   const site =
@@ -184,7 +184,7 @@ async function furnish(url: string, smtp: SmtpServer) {
   await act(layla, 'lockAccount', '');
   await act(huda, 'follow', 'handle: "layla"');
 
-  for (const address of ['old@example.org', 'sami@example.org']) await smtp.giveAddress(url, sami.token!, address);
+  for (const address of ['old@example.org', 'sami@example.org']) await smtp.addConfirmedAddress(url, sami.token!, address);
   await act(sami, 'requestPasswordReset', 'account: "sami"');
   await act(layla, 'changeEmail', 'address: "layla@example.org" language: "ar"');
   const secretFor = async (name: string) => (await smtp.next(`${name}@example.org`)).token;

@@ -7,9 +7,9 @@ import { password } from '../support/lived-in/people.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { runScripted, runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
-import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import { axeViolations, openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
 
 const chromium = await findBrowser();
@@ -18,7 +18,7 @@ const name = 'Reed Lane School </title> $&';
 const description = 'Class 7b watches birds. "><img src=x onerror=alert(1)>';
 
 async function expectFit(window: Window, part: string): Promise<void> {
-  expect([...(await objectionsOfAxe(window, part)), ...window.complaints]).toEqual([]);
+  expect([...(await axeViolations(window, part)), ...window.complaints]).toEqual([]);
   expect(await window.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
 }
 
@@ -34,7 +34,7 @@ describe.skipIf(chromium === undefined)('a teacher opens a site (skipped without
   const tell = (...words: string[]) => runStarling([...words, '--data', join(directory.path, 'data')]);
 
   beforeAll(async () => {
-    [directory, proxy, windows] = await Promise.all([makeTempDir('joining'), startPathProxy('/sky'), openWindows()]);
+    [directory, proxy, windows] = await Promise.all([createTempDir('joining'), startPathProxy('/sky'), openWindows()]);
     const dataDirectory = await createFreshData(join(directory.path, 'data'));
     starling = await startStarling({ dataDirectory, args: ['--public-url', proxy.url, '--operators', 'ada'] });
     proxy.forwardTo(starling.url);

@@ -14,9 +14,9 @@ import { readPage } from '../support/page-links.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
-import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import { axeViolations, openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
 
 const chromium = await findBrowser();
@@ -33,7 +33,7 @@ async function submit(window: Window, label: string, text: string): Promise<void
 }
 
 async function isUsable(window: Window, part: string): Promise<void> {
-  expect(await objectionsOfAxe(window, part)).toEqual([]);
+  expect(await axeViolations(window, part)).toEqual([]);
   expect(await window.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
 }
 
@@ -51,7 +51,7 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/running/authent
   );
 
   beforeAll(async () => {
-    directory = await makeTempDir('ways');
+    directory = await createTempDir('ways');
     data = await createFreshData(join(directory.path, 'data'));
     proxy = await startPathProxy('/sky');
     provider = await startIdentityProvider({ maria: { email: 'maría.jo@uni.test', name: 'María Jo' }, kim: { name: 'Kim Acme' } });

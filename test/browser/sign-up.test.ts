@@ -6,7 +6,7 @@ import type { SmtpServer } from '../support/smtp-server.ts';
 import { clientOf, input, password } from '../support/system-client.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
-import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import { axeViolations, openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
 
 const chromium = await findBrowser();
@@ -27,7 +27,7 @@ async function expectPage(window: Window, text: string): Promise<void> {
     expect(await window.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
     if (folder) await window.screenshot({ path: join(folder, `${text.replaceAll(/\W+/g, '-')}-${width}.png`) });
   }
-  expect([...(await objectionsOfAxe(window, 'main')), ...window.complaints]).toEqual([]);
+  expect([...(await axeViolations(window, 'main')), ...window.complaints]).toEqual([]);
 }
 
 describe.skipIf(chromium === undefined)('signing up on the site (skipped without Chromium)', () => {
@@ -78,7 +78,7 @@ describe.skipIf(chromium === undefined)('signing up on the site (skipped without
 
   test('the settings list an undo link', async () => {
     const token = await signUp('mover');
-    await smtp.giveAddress(url(), token, 'mover@example.org');
+    await smtp.addConfirmedAddress(url(), token, 'mover@example.org');
     await sql(`update starling.addresses set trusted_since = now() - interval '1 day'`);
     const window = await open('/settings', token);
     await window.locator('.addresses').getByRole('button', { name: 'Remove' }).click();

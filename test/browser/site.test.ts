@@ -5,7 +5,7 @@ import { gql, register } from '../support/graphql-client.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { translator } from '../support/translator.ts';
 import { openWindows } from '../support/windows.ts';
@@ -31,7 +31,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
   }
 
   beforeAll(async () => {
-    directory = await makeTempDir('site');
+    directory = await createTempDir('site');
     proxy = await startPathProxy('/sky');
     await createLivedInData(join(directory.path, 'data'));
     [windows] = await Promise.all([openWindows(), start()]);

@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
 import { importerFor } from '../support/imported-history.ts';
-import { signUp } from '../support/people-online.ts';
-import type { Online } from '../support/people-online.ts';
+import { signUp } from '../support/user-client.ts';
+import type { UserClient } from '../support/user-client.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
-import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import { axeViolations, openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
 
 describe.skipIf((await findBrowser()) === undefined)('timelines on the site (skipped without Chromium)', () => {
@@ -13,7 +13,7 @@ describe.skipIf((await findBrowser()) === undefined)('timelines on the site (ski
   let windows: Windows;
   let window: Window;
   let url: string;
-  let ada: Online, ben: Online, cyd: Online;
+  let ada: UserClient, ben: UserClient, cyd: UserClient;
 
   async function expectPosts(page: Window, texts: readonly string[]): Promise<void> {
     await expect.poll(() => page.locator('article .post-text').allTextContents(), { timeout: 10_000 }).toEqual(texts);
@@ -54,7 +54,7 @@ describe.skipIf((await findBrowser()) === undefined)('timelines on the site (ski
     await window.getByRole('menuitem', { name: 'Replies in this list' }).click({ timeout: 10_000 });
     expect(await window.getByLabel('Show replies to').inputValue()).toBe('LIST');
     await window.getByLabel('Show replies to').selectOption('Anyone you follow');
-    expect(await objectionsOfAxe(window, 'dialog')).toEqual([]);
+    expect(await axeViolations(window, 'dialog')).toEqual([]);
     await button('Save').click();
     await expectPosts(window, ['Question', 'Reply', 'Thanks']);
   });

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { register } from '../support/graphql-client.ts';
-import { download, postPictures, upload } from '../support/pictures.ts';
+import { download, postImages, upload } from '../support/images.ts';
 import { isRunning } from '../support/postgres-of.ts';
 import { endOrphans, launchStarling, runStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
@@ -84,7 +84,7 @@ test(
     expect(output()).not.toContain('nats-2');
     const [, one = '', other = ''] = /Gateways +(\S+) +(\S+)/.exec(output())!;
     const { token } = await register(one, 'ada');
-    const { post } = await postPictures(other, token, [{ id: (await upload(one, token)).id }]);
+    const { post } = await postImages(other, token, [{ id: (await upload(one, token)).id }]);
     expect((await download(post.media[0].url)).status).toBe(200);
     child.kill('SIGINT');
     expect(await ended, output()).toBe(0);

@@ -11,7 +11,7 @@ import { systemRandom } from '../../src/platform/random.ts';
 import { endWithRunner } from '../support/end-with-runner.ts';
 import { startTestPostgres } from '../support/postgres.ts';
 import type { TestPostgres } from '../support/postgres.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { createWriter } from '../integration/projections/writer.ts';
 import { eventTypes } from '../../src/network/events.ts';
@@ -30,7 +30,7 @@ beforeAll(async () => {
 afterAll(() => postgres.stop());
 
 async function startTwoNodes() {
-  const directory = await makeTempDir('lease');
+  const directory = await createTempDir('lease');
   const { database, target } = await postgres.createDatabase();
   await migrate(database);
   const log = await openLmdbLog({ eventTypes, directory: join(directory.path, 'log'), random: systemRandom, logger: silentLogger });

@@ -10,7 +10,7 @@ import { MediaStoreUnavailable } from '../../src/media/store/media-store.ts';
 import { createManualClock } from '../support/manual-clock.ts';
 import { s3Missing, startS3Server } from '../support/s3-server.ts';
 import type { S3Server } from '../support/s3-server.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import { mediaStoreContract } from '../contracts/media-store-contract.ts';
 
 let server: S3Server;
@@ -22,12 +22,12 @@ beforeEach((context) => (s3Missing ? context.skip(s3Missing) : undefined));
 const newBucket = async () => parseStoreAddress(await server.createBucket()) as Bucket;
 
 mediaStoreContract('an S3 bucket', async () => {
-  const folder = await makeTempDir('drafts');
+  const folder = await createTempDir('drafts');
   return { store: openS3Store(await newBucket(), systemClock, undefined, 2), folder: folder.path, close: () => folder.remove() };
 });
 
 mediaStoreContract('a prefix in an S3 bucket that another site also uses', async () => {
-  const [folder, address] = [await makeTempDir('drafts'), await server.createBucket()];
+  const [folder, address] = [await createTempDir('drafts'), await server.createBucket()];
   const storeBelow = (path: string) => openS3Store(parseStoreAddress(address + path) as Bucket, systemClock, undefined, 2);
   const draft = join(folder.path, 'other');
   await writeFile(draft, 'a picture of the other site');

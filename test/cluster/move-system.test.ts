@@ -53,7 +53,7 @@ test('the commands in the manual move a whole system into a cluster and back', {
   expect(await succeed(copy)).toContain('Copied 0 images');
 
   const node = await start({ dataDirectory: join(folder, 'node'), args: startNode.slice(1), env });
-  expect(await site.look(node.url)).toEqual(expected);
+  expect(await site.inspect(node.url)).toEqual(expected);
   expect(await succeed(verify)).toContain('10 files compared');
   expect(await succeed(['status', '--space', 'moved', '--data', join(folder, 'node')])).toContain('all is well');
   expect((await runStarling(['verify', '--data', join(folder, 'node')])).output).toContain(
@@ -64,6 +64,6 @@ test('the commands in the manual move a whole system into a cluster and back', {
   await node.stop();
 
   await succeed(copyBack);
-  expect(await site.look((await start({ dataDirectory: back })).url)).toEqual(expected);
+  expect(await site.inspect((await start({ dataDirectory: back })).url)).toEqual(expected);
   expect(await siteKeyOf(back)).toBe(await siteKeyOf(data));
 });

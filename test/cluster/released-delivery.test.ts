@@ -43,14 +43,14 @@ test(
     const old = await start(released.program);
     const [ada, ben] = [await register(old.url, 'ada', 'correct horse'), await register(old.url, 'ben', 'correct horse')];
     const address = 'ada@example.org';
-    await smtp.giveAddress(old.url, ada.token, address);
+    await smtp.addConfirmedAddress(old.url, ada.token, address);
     const device = service.newDevice((await gql(old.url, '{ webPushKey }', {}, ada.token)).webPushKey);
     const subscribe = 'mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { userErrors { code } } }';
     await gql(old.url, subscribe, { input: { ...device.subscription, mentions: true, answers: true } }, ada.token);
 
     function setAvailable(isAvailable: boolean): void {
       device.status = isAvailable ? 201 : 503;
-      smtp.makeTrouble(address, ...Array<string>(isAvailable ? 0 : 100).fill('451 4.3.0 Sender lookup failed'));
+      smtp.injectFaults(address, ...Array<string>(isAvailable ? 0 : 100).fill('451 4.3.0 Sender lookup failed'));
     }
     async function notify(url: string, text: string): Promise<void> {
       await gql(url, 'mutation { requestPasswordReset(input: { account: "ada" }) { userErrors { code } } }');
@@ -79,7 +79,7 @@ test(
     setAvailable(true);
     await untilQueued(0);
 
-    expect(device.got.map(({ body }) => body).toSorted()).toEqual(['@ada before', '@ada during', '@ada killed']);
+    expect(device.received.map(({ body }) => body).toSorted()).toEqual(['@ada before', '@ada during', '@ada killed']);
     const ids = smtp.unreadOf(address).map(({ parsed }) => parsed.messageId);
     expect([ids.length, new Set(ids).size]).toEqual([3, 3]);
   },

@@ -15,9 +15,9 @@ import type { StarlingProcess } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { gql, register } from '../support/graphql-client.ts';
-import { signUp } from '../support/people-online.ts';
-import type { Online } from '../support/people-online.ts';
-import { formOf, postPictures, sample, upload } from '../support/pictures.ts';
+import { signUp } from '../support/user-client.ts';
+import type { UserClient } from '../support/user-client.ts';
+import { formOf, postImages, sample, upload } from '../support/images.ts';
 import { expectTiming } from '../support/timing.ts';
 
 // Runs a released version and the current version in one cluster of real processes, while clients write, read their writes and subscribe.
@@ -30,8 +30,9 @@ type Version = 'released' | 'present';
 
 /** Something that only newer nodes can do, for each release. */
 const newAbilities = {
-  second: async (user: Online) => (await user.post('psst', { visibility: 'FOLLOWERS' })).visibility === 'FOLLOWERS',
-  last: async (user: Online) => (await user.act('sendMessage', 'to: ["listener"], text: "psst", contentWarning: "secret"')) === undefined,
+  second: async (user: UserClient) => (await user.post('psst', { visibility: 'FOLLOWERS' })).visibility === 'FOLLOWERS',
+  last: async (user: UserClient) =>
+    (await user.act('sendMessage', 'to: ["listener"], text: "psst", contentWarning: "secret"')) === undefined,
 };
 type Release = keyof typeof newAbilities;
 
@@ -163,7 +164,7 @@ test.for<[gateway: Version, actors: Version]>([
     // Older actors would create the post without its image.
     const { token } = await register(front.url, 'photographer');
     const { id } = await upload(front.url, token);
-    await expect(postPictures(front.url, token, [{ id }], { text: 'look' })).rejects.toThrow('OVERLOADED');
+    await expect(postImages(front.url, token, [{ id }], { text: 'look' })).rejects.toThrow('OVERLOADED');
     // A third participant can reply, although older actors do not support the list of participants.
     const create = 'mutation ($inReplyTo: ID) { createPost(input: { text: "so", inReplyTo: $inReplyTo }) { post { id } } }';
     let inReplyTo: string | undefined;

@@ -2,7 +2,7 @@ import { openLmdbLog } from '../../src/events/lmdb/log.ts';
 import { createMemoryLog } from '../../src/events/memory-log.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import { eventLogContract } from './event-log-contract.ts';
 import { eventTypes } from '../../src/network/events.ts';
 
@@ -18,7 +18,7 @@ eventLogContract(
 eventLogContract(
   'LmdbLog',
   async () => {
-    const directory = await makeTempDir('log');
+    const directory = await createTempDir('log');
     const open = () => openLmdbLog({ eventTypes, directory: directory.path, random: systemRandom, logger: silentLogger });
     const first = await open();
     let log = first;

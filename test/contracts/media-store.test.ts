@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { openFileStore } from '../../src/media/store/file-store.ts';
 import { MediaStoreUnavailable } from '../../src/media/store/media-store.ts';
-import { makeTempDir, tempDir } from '../support/temp-dir.ts';
+import { createTempDir, tempDir } from '../support/temp-dir.ts';
 import { mediaStoreContract } from './media-store-contract.ts';
 
 mediaStoreContract('a folder of files', async () => {
-  const folder = await makeTempDir('media');
+  const folder = await createTempDir('media');
   const drafts = join(folder.path, 'drafts');
   await mkdir(drafts);
   return { store: await openFileStore(join(folder.path, 'files')), folder: drafts, close: () => folder.remove() };

@@ -3,7 +3,7 @@ import { runNode } from '../../src/operations/run-node.ts';
 import { readConfig } from '../../src/config/config.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { natsMissing, startNatsServer } from '../support/nats-server.ts';
-import { signUp } from '../support/people-online.ts';
+import { signUp } from '../support/user-client.ts';
 import { startTestPostgres } from '../support/postgres.ts';
 import { tempDir } from '../support/temp-dir.ts';
 

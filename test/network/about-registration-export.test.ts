@@ -6,10 +6,10 @@ import { limits } from '../../src/config/limits.ts';
 import { batchSize } from '../../src/network/model/export/batches.ts';
 import { gql, gqlResponse, register } from '../support/graphql-client.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
-import { download, postPictures, upload } from '../support/pictures.ts';
+import { download, postImages, upload } from '../support/images.ts';
 import { startSmtpServer } from '../support/smtp-server.ts';
 import type { SmtpServer } from '../support/smtp-server.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
@@ -24,7 +24,7 @@ let folder: TempDir;
 let [url, otherUrl, ada, ben] = ['', '', '', ''];
 
 beforeAll(async () => {
-  [smtp, folder] = await Promise.all([startSmtpServer(), makeTempDir('your-site')]);
+  [smtp, folder] = await Promise.all([startSmtpServer(), createTempDir('your-site')]);
   system = await startWholeSystem({ livedIn: true, operators: 'ada,boss', ...smtp.settings });
   [url, otherUrl] = system.urls;
   await system.caughtUp();
@@ -151,7 +151,7 @@ describe('registration', () => {
   });
 
   test('reserves the handle of a pending application without writing to the log until it is approved', async () => {
-    await smtp.giveAddress(url, ada, 'ada@example.org');
+    await smtp.addConfirmedAddress(url, ada, 'ada@example.org');
     await setRegistrationMode('APPROVAL');
     const before = await system.node.log.tail();
     const application = { reason: hostile, email: 'wren@example.org', language: 'de' };
@@ -212,7 +212,7 @@ describe('an account export', () => {
       (await gql(url, `mutation { createPost(${inputOf(input)}) { post { id url } } }`, {}, as)).createPost.post;
     const first = await write({ text: `${hostile}\n\n@ben #Vögel https://example.org/?a=1&b=2`, contentWarning: hostile, language: 'de' });
     const image = await upload(url, token);
-    await postPictures(url, token, [{ id: image.id, description: hostile }], { inReplyTo: first.id, visibility: 'UNLISTED' });
+    await postImages(url, token, [{ id: image.id, description: hostile }], { inReplyTo: first.id, visibility: 'UNLISTED' });
     const [regretted, others] = [await write({ text: 'regretted' }), await write({ text: 'of Ben' }, ben)];
     const reactions = ['like', 'bookmark', 'repost'].map((reaction) => `${reaction}(input: { id: "${others.id}" })`);
     for (const call of [
@@ -223,7 +223,7 @@ describe('an account export', () => {
       'mute(input: { handle: "ada" })',
     ])
       expect(await outcome(call, token), call).toBe('ok');
-    await smtp.giveAddress(url, token, 'mover@example.org');
+    await smtp.addConfirmedAddress(url, token, 'mover@example.org');
 
     expect((await download(`${url}/export`)).status).toBe(401);
     const fetchZip = () => download(`${otherUrl}/export?language=ar`, { headers: { authorization: `Bearer ${token}` } });

@@ -13,7 +13,7 @@ import { createAbout, defaultAbout } from '../../src/network/instance/about/abou
 import { eventTypes } from '../../src/network/events.ts';
 import { freshData } from '../support/fresh-data.ts';
 import { gql } from '../support/graphql-client.ts';
-import { signUp } from '../support/people-online.ts';
+import { signUp } from '../support/user-client.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { readAll } from '../support/whole-log.ts';

@@ -10,9 +10,9 @@ import type { Logger } from '../../src/platform/logger.ts';
 import { createFreshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import { appAt } from '../support/mastodon-app.ts';
-import { online } from '../support/people-online.ts';
-import { postPictures, upload } from '../support/pictures.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { userClient } from '../support/user-client.ts';
+import { postImages, upload } from '../support/images.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { readAll } from '../support/whole-log.ts';
@@ -37,16 +37,16 @@ const logIn = async (handle: string): Promise<string> =>
     .token;
 
 beforeAll(async () => {
-  folder = await makeTempDir('loss');
+  folder = await createTempDir('loss');
   const data = await createFreshData(join(folder.path, 'data'));
   system = await startWholeSystem({ data });
   const [url] = system.urls;
   const { token } = await register(url, 'ada');
   for (const privacy of ['private', 'unlisted']) await appAt(url, token).patch('accounts/update_credentials', { source: { privacy } });
   postedId = (await upload(url, token)).id;
-  await postPictures(url, token, [{ id: postedId }]);
-  const { post } = await postPictures(url, token, [{ id: (await upload(url, token)).id }]);
-  await online(url, 'ada', token).act('deletePost', `id: "${post.id}"`);
+  await postImages(url, token, [{ id: postedId }]);
+  const { post } = await postImages(url, token, [{ id: (await upload(url, token)).id }]);
+  await userClient(url, 'ada', token).act('deletePost', `id: "${post.id}"`);
   for (const handle of ['ben', 'cyd'])
     await sql(`insert into starling.app_notes values ('${(await register(url, handle)).userId}', 'posting', 'privacy', '"private"')`);
   await system.runJob({ job: 'suspend-user', arguments: { handle: 'cyd' } }, quiet);
@@ -100,7 +100,7 @@ test('images are counted and verified, including those that await deletion', asy
 });
 
 test('a posted image can be attached again', async () => {
-  expect((await postPictures(system.urls[0], await logIn('ada'), [{ id: postedId }])).userErrors).toEqual([]);
+  expect((await postImages(system.urls[0], await logIn('ada'), [{ id: postedId }])).userErrors).toEqual([]);
 });
 
 test('the loss is logged, and status shows it for a week', async () => {

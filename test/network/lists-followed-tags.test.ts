@@ -5,8 +5,8 @@ import { live } from '../../src/network/model/live-schema.ts';
 import { verifySystem } from '../../src/operations/verify/verify-system.ts';
 import { seededRandom } from '../../src/platform/random.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
-import { online, signUp } from '../support/people-online.ts';
-import type { Online } from '../support/people-online.ts';
+import { userClient, signUp } from '../support/user-client.ts';
+import type { UserClient } from '../support/user-client.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
@@ -19,15 +19,15 @@ afterAll(() => system?.stop());
 
 type Edge = { node: { text: string } };
 const textsOf = (edges: readonly Edge[]) => edges.map(({ node }) => node.text);
-const readLatest = async (user: Online, field: string) => (await system.caughtUp(), await user.ask(`{ it: ${field} }`)).it;
-const read = async (user: Online, field: string) => textsOf((await readLatest(user, `${field} { edges { node { text } } }`)).edges);
-const sinceNow = async (user: Online) =>
+const readLatest = async (user: UserClient, field: string) => (await system.caughtUp(), await user.ask(`{ it: ${field} }`)).it;
+const read = async (user: UserClient, field: string) => textsOf((await readLatest(user, `${field} { edges { node { text } } }`)).edges);
+const sinceNow = async (user: UserClient) =>
   `since: "${(await readLatest(user, 'publicTimeline { pageInfo { position } }')).pageInfo.position}"`;
 const polling = { interval: 2, timeout: 10_000 };
 const context = { signal: new AbortController().signal, report: () => undefined };
 
 /** Returns the list's id as a GraphQL argument. */
-async function createList(owner: Online, input = 'title: "Quay"'): Promise<string> {
+async function createList(owner: UserClient, input = 'title: "Quay"'): Promise<string> {
   return `id: "${(await owner.ask(`mutation { createList(input: { ${input} }) { list { id } } }`)).createList.list.id}"`;
 }
 
@@ -98,7 +98,7 @@ test('open and resumed home subscriptions track a followed hashtag and its posts
 
   await writer.act('deletePost', `id: "${(await writer.post('closed #buoys', { visibility: 'FOLLOWERS' })).id}"`);
   await expectChange(() => writer.act('deletePost', `id: "${id}"`), 'PostRemoved', 'TimelineReset');
-  const operator = online(system.urls[0], 'ben', await tokenOf(system.urls[0], 'ben'));
+  const operator = userClient(system.urls[0], 'ben', await tokenOf(system.urls[0], 'ben'));
   await expectChange(() => operator.act('decide', 'handle: "skipper", measures: [LIMIT], words: "Stop"'), 'TimelineReset');
   await writer.post('limited #buoys');
   for (const end of ['first', 'last']) expect(await read(reader, `homeTimeline(${end}: 9)`)).toEqual([]);
@@ -128,7 +128,7 @@ test(`pages from SQL, pages from memory and subscriptions agree with a model (se
   const random = seededRandom(seed);
   const pick = <T>(from: readonly T[]): T => from[Math.floor(random.float() * from.length)]!;
   const [me, ...others] = await signUp(system.urls[0], 'chooser', 'gull', 'tern', 'skua');
-  const reader = online(system.urls[1], me.handle, me.token);
+  const reader = userClient(system.urls[1], me.handle, me.token);
   const list = await createList(me);
   await me.act('muteWord', 'word: "herring"');
 
@@ -144,7 +144,7 @@ test(`pages from SQL, pages from memory and subscriptions agree with a model (se
     { field: `listTimeline(${list},`, has: (post: Post) => isWanted(post) && isAmong(members, post) },
   ].map((each) => ({ ...each, due: [] as string[], received: reader.listen<Edge>(`${each.field} ${since}) { node { text } }`).entries }));
 
-  async function write(author: Online) {
+  async function write(author: UserClient) {
     const text = `${posts.length} ${pick(['', '#ebb', '#flood', '#ebb #flood', '#ebb herring'])}.`;
     const visibility = pick(['PUBLIC', 'PUBLIC', 'PUBLIC', 'UNLISTED', 'FOLLOWERS']);
     const parent = random.float() < 0.3 ? pick(posts.filter(({ isPublic }) => isPublic)) : undefined;
@@ -155,7 +155,7 @@ test(`pages from SQL, pages from memory and subscriptions agree with a model (se
   }
 
   /** Blocks, mutes and unfollows are undone the next time that user is picked, so that most posts stay visible. */
-  async function change(other: Online) {
+  async function change(other: UserClient) {
     const [{ handle }, tag] = [other, pick(['#ebb', '#flood'])];
     const [them, mine] = [`handle: "${handle}"`, `handle: "${me.handle}"`];
     const endFollow = () => [follows.delete(handle), members.delete(handle)];

@@ -31,7 +31,7 @@ afterAll(() => system?.stop());
 
 const whole: PageRange = { take: 'first', count: 100 };
 const idOf = (handle: string): UserId => userIdOf(parseHandle(handle)!, system.node.log.namespace);
-const isActive = (id: UserId) => model.users.get(id)!.standing === 'there';
+const isActive = (id: UserId) => model.users.get(id)!.standing === 'active';
 const hasBlock = (viewer: ModelUser | undefined, other: UserId) =>
   viewer !== undefined && (viewer.blocked.has(other) || viewer.blockedBy.has(other));
 

@@ -12,9 +12,9 @@ import { streamKinds } from '../../src/api/mastodon/streaming/streams.ts';
 import { freshData } from '../support/fresh-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { password } from '../support/lived-in/people.ts';
-import { online, signUp } from '../support/people-online.ts';
-import type { Online, Written } from '../support/people-online.ts';
-import { upload } from '../support/pictures.ts';
+import { userClient, signUp } from '../support/user-client.ts';
+import type { UserClient, CreatedPost } from '../support/user-client.ts';
+import { upload } from '../support/images.ts';
 import { eventually } from '../support/wait-for.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
@@ -36,12 +36,12 @@ const allowedCanaries: Readonly<Record<string, readonly string[]>> = {
 const settings = { operators: 'stranger', publicUrl: 'http://localhost' };
 const logLines: string[] = [];
 let system: WholeSystem;
-let ada: Online;
-let readers: Online[];
+let ada: UserClient;
+let readers: UserClient[];
 /** The public posts of the thread. */
-let root: Written, reply: Written;
+let root: CreatedPost, reply: CreatedPost;
 let since: string;
-const secretPosts: Written[] = [];
+const secretPosts: CreatedPost[] = [];
 /** Maps the ids and URLs of private content to its canary word. */
 const secretIds = new Map<string, string>();
 let directMessage = { id: '0', number: '0', conversation: { id: '0' } };
@@ -61,8 +61,8 @@ beforeAll(async () => {
     name: handle,
     passwordHash: await hashPassword(password),
   });
-  const stranger = online(url, handle, await tokenOf(url, handle));
-  [ada, readers] = [author, [follower, named, former, stranger, online(url, 'nobody')]];
+  const stranger = userClient(url, handle, await tokenOf(url, handle));
+  [ada, readers] = [author, [follower, named, former, stranger, userClient(url, 'nobody')]];
   for (const user of [follower, former]) await user.act('follow', 'handle: "ada"');
   for (const user of [follower, named, former, stranger]) {
     const { made, launched } = await user.ask(`mutation { followTag(input: { tag: "moth" }) { position }
@@ -83,16 +83,16 @@ beforeAll(async () => {
 });
 afterAll(() => system?.stop());
 
-const numberOf = ({ url }: Written) => url.split('/').at(-1)!;
+const numberOf = ({ url }: CreatedPost) => url.split('/').at(-1)!;
 
-async function postSecret(word: string, more: object = {}, text = ''): Promise<Written> {
+async function postSecret(word: string, more: object = {}, text = ''): Promise<CreatedPost> {
   const post = await ada.post(`${word} moth #moth #moth${word} ${text}`, { contentWarning: word, ...more });
   secretPosts.push(post);
   for (const id of [post.id, post.url, ...post.media.map((image) => image.id)]) secretIds.set(id, word);
   return post;
 }
 
-function valuesFor({ handle }: Online): Values {
+function valuesFor({ handle }: UserClient): Values {
   const { list, listNumber, tracker } = owned.get(handle) ?? owned.get('follower')!;
   const posts = [root, reply, ...secretPosts];
   const [ids, numbers] = [posts.map(({ id }) => id), [...posts.map(numberOf), directMessage.number]];
@@ -119,7 +119,7 @@ function valuesFor({ handle }: Online): Values {
   };
 }
 
-function requestsOf(reader: Online): string[] {
+function requestsOf(reader: UserClient): string[] {
   const query = `q=moth&pinned=true&user_id=${adaIds.id}&${secretPosts.map((post) => `id[]=${numberOf(post)}`).join('&')}`;
   return [...fieldsOf('Query', valuesFor(reader)), ...pathsOf(valuesFor(reader), query)];
 }
@@ -130,14 +130,14 @@ function secretsIn(text: string, request = ''): string[] {
   return [...new Set([...(text.match(/canary[a-z]+/g) ?? []), ...byId.map(([, word]) => word)])].toSorted();
 }
 
-function leaksTo({ handle }: Online, responses: Iterable<readonly [string, string]>): string[] {
+function leaksTo({ handle }: UserClient, responses: Iterable<readonly [string, string]>): string[] {
   return [...responses].flatMap(([request, text]) =>
     secretsIn(text, request).flatMap((word) => (allowedCanaries[handle]!.includes(word) ? [] : `${word} to ${handle} by ${request}`)),
   );
 }
 
 /** Subscribes to every stream of the Mastodon API. */
-function listenAsApp(reader: Online) {
+function listenAsApp(reader: UserClient) {
   const socket = new WebSocket(`${system.urls[0].replace('http', 'ws')}/api/v1/streaming?access_token=${reader.token}`);
   onTestFinished(() => socket.terminate());
   const [frames, list] = [[] as string[], owned.get(reader.handle)!.listNumber];

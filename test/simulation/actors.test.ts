@@ -5,7 +5,7 @@ import { allPass, firstFailure } from './seeds.ts';
 import { fixedSeeds, isOneSeed, seedsToRun } from '../support/seeds.ts';
 import { simulate } from './world.ts';
 
-// One seed, the whole behaviour; see support/seeds.ts for how to run one alone, or thousands.
+// Each seed determines a whole run. See support/seeds.ts for how to run a single seed, or thousands.
 const seeds = seedsToRun(100);
 
 afterEach(() => {
@@ -13,7 +13,7 @@ afterEach(() => {
 });
 
 test(
-  `whatever goes wrong, acknowledged commands have exactly one effect, and every command is answered once the faults end: seeds from ${seeds[0]}`,
+  `acknowledged commands take effect exactly once under faults, and every command gets a reply after the faults end: seeds from ${seeds[0]}`,
   { timeout: 120_000 + 1_000 * seeds.length },
   async () => {
     await allPass('test/simulation/actors.test.ts', seeds, (seed) => simulate(seed));
@@ -24,7 +24,7 @@ test('a seed reproduces its run', async () => {
   expect(await simulate(seeds[0]!)).toEqual(await simulate(seeds[0]!));
 });
 
-// A simulation that notices nothing proves nothing: each of these breaks one rule.
+// Mutation tests: each mutant breaks one rule, and the simulation must detect it.
 test
   .skipIf(isOneSeed)
   .each<LogMutant>([
@@ -33,11 +33,11 @@ test
     'skips-the-head-check',
     'takes-the-past-for-the-present',
     'answers-before-it-is-written',
-  ])('is noticed: a system that %s', async (mutant) => {
+  ])('detects a system that %s', async (mutant) => {
   expect(await firstFailure(fixedSeeds(400), (seed) => simulate(seed, mutant))).toBeDefined();
 });
 
-test.skipIf(isOneSeed)('is noticed: an actor that runs on when it is unsure', async () => {
+test.skipIf(isOneSeed)('detects an actor that keeps using stale state after a log error', async () => {
   vi.spyOn(ActorStream.prototype, 'invalidate').mockImplementation(() => {});
   const failure = await firstFailure(fixedSeeds(400), (seed) => simulate(seed));
   expect(String(failure?.error)).toMatch(/without faults/);

@@ -16,58 +16,67 @@ interface Receiver {
   readonly running: Set<Promise<void>>;
 }
 
-/** How likely it is that a message is late, by seconds; other for each seed, since a bit of everything hides what much of one thing shows. */
-export interface Temper {
+/**
+ * The probabilities that a message is delayed by seconds. They vary by seed, because some bugs appear only when one kind of fault
+ * dominates.
+ */
+export interface FaultProfile {
   readonly lateCommands: number;
   readonly lateHeartbeats: number;
 }
 
-/** What is broken on purpose: commands with a deadline by the clock of the sender. */
+/** A deliberate bug: command deadlines use the sender's clock. */
 export type DeadlineMutant = 'deadlines-of-the-sender';
 
 /**
- * A server in the middle, and a line from each machine to it: messages are slow, late, lost and doubled, and overtake each other; a line can be cut in one
- * direction or both, and the server can split in two; what was sent meanwhile is lost, or comes when all is whole again.
+ * Simulates a star network around a message broker. Messages can be delayed, lost, duplicated and reordered. A machine's link can be cut in
+ * one or both directions, and the broker can be partitioned in two. Messages sent during a cut are either lost or delivered when it heals.
  */
-export function createClusterNetwork(ports: { clock: Clock; random: Random; faults: Faults; temper: Temper; mutant?: DeadlineMutant }) {
+export function createClusterNetwork(ports: {
+  clock: Clock;
+  random: Random;
+  faults: Faults;
+  temper: FaultProfile;
+  mutant?: DeadlineMutant;
+}) {
   const { clock, random, faults, temper } = ports;
   const responders = new Set<Receiver>();
   const subscribers = new Set<Receiver>();
-  /** Per machine and direction, what is done when the line is whole again. */
+  /** The deliveries that are held back on each cut link, by direction and machine. */
   const cuts = { out: new Map<Machine, (() => void)[]>(), in: new Map<Machine, (() => void)[]>() };
-  /** Commands of which some try arrived twice, which the port of the transport promises not to happen. */
+  /** Commands with an attempt that was delivered twice, which goes beyond the transport's at-most-once contract. */
   const doubled = new Set<CommandId>();
-  /** The machines on one side of a split between the servers, and what is done when it ends. */
+  /** The machines on one side of a broker partition, and the deliveries that it holds back. */
   let split: { readonly side: ReadonlySet<Machine>; readonly held: (() => void)[] } | undefined;
 
   const happens = (chance: number) => faults.on && random.float() < chance;
   const travelMs = (late: number) => (happens(late) ? random.float() * 12_000 : faults.on ? random.float() * 20 : 1);
 
-  /** One way through the server: undefined on the way out or in when it is lost. */
-  function pass(line: Map<Machine, (() => void)[]>, machine: Machine, go: () => void): void {
-    const held = line.get(machine);
-    if (held === undefined) go();
-    else if (random.float() < 0.5) held.push(go);
+  /** Sends a message over one link. If the link is cut, the message is either held back or lost. */
+  function pass(link: Map<Machine, (() => void)[]>, machine: Machine, deliver: () => void): void {
+    const held = link.get(machine);
+    if (held === undefined) deliver();
+    else if (random.float() < 0.5) held.push(deliver);
   }
 
-  function carry(from: Machine, to: Machine, late: number, arrive: () => void, onDoubled = () => {}): void {
+  function carry(from: Machine, to: Machine, late: number, arrive: () => void, onDuplicated = () => {}): void {
     pass(cuts.out, from, () => {
       if (happens(0.02)) return;
       const copies = happens(0.02) ? 2 : 1;
-      if (copies > 1) onDoubled();
+      if (copies > 1) onDuplicated();
       for (let copy = 0; copy < copies; copy++) void clock.sleep(travelMs(late)).then(() => cross(from, to, arrive));
     });
   }
 
   function cross(from: Machine, to: Machine, arrive: () => void): void {
-    const go = () => pass(cuts.in, to, () => to.arrive(arrive));
-    if (split === undefined || !areApart(from, to)) go();
-    else if (random.float() < 0.5) split.held.push(go);
+    const deliver = () => pass(cuts.in, to, () => to.arrive(arrive));
+    if (split === undefined || !arePartitioned(from, to)) deliver();
+    else if (random.float() < 0.5) split.held.push(deliver);
   }
 
-  const areApart = (one: Machine, other: Machine) => split !== undefined && split.side.has(one) !== split.side.has(other);
+  const arePartitioned = (one: Machine, other: Machine) => split !== undefined && split.side.has(one) !== split.side.has(other);
 
-  function bent(message: Message, from: Machine, timeoutMs: number): Message {
+  function applyMutant(message: Message, from: Machine, timeoutMs: number): Message {
     const copy = structuredClone(message);
     if (ports.mutant === undefined || copy.type !== 'Command') return copy;
     const wallMs = from.clock.now() + timeoutMs;
@@ -78,10 +87,10 @@ export function createClusterNetwork(ports: { clock: Clock; random: Random; faul
     return new Promise((resolve, reject) => {
       void from.clock.sleep(timeoutMs).then(() => reject(new RequestTimeout('simulated')));
       if (happens(0.01)) void from.clock.sleep(random.float() * 50).then(() => reject(new TransportClosed('simulated')));
-      const sent = bent(message, from, timeoutMs);
+      const sent = applyMutant(message, from, timeoutMs);
       pass(cuts.out, from, () => {
         const found = [...responders].find((each) => matches(each.subject, subject));
-        if (found === undefined || (areApart(from, found.machine) && random.float() < 0.5))
+        if (found === undefined || (arePartitioned(from, found.machine) && random.float() < 0.5))
           return carry(from, from, 0, () => reject(new NoResponders('simulated')));
         const serve = () => {
           if (!responders.has(found)) return;
@@ -123,10 +132,10 @@ export function createClusterNetwork(ports: { clock: Clock; random: Random; faul
     close: async () => {},
   });
 
-  function heal(line: Map<Machine, (() => void)[]>, machine: Machine): void {
-    const held = line.get(machine) ?? [];
-    line.delete(machine);
-    for (const go of held) go();
+  function heal(link: Map<Machine, (() => void)[]>, machine: Machine): void {
+    const held = link.get(machine) ?? [];
+    link.delete(machine);
+    for (const deliver of held) deliver();
   }
 
   return {
@@ -139,16 +148,16 @@ export function createClusterNetwork(ports: { clock: Clock; random: Random; faul
       heal(cuts.out, machine);
       heal(cuts.in, machine);
     },
-    /** The server is two, which lose sight of each other: what is connected to one does not reach what is connected to the other. */
+    /** Partitions the broker, so that these machines cannot reach the others. */
     splitOff(machines: readonly Machine[]) {
       split = { side: new Set(machines), held: split?.held ?? [] };
     },
     unite() {
       const held = split?.held ?? [];
       split = undefined;
-      for (const go of held) go();
+      for (const deliver of held) deliver();
     },
-    /** The server notices that the machine is gone, as after a kill; after a power cut it does not. */
+    /** The broker drops the machine's subscriptions, as it does after a process is killed but not after a power failure. */
     forget(machine: Machine) {
       for (const set of [responders, subscribers]) for (const each of set) if (each.machine === machine) set.delete(each);
     },
@@ -157,6 +166,6 @@ export function createClusterNetwork(ports: { clock: Clock; random: Random; faul
 
 function commandsOf(message: Message): readonly CommandId[] {
   const envelopes = readCommandMessage(message, decider);
-  if (typeof envelopes === 'string') throw new Error(`a command that cannot be read: ${envelopes}`);
+  if (typeof envelopes === 'string') throw new Error(`cannot parse a command: ${envelopes}`);
   return envelopes.map(({ commandId }) => commandId);
 }

@@ -28,10 +28,10 @@ export interface SimulatedNode {
   readonly membership: Membership;
 }
 
-/** Metrics are not looked at, and making them for each node of each seed would take most of the time. */
+/** Shared, because no test reads the metrics, and creating them for each node would dominate the run time. */
 const metrics: Metrics = createMetrics();
 
-/** Starts whole nodes, of the parts that `node.ts` starts, each on a machine of its own. */
+/** Starts nodes from the same components as `node.ts`, each on its own simulated machine. */
 export function createNodes(ports: {
   world: Clock;
   random: Random;
@@ -57,12 +57,12 @@ export function createNodes(ports: {
     return { machine, id, shared, membership };
   }
 
-  /** The log as the machine sees it: what comes back waits while it stands still. */
+  /** Returns the machine's view of the log. Results are held back while the machine is suspended. */
   function logOf(machine: Machine) {
-    const way = createFaultyLog({ inner: truth, clock: world, random, faults, ...(mutant && { mutant }) });
-    const { log } = way;
-    async function* read(...what: Parameters<EventLog['read']>) {
-      const batches = log.read(...what)[Symbol.asyncIterator]();
+    const faulty = createFaultyLog({ inner: truth, clock: world, random, faults, ...(mutant && { mutant }) });
+    const { log } = faulty;
+    async function* read(...args: Parameters<EventLog['read']>) {
+      const batches = log.read(...args)[Symbol.asyncIterator]();
       for (;;) {
         const next = await machine.sees(batches.next());
         if (next.done) return;
@@ -71,13 +71,13 @@ export function createNodes(ports: {
     }
     const seen: EventLog = {
       ...log,
-      append: (...what) => machine.sees(log.append(...what)),
-      head: (...what) => machine.sees(log.head(...what)),
+      append: (...args) => machine.sees(log.append(...args)),
+      head: (...args) => machine.sees(log.head(...args)),
       commitAt: (position) => machine.sees(log.commitAt(position)),
       tail: () => machine.sees(log.tail()),
       read,
     };
-    return { log: seen, crash: way.crash };
+    return { log: seen, crash: faulty.crash };
   }
 
   return {

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { seededRandom } from '../../src/platform/random.ts';
-import { unheardFailures } from '../support/unheard-failures.ts';
+import { unhandledRejections } from '../support/unhandled-rejections.ts';
 import { comparable, startComparison } from './graphql/compare.ts';
 import type { Operation } from './graphql/compare.ts';
 import { randomOperation } from './graphql/random-operation.ts';
@@ -21,7 +21,7 @@ async function compare(operations: readonly Operation[]): Promise<boolean> {
   let isCompared = true;
   // Only the gateway can answer differently the next time.
   const expected = new Map<string, object>();
-  const unheard = await unheardFailures(async () => {
+  const unheard = await unhandledRejections(async () => {
     for (const operation of operations) {
       const answer = await comparison.answered(operation);
       if (answer.errors?.[0]?.extensions?.['code'] === 'QUERY_TOO_COMPLEX') {

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { ZipFile } from 'yazl';
 import type { ImportSummary } from '../../src/operations/import/import-network.ts';
-import type { Online } from './people-online.ts';
+import type { UserClient } from './user-client.ts';
 import { tempDir } from './temp-dir.ts';
 import type { WholeSystem } from './whole-system.ts';
 
@@ -18,7 +18,7 @@ export function runImport(system: WholeSystem, options: Record<string, unknown>)
 }
 
 /** The posts and replies on a profile, oldest first. */
-export async function postsOn(viewer: Online, handle: string, fields = 'text') {
+export async function postsOn(viewer: UserClient, handle: string, fields = 'text') {
   const { user } = await viewer.ask(`{ user(handle: "${handle}") { posts(first: 50) { edges { node { ${fields} } } } } }`);
   return user.posts.edges.map(({ node }: { node: object }) => node).toReversed();
 }

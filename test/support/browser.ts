@@ -3,7 +3,7 @@ import { access, constants } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { WebSocket } from 'ws';
 import { endWithRunner } from './end-with-runner.ts';
-import { makeTempDir } from './temp-dir.ts';
+import { createTempDir } from './temp-dir.ts';
 import { eventually } from './wait-for.ts';
 
 const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
@@ -65,7 +65,7 @@ interface Event {
 
 /** Starts a headless browser with its own profile, which can reach only 127.0.0.1. */
 export async function startBrowser(path: string): Promise<Browser> {
-  const profile = await makeTempDir('browser');
+  const profile = await createTempDir('browser');
   const args = [
     '--headless=new',
     '--no-sandbox',

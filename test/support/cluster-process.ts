@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { launchStarling } from './starling-process.ts';
-import { makeTempDir } from './temp-dir.ts';
+import { createTempDir } from './temp-dir.ts';
 import { eventually } from './wait-for.ts';
 
 export interface ClusterOptions {
@@ -39,7 +39,7 @@ export interface ClusterProcess {
 
 /** Starts the built program on free ports and waits until its gateways are ready. */
 export async function startCluster(options: ClusterOptions = {}): Promise<ClusterProcess> {
-  const directory = await makeTempDir('cluster');
+  const directory = await createTempDir('cluster');
   const counts = Object.entries(options).flatMap(([name, count]) => [`--${name}`, String(count)]);
   const args = ['cluster', '--data', directory.path, '--port', '0', '--nats-port', '0', '--log-level', 'info', ...counts];
   const { child, output, ended } = launchStarling(args);

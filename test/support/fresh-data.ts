@@ -1,7 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { openDataDirectory, postgresFolder } from '../../src/platform/disk/data-directory.ts';
-import { copyPostgresTemplate, makePackagedFiles } from './postgres-template.ts';
+import { copyPostgresTemplate, initializePackagedCluster } from './postgres-template.ts';
 import { tempDir } from './temp-dir.ts';
 
 /** Creates a data directory that contains only an initialized PostgreSQL cluster. It is removed when the test ends. */
@@ -14,7 +14,7 @@ export async function createFreshData(path: string, { packaged } = { packaged: f
   const directory = await openDataDirectory(path);
   const postgres = directory.inside(postgresFolder);
   await mkdir(postgres, { mode: 0o700 });
-  await (packaged ? makePackagedFiles : copyPostgresTemplate)(join(postgres, 'cluster'));
+  await (packaged ? initializePackagedCluster : copyPostgresTemplate)(join(postgres, 'cluster'));
   await directory.release();
   return path;
 }

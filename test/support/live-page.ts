@@ -3,7 +3,7 @@ import type { Client } from 'graphql-ws';
 import type { ExecutionResult } from 'graphql';
 import { WebSocket } from 'ws';
 import type { PushRecord, SubscribedTimeline } from '../../src/operations/verify/records.ts';
-import type { Acknowledged, StubbornClient } from './stubborn-client.ts';
+import type { Acknowledged, RetryingClient } from './retrying-client.ts';
 import { eventually } from './wait-for.ts';
 
 /** Simulates an open page: several subscriptions on one WebSocket, which resume from their last position after every disconnect. */
@@ -78,7 +78,7 @@ interface Subscription {
 }
 
 /** `homeOnly` subscribes only to the home timeline, like a client of the first release. */
-export function openLivePage(client: StubbornClient, url: string, since: string, signal: AbortSignal, homeOnly = false): LivePage {
+export function openLivePage(client: RetryingClient, url: string, since: string, signal: AbortSignal, homeOnly = false): LivePage {
   const all = documents.slice(0, homeOnly ? 1 : undefined).map((document): Subscription => ({ document, received: [], until: undefined }));
   const { handle } = client;
   return {
@@ -109,7 +109,7 @@ export function openLivePage(client: StubbornClient, url: string, since: string,
 }
 
 async function keepOpen(
-  client: StubbornClient,
+  client: RetryingClient,
   url: string,
   all: readonly Subscription[],
   since: string,

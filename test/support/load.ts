@@ -5,8 +5,8 @@ import type { Random } from '../../src/platform/random.ts';
 import { openLivePage, pause } from './live-page.ts';
 import type { LivePage } from './live-page.ts';
 import { readBack } from './read-back.ts';
-import { createStubbornClient } from './stubborn-client.ts';
-import type { Acknowledged, CommandField, StubbornClient } from './stubborn-client.ts';
+import { createRetryingClient } from './retrying-client.ts';
+import type { Acknowledged, CommandField, RetryingClient } from './retrying-client.ts';
 
 export interface Load {
   /** The errors after which clients retried, as `CODE: message`. */
@@ -47,7 +47,7 @@ export function startLoad(options: LoadOptions): Load {
   const stopping = new AbortController();
   const closing = new AbortController();
   setMaxListeners(0, stopping.signal, closing.signal);
-  const waiting = new Map<StubbornClient, number>();
+  const waiting = new Map<RetryingClient, number>();
   const handles = Array.from({ length: options.clients }, (_, index) => `load_${options.seed}_${index}`);
   let longest = 0;
   let answered = 0;
@@ -55,7 +55,7 @@ export function startLoad(options: LoadOptions): Load {
 
   const clients = handles.map((handle, index) => {
     const random = seededRandom(options.seed * 1_000 + index);
-    const client = createStubbornClient({
+    const client = createRetryingClient({
       handle,
       url: () => options.url,
       ...(options.cuts && { cut: () => AbortSignal.timeout(random.float() < 0.3 ? 1 + Math.floor(random.float() * 40) : 15_000) }),
@@ -64,7 +64,7 @@ export function startLoad(options: LoadOptions): Load {
     return { own, random, running: runUser(own, random, index) };
   });
 
-  async function command(client: StubbornClient, field: CommandField, input: object): Promise<Acknowledged | string> {
+  async function command(client: RetryingClient, field: CommandField, input: object): Promise<Acknowledged | string> {
     const startedAt = performance.now();
     waiting.set(client, startedAt);
     try {
@@ -79,7 +79,7 @@ export function startLoad(options: LoadOptions): Load {
   }
 
   interface VirtualUser {
-    readonly client: StubbornClient;
+    readonly client: RetryingClient;
     /** The client's subscriptions, if it has any. */
     page: LivePage | undefined;
   }
@@ -98,7 +98,7 @@ export function startLoad(options: LoadOptions): Load {
     }
   }
 
-  async function act(client: StubbornClient, random: Random): Promise<void> {
+  async function act(client: RetryingClient, random: Random): Promise<void> {
     const roll = random.float();
     const other = handles[Math.floor(random.float() * handles.length)]!;
     // The other user may not have registered yet, so a "no such user" rejection is expected.

@@ -3,8 +3,8 @@ import { gqlResponse, register } from './graphql-client.ts';
 import { tokenOf } from './lived-in/log-in.ts';
 import { password } from './lived-in/people.ts';
 import { appAt } from './mastodon-app.ts';
-import { online } from './people-online.ts';
-import { formOf, sample, upload } from './pictures.ts';
+import { userClient } from './user-client.ts';
+import { formOf, sample, upload } from './images.ts';
 import { startWholeSystem } from './whole-system.ts';
 import type { WholeSystem } from './whole-system.ts';
 
@@ -15,7 +15,7 @@ export type Member = ReturnType<typeof memberOf>;
 /** A user whose writes wait for the read model. */
 function memberOf(system: WholeSystem, handle: string, token: string) {
   const [url] = system.urls;
-  const client = online(url, handle, token);
+  const client = userClient(url, handle, token);
   return {
     ...client,
     token,
@@ -50,11 +50,11 @@ export function useModeratedSite(settings: Parameters<typeof startWholeSystem>[0
     return (await viewer.ask(query, { postId })).moderation.case;
   }
 
-  async function decide(by: Member, about: Member, measures: string, more = ''): Promise<string> {
-    const seen = JSON.stringify((await caseOf(by, about, 'person { lastDecision }')).person.lastDecision);
-    return by.act(
+  async function decide(moderator: Member, target: Member, measures: string, more = ''): Promise<string> {
+    const seen = JSON.stringify((await caseOf(moderator, target, 'person { lastDecision }')).person.lastDecision);
+    return moderator.act(
       'decide',
-      `handle: "${about.handle}" measures: [${measures}] seen: ${seen} words: "${measures && 'Please stop.'}" ${more}`,
+      `handle: "${target.handle}" measures: [${measures}] seen: ${seen} words: "${measures && 'Please stop.'}" ${more}`,
     );
   }
 

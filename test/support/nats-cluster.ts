@@ -10,33 +10,33 @@ import { eventually } from './wait-for.ts';
 export interface NatsCluster {
   readonly servers: readonly NatsServer[];
   readonly urls: readonly string[];
-  /** Index of the server that leads the NATS stream now. */
+  /** Returns the index of the stream's current leader. */
   leaderOf(stream: string): Promise<number>;
-  /** Resolves when all servers answer reads of single messages of the NATS stream: one that has just got its copy does not yet. */
+  /** Resolves when all servers serve direct reads of the stream. A new replica takes a moment to start doing so. */
   readByAll(stream: string): Promise<unknown>;
-  /** Has another server lead the NATS stream. */
+  /** Forces a leader election for the stream. */
   stepDown(stream: string): Promise<void>;
-  /** Cuts one server off from the others, not from its clients. */
+  /** Partitions one server from the other servers, but not from its clients. */
   isolate(server: number): void;
-  /** Joins all again. */
+  /** Ends all partitions. */
   heal(): void;
-  /** An ordinary client, connected to all. */
+  /** Connects a plain NATS client to the cluster. */
   client(): Promise<NatsConnection>;
   remove(): Promise<void>;
 }
 
-/** Real nats-servers that form a JetStream cluster on the loopback, each to be killed, stopped, continued and restarted on its own. */
+/** Starts a JetStream cluster of real servers on loopback. Each can be killed, paused and restarted individually. */
 export async function startNatsCluster(size = 3, { cuttable = false } = {}): Promise<NatsCluster> {
   const [ports, monitors] = [await freePorts(size), await freePorts(size)];
-  // Where servers are to be cut off, they call each other through links, and nowhere else: what they tell each other of themselves leads nowhere.
+  // With `cuttable`, all routes go through proxies. The servers advertise an unusable address, so that they cannot bypass them.
   const pairs = ports.flatMap((_, from) => ports.map((port, to) => ({ from, to, port }))).filter(({ from, to }) => cuttable && from !== to);
   const links = await Promise.all(
     pairs.map(async ({ from, to, port }) => ({ from, to, link: await startCuttableProxy({ host: '127.0.0.1', port }) })),
   );
   const servers = await Promise.all(
     ports.map((port, index) => {
-      const called = cuttable ? links.filter(({ from }) => from === index).map(({ link }) => link.port) : ports;
-      const routes = called.map((to) => `"nats://127.0.0.1:${to}"`).join(', ');
+      const routePorts = cuttable ? links.filter(({ from }) => from === index).map(({ link }) => link.port) : ports;
+      const routes = routePorts.map((to) => `"nats://127.0.0.1:${to}"`).join(', ');
       const advertise = cuttable ? 'advertise: "127.0.0.1:1",' : '';
       return startNatsServer(
         {
@@ -63,18 +63,18 @@ export async function startNatsCluster(size = 3, { cuttable = false } = {}): Pro
   };
   try {
     const first = await client();
-    const ask = async (subject: string) => {
-      const answer = (await first.request(subject, '{}', { timeout: 1_000 })).json() as { error?: unknown };
-      if (answer.error) throw new Error(JSON.stringify(answer.error));
-      return answer;
+    const request = async (subject: string) => {
+      const response = (await first.request(subject, '{}', { timeout: 1_000 })).json() as { error?: unknown };
+      if (response.error) throw new Error(JSON.stringify(response.error));
+      return response;
     };
-    const led = (withinMs: number) => eventually(() => ask('$JS.API.INFO'), 'the cluster has a leader', withinMs, 100);
-    await led(15_000).catch(async () => {
-      // Two servers of which one is left out, see `isWhole`, have no leader at all, and do not say which it is.
+    const waitForLeader = (withinMs: number) => eventually(() => request('$JS.API.INFO'), 'the cluster has a leader', withinMs, 100);
+    await waitForLeader(15_000).catch(async () => {
+      // If one of only two servers fails to join (see `haveAllJoined`), there is no leader to say which, so restart all of them.
       for (const server of servers) await server.restart();
-      await led(30_000);
+      await waitForLeader(30_000);
     });
-    await eventually(() => isWhole(servers, monitors), 'all servers are part of the cluster', 60_000, 1_000);
+    await eventually(() => haveAllJoined(servers, monitors), 'all servers are part of the cluster', 60_000, 1_000);
     return {
       servers,
       urls,
@@ -88,7 +88,7 @@ export async function startNatsCluster(size = 3, { cuttable = false } = {}): Pro
       },
       async leaderOf(stream) {
         const leader = await eventually(
-          async () => ((await ask(`$JS.API.STREAM.INFO.${stream}`)) as { cluster?: { leader?: string } }).cluster?.leader,
+          async () => ((await request(`$JS.API.STREAM.INFO.${stream}`)) as { cluster?: { leader?: string } }).cluster?.leader,
           `${stream} has a leader`,
           30_000,
         );
@@ -98,14 +98,14 @@ export async function startNatsCluster(size = 3, { cuttable = false } = {}): Pro
         eventually(
           async () => {
             const [monitor] = monitors;
-            const answer = await fetch(`http://127.0.0.1:${monitor}/subsz?subs=1&test=$JS.API.DIRECT.GET.${stream}`);
-            return ((await answer.json()) as { subscriptions_list?: unknown[] }).subscriptions_list?.length === size;
+            const response = await fetch(`http://127.0.0.1:${monitor}/subsz?subs=1&test=$JS.API.DIRECT.GET.${stream}`);
+            return ((await response.json()) as { subscriptions_list?: unknown[] }).subscriptions_list?.length === size;
           },
-          `all servers answer reads of ${stream}`,
+          `all servers serve reads of ${stream}`,
           30_000,
           100,
         ),
-      stepDown: async (stream) => void (await ask(`$JS.API.STREAM.LEADER.STEPDOWN.${stream}`)),
+      stepDown: async (stream) => void (await request(`$JS.API.STREAM.LEADER.STEPDOWN.${stream}`)),
     };
   } catch (cause) {
     await remove();
@@ -114,10 +114,10 @@ export async function startNatsCluster(size = 3, { cuttable = false } = {}): Pro
 }
 
 /**
- * Of servers of version 2.10.27 that start for the first time, all at once, about one in thirty clusters leaves one out for ever, which by its health
- * knows nothing of it: a restart lets it in.
+ * Restarts a server that failed to join. When nats-server 2.10.27 instances first start simultaneously, about one cluster in thirty
+ * permanently omits one, although that server reports itself as healthy.
  */
-async function isWhole(servers: readonly NatsServer[], monitors: readonly number[]): Promise<boolean> {
+async function haveAllJoined(servers: readonly NatsServer[], monitors: readonly number[]): Promise<boolean> {
   const members = await Promise.all(
     monitors.map(async (port) => {
       const { meta_cluster: meta } = (await (await fetch(`http://127.0.0.1:${port}/jsz`)).json()) as {

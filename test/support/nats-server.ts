@@ -6,7 +6,7 @@ import { freePorts } from '../../src/operations/cluster/free-ports.ts';
 import { findNatsServer } from '../../src/operations/cluster/nats-server-binary.ts';
 import { versionMin, versionMinReplicated } from '../../src/events/jetstream/server-version.ts';
 import { endWithRunner } from './end-with-runner.ts';
-import { makeTempDir } from './temp-dir.ts';
+import { createTempDir } from './temp-dir.ts';
 import { eventually } from './wait-for.ts';
 
 export interface NatsServerOptions {
@@ -15,7 +15,7 @@ export interface NatsServerOptions {
   readonly token?: string;
   readonly maxPayloadBytes?: number;
   readonly jetStream?: boolean;
-  /** More lines of its configuration, in its own language. */
+  /** Extra lines for the configuration file. */
   readonly config?: string;
 }
 
@@ -24,37 +24,37 @@ export interface NatsServer {
   readonly url: string;
   /** The directory of JetStream. */
   readonly store: string;
-  /** Ends it as an operator would. */
+  /** Shuts the server down gracefully. */
   stop(): Promise<void>;
-  /** Ends it as a power cut would. */
+  /** Kills the server with SIGKILL. */
   kill(): Promise<void>;
-  /** Holds it in mid-air (SIGSTOP), as a machine that is overloaded or a cable that is pulled; `resume` lets it go on. */
+  /** Suspends the server with SIGSTOP until `resume`, which simulates an overloaded or unreachable machine. */
   pause(): void;
   resume(): void;
-  /** Starts it again, on the same port and store, after `stop` or `kill`; with other options where some are given. */
+  /** Restarts the server on the same port and store, optionally with new options. */
   restart(changed?: NatsServerOptions): Promise<void>;
-  /** Takes a changed configuration while it runs; those who are connected stay. It has not happened yet when this returns. */
+  /** Reloads the configuration without disconnecting clients. Returns before the reload has taken effect. */
   reload(changed: NatsServerOptions): Promise<void>;
   /** Stops it and removes its files. */
   remove(): Promise<void>;
 }
 
-/** What a server that is alone needs. Tests take an old one only where STARLING_NATS_SERVER names it. */
-const versionAlone = process.env['STARLING_NATS_SERVER'] ? versionMin : versionMinReplicated;
+/** The minimum version for a standalone server. Tests use an older version only if STARLING_NATS_SERVER selects it. */
+const standaloneVersionMin = process.env['STARLING_NATS_SERVER'] ? versionMin : versionMinReplicated;
 
-const available = findNatsServer(process.env, versionAlone);
+const available = findNatsServer(process.env, standaloneVersionMin);
 
 /** Why tests that need NATS are skipped, if they are. */
 export const natsMissing =
   'problem' in available
-    ? `${available.problem}. Install nats-server ${versionAlone} or later, or set STARLING_NATS_SERVER to its path.`
+    ? `${available.problem}. Install nats-server ${standaloneVersionMin} or later, or set STARLING_NATS_SERVER to its path.`
     : undefined;
 
-/** A real nats-server on a free port of the loopback. @throws where none is new enough. */
-export async function startNatsServer(options: NatsServerOptions = {}, needed = versionAlone): Promise<NatsServer> {
+/** Starts a real nats-server on a free loopback port. @throws if no installed version is new enough. */
+export async function startNatsServer(options: NatsServerOptions = {}, needed = standaloneVersionMin): Promise<NatsServer> {
   const found = findNatsServer(process.env, needed);
   if ('problem' in found) throw new Error(`${found.problem}: run "npx tsx scripts/nats-server.ts"`);
-  const directory = await makeTempDir('nats');
+  const directory = await createTempDir('nats');
   const configFile = join(directory.path, 'nats.conf');
   await writeFile(configFile, configOf(options, directory.path));
   const [port] = (await freePorts(1)) as [number];

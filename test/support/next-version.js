@@ -1,6 +1,6 @@
-// The version of Starling after this one, for tests of upgrades: node --import next-version.js bin/starling.js … It runs the program out of its modules,
-// which can be altered, and never comes to its bundle.
-// It ends follows with an event in a new shape, which says more, by a command that older nodes do not know.
+// Simulates the next version of Starling for upgrade tests: node --import next-version.js bin/starling.js …
+// It patches and runs the unbundled modules. Unfollowing then needs a newer message format, and writes a new event version with an extra
+// field.
 import { newestFormat } from '../../dist/actors/messages.js';
 import { newestGeneration } from '../../dist/events/codec.js';
 import { decider } from '../../dist/network/commands.js';
@@ -19,5 +19,5 @@ Object.assign(eventTypes.UserUnfollowed, {
 Object.assign(decider.formats, { UnfollowUser: newestFormat(decider.formats) + 1 });
 
 await import('../../dist/main.js');
-// The program ends the process.
+// Block forever, so that the bundle never runs. The program exits the process itself.
 await new Promise(() => undefined);

@@ -1,4 +1,4 @@
 let count = 0;
 
-/** No two runners of a projection share one. */
+/** Returns a unique id, because two runners of a projection must not share one. */
 export const newNodeId = (): string => `node${process.pid}_${++count}`;

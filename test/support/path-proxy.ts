@@ -2,20 +2,20 @@ import { createServer, request } from 'node:http';
 import { connect } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
 
-/** A reverse proxy that serves a gateway below a path. Like nginx by default, it sends a `Host` of its own. */
+/** A reverse proxy that serves a gateway under a path prefix. It rewrites the `Host` header, as nginx does by default. */
 export async function startPathProxy(path: string) {
   let port = 0;
-  const server = createServer((incoming, answer) => {
+  const server = createServer((incoming, outgoing) => {
     const { method, url = '' } = incoming;
     const headers = { ...incoming.headers, host: `127.0.0.1:${port}` };
     const forwarded = request({ port, host: '127.0.0.1', method, path: url.slice(path.length), headers }, (response) => {
-      answer.writeHead(response.statusCode!, response.headers);
-      response.pipe(answer);
+      outgoing.writeHead(response.statusCode!, response.headers);
+      response.pipe(outgoing);
     });
-    forwarded.on('error', () => answer.destroy());
+    forwarded.on('error', () => outgoing.destroy());
     incoming.pipe(forwarded);
   });
-  // `closeAllConnections` leaves out WebSockets, and one with unread bytes never ends by itself.
+  // Track sockets manually: `closeAllConnections` skips WebSockets, and one with unread data never closes on its own.
   const sockets = new Set<Socket>();
   server.on('connection', (socket) => sockets.add(socket));
   server.on('upgrade', ({ url = '', headers }, client, head) => {
@@ -29,7 +29,7 @@ export async function startPathProxy(path: string) {
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`,
-    /** Where requests go from now on. */
+    /** Sets the upstream gateway. */
     forwardTo: (gatewayUrl: string) => void (port = Number(new URL(gatewayUrl).port)),
     async close() {
       for (const socket of sockets) socket.destroy();

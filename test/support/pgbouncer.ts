@@ -3,29 +3,29 @@ import { delimiter, join } from 'node:path';
 import { freePorts } from '../../src/operations/cluster/free-ports.ts';
 import { collectOutput, spawnUnprivileged } from '../../src/projections/postgres/embedded/run-binaries.ts';
 import { endProcess } from './postgres-with-tls.ts';
-import { makeTempDir } from './temp-dir.ts';
+import { createTempDir } from './temp-dir.ts';
 import { eventually } from './wait-for.ts';
 
-/** Undefined where it is not installed. Debian puts it where only root looks. */
+/** Returns undefined if PgBouncer is not installed. Debian installs it in /usr/sbin, which is only on root's PATH. */
 export async function findPgBouncer(): Promise<string | undefined> {
   for (const folder of [...(process.env['PATH'] ?? '').split(delimiter), '/usr/sbin']) {
     const path = join(folder, 'pgbouncer');
-    const isThere = await access(path).then(
+    const exists = await access(path).then(
       () => true,
       () => false,
     );
-    if (isThere) return path;
+    if (exists) return path;
   }
   return undefined;
 }
 
-/** A real PgBouncer before a PostgreSQL, with default settings but for the mode. */
+/** Starts a real PgBouncer in front of a PostgreSQL server, with default settings except for the pool mode. */
 export async function startPgBouncer(
   binary: string,
   server: { readonly host: string; readonly user: string },
   mode: 'session' | 'transaction' | 'statement',
 ): Promise<{ readonly port: number; stop(): Promise<void> }> {
-  const directory = await makeTempDir('pgbouncer');
+  const directory = await createTempDir('pgbouncer');
   const [port] = (await freePorts(1)) as [number];
   const config = join(directory.path, 'pgbouncer.ini');
   await writeFile(

@@ -7,7 +7,7 @@ import type { TestProject } from 'vitest/node';
 import { findPostgresBinaries } from '../../src/projections/postgres/embedded/binaries.ts';
 import { initializeCluster } from '../../src/projections/postgres/embedded/data-files.ts';
 import { findPackagedPostgres, linkPackagedPostgres } from '../../src/projections/postgres/embedded/packaged-binaries.ts';
-import { makeTempDir } from './temp-dir.ts';
+import { createTempDir } from './temp-dir.ts';
 import type { TempDir } from './temp-dir.ts';
 
 declare module 'vitest' {
@@ -16,11 +16,11 @@ declare module 'vitest' {
   }
 }
 
-// To make the files of a PostgreSQL takes a second of computing, to copy them a tenth of that: they are made once for a run of the tests.
+// initdb takes a second of CPU time and a copy takes a tenth of that, so one template is created per test run.
 let folder: TempDir;
 
 export async function setup(project: TestProject): Promise<void> {
-  folder = await makeTempDir('template');
+  folder = await createTempDir('template');
   const template = join(folder.path, 'cluster');
   await initializeCluster(await findPostgresBinaries(process.env), template);
   // A killed server loses nothing without fsync, as long as the machine stays on.
@@ -30,12 +30,12 @@ export async function setup(project: TestProject): Promise<void> {
 
 export const teardown = (): Promise<void> => folder.remove();
 
-/** Files as they are on machines with no other PostgreSQL than the one that came with npm. */
-export async function makePackagedFiles(cluster: string): Promise<void> {
+/** Initializes a cluster with the npm build of PostgreSQL, as on a machine that has no other version. */
+export async function initializePackagedCluster(cluster: string): Promise<void> {
   await initializeCluster(await linkPackagedPostgres((await findPackagedPostgres())!), cluster);
 }
 
-/** Makes `cluster` the files of a PostgreSQL that never ran. */
+/** Copies a freshly initialized cluster to `cluster`. */
 export async function copyPostgresTemplate(cluster: string): Promise<void> {
   await promisify(execFile)('cp', ['-Rp', inject('postgresTemplate'), cluster]);
 }

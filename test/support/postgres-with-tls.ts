@@ -7,31 +7,34 @@ import { collectOutput, spawnUnprivileged } from '../../src/projections/postgres
 import { createCertificates } from './certificates.ts';
 import type { Certificates } from './certificates.ts';
 import { copyPostgresTemplate } from './postgres-template.ts';
-import { makeTempDir } from './temp-dir.ts';
+import { createTempDir } from './temp-dir.ts';
 import { eventually } from './wait-for.ts';
 
 export interface PostgresWithTls {
   readonly port: number;
-  /** Folder of the Unix socket, where anybody is trusted. */
+  /** The folder of the Unix socket, which uses trust authentication. */
   readonly socket: string;
   readonly certificates: Certificates;
   stop(): Promise<void>;
 }
 
-/** A PostgreSQL on a port of the loopback, as operators run them. `access`: lines of its pg_hba.conf. `primary`: a server whose replica it is. */
+/**
+ * Starts a PostgreSQL server with TLS on a loopback port. `access` contains pg_hba.conf lines. With `primary`, it starts as a replica of
+ * that server.
+ */
 export async function startPostgresWithTls(
   access: readonly string[],
   settings: readonly string[] = [],
   primary?: PostgresWithTls,
 ): Promise<PostgresWithTls> {
-  const directory = await makeTempDir('pg-tls');
+  const directory = await createTempDir('pg-tls');
   const [cluster, socket] = [join(directory.path, 'cluster'), join(directory.path, 'socket')];
   await mkdir(socket);
   await copyPostgresTemplate(cluster);
   const certificates = await createCertificates(directory.path);
   await chmod(certificates.server.key, 0o600);
   await writeFile(join(cluster, 'pg_hba.conf'), ['local all,replication all trust', ...access, ''].join('\n'));
-  // Both begin with the same files, so the replica needs only what was written since.
+  // Both servers start from the same template, so the replica needs no base backup.
   if (primary !== undefined) await writeFile(join(cluster, 'standby.signal'), '');
   const binaries = await findPostgresBinaries(process.env);
   const [port] = (await freePorts(1)) as [number];

@@ -12,11 +12,13 @@ import type { DatabaseTarget } from '../../src/config/addresses/database.ts';
 import { copyPostgresTemplate } from './postgres-template.ts';
 
 export interface TestPostgres {
-  /** A database of the server, open. */
+  /** An open connection pool to the server's default database. */
   readonly database: Database;
   readonly connection: EmbeddedPostgres['connection'];
   readonly server: EmbeddedPostgres;
-  /** A fresh and empty database, some 50 ms, or a copy of a closed `template`; `stop` closes it if nobody did before. */
+  /**
+   * Creates an empty database (about 50 ms), or a copy of `template`, which must have no connections. `stop` closes it if it is still open.
+   */
   createDatabase(options?: {
     poolSize?: number;
     template?: string;
@@ -26,14 +28,15 @@ export interface TestPostgres {
 }
 
 /**
- * A real PostgreSQL for a test file: start it in `beforeAll`, stop it in `afterAll`. It is the one of `DATABASE_URL` if that is set, otherwise the
- * embedded one, whose files are copied, and which does not wait for the disk. `own`: always the embedded one, for tests that kill it or make roles.
- * `asInstalled`: made anew, and as durable as it is for users, for who measures.
+ * Provides a real PostgreSQL for a test file. Start it in `beforeAll`, and stop it in `afterAll`.
+ * It uses `DATABASE_URL` if that is set, and otherwise an embedded server that is copied from a template and has fsync turned off.
+ * - `own` always uses an embedded server, for tests that kill it or create roles.
+ * - `asInstalled` runs initdb and keeps production durability, for measurements.
  */
 export async function startTestPostgres({ asInstalled = false, own = false } = {}): Promise<TestPostgres> {
-  const given = process.env['DATABASE_URL'];
+  const url = process.env['DATABASE_URL'];
   const { server, remove } =
-    own || asInstalled || !given ? await startOwn(asInstalled) : { server: serverAt(given), remove: async () => undefined };
+    own || asInstalled || !url ? await startEmbedded(asInstalled) : { server: serverAt(url), remove: async () => undefined };
   const opened: Database[] = [];
   const database = await openDatabase(server.connection, { logger: silentLogger });
   const names: string[] = [];
@@ -45,7 +48,7 @@ export async function startTestPostgres({ asInstalled = false, own = false } = {
     createDatabase: async ({ template = 'template0', ...options } = {}) => {
       const name = `${run}_${names.length + 1}`;
       names.push(name);
-      // Copying by files costs a checkpoint; by the log of writes it is cheap for an empty template.
+      // The file_copy strategy forces a checkpoint, whereas wal_log is cheap for an empty template.
       const [version] = await database.query<{ number: number }>({ text: `select current_setting('server_version_num')::int as number` });
       await database.query({
         text: `create database ${name} template ${template} ${version!.number >= 150_000 ? 'strategy wal_log' : ''}`,
@@ -57,7 +60,7 @@ export async function startTestPostgres({ asInstalled = false, own = false } = {
     },
     stop: async () => {
       await Promise.all(opened.map((each) => each.close().catch(() => undefined)));
-      // Each waits for a checkpoint. Several share one.
+      // Each drop waits for a checkpoint, so drop several concurrently to share one.
       while (server.pid() === undefined && names.length > 0)
         await Promise.all(names.splice(0, 8).map((name) => database.query({ text: `drop database ${name} with (force)` })));
       await database.close();
@@ -67,20 +70,20 @@ export async function startTestPostgres({ asInstalled = false, own = false } = {
   };
 }
 
-async function startOwn(asInstalled: boolean) {
+async function startEmbedded(asInstalled: boolean) {
   const directory = await mkdtemp(join(tmpdir(), 'starling-postgres-'));
   if (!asInstalled) await copyPostgresTemplate(join(directory, 'cluster'));
   const server = await startEmbeddedPostgres({ directory, logger: silentLogger, clock: systemClock, environment: process.env });
   return { server, remove: () => rm(directory, { recursive: true, force: true }) };
 }
 
-/** One that runs already, and that this does not stop. */
+/** Wraps an external server, which `stop` leaves running. */
 function serverAt(url: string): EmbeddedPostgres {
   const { hosts, user, database } = parseDatabaseAddress(url);
   const host = hosts[0]!.host;
   if (!host?.startsWith('/') || user === undefined)
     throw new Error(
-      'the tests take a DATABASE_URL with a superuser and the folder of a socket: postgresql:///postgres?user=postgres&host=/run/postgresql',
+      'the tests need a DATABASE_URL with a superuser and a socket folder: postgresql:///postgres?user=postgres&host=/run/postgresql',
     );
   return {
     connection: { host, user, database: database ?? 'postgres' },

@@ -9,9 +9,9 @@ import type { PushMessage } from '../../src/network/model/push-notifier.ts';
 
 export interface Device {
   readonly subscription: { readonly endpoint: string; readonly p256dh: string; readonly auth: string };
-  /** Decrypted. */
-  readonly got: PushMessage[];
-  /** What the service answers for this device. */
+  /** The decrypted notifications. */
+  readonly received: PushMessage[];
+  /** The HTTP status that the service returns for this device, or `silence` for no response. */
   status: number | 'silence';
   requests: number;
   /** Sent with the status. */
@@ -19,17 +19,20 @@ export interface Device {
   /** The distinct VAPID tokens and TCP connections of its requests. */
   readonly tokens: Set<unknown>;
   readonly connections: Set<unknown>;
-  /** Whom the last sender named as its contact. */
+  /** The VAPID contact of the last sender. */
   subject?: string;
   encoding?: string | undefined;
 }
 
 export type PushService = Awaited<ReturnType<typeof startPushService>>;
 
-/** A push service on loopback, and its devices. It checks the sender (RFC 8292) and decrypts (RFC 8291) without the sender's library. */
+/**
+ * A Web Push service on loopback, with simulated devices. It verifies VAPID (RFC 8292) and decrypts (RFC 8291) independently of the
+ * sender's library.
+ */
 export async function startPushService() {
   const devices: { device: Device; secret: ECDH; serverKey: string }[] = [];
-  const server = createServer((request, answer) => {
+  const server = createServer((request, response) => {
     void buffer(request).then((body) => {
       const { device, secret, serverKey } = devices[Number(request.url!.slice(1))]!;
       const { authorization = '', 'crypto-key': cryptoKey } = request.headers;
@@ -43,17 +46,17 @@ export async function startPushService() {
       if (status === 201) {
         device.encoding = request.headers['content-encoding'];
         const open = device.encoding === 'aesgcm' ? decryptDraft : decrypt;
-        device.got.push(JSON.parse(open(body, secret, device.subscription.auth, request.headers)) as PushMessage);
+        device.received.push(JSON.parse(open(body, secret, device.subscription.auth, request.headers)) as PushMessage);
         device.subject = claims!.sub;
       }
-      answer.writeHead(status, { location: device.subscription.endpoint, ...device.response?.headers }).end(device.response?.body);
+      response.writeHead(status, { location: device.subscription.endpoint, ...device.response?.headers }).end(device.response?.body);
     });
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   return {
     url,
-    /** Takes pushes of whoever has the private half of `serverKey`. */
+    /** Creates a device that accepts notifications signed with the private key that matches `serverKey`. */
     newDevice(serverKey: string): Device {
       const secret = createECDH('prime256v1');
       const subscription = {
@@ -61,7 +64,7 @@ export async function startPushService() {
         p256dh: secret.generateKeys('base64url'),
         auth: randomBytes(16).toString('base64url'),
       };
-      const device = { subscription, got: [], status: 201, requests: 0, tokens: new Set(), connections: new Set() };
+      const device = { subscription, received: [], status: 201, requests: 0, tokens: new Set(), connections: new Set() };
       devices.push({ device, secret, serverKey });
       return device;
     },
@@ -82,7 +85,7 @@ function claimsOf(authorization: string, serverKey: string): { aud: string; sub:
   return isSigned ? JSON.parse(bytes(claims).toString()) : undefined;
 }
 
-/** As draft 4 of RFC 8291 has it, which apps expect. */
+/** Decrypts the legacy encoding from draft 4 of RFC 8291, which Mastodon apps expect. */
 function decryptDraft(body: Buffer, secret: ECDH, auth: string, headers: IncomingHttpHeaders): string {
   const salt = bytes(/salt=([\w-]+)/.exec(String(headers['encryption']))![1]!);
   const sender = bytes(/dh=([\w-]+)/.exec(String(headers['crypto-key']))![1]!);

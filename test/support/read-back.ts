@@ -1,7 +1,7 @@
-import type { Acknowledged, CommandField, StubbornClient } from './stubborn-client.ts';
+import type { Acknowledged, CommandField, RetryingClient } from './retrying-client.ts';
 
-/** What somebody asks after a command was accepted, and the answer that shows it. */
-const readings: Readonly<Partial<Record<CommandField, readonly [query: string, shows: (found: Found, input: Input) => boolean]>>> = {
+/** For each command, a query and a check that its effect is visible. */
+const checks: Readonly<Partial<Record<CommandField, readonly [query: string, shows: (found: Found, input: Input) => boolean]>>> = {
   createPost: [
     'query ($postId: ID!, $atLeast: Position) { post(id: $postId, atLeast: $atLeast) { text } }',
     ({ post }, { text }) => post?.text === text,
@@ -26,16 +26,16 @@ interface Input {
   readonly text?: string;
 }
 
-/** Reads what the client has just done. @throws when that does not show. */
+/** Checks read-your-writes for an acknowledged command. @throws if its effect is not visible. */
 export async function readBack(
-  client: StubbornClient,
+  client: RetryingClient,
   field: CommandField,
   input: Input,
   { position, postId }: Acknowledged,
 ): Promise<void> {
-  const reading = readings[field];
-  if (reading === undefined) return;
-  const [query, shows] = reading;
+  const check = checks[field];
+  if (check === undefined) return;
+  const [query, shows] = check;
   const found = await client.read<Found>(query, { ...input, postId, atLeast: position });
-  if (!shows(found, input)) throw new Error(`${client.handle} does not see the own ${field}: ${JSON.stringify({ input, found })}`);
+  if (!shows(found, input)) throw new Error(`${client.handle} does not see their own ${field}: ${JSON.stringify({ input, found })}`);
 }

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { extract } from 'tar';
 
-/** This version opens the data of all of them. Nodes of all but the first can run beside it in one cluster. */
+/** The current version can open the data of all these releases, and can share a cluster with all but the first. */
 const releases = {
   first: 'd4bf0a244d0282204acf4140b919d1f0969dcd84',
   second: 'a881fd6e398aa44d430bfee2cdf34fb09a16d002',
@@ -18,8 +18,8 @@ const cache = join(root, '.cache/released');
 const run = promisify(execFile);
 
 /**
- * Path of the released version's `bin/starling.js`. It is built from the history of this repository, once: some 10 s.
- * `missing` says why there is none, for a test that skips.
+ * Returns the path of a release's `bin/starling.js`. The first call builds it from the Git history, which takes about 10 s.
+ * If that is impossible, `missing` gives a reason for skipping the test.
  */
 export async function releasedProgram(release: keyof typeof releases): Promise<{ program: string } | { missing: string }> {
   const releasedCommit = releases[release];
@@ -29,7 +29,7 @@ export async function releasedProgram(release: keyof typeof releases): Promise<{
   try {
     await run('git', ['cat-file', '-e', `${releasedCommit}^{tree}`], { cwd: root });
   } catch {
-    return { missing: `git has no commit ${releasedCommit.slice(0, 7)} here: the clone is shallow, or no clone` };
+    return { missing: `commit ${releasedCommit.slice(0, 7)} is not available: this is a shallow clone, or not a Git repository` };
   }
   await mkdir(cache, { recursive: true });
   const folder = await mkdtemp(join(cache, 'building-'));
@@ -60,7 +60,7 @@ async function build(releasedCommit: string, folder: string): Promise<void> {
   await run(process.execPath, ['scripts/build.mjs'], { cwd: folder });
 }
 
-/** Whether all packages that the version in `folder` wants are installed here, in the versions that it wants. */
+/** Returns whether the installed packages satisfy the lock file in `folder`. */
 async function hasSamePackages(folder: string): Promise<boolean> {
   const [wanted, installed] = await Promise.all([
     readPackages(join(folder, 'package-lock.json')),
@@ -78,7 +78,7 @@ async function readPackages(lockFile: string): Promise<Packages> {
   return (JSON.parse(await readFile(lockFile, 'utf8')) as { packages: Packages }).packages;
 }
 
-/** Hard links take a second and no room. The packages stay as they are when the project gets newer ones. */
+/** Hard links are fast and use no space, and are unaffected when the project later upgrades its packages. */
 async function linkPackages(folder: string): Promise<void> {
   const names = (await readdir(join(root, 'node_modules'))).filter((name) => !name.startsWith('.') || name === '.bin');
   await mkdir(join(folder, 'node_modules'));

@@ -6,7 +6,7 @@ import { delimiter, join } from 'node:path';
 import { AwsClient } from 'aws4fetch';
 import { freePorts } from '../../src/operations/cluster/free-ports.ts';
 import { endWithRunner } from './end-with-runner.ts';
-import { makeTempDir } from './temp-dir.ts';
+import { createTempDir } from './temp-dir.ts';
 import { eventually } from './wait-for.ts';
 
 const program = (process.env['PATH'] ?? '')
@@ -19,9 +19,9 @@ export const s3Missing = program ? undefined : 'no "weed" on PATH: conda-forge h
 
 export type S3Server = Awaited<ReturnType<typeof startS3Server>>;
 
-/** SeaweedFS, in one process. */
+/** Starts a single-process SeaweedFS server. */
 export async function startS3Server() {
-  const folder = await makeTempDir('s3');
+  const folder = await createTempDir('s3');
   const [accessKey, secretKey] = ['starling', 'a/secret+key'];
   const identities = [{ name: 'test', credentials: [{ accessKey, secretKey }], actions: ['Admin', 'Read', 'Write', 'List'] }];
   await writeFile(join(folder.path, 's3.json'), JSON.stringify({ identities }));
@@ -50,16 +50,16 @@ export async function startS3Server() {
   }
 
   return {
-    /** Its address, as `STARLING_MEDIA` takes it. */
+    /** Creates a bucket, and returns its URL for `STARLING_MEDIA`. */
     async createBucket(): Promise<string> {
       const bucket = `${host}/pictures-${++buckets}`;
-      const make = async () => {
-        // Its start can fail, as when another test has one of its ports for a moment.
+      const tryCreate = async () => {
+        // Startup can fail, for example if another test briefly holds one of the ports.
         if (running.child.exitCode !== null) running = launch();
         return (await client.fetch(`http://${bucket}`, { method: 'PUT' })).ok;
       };
-      await eventually(make, 'S3 makes a bucket', 60_000, 100);
-      // The first write into a new bucket may take about as long as our store waits for one.
+      await eventually(tryCreate, 'the S3 bucket is created', 60_000, 100);
+      // Warm up the bucket, because its first write can take about as long as the media store's timeout.
       await client.fetch(`http://${bucket}/first`, { method: 'PUT', body: 'first' });
       await client.fetch(`http://${bucket}/first`, { method: 'DELETE' });
       return `http://${accessKey}:${encodeURIComponent(secretKey)}@${bucket}`;

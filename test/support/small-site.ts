@@ -6,8 +6,8 @@ import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
 import { gql, register } from './graphql-client.ts';
 import { appAt } from './mastodon-app.ts';
 import { newApp } from './oauth-app.ts';
-import { online } from './people-online.ts';
-import { download, formOf, postPictures, sample, upload } from './pictures.ts';
+import { userClient } from './user-client.ts';
+import { download, formOf, postImages, sample, upload } from './images.ts';
 import type { TestPostgres } from './postgres.ts';
 import { runScripted, runStarling } from './starling-process.ts';
 import { eventually } from './wait-for.ts';
@@ -18,16 +18,19 @@ export type SmallSite = Awaited<ReturnType<typeof fillSmallSite>>;
 export async function fillSmallSite(url: string, dataDirectory: string) {
   const password = 'correct horse battery';
   const [ada, ben] = [await register(url, 'ada'), await register(url, 'ben')];
-  const described = async (token: string, description: string, purpose = 'post') =>
+  const uploadWithAltText = async (token: string, description: string, purpose = 'post') =>
     (await upload(url, token, formOf(sample('location.jpg'), { description, purpose }))).id;
-  const pictureId = await described(ada.token, 'kept');
-  await postPictures(url, ada.token, [{ id: pictureId }]);
-  const { post } = await postPictures(url, ada.token, [{ id: await described(ada.token, 'erased post') }]);
-  await online(url, 'ada', ada.token).act('deletePost', `id: "${post.id}"`);
-  const leaving = online(url, 'ben', ben.token);
-  await leaving.act('updateProfile', `avatar: "${await described(ben.token, 'erased avatar', 'avatar')}"`);
-  await leaving.act('sendMessage', `to: ["ada"], text: "erased", media: [{ id: "${await described(ben.token, 'erased message')}" }]`);
-  await described(ben.token, 'erased upload');
+  const pictureId = await uploadWithAltText(ada.token, 'kept');
+  await postImages(url, ada.token, [{ id: pictureId }]);
+  const { post } = await postImages(url, ada.token, [{ id: await uploadWithAltText(ada.token, 'erased post') }]);
+  await userClient(url, 'ada', ada.token).act('deletePost', `id: "${post.id}"`);
+  const leaving = userClient(url, 'ben', ben.token);
+  await leaving.act('updateProfile', `avatar: "${await uploadWithAltText(ben.token, 'erased avatar', 'avatar')}"`);
+  await leaving.act(
+    'sendMessage',
+    `to: ["ada"], text: "erased", media: [{ id: "${await uploadWithAltText(ben.token, 'erased message')}" }]`,
+  );
+  await uploadWithAltText(ben.token, 'erased upload');
   await leaving.act('deleteAccount', `password: "${password}"`);
   const appToken = await (await newApp(url)).logIn(ada.token);
 
@@ -41,20 +44,20 @@ export async function fillSmallSite(url: string, dataDirectory: string) {
   const { code } = JSON.parse((await runScripted(['invitation', 'create', '--json', '--data', dataDirectory])).results) as { code: string };
   await gql(url, `mutation { register(input: { handle: "cyd", password: "${password}", reason: "hello" }) { token } }`);
 
-  /** What people would notice if it were lost. */
-  async function look(at: string) {
+  /** Reads the state that users would notice if it were lost. */
+  async function inspect(at: string) {
     await eventually(async () => (await fetch(`${at}/readyz`)).ok, 'the read models are built', 60_000);
     const { position } = (await gql(at, 'mutation { changePrivacy(input: { notSuggested: true }) { position } }', {}, ada.token))
       .changePrivacy;
     await gql(at, `{ privacy(atLeast: "${position}") { notSuggested } }`, {}, ada.token);
     return {
       ...(await gql<object>(at, `{ email { address } about { joining } invitationValid(code: "${code}") }`, {}, ada.token)),
-      applicant: await online(at, 'cyd').act('login', `handle: "cyd", password: "${password}"`),
+      applicant: await userClient(at, 'cyd').act('login', `handle: "cyd", password: "${password}"`),
       app: (await appAt(at, appToken).get('apps/verify_credentials')).name,
       picture: (await download(`${at}/media/${pictureId}/original`)).status,
     };
   }
-  return { look, pictureId, invitation: code };
+  return { inspect, pictureId, invitation: code };
 }
 
 export const wholeSmallSite = {

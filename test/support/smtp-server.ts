@@ -7,74 +7,74 @@ import { gql } from './graphql-client.ts';
 import { eventually } from './wait-for.ts';
 
 export interface ReceivedMail {
-  /** Of the envelope. */
+  /** The envelope recipients. */
   readonly to: readonly string[];
   readonly subject: string;
   readonly text: string;
   readonly links: readonly string[];
-  /** What stands behind the # of the first link. */
+  /** The URL fragment of the first link. */
   readonly token: string;
   readonly secure: boolean;
   readonly parsed: ParsedMail;
 }
 
-/** An answer to the recipient, such as "550 no such user"; or a promise for which the server is silent after it has taken the text. */
-type Trouble = string | Promise<unknown>;
+/** Either an error reply to RCPT TO, such as "550 no such user", or a promise that delays the reply to DATA. */
+type Fault = string | Promise<unknown>;
 
 export type SmtpServer = Awaited<ReturnType<typeof startSmtpServer>>;
 
 /** A real SMTP server on the loopback. */
 export async function startSmtpServer(options: SMTPServerOptions = { disabledCommands: ['STARTTLS'], authOptional: true }) {
   const unread: ReceivedMail[] = [];
-  const troubles = new Map<string, Trouble[]>();
+  const faults = new Map<string, Fault[]>();
   const server = new SMTPServer({
     disableReverseLookup: true,
     closeTimeout: 1,
-    onRcptTo({ address }, _, answer) {
-      const trouble = troubles.get(address)?.[0];
-      if (typeof trouble !== 'string') return answer();
-      void troubles.get(address)!.shift();
-      answer(Object.assign(new Error(`${trouble.slice(4)} <${address}>`), { responseCode: Number(trouble.slice(0, 3)) }));
+    onRcptTo({ address }, _, callback) {
+      const fault = faults.get(address)?.[0];
+      if (typeof fault !== 'string') return callback();
+      void faults.get(address)!.shift();
+      callback(Object.assign(new Error(`${fault.slice(4)} <${address}>`), { responseCode: Number(fault.slice(0, 3)) }));
     },
-    onData(stream, { envelope, secure }, answer) {
+    onData(stream, { envelope, secure }, callback) {
       const to = envelope.rcptTo.map(({ address }) => address);
       void simpleParser(stream).then(async (parsed) => {
         const { subject = '', text = '' } = parsed;
         const links = text.match(/^https?:\/\/\S+$/gm) ?? [];
         unread.push({ to, subject, text, links, token: links[0]?.split('#')[1] ?? '', secure, parsed });
-        await troubles.get(to[0]!)?.shift();
-        return answer();
-      }, answer);
+        await faults.get(to[0]!)?.shift();
+        return callback();
+      }, callback);
     },
     ...options,
   });
-  // Clients hang up on a server that is silent.
+  // Ignore errors from clients that disconnect after a timeout.
   server.on('error', () => undefined);
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.server.address() as AddressInfo;
   const unreadOf = (address: string) => unread.filter(({ to }) => to.includes(address));
 
-  /** Waits for the oldest mail to this address that was not returned yet. */
+  /** Waits for the next unread email to this address. */
   async function next(address: string): Promise<ReceivedMail> {
-    const mail = await eventually(() => unreadOf(address)[0], `a mail to ${address}`, 20_000);
+    const mail = await eventually(() => unreadOf(address)[0], `an email to ${address}`, 20_000);
     unread.splice(unread.indexOf(mail), 1);
     return mail;
   }
 
   return {
     port,
-    /** For `startWholeSystem`. The public address only stands in links: nothing answers there. */
+    /** Settings for `startWholeSystem`. The public URL is used only in links, and is never requested. */
     settings: { mail: `smtp://127.0.0.1:${port}?from=hello@starling.example`, publicUrl: 'https://starling.example' },
     next,
     unreadOf,
-    /** One for each of the next attempts to reach this address. */
-    makeTrouble: (address: string, ...each: Trouble[]) => void troubles.set(address, each),
+    /** Injects one fault for each of the next delivery attempts to this address. */
+    injectFaults: (address: string, ...each: Fault[]) => void faults.set(address, each),
 
-    /** Adds and confirms an address for who has just logged in. */
-    async giveAddress(url: string, token: string, address: string, language = 'en'): Promise<void> {
+    /** Adds and confirms an email address for a user who has just logged in. */
+    async addConfirmedAddress(url: string, token: string, address: string, language = 'en'): Promise<void> {
       const change = 'mutation ($input: ChangeEmailInput!) { changeEmail(input: $input) { userErrors { code } } }';
-      const [refusal] = (await gql(url, change, { input: { address, language } }, token)).changeEmail.userErrors;
-      if (refusal) throw new Error(`${address}: ${refusal.code}`);
+      const [userError] = (await gql(url, change, { input: { address, language } }, token)).changeEmail.userErrors;
+      if (userError) throw new Error(`${address}: ${userError.code}`);
       const confirm = 'mutation ($input: AccountLinkInput!) { confirmEmail(input: $input) { userErrors { code } } }';
       await gql(url, confirm, { input: { token: (await next(address)).token } });
     },

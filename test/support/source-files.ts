@@ -38,7 +38,7 @@ export function lineAt(text: string, index: number): number {
   return text.slice(0, index).split('\n').length;
 }
 
-/** Keeps the lines where they are. `//` inside of a string stays, for it follows a colon there. */
+/** Blanks out comments while preserving line numbers. The `//` in a URL is kept, because it follows a colon. */
 export function withoutComments(text: string): string {
   return text.replace(/\/\*[\s\S]*?\*\//g, (comment) => comment.replace(/[^\n]/g, ' ')).replace(/(^|\s)\/\/.*$/gm, '$1');
 }

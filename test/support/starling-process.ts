@@ -11,7 +11,7 @@ import { shortLived } from './short-lived.ts';
 
 const thisVersion = fileURLToPath(new URL('../../bin/starling.js', import.meta.url));
 
-/** Tests do the same on every machine, unless whoever runs them asks for more cores. */
+/** A fixed default, so that the tests behave the same on every machine. */
 const cores = process.env['STARLING_CORES'] ?? '2';
 
 export interface StarlingOptions {
@@ -22,7 +22,7 @@ export interface StarlingOptions {
   readonly readyTimeoutMs?: number;
   /** Another version's `bin/starling.js`. */
   readonly program?: string | undefined;
-  /** Id of the user and group that it runs as, where root starts it. */
+  /** The uid and gid to run as, if the tests run as root. */
   readonly user?: number;
 }
 
@@ -34,26 +34,26 @@ export interface StarlingProcess {
   readonly pid: number;
   /** Milliseconds from the start to the line that says it is ready. */
   readonly readyAfterMs: number;
-  /** Everything it has written, standard output and error in the order in which they came. */
+  /** Returns its standard output and standard error, interleaved. */
   output(): string;
-  /** Asks it to stop as Ctrl-C and SIGTERM do; the exit code, or the signal that ended it. */
+  /** Shuts it down gracefully, and returns the exit code or the terminating signal. */
   stop(signal?: 'SIGTERM' | 'SIGINT'): Promise<number | NodeJS.Signals>;
-  /** kill -9: what it started may go on, see `endOrphans`. */
+  /** Sends SIGKILL. Its child processes may survive: see `endOrphans`. */
   kill(): Promise<void>;
-  /** Resolves when it has ended, however. */
+  /** Resolves when the process exits for any reason. */
   readonly ended: Promise<number | NodeJS.Signals>;
 }
 
 /** Starts the built program (`npm run build`) on a free port and waits until it says that it is ready. */
 export async function startStarling(options: StarlingOptions): Promise<StarlingProcess> {
-  const began = performance.now();
+  const startedAt = performance.now();
   const args = ['start', '--data', options.dataDirectory, '--port', '0', ...(options.args ?? [])];
   const { child, output, ended } = launchStarling(args, options.env, options.program, options.user);
-  let over: number | NodeJS.Signals | undefined;
-  void ended.then((outcome) => (over = outcome));
+  let exitStatus: number | NodeJS.Signals | undefined;
+  void ended.then((outcome) => (exitStatus = outcome));
   const address = await Promise.race([
     eventually(
-      () => over === undefined && /is ready[\s\S]*GraphQL +(http:\/\/\S+)\/graphql/.exec(output()),
+      () => exitStatus === undefined && /is ready[\s\S]*GraphQL +(http:\/\/\S+)\/graphql/.exec(output()),
       'Starling is ready',
       options.readyTimeoutMs ?? 60_000,
     ),
@@ -69,7 +69,7 @@ export async function startStarling(options: StarlingOptions): Promise<StarlingP
     graphqlUrl: `${url}/graphql`,
     webSocketUrl: `${url.replace('http', 'ws')}/graphql`,
     pid: child.pid!,
-    readyAfterMs: performance.now() - began,
+    readyAfterMs: performance.now() - startedAt,
     output,
     ended,
     stop(signal = 'SIGTERM') {
@@ -88,7 +88,7 @@ export interface Finished {
   readonly output: string;
 }
 
-/** Runs one command of the CLI to its end. */
+/** Runs a CLI command to completion. */
 export async function runStarling(
   args: readonly string[],
   options: { env?: Readonly<Record<string, string>>; timeoutMs?: number; program?: string | undefined } = {},
@@ -100,7 +100,7 @@ export async function runStarling(
   return { exitCode, output: output() };
 }
 
-/** Runs one command as a script does: with `input` on its standard input, and with the results apart from what else it says. */
+/** Runs a CLI command with `input` on its standard input. Returns standard output as `results`, and standard error as `messages`. */
 export async function runScripted(
   args: readonly string[],
   input = '',
@@ -113,7 +113,7 @@ export async function runScripted(
   return { exitCode, results: await results, messages: await messages };
 }
 
-/** Starts a command and leaves the rest to the caller. */
+/** Spawns a CLI command without waiting for it. */
 export function launchStarling(args: readonly string[], env: Readonly<Record<string, string>> = {}, program = thisVersion, user?: number) {
   const child: ChildProcess = spawn(process.execPath, [...shortLived, program, ...args], {
     env: { ...neutralEnvironment(), ...(args[0] === 'start' && program === thisVersion && { STARLING_CORES: cores }), ...env },
@@ -132,14 +132,16 @@ export function launchStarling(args: readonly string[], env: Readonly<Record<str
   return { child, output: () => written, ended };
 }
 
-/** The settings of whoever runs the tests must not reach what they start. */
+/** Returns the environment without the developer's own settings, which must not affect child processes. */
 export function neutralEnvironment(): NodeJS.ProcessEnv {
   const ours = /^(STARLING_|DATABASE_URL$|NATS_|EVENTSTOREDB_URL$|PG[A-Z]+$|FORCE_COLOR$|NODE_EXTRA_CA_CERTS$)/;
   const kept = Object.entries(process.env).filter(([name]) => !ours.test(name) || /^STARLING_(NATS_SERVER|POSTGRES_BIN)$/.test(name));
   return { ...Object.fromEntries(kept), NO_COLOR: '1' };
 }
 
-/** Ends a PostgreSQL that a killed Starling left behind in its data directory; by the pid in its own file, checked. */
+/**
+ * Stops any PostgreSQL that a killed Starling left running in a data directory, after checking that the recorded pid is still PostgreSQL.
+ */
 export async function endOrphans(dataDirectory: string): Promise<void> {
   const files = await readdir(dataDirectory, { recursive: true }).catch(() => []);
   for (const file of files.filter((name) => name.endsWith('postmaster.pid'))) {

@@ -2,11 +2,11 @@ import { importsOf } from './source-files.ts';
 import type { SourceFile } from './source-files.ts';
 import { withoutComments } from './source-files.ts';
 
-/** A rule finds lines (from 1) and says what to do instead. */
+/** A rule reports offending lines (numbered from 1), and says what to do instead. */
 export interface Rule {
   readonly name: string;
   readonly instead: string;
-  /** A sample that the rule must catch, so that a rule which sees nothing cannot pass. */
+  /** A sample that the rule must flag, which proves that the rule works. */
   readonly bad: SourceFile;
   find(file: SourceFile): { line: number; what: string }[];
 }
@@ -44,7 +44,7 @@ const siteImports: Rule = {
 };
 
 /** Where each package may be imported, so that replacing it changes one adapter. */
-const homes: Readonly<Record<string, readonly string[]>> = {
+const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   lmdb: ['src/events/lmdb'],
   '@eventstore/db-client': ['src/events/eventstoredb'],
   uuid: ['src/events/ids.ts'],
@@ -82,14 +82,14 @@ const homes: Readonly<Record<string, readonly string[]>> = {
 };
 
 const vendors: Rule = {
-  name: 'a package is imported by its adapter alone',
-  instead: 'use the port that the adapter stands behind; a new package gets its home in the table of this rule',
+  name: 'each package is imported only by its adapter',
+  instead: "use the adapter's interface, or add a new package to `allowedImporters` in test/support/style-rules.ts",
   bad: { path: 'src/gateway/x.ts', text: "import { Client } from 'pg';" },
   find: (file) =>
     file.path.startsWith('src/')
       ? importsOf(file)
           .filter(({ specifier }) => !specifier.startsWith('.') && !specifier.startsWith('node:'))
-          .filter(({ specifier }) => !isIn(file.path, homes[packageOf(specifier)] ?? []))
+          .filter(({ specifier }) => !isIn(file.path, allowedImporters[packageOf(specifier)] ?? []))
           .map(({ specifier, line }) => ({ line, what: `imports ${specifier}` }))
       : [],
 };
@@ -106,29 +106,29 @@ interface Ban {
   readonly pattern: RegExp;
   readonly instead: string;
   readonly bad: string;
-  /** Where it is at home. */
+  /** Paths that are exempt. */
   readonly except?: readonly string[];
-  /** Comments count as well. */
+  /** Also searches comments. */
   readonly comments?: boolean;
 }
 
 const bans: readonly Ban[] = [
   {
-    name: 'the time comes from a clock',
+    name: 'the current time comes from a Clock',
     pattern: /\bDate\.now\(|\bnew Date\(\)|\bperformance\.now\(/,
     instead: 'take a Clock as an argument: clock.now() or clock.monotonicMs()',
     bad: 'const at = Date.now();',
     except: ['src/platform/clock.ts'],
   },
   {
-    name: 'waiting is done on a clock',
+    name: 'timers use a Clock',
     pattern: /(?<![.\w])(?:setTimeout|setInterval)\(|import \{.*\bset(?:Timeout|Interval)\b.*'node:timers/,
     instead: 'take a Clock as an argument: clock.sleep(ms, signal)',
     bad: 'setTimeout(retry, 100);',
     except: ['src/platform/clock.ts'],
   },
   {
-    name: 'chance comes from a Random',
+    name: 'randomness comes from a Random',
     pattern: /\bMath\.random\(|\brandomBytes\(|\brandomUUID\(|\brandomInt\(/,
     instead: 'take a Random as an argument, so that a seed reproduces a run',
     bad: 'const id = randomUUID();',
@@ -142,50 +142,50 @@ const bans: readonly Ban[] = [
     except: ['src/config'],
   },
   {
-    name: 'only the process writes to the terminal',
+    name: 'only the CLI writes to the terminal',
     pattern: /(?<![.\w])console\.\w+\(|\bprocess\.(?:stdout|stderr)\b/,
-    instead: 'take a Logger as an argument; people are spoken to in cli/ alone',
+    instead: 'take a Logger as an argument; only src/cli prints output for users',
     bad: "console.log('here');",
     except: ['src/cli', 'src/main.ts', 'src/config/config.ts'],
   },
   {
-    name: 'only the process ends the process',
+    name: 'only the CLI exits the process',
     pattern: /\bprocess\.(?:exit|abort)\(|\bprocess\.exitCode\b/,
     instead: 'throw a typed error; main.ts turns it into an exit code',
     bad: 'process.exit(1);',
     except: ['src/cli', 'src/main.ts'],
   },
   {
-    name: 'addresses are read by one function',
+    name: 'URLs are parsed by one function',
     pattern: /\bURL\.(?:canParse|parse)\(/,
-    instead: 'take parseUrl: Node 20 answers wrongly after some thousand calls',
+    instead: 'use parseUrl: Node 20 returns wrong results after a few thousand calls',
     bad: 'URL.canParse(text);',
     except: ['src/text/parse-url.ts'],
   },
   {
-    name: 'imports carry their extension',
+    name: 'relative imports have the .ts extension',
     pattern: /(?:\bfrom|^import|\bimport\()\s*'\.[^']*(?<!\.ts)'/,
     instead: 'write ./name.ts: the same path in source, tests and the built program',
     bad: "import { x } from './x.js';",
   },
   {
-    name: 'types are not switched off',
+    name: 'type checking is never suppressed',
     pattern: /@ts-(?:ignore|nocheck|expect-error)\b/,
-    instead: 'parse at the edge, trust inside',
+    instead: 'validate data where it enters the system, and give it a precise type',
     bad: '// @ts-nocheck',
     comments: true,
   },
   {
     name: 'no banner lines',
     pattern: /^\s*(?:\/\/|\/?\*)\s*[-=*#~_]{8,}|^\s*\/\/\s*[-=*#~]{2,}.*[-=*#~]{2,}\s*$/,
-    instead: 'a sentence that says why, or another file',
+    instead: 'write an explanatory sentence, or split the file',
     bad: '// ======== helpers ========',
     comments: true,
   },
   {
-    name: 'nothing is left for later in a comment',
+    name: 'comments contain no to-do markers',
     pattern: /\b(?:TODO|FIXME|XXX|HACK)\b/,
-    instead: 'do it, or say why it is so',
+    instead: 'make the change, or explain why the code is as it is',
     bad: '// TODO: check this',
     comments: true,
   },
@@ -207,13 +207,13 @@ function banRule(ban: Ban): Rule {
 
 const names: Rule = {
   name: 'folders and files are named for what they do',
-  instead: 'name the question that it answers; import from the file itself, not through a barrel',
+  instead: 'name it after its responsibility, and import files directly rather than through a barrel',
   bad: { path: 'src/events/utils/index.ts', text: '' },
   find: ({ path }) =>
     /(?:^|\/)(?:utils?|common|helpers?|managers?|misc|shared|lib)(?:\/|\.ts$)|\/index\.ts$/.test(path) ? [{ line: 1, what: path }] : [],
 };
 
-/** Files past this are usually two. */
+/** A longer file usually has more than one responsibility. */
 export const linesMax = 500;
 
 const length: Rule = {
@@ -228,7 +228,7 @@ const length: Rule = {
 };
 
 const sleeping: Rule = {
-  name: 'a test awaits a condition, it never sleeps',
+  name: 'tests wait for conditions instead of sleeping',
   instead: "eventually(() => condition, 'its name'), or a manual clock",
   bad: { path: 'test/unit/x.test.ts', text: 'await new Promise((resolve) => setTimeout(resolve, 500));' },
   find: (file) =>

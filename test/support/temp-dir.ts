@@ -8,15 +8,15 @@ export interface TempDir {
   remove(): Promise<void>;
 }
 
-/** A fresh directory; short, since the path of a socket holds 107 bytes. Whoever makes it removes it. */
-export async function makeTempDir(name = 'test'): Promise<TempDir> {
+/** Creates a temporary directory that the caller must remove. Its name is short because socket paths are limited to 107 bytes. */
+export async function createTempDir(name = 'test'): Promise<TempDir> {
   const path = await mkdtemp(join(tmpdir(), `st-${name}-`));
   return { path, remove: () => rm(path, { recursive: true, force: true, maxRetries: 3 }) };
 }
 
-/** A fresh directory that goes when the running test ends. */
+/** Creates a temporary directory that is removed when the current test ends. */
 export async function tempDir(name?: string): Promise<string> {
-  const made = await makeTempDir(name);
-  onTestFinished(() => made.remove());
-  return made.path;
+  const directory = await createTempDir(name);
+  onTestFinished(() => directory.remove());
+  return directory.path;
 }

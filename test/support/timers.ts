@@ -1,6 +1,6 @@
 import type { Clock } from '../../src/platform/clock.ts';
 
-/** `after` of a test clock, made from its `sleep`. */
+/** Implements a test clock's `after` in terms of its `sleep`. */
 export function timersOf(sleep: Clock['sleep']): Clock['after'] {
   return (ms, work) => {
     const cancelled = new AbortController();

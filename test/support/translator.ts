@@ -1,4 +1,4 @@
-/** A script like the translators of browsers: it puts elements in the place of texts, also of those that come later. */
+/** Imitates a browser's page translation, which replaces existing and future text nodes with elements. */
 export const translator = `(() => {
   const translate = (root) => {
     const texts = [];

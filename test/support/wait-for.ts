@@ -1,8 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
 /**
- * Waits until `condition` gives something truthy and returns it; a condition that throws counts as not yet.
- * @throws naming the condition and what it threw last, after `timeoutMs`.
+ * Polls until `condition` returns a truthy value, and returns it. An exception counts as not yet true.
+ * @throws after `timeoutMs`, with the condition's name and its last result.
  */
 export async function eventually<T>(
   condition: () => T | Promise<T>,

@@ -11,12 +11,12 @@ export interface WholeLog {
   readonly id: EventLog['id'];
   readonly namespace: string;
   readonly commits: readonly RecordedCommit[];
-  /** By the id of the command that caused it. @throws when one command made two commits. */
+  /** Indexes the commits by command id. @throws if a command has two commits. */
   byCommand(): Map<string, RecordedCommit>;
   events<Type extends EventType>(type: Type): (Extract<DomainEvent, { type: Type }> & { readonly stream: StreamName })[];
 }
 
-/** Reads all that stands in the log of a data directory, whether a node runs on it or not. @throws when a number or a link of a stream is missing. */
+/** Reads a data directory's whole log, even while a node is running. @throws if the log or a stream has a gap. */
 export async function readWholeLog(dataDirectory: string): Promise<WholeLog> {
   const log = await openLmdbLog({
     eventTypes,
@@ -41,24 +41,24 @@ export async function readWholeLog(dataDirectory: string): Promise<WholeLog> {
   }
 }
 
-/** Every commit up to where the log ends now. */
+/** Reads every commit up to the current end of the log. */
 export async function readAll(log: EventLog): Promise<RecordedCommit[]> {
   const last = (await log.tail())?.position.commit ?? 0;
   const commits: RecordedCommit[] = [];
-  const enough = new AbortController();
+  const done = new AbortController();
   if (last === 0) return commits;
-  for await (const batch of log.subscribe('start', enough.signal)) {
+  for await (const batch of log.subscribe('start', done.signal)) {
     commits.push(...batch);
-    if (commits.length >= last) enough.abort();
+    if (commits.length >= last) done.abort();
   }
   return commits;
 }
 
-/** What the log promises, checked here once more without its own code. */
+/** Checks the log's invariants independently of its own code. */
 function assertUnbroken(commits: readonly RecordedCommit[]): void {
   const streams = new Map<StreamName, { readonly version: number; readonly commit: number; readonly time: number }>();
   for (const [index, { commit, stream, firstVersion, predecessor, time, events }] of commits.entries()) {
-    if (commit !== index + 1) throw new Error(`commit ${index + 1} is missing: ${commit} stands in its place`);
+    if (commit !== index + 1) throw new Error(`commit ${index + 1} is missing: found commit ${commit} instead`);
     const before = streams.get(stream);
     if (firstVersion !== (before?.version ?? -1) + 1 || predecessor !== (before?.commit ?? null)) {
       throw new Error(`${stream} is broken at commit ${commit}: version ${firstVersion} after commit ${predecessor}`);
@@ -74,7 +74,7 @@ function byCommand(commits: readonly RecordedCommit[]): Map<string, RecordedComm
     const id = commit.metadata?.commandId;
     if (id === undefined) continue;
     const other = found.get(id);
-    if (other) throw new Error(`the command ${id} stands in the log twice: commits ${other.commit} and ${commit.commit}`);
+    if (other) throw new Error(`the command ${id} appears in the log twice: commits ${other.commit} and ${commit.commit}`);
     found.set(id, commit);
   }
   return found;

@@ -10,29 +10,31 @@ import { startGateway } from '../../src/node/start-gateway.ts';
 import { readProjectionStatuses } from '../../src/projections/runner/statuses.ts';
 import { createFreshData } from './fresh-data.ts';
 import { createLivedInData } from './lived-in/lived-in-data.ts';
-import { makeTempDir } from './temp-dir.ts';
+import { createTempDir } from './temp-dir.ts';
 import { projections } from '../../src/network/tables.ts';
 import { loadNetworkApiModule } from '../../src/node/network-api.ts';
 
 export interface WholeSystem {
   readonly node: Node;
-  /** Of two gateways over the same actors and the same read models. */
+  /** The URLs of two gateways that share the same actors and read models. */
   readonly urls: readonly [string, string];
-  /** Runs a job of the command line, such as `replay`. */
+  /** Runs a CLI job, such as `replay`. */
   readonly runJob: Awaited<ReturnType<typeof runNode>>['runJob'];
   setRegistration(way: RegistrationMode): Promise<unknown>;
-  /** Waits until the read models show all that is in the log. */
+  /** Waits until the read models have caught up with the log. */
   caughtUp(): Promise<void>;
   stop(): Promise<void>;
 }
 
-/** Everything that `starling start` runs, in this process, wired as there; and a second gateway beside it. `livedIn`: with the people of `lived-in/people.ts`. */
+/**
+ * Runs everything that `starling start` does in this process, plus a second gateway. `livedIn` preloads the users of `lived-in/people.ts`.
+ */
 export async function startWholeSystem({
   livedIn = false,
   logger = silentLogger,
   ...settings
 }: NonNullable<Parameters<typeof readConfig>[0]> & { readonly livedIn?: boolean; readonly logger?: Logger } = {}): Promise<WholeSystem> {
-  const folder = await makeTempDir('whole');
+  const folder = await createTempDir('whole');
   const data = settings.data ?? (await (livedIn ? createLivedInData : createFreshData)(join(folder.path, 'data')));
   const config = readConfig({ ...settings, data, port: '0' }, {}, false);
   const { node, runJob, stop } = await runNode(config, config.roles, logger);
@@ -62,7 +64,7 @@ export async function startWholeSystem({
     async caughtUp() {
       const tail = await node.log.tail();
       if (tail && !(await readSide.caughtUp.waitFor(['network', 'statistics'], tail.position, 30_000)))
-        throw new Error('the read models do not reach the end of the log');
+        throw new Error('the read models did not catch up with the log');
     },
     async stop() {
       await stack.stop();

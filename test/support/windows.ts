@@ -7,8 +7,8 @@ import { findBrowser } from './browser.ts';
 const timeoutMs = 40_000;
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
-/** Fewer processes and threads, and no optimising of code that lives for seconds. */
-const thrifty = [
+/** Chromium flags that reduce processes and threads, and skip optimizing short-lived code. */
+const lowOverheadFlags = [
   '--disable-gpu',
   '--disable-software-rasterizer',
   '--in-process-gpu',
@@ -18,39 +18,42 @@ const thrifty = [
   '--js-flags=--single-threaded-gc --min-semi-space-size=16 --no-turbofan',
 ];
 
-/** A person at a browser of their own. */
+/** One user's isolated browser window. */
 export interface Window extends Page {
-  /** Errors of the page, and what its content security policy refused. */
+  /** Page errors, unexpected dialogs and content security policy violations. */
   readonly complaints: readonly string[];
-  /** Origins that it asked for something. */
+  /** The origins that the page has sent requests to. */
   readonly origins: ReadonlySet<string>;
-  /** From the next page on. `site`: the address of its root. */
+  /** Logs in from the next page load onward. `site` is the website's root URL. */
   signIn(site: string, token: string | undefined): Promise<void>;
-  /** As by a link: within the site, no page is loaded. */
+  /** Navigates by clicking a link, so that client-side routing applies. */
   follow(url: string): Promise<void>;
 }
 
 export interface Windows {
   open(options?: BrowserContextOptions): Promise<Window>;
-  /** Empties all windows, and keeps them for the next people: a new one has to load and compile everything again. */
+  /** Resets all windows and returns them to the pool, because a new window has to load and compile everything again. */
   vacate(): Promise<void>;
   close(): Promise<void>;
 }
 
-/** A headless browser whose windows share nothing: no session, no storage. `full`: see `findBrowser`. */
+/** Launches a headless browser whose windows share no session or storage. For `full`, see `findBrowser`. */
 export async function openWindows({ full = false } = {}): Promise<Windows> {
-  const browser = await chromium.launch({ executablePath: (await findBrowser({ full }))!, args: full ? ['--disable-gpu'] : thrifty });
-  type Seat = Awaited<ReturnType<typeof newWindow>> & { readonly kind: string };
-  const [taken, free]: [Seat[], Seat[]] = [[], []];
+  const browser = await chromium.launch({
+    executablePath: (await findBrowser({ full }))!,
+    args: full ? ['--disable-gpu'] : lowOverheadFlags,
+  });
+  type PooledWindow = Awaited<ReturnType<typeof newWindow>> & { readonly kind: string };
+  const [taken, free]: [PooledWindow[], PooledWindow[]] = [[], []];
   return {
     async open({ viewport, ...options } = {}) {
       const kind = JSON.stringify(options);
       const size = viewport ?? { width: 1280, height: 720 };
       const at = free.findIndex((each) => each.kind === kind);
-      const seat = at < 0 ? { kind, ...(await newWindow(browser, { ...options, viewport: size })) } : free.splice(at, 1)[0]!;
-      taken.push(seat);
-      await seat.window.setViewportSize(size);
-      return seat.window;
+      const pooled = at < 0 ? { kind, ...(await newWindow(browser, { ...options, viewport: size })) } : free.splice(at, 1)[0]!;
+      taken.push(pooled);
+      await pooled.window.setViewportSize(size);
+      return pooled.window;
     },
     async vacate() {
       const left = taken.splice(0).filter(({ window }) => !window.isClosed());
@@ -65,7 +68,7 @@ async function newWindow(browser: Browser, options: BrowserContextOptions) {
   const context = await browser.newContext({ reducedMotion: 'reduce', ...options });
   context.setDefaultTimeout(timeoutMs);
   const page = await context.newPage();
-  const complaints = complaintsOf(page);
+  const complaints = collectErrors(page);
   const origins = new Set<string>();
   page.on('request', (request) => origins.add(new URL(request.url()).origin));
   const scripts: Awaited<ReturnType<Page['addInitScript']>>[] = [];
@@ -104,7 +107,7 @@ async function newWindow(browser: Browser, options: BrowserContextOptions) {
   return { window, empty };
 }
 
-function complaintsOf(page: Page): string[] {
+function collectErrors(page: Page): string[] {
   const complaints: string[] = [];
   page.on('pageerror', (error) => complaints.push(String(error)));
   page.on('dialog', (dialog) => {
@@ -112,18 +115,18 @@ function complaintsOf(page: Page): string[] {
     void dialog.dismiss();
   });
   page.on('console', (message) => {
-    // A gateway that is away is no fault of the page.
-    const isFault = message.type() === 'error' && !/Failed to load resource|WebSocket connection/.test(message.text());
-    if (isFault) complaints.push(message.text());
+    // Network errors from an unavailable gateway are not bugs in the page.
+    const isPageError = message.type() === 'error' && !/Failed to load resource|WebSocket connection/.test(message.text());
+    if (isPageError) complaints.push(message.text());
   });
   return complaints;
 }
 
 /**
- * What makes a part of the page, as it stands, hard to use for people with disabilities.
- * `browser/pages` looks at each page as it opens, so other tests need it only for what a press brings up.
+ * Returns the accessibility violations that axe finds in part of the current page.
+ * `browser/pages` checks the initial state of every page, so other tests need this only for content that appears after an interaction.
  */
-export async function objectionsOfAxe(window: Window, part: string | { exclude: string }, rules?: readonly string[]): Promise<string[]> {
+export async function axeViolations(window: Window, part: string | { exclude: string }, rules?: readonly string[]): Promise<string[]> {
   if (!(await window.evaluate(`'axe' in window`))) await window.evaluate(`${axe};0`);
   const options = {
     resultTypes: ['violations'],

@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const sources = ['src', 'web', 'scripts', 'package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'];
 
 test('the site is built whatever the path of the checkout contains, and a broken site fails the build', { timeout: 300_000 }, async () => {
-  const folder = await makeTempDir('build');
+  const folder = await createTempDir('build');
   onTestFinished(() => folder.remove());
   const checkout = join(folder.path, 'node_modules', 'my projects', 'étourneau');
   for (const name of sources) await cp(join(root, name), join(checkout, name), { recursive: true });

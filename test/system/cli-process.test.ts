@@ -6,7 +6,7 @@ import { gql, register } from '../support/graphql-client.ts';
 import { livedInData } from '../support/lived-in/lived-in-data.ts';
 import type { StarlingOptions, StarlingProcess } from '../support/starling-process.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
-import { makeTempDir, tempDir } from '../support/temp-dir.ts';
+import { createTempDir, tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
 const count = '{ statistics { amount } publicTimeline(first: 1) { edges { node { id } } } }';
@@ -102,7 +102,7 @@ describe('a running Starling', () => {
       output: expect.stringContaining(`${dataDirectory} is in use by another process (pid ${node.pid})`),
     });
 
-    const other = await makeTempDir('other');
+    const other = await createTempDir('other');
     const taken = await runStarling(['start', '--data', other.path, '--port', new URL(node.url).port]);
     expect(taken).toMatchObject({
       exitCode: 1,

@@ -10,7 +10,7 @@ import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { readPage } from '../support/page-links.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
@@ -19,7 +19,7 @@ import { eventually } from '../support/wait-for.ts';
 let directory: TempDir;
 let starling: StarlingProcess;
 beforeAll(async () => {
-  directory = await makeTempDir('clients');
+  directory = await createTempDir('clients');
   starling = await startStarling({ dataDirectory: await createLivedInData(join(directory.path, 'data')) });
 });
 afterAll(async () => {

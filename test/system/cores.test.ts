@@ -12,7 +12,7 @@ import { subscribeLive } from '../support/live-entries.ts';
 import { isRunning, postgresPidOf } from '../support/postgres-of.ts';
 import { endOrphans, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { workersOf } from '../support/workers-of.ts';
 
@@ -40,7 +40,7 @@ const job = async (name: 'status' | 'replay') =>
 const haveWorkersExited = async () => !(await Promise.all(workers.map(isRunning))).includes(true);
 
 beforeAll(async () => {
-  const folder = await makeTempDir('cores');
+  const folder = await createTempDir('cores');
   dataDirectory = await createFreshData(join(folder.path, 'data'));
   await start();
   for (const agent of agents) await send(agent, '{ __typename }');

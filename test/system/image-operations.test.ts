@@ -8,7 +8,7 @@ import { storeAt } from '../../src/media/storage.ts';
 import { parseStoreAddress } from '../../src/config/addresses/media-store.ts';
 import { freshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
-import { download, formOf, postPictures, sample, upload } from '../support/pictures.ts';
+import { download, formOf, postImages, sample, upload } from '../support/images.ts';
 import { s3Missing, startS3Server } from '../support/s3-server.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
@@ -44,7 +44,7 @@ test.for(['files', 'S3'])('backup, restore, verify and status handle images stor
   const [posted, unused] = [await upload(node.url, token), await upload(node.url, token)];
   const avatar = await upload(node.url, token, formOf(sample('photo.avif'), { purpose: 'avatar' }));
   await gql(node.url, `mutation { updateProfile(input: { avatar: "${avatar.id}" }) { position } }`, {}, token);
-  const { post } = await postPictures(node.url, token, [{ id: posted.id }]);
+  const { post } = await postImages(node.url, token, [{ id: posted.id }]);
   const { bytes } = await download(posted.url);
   expect(await first.run(0, 'status')).toMatch(/images +3 \(1 MB\), in /);
   expect(await first.run(0, 'backup', file)).toContain('3 images');
@@ -62,7 +62,7 @@ test.for(['files', 'S3'])('backup, restore, verify and status handle images stor
   // Copying a template is faster than initializing PostgreSQL.
   await rename(join(await freshData('second'), 'postgres'), join(second.data, 'postgres'));
   const { url } = await second.start();
-  expect((await postPictures(url, token, [{ id: unused.id }])).userErrors).toEqual([]);
+  expect((await postImages(url, token, [{ id: unused.id }])).userErrors).toEqual([]);
   expect((await download(`${url}/media/${posted.id}/original`)).bytes.equals(bytes)).toBe(true);
   expect(await second.run(0, 'verify', '--media')).toContain('3 in use, 3 stored, 6 files compared');
 

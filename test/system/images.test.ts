@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { gql } from '../support/graphql-client.ts';
 import { livedInData } from '../support/lived-in/lived-in-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
-import { download, formOf, postPictures, sample, upload } from '../support/pictures.ts';
+import { download, formOf, postImages, sample, upload } from '../support/images.ts';
 import { isRunning } from '../support/postgres-of.ts';
 import { s3Missing, startS3Server } from '../support/s3-server.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
@@ -28,7 +28,7 @@ async function postUntil(kill: () => Promise<void>, url: string, token: string):
   const posts: string[] = [];
   const clients = Promise.allSettled(
     Array.from({ length: 4 }, async () => {
-      for (;;) posts.push((await postPictures(url, token, [{ id: (await upload(url, token)).id }])).post.id);
+      for (;;) posts.push((await postImages(url, token, [{ id: (await upload(url, token)).id }])).post.id);
     }),
   );
   await eventually(() => posts.length >= 6, 'images are posted', 60_000, 50);
@@ -40,7 +40,7 @@ async function postUntil(kill: () => Promise<void>, url: string, token: string):
 /** Checks that the posts' files are identical to a fresh upload of the same photo. */
 async function expectIntact(posts: readonly string[], url: string, token: string): Promise<void> {
   const fresh = await upload(url, token);
-  await postPictures(url, token, [{ id: fresh.id }]);
+  await postImages(url, token, [{ id: fresh.id }]);
   const expected = { url: await download(fresh.url), previewUrl: await download(fresh.previewUrl) };
   for (const id of posts) {
     const { post } = await gql(url, `{ post(id: "${id}") { media { url previewUrl } } }`);
@@ -95,7 +95,7 @@ test('killing the S3 server loses no posted image, and text posts keep working',
   expect([await upload(url, token), await download(early.url), await download(`${url}/readyz`)].map(({ status }) => status)).toEqual([
     503, 503, 200,
   ]);
-  expect((await postPictures(url, token, [], { text: 'words' })).userErrors).toEqual([]);
+  expect((await postImages(url, token, [], { text: 'words' })).userErrors).toEqual([]);
   expect(node.output()).toContain('could not store or read an image');
   expect(node.output()).not.toContain('secret');
   server.startAgain();

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { freshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
-import { download, sample } from '../support/pictures.ts';
+import { download, sample } from '../support/images.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 

@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { createFreshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
-import { upload } from '../support/pictures.ts';
+import { upload } from '../support/images.ts';
 import { startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 

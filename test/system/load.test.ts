@@ -7,7 +7,7 @@ import { gql } from '../support/graphql-client.ts';
 import { readPage } from '../support/page-links.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -16,7 +16,7 @@ let directory: TempDir;
 let starling: StarlingProcess;
 let dataDirectory: string;
 beforeAll(async () => {
-  directory = await makeTempDir('load');
+  directory = await createTempDir('load');
   dataDirectory = await createLivedInData(join(directory.path, 'data'));
   starling = await startStarling({ dataDirectory });
 });

@@ -9,14 +9,14 @@ import { subscribeLive } from '../support/live-entries.ts';
 import { isRunning, postgresPidOf } from '../support/postgres-of.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
-import { createStubbornClient } from '../support/stubborn-client.ts';
-import type { StubbornClient } from '../support/stubborn-client.ts';
+import { createRetryingClient } from '../support/retrying-client.ts';
+import type { RetryingClient } from '../support/retrying-client.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { readWholeLog } from '../support/whole-log.ts';
 import { journalAreaBytes } from '../../src/events/lmdb/journal/journal.ts';
 import { mkdir, open, readdir, rm } from 'node:fs/promises';
-import { formOf, sample, upload } from '../support/pictures.ts';
+import { formOf, sample, upload } from '../support/images.ts';
 
 interface Edge {
   readonly cursor: string;
@@ -42,7 +42,7 @@ async function startNode(dataDirectory: string, env = {}): Promise<StarlingProce
 /** Creates writers and a reader who follows them. */
 async function startWriters(node: StarlingProcess, count: number) {
   const reader = await register(node.url, 'reader');
-  const writers = Array.from({ length: count }, (_, index) => createStubbornClient({ handle: `writer_${index}`, url: () => node.url }));
+  const writers = Array.from({ length: count }, (_, index) => createRetryingClient({ handle: `writer_${index}`, url: () => node.url }));
   for (const writer of writers) {
     await writer.command('register', { handle: writer.handle, password: 'correct horse battery' });
     const follow = 'mutation ($handle: String!) { follow(input: { handle: $handle }) { userErrors { code } } }';
@@ -51,11 +51,11 @@ async function startWriters(node: StarlingProcess, count: number) {
   return { reader, writers };
 }
 
-async function writeUntil(isDone: () => boolean, writer: StubbornClient): Promise<void> {
+async function writeUntil(isDone: () => boolean, writer: RetryingClient): Promise<void> {
   for (let number = 1; !isDone(); number += 1) await writer.command('createPost', { text: `${writer.handle} ${number}` });
 }
 
-const acknowledgedPosts = (writers: readonly StubbornClient[]) =>
+const acknowledgedPosts = (writers: readonly RetryingClient[]) =>
   writers.flatMap((writer) => writer.acknowledged.flatMap(({ postId }) => postId ?? []));
 
 /** Returns the ids of all posts in the home timeline. */
@@ -113,34 +113,30 @@ test('recovers from a PostgreSQL crash under load without losing or duplicating 
   expect(replayed.exitCode, replayed.output).toBe(0);
 });
 
-test(
-  'preserves read-your-writes after aPostgreSQL crash on an idle site',
-  { timeout: 60_000 },
-  async () => {
-    const data = await livedInData('crash');
-    const node = await startNode(data);
-    const alma = createStubbornClient({ handle: 'alma', url: () => node.url });
-    await alma.command('register', { handle: 'alma', password: 'correct horse battery' });
-    for (let crash = 1; crash <= 2; crash += 1) {
-      const done = await alma.command('createPost', { text: `post ${crash}` });
-      if (typeof done === 'string') throw new Error(done);
-      const pid = (await postgresPidOf(data))!;
-      process.kill(pid, 'SIGKILL');
-      await eventually(async () => (await postgresPidOf(data)) !== pid, 'PostgreSQL has restarted', 30_000);
-      const query = 'query ($atLeast: Position) { user(handle: "alma", atLeast: $atLeast) { postCount } }';
-      const response = await eventually(
-        async () => {
-          const { data: shown, errors } = await gqlResponse(node.url, query, { atLeast: done.position });
-          return errors.length === 0 && shown;
-        },
-        'a response without errors',
-        30_000,
-        1,
-      );
-      expect(response).toEqual({ user: { postCount: crash } });
-    }
+test('preserves read-your-writes after aPostgreSQL crash on an idle site', { timeout: 60_000 }, async () => {
+  const data = await livedInData('crash');
+  const node = await startNode(data);
+  const alma = createRetryingClient({ handle: 'alma', url: () => node.url });
+  await alma.command('register', { handle: 'alma', password: 'correct horse battery' });
+  for (let crash = 1; crash <= 2; crash += 1) {
+    const done = await alma.command('createPost', { text: `post ${crash}` });
+    if (typeof done === 'string') throw new Error(done);
+    const pid = (await postgresPidOf(data))!;
+    process.kill(pid, 'SIGKILL');
+    await eventually(async () => (await postgresPidOf(data)) !== pid, 'PostgreSQL has restarted', 30_000);
+    const query = 'query ($atLeast: Position) { user(handle: "alma", atLeast: $atLeast) { postCount } }';
+    const response = await eventually(
+      async () => {
+        const { data: shown, errors } = await gqlResponse(node.url, query, { atLeast: done.position });
+        return errors.length === 0 && shown;
+      },
+      'a response without errors',
+      30_000,
+      1,
+    );
+    expect(response).toEqual({ user: { postCount: crash } });
   }
-);
+});
 
 test('SIGTERM under load keeps all acknowledged writes and stops PostgreSQL', { timeout: 60_000 }, async () => {
   const data = await livedInData('term');

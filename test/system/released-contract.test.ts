@@ -5,10 +5,10 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { gql, gqlResponse } from '../support/graphql-client.ts';
 import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
-import { download } from '../support/pictures.ts';
+import { download } from '../support/images.ts';
 import { runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 
 // The public interface of released versions can be extended, but nothing may be removed. See test/released/README.md.
@@ -33,7 +33,7 @@ let folder: TempDir;
 let node: StarlingProcess;
 let token: string;
 beforeAll(async () => {
-  folder = await makeTempDir('contract');
+  folder = await createTempDir('contract');
   node = await startStarling({ dataDirectory: await createLivedInData(join(folder.path, 'data')) });
   token = await tokenOf(node.url, 'ada');
 });

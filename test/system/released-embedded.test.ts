@@ -3,8 +3,8 @@ import { freshData } from '../support/fresh-data.ts';
 import { gql } from '../support/graphql-client.ts';
 import { releasedProgram } from '../support/released-version.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
-import { createStubbornClient } from '../support/stubborn-client.ts';
-import type { CommandField, StubbornClient } from '../support/stubborn-client.ts';
+import { createRetryingClient } from '../support/retrying-client.ts';
+import type { CommandField, RetryingClient } from '../support/retrying-client.ts';
 
 // A downgrade works until the log contains an event that the released version cannot read. This requires an unchanged directory format, and
 // npm's PostgreSQL, which is the only one that the released version supports.
@@ -20,9 +20,9 @@ const everything = `query ($atLeast: Position) {
 }`;
 
 /** Sends every kind of command as two users, and returns the last position. */
-async function write(clients: readonly [StubbornClient, StubbornClient], round: string): Promise<string> {
+async function write(clients: readonly [RetryingClient, RetryingClient], round: string): Promise<string> {
   const [ada, bo] = clients;
-  const accepted = async (client: StubbornClient, field: CommandField, input: object) => {
+  const accepted = async (client: RetryingClient, field: CommandField, input: object) => {
     const result = await client.command(field, input);
     if (typeof result === 'string') throw new Error(`${field}: ${result}`);
     return result;
@@ -41,8 +41,8 @@ test('a data directory can be downgraded and upgraded until it contains a newer 
   onTestFinished(() => endOrphans(dataDirectory));
   let url = '';
   const clients = [
-    createStubbornClient({ handle: 'ada', url: () => url }),
-    createStubbornClient({ handle: 'bo', url: () => url }),
+    createRetryingClient({ handle: 'ada', url: () => url }),
+    createRetryingClient({ handle: 'bo', url: () => url }),
   ] as const;
   const runWith = async <Result>(version: string | undefined, work: () => Promise<Result>): Promise<Result> => {
     const node = await startStarling({ dataDirectory, program: version });

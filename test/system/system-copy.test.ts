@@ -11,7 +11,7 @@ import type { TestPostgres } from '../support/postgres.ts';
 import { fillSmallSite, newDatabaseUrl, siteKeyOf, wholeSmallSite } from '../support/small-site.ts';
 import type { SmallSite } from '../support/small-site.ts';
 import { runStarling, startStarling } from '../support/starling-process.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 
 type Environment = Record<string, string>;
@@ -22,7 +22,7 @@ let site: SmallSite;
 const at = (name: string) => join(folder.path, name);
 
 beforeAll(async () => {
-  [folder, postgres] = await Promise.all([makeTempDir('copy'), startTestPostgres({ own: true })]);
+  [folder, postgres] = await Promise.all([createTempDir('copy'), startTestPostgres({ own: true })]);
   const node = await startStarling({ dataDirectory: await createFreshData(at('data')) });
   site = await fillSmallSite(node.url, at('data')).finally(() => node.stop());
 });
@@ -54,7 +54,7 @@ test('a copy with --forget omits deleted content and nothing else', async () => 
   const files = (await readdir(at('forgot'), { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
   for (const { parentPath, name } of files) expect((await readFile(join(parentPath, name))).includes('erased'), name).toBe(false);
 
-  expect(await site.look((await start('forgot')).url)).toEqual(wholeSmallSite);
+  expect(await site.inspect((await start('forgot')).url)).toEqual(wholeSmallSite);
   expect(files.map(({ name }) => name).filter((name) => name.endsWith('.original'))).toEqual([`${site.pictureId}.original`]);
   expect(await siteKeyOf(at('forgot'))).toBe(await siteKeyOf(at('data')));
   expect(await succeed(['verify', '--data', at('forgot'), '--media'])).toContain('2 files compared');
@@ -65,15 +65,15 @@ test('a system with an external database continues on a copy, with a new databas
   const env = { DATABASE_URL: await newDatabaseUrl(postgres) };
   await succeed(['log', 'copy', at('data'), at('external')]);
   const source = await start('external', env);
-  expect(await site.look(source.url)).toEqual(wholeSmallSite);
+  expect(await site.inspect(source.url)).toEqual(wholeSmallSite);
   expect(await succeed(['log', 'copy', at('external'), at('new')])).toMatch(/NOT COPIED: the tables.*email addresses.*set DATABASE_URL/);
   expect(await succeed(['log', 'copy', at('external'), at('new')], env)).not.toContain('NOT COPIED');
-  expect(await site.look((await start('new', { DATABASE_URL: await newDatabaseUrl(postgres) })).url)).toEqual(wholeSmallSite);
+  expect(await site.inspect((await start('new', { DATABASE_URL: await newDatabaseUrl(postgres) })).url)).toEqual(wholeSmallSite);
 
   await source.stop();
   await succeed(['log', 'copy', at('external'), at('same'), '--forget'], env);
   await sql(env.DATABASE_URL, 'delete from starling.invitations');
-  expect(await site.look((await start('same', env)).url)).toEqual({ ...wholeSmallSite, invitationValid: false });
+  expect(await site.inspect((await start('same', env)).url)).toEqual({ ...wholeSmallSite, invitationValid: false });
   await succeed(['replay', '--data', at('same')]);
 });
 
@@ -81,7 +81,7 @@ test('a backup restores the site key, and a restored directory can be copied bef
   await succeed(['backup', at('backup.tar.gz'), '--data', at('data')]);
   await succeed(['restore', at('backup.tar.gz'), '--data', at('restored')]);
   await succeed(['log', 'copy', at('restored'), at('second')]);
-  expect(await site.look((await start('second', { DATABASE_URL: await newDatabaseUrl(postgres) })).url)).toEqual(wholeSmallSite);
+  expect(await site.inspect((await start('second', { DATABASE_URL: await newDatabaseUrl(postgres) })).url)).toEqual(wholeSmallSite);
   expect(await siteKeyOf(at('second'))).toBe(await siteKeyOf(at('data')));
 });
 

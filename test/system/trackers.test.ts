@@ -10,7 +10,7 @@ import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { endOrphans, launchStarling, runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
@@ -19,7 +19,7 @@ let starling: StarlingProcess;
 let env: Record<string, string>;
 let dataDirectory: string;
 beforeAll(async () => {
-  directory = await makeTempDir('trackers');
+  directory = await createTempDir('trackers');
   dataDirectory = await createLivedInData(join(directory.path, 'data'));
   await writeFile(join(directory.path, 'outside.ndjson'), '');
   env = { STARLING_SOURCES: `log=${join(directory.path, 'outside.ndjson')}` };

@@ -2,13 +2,13 @@ import { expect, it, onTestFinished } from 'vitest';
 import { gql, gqlResponse, register } from '../support/graphql-client.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
 const post = 'mutation($input: CreatePostInput!) { createPost(input: $input) { post { id text } userErrors { code } } }';
 
-it('a node that uses NATS recovers after the NATS server is killed and restarted', { timeout: 120_000 }, async () => {
-  const directory = await makeTempDir('nats-run');
+it(' a node that uses NATS recovers after the NATS server is killed and restarted', { timeout: 120_000 }, async () => {
+  const directory = await createTempDir('nats-run');
   onTestFinished(() => endOrphans(directory.path).then(() => directory.remove()));
   const nats = await startNatsServer({ user: 'starling', pass: 'secret' });
   onTestFinished(() => nats.remove());
@@ -39,7 +39,7 @@ it('a node that uses NATS recovers after the NATS server is killed and restarted
 });
 
 it('fails to start if NATS is unreachable, without printing the password', async () => {
-  const directory = await makeTempDir('nats-run');
+  const directory = await createTempDir('nats-run');
   onTestFinished(() => endOrphans(directory.path).then(() => directory.remove()));
   const { exitCode, output } = await runStarling(['start', '--data', directory.path, '--port', '0'], {
     env: { NATS_URL: 'nats://ann:secret@127.0.0.1:1' },

@@ -5,7 +5,7 @@ import { readConfig } from '../../src/config/config.ts';
 import { ensureSiteKey, readSiteKey } from '../../src/platform/disk/site-key-file.ts';
 import { seededRandom } from '../../src/platform/random.ts';
 import { createSiteKey, generateSiteKey } from '../../src/platform/site-key.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 
 const random = seededRandom(1);
 const hex = 'ab'.repeat(32);
@@ -28,7 +28,7 @@ it('opens nothing with another key or purpose, or after any change', () => {
 });
 
 it('generates a private key file once, and never replaces a damaged one', async () => {
-  const { path: directory, remove } = await makeTempDir('site-key');
+  const { path: directory, remove } = await createTempDir('site-key');
   onTestFinished(remove);
   expect(await readSiteKey({ directory })).toBeUndefined();
   expect(await ensureSiteKey({ directory }, random)).toBe(await ensureSiteKey({ directory }, random));

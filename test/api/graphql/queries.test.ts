@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { newLogId } from '../../../src/events/ids.ts';
 import { formatPosition, parsePosition } from '../../../src/events/position.ts';
 import { systemRandom } from '../../../src/platform/random.ts';
-import { unheardFailures } from '../../support/unheard-failures.ts';
+import { unhandledRejections } from '../../support/unhandled-rejections.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startSystem } from '../../integration/gateway/system.ts';
 import type { System } from '../../integration/gateway/system.ts';
@@ -389,7 +389,7 @@ test.each([
   const answer = 'mutation ($id: ID!) { createPost(input: { text: "an answer", inReplyTo: $id }) { post { id } } }';
   await system.gql(answer, { id }, reader.token);
   const answers: Awaited<ReturnType<System['request']>>[] = [];
-  const unheard = await unheardFailures(async () => {
+  const unheard = await unhandledRejections(async () => {
     for (let time = 0; time < 4; time += 1) answers.push(await system.request(query, variables));
   });
   expect(unheard).toEqual([]);

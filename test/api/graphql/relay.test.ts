@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { onTestFinished, test, expect } from 'vitest';
 import { readSchemaText } from '../../../src/api/graphql/schema-text.ts';
-import { makeTempDir } from '../../support/temp-dir.ts';
+import { createTempDir } from '../../support/temp-dir.ts';
 
 const fragments = `
 export const profile = graphql\`
@@ -23,7 +23,7 @@ export const posts = graphql\`
 `;
 
 test('relay-compiler takes the schema that clients are given, with refetching and pages', async () => {
-  const folder = await makeTempDir('relay');
+  const folder = await createTempDir('relay');
   onTestFinished(() => folder.remove());
   await writeFile(join(folder.path, 'schema.graphql'), readSchemaText());
   await writeFile(join(folder.path, 'user.ts'), fragments);

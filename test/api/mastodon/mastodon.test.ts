@@ -10,7 +10,7 @@ import { password } from '../../support/lived-in/people.ts';
 import { appAt, requestLog } from '../../support/mastodon-app.ts';
 import type { App } from '../../support/mastodon-app.ts';
 import { schemaViolationsOf, hasMastodonSchema, templateOf } from '../../support/mastodon-schema.ts';
-import { download, formOf, sample } from '../../support/pictures.ts';
+import { download, formOf, sample } from '../../support/images.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';

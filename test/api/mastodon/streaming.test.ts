@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { WebSocket } from 'ws';
 import { limits } from '../../../src/config/limits.ts';
 import { register } from '../../support/graphql-client.ts';
-import { askAsApp, newApp, untilSubscribed } from '../../support/oauth-app.ts';
+import { requestAsApp, newApp, untilSubscribed } from '../../support/oauth-app.ts';
 import { startPushService } from '../../support/push-service.ts';
 import type { PushService } from '../../support/push-service.ts';
 import { eventually } from '../../support/wait-for.ts';
@@ -28,7 +28,7 @@ async function person(name: string) {
   const [app, { token: session }] = await Promise.all([newApp(url), register(url, `a_${name}`)]);
   const token = await app.logIn(session);
   async function ask(line: string, sent?: object) {
-    const { status, body } = await askAsApp(url, line.replace(/ (?!\/)/, ' /api/v1/'), token, sent);
+    const { status, body } = await requestAsApp(url, line.replace(/ (?!\/)/, ' /api/v1/'), token, sent);
     if (status !== 200) throw new Error(`${line}: ${status} ${body.error}`);
     return body;
   }
@@ -94,7 +94,7 @@ describe('discovery', () => {
   test('the documents tell where streams are, who may join and who lives here', async () => {
     const { host } = new URL(url);
     await system.setRegistration('INVITED');
-    const { body } = await askAsApp(url, 'GET /api/v1/instance', 'an ended token');
+    const { body } = await requestAsApp(url, 'GET /api/v1/instance', 'an ended token');
     await system.setRegistration('OPEN');
     expect(body).toMatchObject({ uri: host, registrations: false, urls: { streaming_api: `ws://${host}` } });
     expect(body.version).toMatch(/^4\.2\.0 \(compatible; Starling \d/);
@@ -212,9 +212,9 @@ test.each([true, false])('an app is pushed what it has chosen, from whom it has 
   for (const other of [stranger, friend]) await other.ask(`POST statuses/${mine}/favourite`);
   await friend.ask(`PUT statuses/${theirs}`, { status: 'edited' });
   await friend.post(`@a_me_${standard} secret`, { visibility: 'direct' });
-  await eventually(() => device.got.length >= 3, 'the pushes have come');
+  await eventually(() => device.received.length >= 3, 'the pushes have come');
   expect(device.encoding).toBe(standard ? 'aes128gcm' : 'aesgcm');
-  expect(device.got.toSorted((a, b) => a.body.localeCompare(b.body))).toMatchObject([
+  expect(device.received.toSorted((a, b) => a.body.localeCompare(b.body))).toMatchObject([
     { notification_type: 'update', body: 'edited' },
     { notification_type: 'favourite', title: `a_friend_${standard} liked your post`, notification_id: expect.any(Number) },
     { notification_type: 'mention', body: 'New message' },

@@ -1,10 +1,10 @@
 import { beforeAll, expect, test } from 'vitest';
-import { signUp } from '../../support/people-online.ts';
-import type { Online } from '../../support/people-online.ts';
-import { sample } from '../../support/pictures.ts';
+import { signUp } from '../../support/user-client.ts';
+import type { UserClient } from '../../support/user-client.ts';
+import { sample } from '../../support/images.ts';
 import { eventually } from '../../support/wait-for.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
-import { objectionsOfAxe } from '../../support/windows.ts';
+import { axeViolations } from '../../support/windows.ts';
 import type { Window, Windows } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
@@ -15,10 +15,10 @@ const shown = (window: Window, text: string) => window.getByRole('log').getByTex
 export function messages(stage: () => Stage): void {
   let system: WholeSystem;
   let windows: Windows;
-  let [heron, egret, stork] = [] as unknown as [Online, Online, Online];
+  let [heron, egret, stork] = [] as unknown as [UserClient, UserClient, UserClient];
   let [desk, phone] = [] as unknown as [Window, Window];
 
-  async function open({ token }: Online, url: string, options: Parameters<Windows['open']>[0]): Promise<Window> {
+  async function open({ token }: UserClient, url: string, options: Parameters<Windows['open']>[0]): Promise<Window> {
     const window = await windows.open(options);
     await window.signIn(system.urls[0], token);
     await window.goto(url);
@@ -50,7 +50,7 @@ export function messages(stage: () => Stage): void {
       30_000,
     );
     await shown(phone, 'Read').waitFor();
-    expect(await objectionsOfAxe(phone, '[role=log]')).toEqual([]);
+    expect(await axeViolations(phone, '[role=log]')).toEqual([]);
 
     await desk.keyboard.type('Oops\n');
     await shown(phone, 'Oops').tap();
@@ -83,7 +83,7 @@ export function messages(stage: () => Stage): void {
       await button(desk, `${handle} @${handle}`).waitFor();
       await desk.keyboard.press('Enter');
     }
-    expect(await objectionsOfAxe(desk, 'dialog[open]')).toEqual([]);
+    expect(await axeViolations(desk, 'dialog[open]')).toEqual([]);
     await desk.keyboard.press('Enter');
     expect((await shown(desk, 'Line 41').boundingBox())!.y).toBeLessThan(800);
     await button(desk, 'Older messages').press('Enter');

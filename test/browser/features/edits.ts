@@ -1,9 +1,9 @@
 import { beforeAll, expect, test } from 'vitest';
-import { signUp } from '../../support/people-online.ts';
-import type { Online } from '../../support/people-online.ts';
-import { sample, upload } from '../../support/pictures.ts';
+import { signUp } from '../../support/user-client.ts';
+import type { UserClient } from '../../support/user-client.ts';
+import { sample, upload } from '../../support/images.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
-import { objectionsOfAxe } from '../../support/windows.ts';
+import { axeViolations } from '../../support/windows.ts';
 import type { Window, Windows } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
@@ -18,7 +18,7 @@ export function edits(stage: () => Stage): void {
     await window.getByRole('menuitem', { name: item, exact: true }).press('Enter');
   }
 
-  async function open({ token }: Online, width: number): Promise<Window> {
+  async function open({ token }: UserClient, width: number): Promise<Window> {
     const window = await windows.open({ viewport: { width, height: 800 } });
     await window.signIn(system.urls[0], token);
     await window.goto(system.urls[0]);
@@ -45,13 +45,13 @@ export function edits(stage: () => Stage): void {
     await linnet
       .locator('dialog input[type=file]')
       .setInputFiles({ name: 'a.png', mimeType: 'image/png', buffer: sample('transparent.png') });
-    expect(await objectionsOfAxe(linnet, 'dialog[open]')).toEqual([]);
+    expect(await axeViolations(linnet, 'dialog[open]')).toEqual([]);
     await press(linnet, 'Save');
     await siskin.getByRole('link', { name: /My first song Edited.*The stage/ }).waitFor();
     await press(siskin, /^Edited/);
     await siskin.getByRole('dialog').getByText('My frist song').waitFor();
     expect(await siskin.getByRole('dialog').getByRole('link').count()).toBe(3);
-    expect(await objectionsOfAxe(siskin, 'dialog[open]')).toEqual([]);
+    expect(await axeViolations(siskin, 'dialog[open]')).toEqual([]);
     await siskin.keyboard.press('Escape');
 
     await choose(linnet, /first/, 'Quotes');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { joinWithApp } from '../../support/app-users.ts';
-import { objectionsOfAxe } from '../../support/windows.ts';
+import { axeViolations } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
 export function filters(stage: () => Stage): void {
@@ -33,7 +33,7 @@ export function filters(stage: () => Stage): void {
     await press('Remove ending');
     await press('Add keyword');
     await section.getByLabel('Keyword 2').fill('twist');
-    expect(await objectionsOfAxe(window, '.filters')).toEqual([]);
+    expect(await axeViolations(window, '.filters')).toEqual([]);
     await press('Save');
     const keywords = [made.keywords[0], { keyword: 'twist' }];
     expect(await saved()).toMatchObject([{ ...made, filter_action: 'hide', context: ['home', 'thread'], keywords }]);

@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
-import { signUp } from '../../support/people-online.ts';
-import type { Online } from '../../support/people-online.ts';
-import { objectionsOfAxe } from '../../support/windows.ts';
+import { signUp } from '../../support/user-client.ts';
+import type { UserClient } from '../../support/user-client.ts';
+import { axeViolations } from '../../support/windows.ts';
 import type { Window } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
 const press = (window: Window, name: string) => window.getByRole('button', { name, exact: true }).last().press('Enter');
 async function expectUsable(window: Window, part: string): Promise<void> {
-  expect([...(await objectionsOfAxe(window, part)), ...window.complaints]).toEqual([]);
+  expect([...(await axeViolations(window, part)), ...window.complaints]).toEqual([]);
 }
 
 export function privateAccounts(stage: () => Stage): void {
   test('two friends talk in private, and part', async () => {
     const { system, windows } = stage();
     const [url] = system.urls;
-    async function open({ token }: Online, width: number, path: string): Promise<Window> {
+    async function open({ token }: UserClient, width: number, path: string): Promise<Window> {
       const window = await windows.open({ viewport: { width, height: 800 } });
       await window.signIn(system.urls[0], token);
       await window.goto(`${url}${path}`);

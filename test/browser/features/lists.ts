@@ -1,8 +1,8 @@
 import { beforeAll, expect, test } from 'vitest';
-import { signUp } from '../../support/people-online.ts';
-import type { Online } from '../../support/people-online.ts';
+import { signUp } from '../../support/user-client.ts';
+import type { UserClient } from '../../support/user-client.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
-import { objectionsOfAxe } from '../../support/windows.ts';
+import { axeViolations } from '../../support/windows.ts';
 import type { Window, Windows } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
@@ -10,7 +10,7 @@ export function lists(stage: () => Stage): void {
   let system: WholeSystem;
   let windows: Windows;
   let window: Window;
-  let me: Online, gull: Online, tern: Online;
+  let me: UserClient, gull: UserClient, tern: UserClient;
 
   const button = (name: string) => window.getByRole('button', { name, exact: true });
   const press = (name: string) => button(name).press('Enter');
@@ -45,7 +45,7 @@ export function lists(stage: () => Stage): void {
     await press('Create list');
     await press('Add gull');
     await button('Remove gull').waitFor();
-    expect(await objectionsOfAxe(window, 'main')).toEqual([]);
+    expect(await axeViolations(window, 'main')).toEqual([]);
     await press('Posts');
     await window.getByText('Low water').waitFor();
     await gull.post('High water');

@@ -3,7 +3,7 @@ import type { Locator } from 'playwright-core';
 import sharp from 'sharp';
 import { afterEach, beforeAll, expect, test } from 'vitest';
 import { gql, register } from '../../support/graphql-client.ts';
-import { objectionsOfAxe } from '../../support/windows.ts';
+import { axeViolations } from '../../support/windows.ts';
 import type { Window, Windows } from '../../support/windows.ts';
 
 const phone = { viewport: { width: 390, height: 800 }, hasTouch: true, isMobile: true };
@@ -64,7 +64,7 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
     await hand(alba.getByRole('heading', { name: 'Home' }), 'drop', 'location.jpg');
     await choose(alba, 'Add images', 'photo.avif');
     await alba.getByText('You can attach up to 4 images.').waitFor();
-    expect(await objectionsOfAxe(alba, '.composer')).toEqual([]);
+    expect(await axeViolations(alba, '.composer')).toEqual([]);
     await button(alba, 'Remove image 2').click();
     await alba.getByLabel('Alt text for image 1').fill('Upright');
     await alba.getByLabel('Alt text for image 3').fill('x'.repeat(1_502));
@@ -175,7 +175,7 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
     await emil.locator('.focal').getByRole('link', { name: 'First' }).press('Enter');
     const full = emil.getByRole('dialog', { name: 'Image viewer' });
     await soon(() => loaded(full.getByRole('img'))).toEqual(['First']);
-    expect(await objectionsOfAxe(emil, '[role=dialog], dialog[open]')).toEqual([]);
+    expect(await axeViolations(emil, '[role=dialog], dialog[open]')).toEqual([]);
     await emil.keyboard.press('h');
     await emil.keyboard.press('ArrowRight');
     await full.getByText('Second').waitFor();
@@ -202,7 +202,7 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
     await choose(felix, 'Choose avatar', 'location.jpg');
     await choose(felix, 'Choose header image', 'orientation-6.jpg');
     await felix.getByLabel('Reposition header image').press('Home');
-    expect(await objectionsOfAxe(felix, 'dialog[open]')).toEqual([]);
+    expect(await axeViolations(felix, 'dialog[open]')).toEqual([]);
     await button(felix, 'Save').click();
     await felix.getByRole('dialog').waitFor({ state: 'detached' });
     await soon(() => loaded(felix.locator('main img.avatar'))).toHaveLength(1);

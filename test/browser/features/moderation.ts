@@ -3,7 +3,7 @@ import { gql } from '../../support/graphql-client.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { password } from '../../support/lived-in/people.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
-import { objectionsOfAxe } from '../../support/windows.ts';
+import { axeViolations } from '../../support/windows.ts';
 import type { Window, Windows } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
@@ -11,7 +11,7 @@ const hostile = `<img src=x onerror="alert('run')"> ${'W'.repeat(60)}`;
 const button = (window: Window, name: string) => window.getByRole('button', { name, exact: true }).last();
 
 async function expectUsable(window: Window, part: string): Promise<void> {
-  expect([...(await objectionsOfAxe(window, part)), ...window.complaints]).toEqual([]);
+  expect([...(await axeViolations(window, part)), ...window.complaints]).toEqual([]);
   expect(await window.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
 }
 

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { gql, register } from '../../support/graphql-client.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
-import { objectionsOfAxe } from '../../support/windows.ts';
+import { axeViolations } from '../../support/windows.ts';
 import type { Window, Windows } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
@@ -59,7 +59,7 @@ export function peace(stage: () => Stage): void {
     await window.getByLabel('Duration').selectOption({ label: '1 week' });
     await press(window, 'Mute');
     await window.getByText('Muted until').waitFor();
-    expect(await objectionsOfAxe(window, 'dialog[open]')).toEqual([]);
+    expect(await axeViolations(window, 'dialog[open]')).toEqual([]);
     await window.keyboard.press('Escape');
     await window.getByText('Nothing here yet').waitFor();
 

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { gql, register } from '../../support/graphql-client.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
-import { objectionsOfAxe } from '../../support/windows.ts';
+import { axeViolations } from '../../support/windows.ts';
 import type { Window, Windows } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
@@ -39,7 +39,7 @@ export function writing(stage: () => Stage): void {
     await field.fill('@wr');
     await offered('@wr_talker', '@wr_friend', '@wr_any');
     await press('ArrowDown', 'ArrowDown');
-    expect(await objectionsOfAxe(page, 'dialog[open]')).toEqual([]);
+    expect(await axeViolations(page, 'dialog[open]')).toEqual([]);
     await field.dispatchEvent('keydown', { key: 'Enter', isComposing: true });
     expect(await field.inputValue()).toBe('@wr');
     await press('Enter');
@@ -75,7 +75,7 @@ export function writing(stage: () => Stage): void {
     await button('Continue as a thread from here').click();
     await page.reload();
     await page.getByLabel('Post visibility').selectOption('FOLLOWERS');
-    expect(await objectionsOfAxe(page, '.composer')).toEqual([]);
+    expect(await axeViolations(page, '.composer')).toEqual([]);
 
     await page.route('**/graphql', async (route) => {
       if (!route.request().postData()?.includes('High tide')) return route.continue();
@@ -124,7 +124,7 @@ export function writing(stage: () => Stage): void {
     await page.goto(root.url);
     await button('Liked by').press('Enter');
     await page.getByRole('dialog').getByText('@wr_any').waitFor();
-    expect(await objectionsOfAxe(page, 'dialog[open]')).toEqual([]);
+    expect(await axeViolations(page, 'dialog[open]')).toEqual([]);
     await press('Escape');
     await button('Reposted by').click();
     await page.getByRole('dialog').getByText('@wr_friend').click();

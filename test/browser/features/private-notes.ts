@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { limits } from '../../../src/config/limits.ts';
 import { joinWithApp } from '../../support/app-users.ts';
-import { objectionsOfAxe } from '../../support/windows.ts';
+import { axeViolations } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
 export function privateNotes(stage: () => Stage): void {
@@ -21,14 +21,14 @@ export function privateNotes(stage: () => Stage): void {
     await button('Add private note').click();
     await save('a'.repeat(limits.privateNoteGraphemesMax + 1));
     await window.getByText('A private note can have at most').waitFor();
-    expect(await objectionsOfAxe(window, '.private-note')).toEqual([]);
+    expect(await axeViolations(window, '.private-note')).toEqual([]);
 
     const note = `<img src=x onerror=alert(1)>\n${'long'.repeat(30)}`;
     await save(note);
     await window.getByRole('dialog').waitFor({ state: 'detached' });
     expect(await window.locator('.private-note figure p').innerText()).toBe(note);
     expect(await window.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(390);
-    expect(await objectionsOfAxe(window, '.private-note')).toEqual([]);
+    expect(await axeViolations(window, '.private-note')).toEqual([]);
 
     await window.follow(`${url}/@not_noted`);
     await button('Add private note').waitFor();

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { gql, register } from '../../support/graphql-client.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
-import { objectionsOfAxe } from '../../support/windows.ts';
+import { axeViolations } from '../../support/windows.ts';
 import type { Window, Windows } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
@@ -50,7 +50,7 @@ export function threads(stage: () => Stage): void {
     await answer(hiro, 'At noon', 'I bring tea', () => button(hiro, '@ama_t').waitFor());
     await answer(ama, 'I bring tea', 'And a surprise', async () => {
       await button(ama, '@maria_t').press('Space');
-      expect(await objectionsOfAxe(ama, 'dialog[open]')).toEqual([]);
+      expect(await axeViolations(ama, 'dialog[open]')).toEqual([]);
     });
     const talk = ['Picnic?', 'At the pier', 'At noon', 'I bring tea', 'And a surprise'];
     for (const who of [maria, ama, hiro]) await shows(who, ...talk);
@@ -84,7 +84,7 @@ export function threads(stage: () => Stage): void {
     await shows(ama, ...start, 'Hidden reply', 'It leaks');
     await act(hiro, 'block', 'handle: "maria_t"');
     await button(maria, 'Show').waitFor({ state: 'detached' });
-    expect(await objectionsOfAxe(maria, '.thread-gap')).toEqual([]);
+    expect(await axeViolations(maria, '.thread-gap')).toEqual([]);
     await button(maria, 'Unhide').click();
     await shows(ama, ...start, 'It leaks');
 

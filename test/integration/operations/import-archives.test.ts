@@ -17,13 +17,13 @@ import {
   writeFolder,
   zipped,
 } from '../../support/archives.ts';
-import { type Online, signUp } from '../../support/people-online.ts';
-import { sample } from '../../support/pictures.ts';
+import { type UserClient, signUp } from '../../support/user-client.ts';
+import { sample } from '../../support/images.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 
 let system: WholeSystem;
-let ben: Online;
+let ben: UserClient;
 beforeAll(async () => {
   system = await startWholeSystem();
   [ben] = await signUp(system.urls[0], 'ben');

@@ -15,19 +15,19 @@ import { tableSql } from '../../../src/projections/projection.ts';
 import type { SchemaName } from '../../../src/projections/projection.ts';
 import { inSchema } from '../../../src/projections/tables/table-sql.ts';
 import { postsOn } from '../../support/archives.ts';
-import { online, signUp } from '../../support/people-online.ts';
-import type { Online } from '../../support/people-online.ts';
-import { download, upload } from '../../support/pictures.ts';
+import { userClient, signUp } from '../../support/user-client.ts';
+import type { UserClient } from '../../support/user-client.ts';
+import { download, upload } from '../../support/images.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
 import { extractZip } from '../../support/zip.ts';
 
 let system: WholeSystem;
-let ada: Online, bob: Online, cat: Online, dan: Online;
+let ada: UserClient, bob: UserClient, cat: UserClient, dan: UserClient;
 beforeAll(async () => {
   system = await startWholeSystem();
   [ada, bob, cat, dan] = await signUp(system.urls[0], 'ada', 'bob', 'cat', 'dan');
-  bob = online(system.urls[1], 'bob', bob.token);
+  bob = userClient(system.urls[1], 'bob', bob.token);
   await bob.act('follow', 'handle: "ada"');
   await send('dan', { type: 'SetRole', by: idOf('ada'), moderator: true });
 });
@@ -38,14 +38,14 @@ const context = { signal: new AbortController().signal, report: () => undefined 
 const idOf = (handle: string) => userIdOf(handle as Handle, system.node.log.namespace);
 const send = (handle: string, command: Parameters<WholeSystem['node']['commands']['send']>[1]) =>
   system.node.commands.send(idOf(handle), command);
-const readLatest = async (user: Online, field: string) => (await system.caughtUp(), (await user.ask(`{ it: ${field} }`)).it);
-const read = (user: Online, { id }: Id, fields: string) => readLatest(user, `post(id: "${id}") { ${fields} }`);
+const readLatest = async (user: UserClient, field: string) => (await system.caughtUp(), (await user.ask(`{ it: ${field} }`)).it);
+const read = (user: UserClient, { id }: Id, fields: string) => readLatest(user, `post(id: "${id}") { ${fields} }`);
 const edit = ({ id }: Id, input: string, user = ada) => user.act('editPost', `id: "${id}" ${input}`);
-const vote = (user: Online, { id }: Id, choices: string) => user.act('vote', `id: "${id}" choices: ${choices}`);
-const nodes = async (user: Online, list: string, fields: string) =>
+const vote = (user: UserClient, { id }: Id, choices: string) => user.act('vote', `id: "${id}" choices: ${choices}`);
+const nodes = async (user: UserClient, list: string, fields: string) =>
   (await readLatest(user, `${list} { edges { node { ${fields} } } }`)).edges.map(({ node }: { node: object }) => node);
-const texts = async (user: Online, list: string) => (await nodes(user, list, '... on Post { text }')).flatMap(Object.values);
-const notificationsAbout = async (user: Online, { id }: Id) =>
+const texts = async (user: UserClient, list: string) => (await nodes(user, list, '... on Post { text }')).flatMap(Object.values);
+const notificationsAbout = async (user: UserClient, { id }: Id) =>
   (await nodes(user, 'notifications', 'id kind post { id }')).filter(({ post }: { post?: Id }) => post?.id === id);
 const since = async () => `since: "${(await readLatest(ada, 'publicTimeline { pageInfo { position } }')).pageInfo.position}"`;
 const endPollsDueIn = (ms: number) =>

@@ -50,7 +50,7 @@ const waitForEmptyQueue = () => eventually(async () => (await sql('select from s
 async function createUser(name: string, address = `${name}@example.org`, language = 'en') {
   const handle = `m_${name}`;
   const { token, userId } = await register(url, handle, password);
-  await smtp.giveAddress(url, token, address, language);
+  await smtp.addConfirmedAddress(url, token, address, language);
   const ports = { ...system.node, ...system.node.readSide! };
   const link = async () => (await issueResetLink(ports, userId as UserId, ''))!.url.split('#')[1]!;
   return { handle, token, userId, address, link };
@@ -58,7 +58,7 @@ async function createUser(name: string, address = `${name}@example.org`, languag
 
 test('deleting an account invalidates its links immediately', async () => {
   const { token, userId, link } = await createUser('leaver');
-  smtp.makeTrouble('later@example.org', ...Array<string>(20).fill('451 later'));
+  smtp.injectFaults('later@example.org', ...Array<string>(20).fill('451 later'));
   await act('changeEmail', { address: 'later@example.org' }, { token });
   const resetToken = await link();
   await act('deleteAccount', { password }, { token });
@@ -162,7 +162,7 @@ describe('an email address', () => {
   test('is restored by the undo link, regardless of later changes', async () => {
     const { token, address } = await createUser('owner');
     await sql(`update starling.addresses set trusted_since = now() - interval '1 day'`);
-    await smtp.giveAddress(url, token, 'second@example.org');
+    await smtp.addConfirmedAddress(url, token, 'second@example.org');
     await sql(`update starling.addresses set trusted_since = now() - interval '1 day'`);
     await act('removeEmail', {}, { token });
     await act('changeEmail', { address: 'third@example.org' }, { token });
@@ -191,7 +191,7 @@ describe('an email address', () => {
 describe('when the mail server', () => {
   test('rejects an address permanently, it is flagged until a later email is delivered', async () => {
     const { handle, token, address } = await createUser('full');
-    smtp.makeTrouble(address, '550 5.1.1 no such user', '451 4.7.1 come back later');
+    smtp.injectFaults(address, '550 5.1.1 no such user', '451 4.7.1 come back later');
     await requestReset(handle);
     await eventually(async () => (await emailOf(token)).email.refused, 'the address is flagged');
     await requestReset(handle);
@@ -204,7 +204,7 @@ describe('when the mail server', () => {
   test('hangs, the other gateway sends the remaining emails, and resends the stuck one after its lease expires', async () => {
     const [slow, quick] = [await createUser('slow'), await createUser('quick')];
     let respond!: () => void;
-    smtp.makeTrouble(slow.address, new Promise<void>((resolve) => (respond = resolve)));
+    smtp.injectFaults(slow.address, new Promise<void>((resolve) => (respond = resolve)));
     await requestReset(slow.handle);
     const first = await smtp.next(slow.address);
     await requestReset(quick.handle, system.urls[1]);

@@ -84,9 +84,9 @@ test('undoing an email change removes the login methods added since, and an oper
     newPassword: password,
   });
   const own = await addPasskey(token);
-  await smtp.giveAddress(system.urls[0], token, 'robbed@example.org');
+  await smtp.addConfirmedAddress(system.urls[0], token, 'robbed@example.org');
   await sql(`update starling.addresses set trusted_since = now() - interval '1 day'`);
-  await smtp.giveAddress(system.urls[0], token, 'robber@example.org');
+  await smtp.addConfirmedAddress(system.urls[0], token, 'robber@example.org');
   const [planted, code] = [await addPasskey(token), await newCode(token), await link(token)];
 
   const { resetToken } = await call('undoEmailChange', { token: (await smtp.next('robbed@example.org')).token }, undefined, 'resetToken');
@@ -183,7 +183,7 @@ describe('a passkey', () => {
 
   test('triggers an email to the owner when it is added', async () => {
     const { token } = await signUp('key_told');
-    await smtp.giveAddress(system.urls[0], token, 'told@example.org');
+    await smtp.addConfirmedAddress(system.urls[0], token, 'told@example.org');
     await addPasskey(token);
     expect((await smtp.next('told@example.org')).subject).toContain('login method was added');
   });
@@ -249,7 +249,7 @@ describe('logging in with the identity provider', () => {
 
   test('never grants an existing account because of a matching email address or handle', async () => {
     const { token } = await signUp('resident');
-    await smtp.giveAddress(system.urls[0], token, identities.double.email);
+    await smtp.addConfirmedAddress(system.urls[0], token, identities.double.email);
     const { newcomer } = await logInWithProvider('double');
     expect(newcomer.handle).toBe('resident2');
     expect((await logInWithProvider('boss')).newcomer.handle).toBe('the_boss2');

@@ -10,7 +10,7 @@ import { startMeasureExpiry } from '../../../src/network/moderation/decisions/ex
 import { gql, gqlResponse, register } from '../../support/graphql-client.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { password } from '../../support/lived-in/people.ts';
-import { download, postPictures, upload } from '../../support/pictures.ts';
+import { download, postImages, upload } from '../../support/images.ts';
 import { startPushService } from '../../support/push-service.ts';
 import type { PushService } from '../../support/push-service.ts';
 import { startSmtpServer } from '../../support/smtp-server.ts';
@@ -82,7 +82,7 @@ async function logAfterErasure(): Promise<string> {
 test('reports of one post form one case and send one email; a decision closes them all and notifies everyone without naming the moderator', async () => {
   await join('rude');
   for (const caller of ['mod', 'rude', 'witness'])
-    await smtp.giveAddress(url(), tokens[caller]!, `${caller}@example.org`, caller === 'rude' ? 'de' : 'en');
+    await smtp.addConfirmedAddress(url(), tokens[caller]!, `${caller}@example.org`, caller === 'rude' ? 'de' : 'en');
   const device = pushService.newDevice((await ask('nora', '{ webPushKey }')).webPushKey);
   const subscribe = 'mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { userErrors { code } } }';
   await gql(url(), subscribe, { input: { ...device.subscription, mentions: true, answers: true } }, tokens['nora']);
@@ -95,7 +95,7 @@ test('reports of one post form one case and send one email; a decision closes th
   expect(await casesOf('rude', 'post { text } above { text } reports { by }')).toMatchObject([
     { post: { text: 'You fool' }, above: [{ text: 'Good morning' }], reports: [{ by: 'witness' }, { by: 'witness2' }] },
   ]);
-  await expect.poll(() => device.got).toMatchObject([{ body: 'A report is awaiting review.', path: 'moderation' }]);
+  await expect.poll(() => device.received).toMatchObject([{ body: 'A report is awaiting review.', path: 'moderation' }]);
   await act('mod', 'makeNote', { handle: 'rude', words: 'Watch him' });
   const words = 'No.\r\nBcc: other@example.org';
   const input = { handle: 'rude', postId, measures: ['DELETE', 'WARN'], rule: 'Be kind', words, commandId: 'once' };
@@ -135,7 +135,7 @@ test('evidence survives a profile change and the deletion of the post and the ac
   await join('sly');
   await act('sly', 'updateProfile', { bio: 'Nasty bio' });
   const { id } = await upload(url(), tokens['sly']!);
-  const postId = (await postPictures(url(), tokens['sly']!, [{ id }], { text: 'Nasty post' })).post.id;
+  const postId = (await postImages(url(), tokens['sly']!, [{ id }], { text: 'Nasty post' })).post.id;
   await act('witness', 'report', { handle: 'sly', reason: 'bio' });
   await act('sly', 'updateProfile', { name: 'Angel', bio: 'Sweet' });
   await act('sly', 'deleteAccount', { password });

@@ -9,9 +9,9 @@ import { LiveFeed } from '../../../src/network/feeds/timelines/subscriptions/liv
 import { newPostId } from '../../../src/network/model/post-id.ts';
 import { createQueries } from '../../support/queries.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
-import { online, signUp } from '../../support/people-online.ts';
-import type { Online } from '../../support/people-online.ts';
-import { download, upload } from '../../support/pictures.ts';
+import { userClient, signUp } from '../../support/user-client.ts';
+import type { UserClient } from '../../support/user-client.ts';
+import { download, upload } from '../../support/images.ts';
 import { startPushService } from '../../support/push-service.ts';
 import type { PushService } from '../../support/push-service.ts';
 import { tempDir } from '../../support/temp-dir.ts';
@@ -22,12 +22,12 @@ import { extractZip } from '../../support/zip.ts';
 
 let system: WholeSystem;
 let service: PushService;
-let wren: Online, friend: Online, warden: Online;
+let wren: UserClient, friend: UserClient, warden: UserClient;
 beforeAll(async () => {
   service = await startPushService();
   system = await startWholeSystem({ livedIn: true, operators: 'iris', pushServices: service.url });
   [wren, friend] = await signUp(system.urls[0], 'wren', 'friend');
-  warden = online(system.urls[0], 'iris', await tokenOf(system.urls[0], 'iris'));
+  warden = userClient(system.urls[0], 'iris', await tokenOf(system.urls[0], 'iris'));
   await friend.act('follow', 'handle: "wren"');
 });
 afterAll(async () => {
@@ -36,8 +36,8 @@ afterAll(async () => {
 });
 
 const followersOnly = { visibility: 'FOLLOWERS' };
-const idOf = ({ handle }: Online) => userIdOf(handle as Handle, system.node.log.namespace);
-const sees = async (reader: Online, { id }: { id: string }) => (await reader.ask(`{ post(id: "${id}") { id } }`)).post !== null;
+const idOf = ({ handle }: UserClient) => userIdOf(handle as Handle, system.node.log.namespace);
+const sees = async (reader: UserClient, { id }: { id: string }) => (await reader.ask(`{ post(id: "${id}") { id } }`)).post !== null;
 
 test('a reply to a followers-only post is followers-only by default; outsiders cannot interact with it, and nobody can repost', async () => {
   const post = await wren.post('psst', followersOnly);
@@ -65,7 +65,8 @@ test('registering a mentioned handle later grants no access, and an unknown visi
     events: [{ type: 'PostCreated', postId: newPostId(clock, random), text: 'psst @typo', details }],
   });
   const [late] = await signUp(system.urls[0], 'typo');
-  const read = async (user: Online) => JSON.stringify(await user.ask('{ user(handle: "friend") { posts { edges { node { text } } } } }'));
+  const read = async (user: UserClient) =>
+    JSON.stringify(await user.ask('{ user(handle: "friend") { posts { edges { node { text } } } } }'));
   expect(await read(late)).not.toContain('psst');
   expect(await read(friend)).toContain('psst');
 });
@@ -86,8 +87,8 @@ test('Web Push sends a followers-only post only to its audience', async () => {
   await warden.ask('mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { userErrors { code } } }', { input });
   await wren.post('about them', { ...followersOnly, inReplyTo: reply.id });
   await wren.post('to @iris', followersOnly);
-  await eventually(() => device.got.length, 'a Web Push notification');
-  expect(device.got.map(({ body }) => body)).toEqual(['to @iris']);
+  await eventually(() => device.received.length, 'a Web Push notification');
+  expect(device.received.map(({ body }) => body)).toEqual(['to @iris']);
 });
 
 test('a moderator can read a followers-only post once a reader reports it, but not its followers-only ancestors', async () => {

@@ -65,7 +65,7 @@ function expectedPage(
   const isHidden = (id: string) => viewer.blocked.has(id as UserId) || viewer.blockedBy.has(id as UserId);
   if ((list === 'followers' || list === 'following') && isHidden(owner)) return [];
   return [...listed]
-    .filter(([id]) => users.get(id as UserId)?.standing === 'there' && (list === 'blocked' || !isHidden(id)))
+    .filter(([id]) => users.get(id as UserId)?.standing === 'active' && (list === 'blocked' || !isHidden(id)))
     .toSorted(([, one], [, other]) => Number(BigInt(other) - BigInt(one)))
     .slice(0, limits.pageSizeMax)
     .map(([id, place]) => `${id} ${place}`);

@@ -4,7 +4,7 @@ import { limits } from '../../../src/config/limits.ts';
 import { readNotifications } from '../../../src/network/feeds/notifications/queries.ts';
 import type { CompareContext } from './compare-rows.ts';
 import type { NetworkModel } from './network-model.ts';
-import type { MarksModel, Told } from './marks-model.ts';
+import type { MarksModel, ModelNotification } from './marks-model.ts';
 
 /** Compares the newest notifications of some users with the model, using the gateway's query. */
 export async function compareNotifications(
@@ -17,7 +17,7 @@ export async function compareNotifications(
   for (const [index, recipient] of recipients.entries()) {
     signal.throwIfAborted();
     const expected = new Set(
-      newest([...marks.toldTo(recipient)].filter((notification) => isVisible(model, recipient, notification))).map(nameOf),
+      newest([...marks.notificationsOf(recipient)].filter((notification) => isVisible(model, recipient, notification))).map(nameOf),
     );
     const { rows } = await readNotifications(session, logId, recipient, { take: 'first', count: limits.pageSizeMax });
     const label = `notifications of ${model.users.get(recipient)!.handle}`;
@@ -33,19 +33,19 @@ export async function compareNotifications(
   findings.checked('notifications', { users: recipients.length, entries });
 }
 
-function nameOf({ kind, actor, postId, place }: Told): string {
+function nameOf({ kind, actor, postId, place }: ModelNotification): string {
   return `${kind} by ${actor}${postId === null ? '' : ` of ${postId}`} at ${place}`;
 }
 
-function newest(all: readonly Told[]): readonly Told[] {
+function newest(all: readonly ModelNotification[]): readonly ModelNotification[] {
   return all.toSorted((a, b) => (BigInt(a.place) < BigInt(b.place) ? 1 : -1)).slice(0, limits.pageSizeMax);
 }
 
 /** A notification is visible if its action has not been undone, and its actor is active and is not blocked or muted. */
-function isVisible({ users, posts }: NetworkModel, recipient: UserId, { kind, actor, postId }: Told): boolean {
+function isVisible({ users, posts }: NetworkModel, recipient: UserId, { kind, actor, postId }: ModelNotification): boolean {
   const { blocked, blockedBy, muted } = users.get(recipient)!;
   if (blocked.has(actor) || blockedBy.has(actor) || muted.has(actor)) return false;
-  if (users.get(actor)!.standing !== 'there') return false;
+  if (users.get(actor)!.standing !== 'active') return false;
   if (postId === null) return users.get(actor)!.followees.has(recipient) || users.get(recipient)!.requests?.has(actor) === true;
   const post = posts.get(postId);
   if (post === undefined) return false;

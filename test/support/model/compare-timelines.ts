@@ -55,7 +55,7 @@ interface Expected {
 /** Returns the newest entries that the home timeline should contain, keyed by place. */
 function expectedEntries({ users, posts }: NetworkModel, viewer: ModelUser): Map<string, Expected> {
   const known = [viewer, ...[...viewer.followees.keys()].flatMap((followee) => users.get(followee) ?? [])];
-  const owners = known.filter(({ standing }) => standing === 'there');
+  const owners = known.filter(({ standing }) => standing === 'active');
   const all = owners.flatMap((owner): Expected[] => [
     ...newest([...owner.posts.values()], (post) => showsPost(post, viewer)).map((post) => ({
       post,
@@ -63,7 +63,7 @@ function expectedEntries({ users, posts }: NetworkModel, viewer: ModelUser): Map
       what: 'post' as const,
     })),
     ...newest(
-      [...owner.reposts].filter(([id]) => users.get(posts.get(id)!.author)!.standing === 'there'),
+      [...owner.reposts].filter(([id]) => users.get(posts.get(id)!.author)!.standing === 'active'),
       ([id, when]) => showsRepost(posts.get(id)!, owner.id, when, viewer),
     ).map(([id, { place }]) => ({
       post: posts.get(id)!,

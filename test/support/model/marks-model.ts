@@ -8,12 +8,12 @@ import { entitiesOf } from '../../../src/text/entities.ts';
 import type { NotificationKind } from '../../../src/network/feeds/notifications/notification.ts';
 import type { NetworkModel } from './network-model.ts';
 
-// What users did with posts and with each other, and what others were told of it: one event after the other, in the simplest way.
+// A reference model of reactions, hashtags, blocks, mutes and notifications. It applies one event at a time, as simply as possible.
 
-/** By post or user, and then by the other key of the row: the place of the event that made it. */
+/** Maps the two key columns of a row to the place of the event that created it. */
 export type Places = Map<string, Map<string, string>>;
 
-/** By table of the network. */
+/** The key columns of each modeled table. */
 export const markTables = {
   likes: ['post_id', 'user_id'],
   reposts: ['post_id', 'user_id'],
@@ -24,11 +24,11 @@ export const markTables = {
 } as const;
 export type MarkTable = keyof typeof markTables;
 
-export interface Told {
+export interface ModelNotification {
   readonly kind: NotificationKind;
   readonly actor: UserId;
   readonly postId: PostId | null;
-  /** Of the first time. Who likes, unlikes and likes again is announced once. */
+  /** The place of the first occurrence. Liking, unliking and liking again produces only one notification. */
   readonly place: string;
   /** For a follow: the unfollows since it was accepted or the account became private, and the place of the latest follow since then. */
   renewal?: { unfollows: number; place?: string };
@@ -36,19 +36,19 @@ export interface Told {
 
 export interface MarksModel {
   readonly rows: Readonly<Record<MarkTable, Places>>;
-  /** What each user was ever told, whether it still holds or not. */
-  toldTo(recipient: UserId): Iterable<Told>;
-  /** After `network` has applied the same commit. */
+  /** Returns every notification that a user ever received, including those that are no longer visible. */
+  notificationsOf(recipient: UserId): Iterable<ModelNotification>;
+  /** Call this after the network model has applied the same commit. */
   apply(commit: RecordedCommit): void;
 }
 
 export function createMarksModel(network: NetworkModel): MarksModel {
   const rows = { likes: new Map(), reposts: new Map(), bookmarks: new Map(), hashtags: new Map(), blocks: new Map(), mutes: new Map() };
-  const told = new Map<UserId, Map<string, Told>>();
-  const state: State = { network, rows, told };
+  const notifications = new Map<UserId, Map<string, ModelNotification>>();
+  const state: State = { network, rows, notifications };
   return {
     rows,
-    toldTo: (recipient) => [...(told.get(recipient)?.values() ?? [])].map((each) => renewed(network, recipient, each)),
+    notificationsOf: (recipient) => [...(notifications.get(recipient)?.values() ?? [])].map((each) => renewed(network, recipient, each)),
     apply({ stream, commit, events }) {
       const user = userOfStream(stream);
       if (user === undefined || !network.users.has(user)) return;
@@ -62,7 +62,7 @@ export function createMarksModel(network: NetworkModel): MarksModel {
 interface State {
   readonly network: NetworkModel;
   readonly rows: Record<MarkTable, Places>;
-  readonly told: Map<UserId, Map<string, Told>>;
+  readonly notifications: Map<UserId, Map<string, ModelNotification>>;
 }
 
 function applyEvent(state: State, user: UserId, event: UserEvent, place: string): void {
@@ -71,7 +71,7 @@ function applyEvent(state: State, user: UserId, event: UserEvent, place: string)
   trackRenewals(state, user, event, place);
   switch (event.type) {
     case 'AccountDeleted':
-      return depart(state, user);
+      return deleteAccount(state, user);
     case 'UserBlocked':
       return isDeleted(state, event.blockedId) ? undefined : add(rows.blocks, user, event.blockedId, place);
     case 'UserUnblocked':
@@ -81,15 +81,15 @@ function applyEvent(state: State, user: UserId, event: UserEvent, place: string)
     case 'UserUnmuted':
       return remove(rows.mutes, user, event.mutedId);
     case 'UserFollowed':
-      return tell(state, event.followeeId, { kind: 'FOLLOW', actor: user, postId: null, place });
+      return notify(state, event.followeeId, { kind: 'FOLLOW', actor: user, postId: null, place });
     case 'PostLiked':
       mark('likes', event.postId);
-      return tell(state, event.authorId, { kind: 'LIKE', actor: user, postId: event.postId, place });
+      return notify(state, event.authorId, { kind: 'LIKE', actor: user, postId: event.postId, place });
     case 'PostUnliked':
       return remove(rows.likes, event.postId, user);
     case 'PostReposted':
       mark('reposts', event.postId);
-      return tell(state, event.authorId, { kind: 'REPOST', actor: user, postId: event.postId, place });
+      return notify(state, event.authorId, { kind: 'REPOST', actor: user, postId: event.postId, place });
     case 'RepostUndone':
       return remove(rows.reposts, event.postId, user);
     case 'PostBookmarked':
@@ -105,30 +105,32 @@ function applyEvent(state: State, user: UserId, event: UserEvent, place: string)
   }
 }
 
-function trackRenewals({ told }: State, user: UserId, event: UserEvent, place: string): void {
+function trackRenewals({ notifications }: State, user: UserId, event: UserEvent, place: string): void {
   if (event.type === 'AccountLocked' || event.type === 'FollowerAccepted') {
-    const follows = [...(told.get(user)?.values() ?? [])].filter(({ kind }) => kind === 'FOLLOW');
+    const follows = [...(notifications.get(user)?.values() ?? [])].filter(({ kind }) => kind === 'FOLLOW');
     for (const follow of follows)
       if (event.type === 'AccountLocked' || follow.actor === event.followerId) follow.renewal = { unfollows: 0 };
   }
   const other = 'followeeId' in event ? event.followeeId : event.type === 'UserBlocked' ? event.blockedId : undefined;
-  const renewal = other && told.get(other)?.get(`FOLLOW ${user} null`)?.renewal;
+  const renewal = other && notifications.get(other)?.get(`FOLLOW ${user} null`)?.renewal;
   if (renewal && event.type === 'UserFollowed') renewal.place = place;
   else if (renewal) renewal.unfollows += 1;
 }
 
 /** While a renewed follow request is pending, its notification has the place of that request. */
-function renewed({ users }: NetworkModel, recipient: UserId, told: Told): Told {
-  const { renewal, actor } = told;
-  return renewal?.place && renewal.unfollows < 2 && users.get(recipient)!.requests?.has(actor) ? { ...told, place: renewal.place } : told;
+function renewed({ users }: NetworkModel, recipient: UserId, notification: ModelNotification): ModelNotification {
+  const { renewal, actor } = notification;
+  return renewal?.place && renewal.unfollows < 2 && users.get(recipient)!.requests?.has(actor)
+    ? { ...notification, place: renewal.place }
+    : notification;
 }
 
 function isDeleted({ network }: State, user: UserId): boolean {
   return network.users.get(user)?.standing === 'deleted';
 }
 
-/** All of the user's goes, and what others did with the user's posts, which `network` has taken out already. */
-function depart({ rows, network }: State, user: UserId): void {
+/** Removes a deleted user's rows, and other users' reactions to their posts. The network model has already removed those posts. */
+function deleteAccount({ rows, network }: State, user: UserId): void {
   for (const table of ['likes', 'reposts', 'bookmarks', 'hashtags'] as const) {
     for (const [post, users] of rows[table]) {
       if (!network.posts.has(post as PostId)) rows[table].delete(post);
@@ -144,20 +146,20 @@ function depart({ rows, network }: State, user: UserId): void {
 function createPost(state: State, author: UserId, event: Extract<UserEvent, { type: 'PostCreated' }>, place: string): void {
   const { postId, text, inReplyTo, details } = event;
   if (details?.visibility === undefined) for (const { key } of entitiesOf(text).hashtags) add(state.rows.hashtags, postId, key, place);
-  const answered = inReplyTo?.authorId;
-  if (answered !== undefined) tell(state, answered, { kind: 'REPLY', actor: author, postId, place });
-  for (const user of details?.to ?? []) tell(state, user, { kind: 'CONVERSATION', actor: author, postId, place });
-  // An answer that also mentions its receiver is an answer.
-  const mentioned = state.network.posts.get(postId)?.mentioned.filter((user) => user !== answered) ?? [];
-  for (const user of mentioned) tell(state, user, { kind: 'MENTION', actor: author, postId, place });
+  const parentAuthor = inReplyTo?.authorId;
+  if (parentAuthor !== undefined) notify(state, parentAuthor, { kind: 'REPLY', actor: author, postId, place });
+  for (const user of details?.to ?? []) notify(state, user, { kind: 'CONVERSATION', actor: author, postId, place });
+  // A reply that also mentions the parent's author produces only a reply notification.
+  const mentioned = state.network.posts.get(postId)?.mentioned.filter((user) => user !== parentAuthor) ?? [];
+  for (const user of mentioned) notify(state, user, { kind: 'MENTION', actor: author, postId, place });
 }
 
-function tell({ told }: State, recipient: UserId, news: Told): void {
-  if (recipient === news.actor) return;
-  const all = told.get(recipient) ?? new Map<string, Told>();
-  told.set(recipient, all);
-  const key = `${news.kind} ${news.actor} ${news.postId}`;
-  if (!all.has(key)) all.set(key, news);
+function notify({ notifications }: State, recipient: UserId, notification: ModelNotification): void {
+  if (recipient === notification.actor) return;
+  const all = notifications.get(recipient) ?? new Map<string, ModelNotification>();
+  notifications.set(recipient, all);
+  const key = `${notification.kind} ${notification.actor} ${notification.postId}`;
+  if (!all.has(key)) all.set(key, notification);
 }
 
 function add(places: Places, one: string, other: string, place: string): void {

@@ -3,7 +3,7 @@ import type { Handle } from '../../../src/platform/handle.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 
-// What the model keeps of users and posts.
+// The reference model's records of users and posts.
 
 export interface ModelUser {
   readonly id: UserId;
@@ -12,13 +12,13 @@ export interface ModelUser {
   readonly createdAt: number;
   /** Digests of the columns that hold texts. */
   readonly texts: UserTexts;
-  /** Who is away is seen by nobody. */
-  standing: 'there' | 'suspended' | 'deleted';
+  /** The account status. Suspended and deleted accounts are hidden from everyone. */
+  standing: 'active' | 'suspended' | 'deleted';
   followers: number;
-  /** While the account is locked. */
+  /** Pending follow requests, if the account is private. */
   requests?: Map<UserId, When> | undefined;
   readonly followees: Map<UserId, { readonly place: string; readonly time: number }>;
-  /** Follows that a block has ended, or kept from beginning. The user's actor does not know, and may still end them. */
+  /** Follows that a block ended or prevented. The user's actor still has them in its state, and may record an unfollow. */
   readonly lostFollows: Set<UserId>;
   readonly blocked: Set<UserId>;
   readonly blockedBy: Set<UserId>;
@@ -50,7 +50,7 @@ export interface When {
   readonly time: number;
 }
 
-/** Of the columns of a user that have texts. */
+/** A user's text columns. */
 export interface UserTexts {
   name: string;
   bio: string;

@@ -12,8 +12,8 @@ import type { ModelPost, ModelUser, When } from './model-rows.ts';
 import { applyReport } from './reports.ts';
 import type { ReportModel } from './reports.ts';
 
-// Users, follows and posts, made from the log in the simplest way: one event after the other. The projection that is compared with this model
-// works in batches, counts in SQL and loads in bulk. Texts are kept as hashes, to save memory.
+// A reference model of users, follows and posts. It applies one event at a time, as simply as possible, whereas the real projection uses
+// batches, SQL counters and bulk loading. Texts are stored as hashes to save memory.
 
 export interface NetworkModel {
   readonly users: ReadonlyMap<UserId, ModelUser>;
@@ -32,12 +32,13 @@ export function createNetworkModel(namespace: string, findings: Findings): Netwo
       const id = userOfStream(commit.stream);
       for (const [index, event] of commit.events.entries()) {
         if (event.type === 'SiteDescribed' || event.type === 'RegistrationModeChanged') continue;
-        // The statistics check these.
+        // The statistics model checks these.
         if (event.type === 'RunStarted' || event.type === 'RunEnded') continue;
         const place = placeOf({ logId: '' as never, commit: commit.commit, index }).toString();
-        const wrong =
+        const problem =
           id === undefined ? 'is outside a user stream' : applyEvent(state, id, event, { commit: commit.commit, place, time: commit.time });
-        if (wrong !== undefined) findings.found('impossibleEvents', `commit ${commit.commit} (${commit.stream}): ${event.type} ${wrong}`);
+        if (problem !== undefined)
+          findings.found('impossibleEvents', `commit ${commit.commit} (${commit.stream}): ${event.type} ${problem}`);
       }
     },
   };
@@ -48,11 +49,11 @@ interface State {
   readonly users: Map<UserId, ModelUser>;
   readonly posts: Map<PostId, ModelPost>;
   readonly reports: ReportModel;
-  /** Followers of users who have not registered. Nobody should have any. */
+  /** Follower counts of users who have not registered yet. This should stay empty. */
   readonly early: Map<UserId, number>;
 }
 
-/** Applies one event. Returns what is wrong where no actor could have decided it. */
+/** Applies one event. Returns a description of the problem if no actor could have produced it. */
 function applyEvent(state: State, id: UserId, event: UserEvent, when: When): string | undefined {
   if (event.type === 'UserRegistered') return register(state, id, event, when);
   const user = state.users.get(id);
@@ -67,10 +68,10 @@ function applyEvent(state: State, id: UserId, event: UserEvent, when: When): str
       user.requests = new Map();
       return undefined;
     case 'AccountUnlocked':
-      for (const follower of user.requests?.keys() ?? []) admit(state, user, follower);
+      for (const follower of user.requests?.keys() ?? []) acceptFollower(state, user, follower);
       return (user.requests = undefined);
     case 'FollowerAccepted':
-      return admit(state, user, event.followerId);
+      return acceptFollower(state, user, event.followerId);
     case 'FollowerRemoved': {
       const follower = state.users.get(event.followerId)!;
       if (endFollow(state, follower, id)) follower.lostFollows.add(id);
@@ -118,11 +119,11 @@ function applyEvent(state: State, id: UserId, event: UserEvent, when: When): str
       return undefined;
     case 'AccountSuspended':
     case 'AccountRestored':
-      user.standing = event.type === 'AccountSuspended' ? 'suspended' : 'there';
+      user.standing = event.type === 'AccountSuspended' ? 'suspended' : 'active';
       return undefined;
     case 'AccountDeleted':
-      return depart(state, user);
-    // What the model does not know changes nothing in it.
+      return deleteAccount(state, user);
+    // Events that are not modeled are ignored.
     default:
       return undefined;
   }
@@ -137,7 +138,7 @@ function register(state: State, id: UserId, event: EventOf<'UserRegistered'>, { 
   const texts = digestsOf({ name, bio: '', password_hash: passwordHash });
   const sets = { lostFollows: new Set<UserId>(), blocked: new Set<UserId>(), blockedBy: new Set<UserId>(), muted: new Set<UserId>() };
   const maps = { followees: new Map(), posts: new Map(), reposts: new Map() };
-  state.users.set(id, { id, handle, place, createdAt: time, texts, standing: 'there', followers, ...sets, ...maps });
+  state.users.set(id, { id, handle, place, createdAt: time, texts, standing: 'active', followers, ...sets, ...maps });
   return id === userIdOf(handle, state.namespace) ? undefined : 'registers a handle that belongs to another id';
 }
 
@@ -162,8 +163,8 @@ function createPost(state: State, author: ModelUser, event: EventOf<'PostCreated
   };
   state.posts.set(id, post);
   author.posts.set(id, post);
-  const answered = inReplyTo && state.posts.get(inReplyTo.postId);
-  if (answered) answered.replies += 1;
+  const parentPost = inReplyTo && state.posts.get(inReplyTo.postId);
+  if (parentPost) parentPost.replies += 1;
   return undefined;
 }
 
@@ -173,8 +174,8 @@ function deletePost({ users, posts }: State, author: ModelUser, id: PostId): str
   author.posts.delete(id);
   posts.delete(id);
   for (const reposter of post.reposters) users.get(reposter)?.reposts.delete(id);
-  const answered = post.inReplyTo === null ? undefined : posts.get(post.inReplyTo);
-  if (answered) answered.replies -= 1;
+  const parentPost = post.inReplyTo === null ? undefined : posts.get(post.inReplyTo);
+  if (parentPost) parentPost.replies -= 1;
   return undefined;
 }
 
@@ -199,10 +200,10 @@ function follow(state: State, user: ModelUser, followee: UserId, when: When): st
   return undefined;
 }
 
-function admit(state: State, user: ModelUser, follower: UserId): undefined {
-  const asked = user.requests?.get(follower);
+function acceptFollower(state: State, user: ModelUser, follower: UserId): undefined {
+  const request = user.requests?.get(follower);
   if (!user.requests?.delete(follower) || isDeleted(state, follower)) return;
-  state.users.get(follower)!.followees.set(user.id, asked!);
+  state.users.get(follower)!.followees.set(user.id, request!);
   countFollower(state, user.id, 1);
 }
 
@@ -227,8 +228,8 @@ function isDeleted({ users }: State, id: UserId): boolean {
   return users.get(id)?.standing === 'deleted';
 }
 
-/** Takes back all that the user did, and what others did to the user. */
-function depart(state: State, user: ModelUser): undefined {
+/** Removes all of a user's content and relationships. */
+function deleteAccount(state: State, user: ModelUser): undefined {
   user.standing = 'deleted';
   Object.assign(user.texts, digestsOf({ name: '', bio: '', password_hash: '' }));
   for (const id of [...user.posts.keys()]) deletePost(state, user, id);

@@ -5,7 +5,7 @@ import type { UserId } from '../../../src/events/ids.ts';
 import type { Session } from '../../../src/projections/postgres/database.ts';
 import type { Findings } from '../../../src/operations/verify/findings.ts';
 
-/** What users told the operators, made from the log: one event after the other. */
+/** A reference model of reports, built one event at a time. */
 export type ReportModel = Map<ReportId, ModelReport>;
 
 export interface ModelReport {
@@ -18,7 +18,7 @@ export interface ModelReport {
   closedAt: number | null;
 }
 
-/** Returns what is wrong where no operator could have caused the event. */
+/** Applies one event. Returns a description of the problem if the event is impossible. */
 export function applyReport(
   reports: ReportModel,
   reporter: UserId,
@@ -42,7 +42,7 @@ export async function compareReports(session: Session, reports: ReportModel, fin
   for (const row of await session.query<ReportColumns>({ text })) {
     const report = reports.get(row.id);
     if (report === undefined) findings.found('reports', `${row.id}: unexpected, the log has no such report`);
-    else if (!isSame(report, row)) findings.found('reports', `${row.id}: the log says something else`);
+    else if (!isSame(report, row)) findings.found('reports', `${row.id}: differs from the log`);
     unseen.delete(row.id);
   }
   for (const id of unseen) findings.found('reports', `${id}: missing`);

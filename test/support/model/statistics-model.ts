@@ -5,8 +5,9 @@ import type { Session } from '../../../src/projections/postgres/database.ts';
 import { placeOfEvent } from '../../../src/events/position.ts';
 import type { Findings } from '../../../src/operations/verify/findings.ts';
 
-// The runs, and how many events of each type they have. An event belongs to the last run that was started before it.
-// The distribution over the seconds is kept as two sums, of the seconds and of their squares: a long log has too many seconds for the memory.
+// A reference model of runs and their event counts. An event belongs to the last run that started before it.
+// Per-second counts would not fit in memory for a long log, so their distribution is summarized by the sum of the seconds and of their
+// squares.
 
 export interface StatisticsModel {
   apply(commit: RecordedCommit): void;
@@ -87,11 +88,11 @@ async function compareRuns(session: Session, runs: ReadonlyMap<RunId, ModelRun>,
     const run = runs.get(id);
     if (run === undefined) findings.found('statistics', `run ${id}: unexpected, the log has no such run`);
     else if (Number(place) !== run.place || Number(startedAt) !== run.startedAt || label !== run.label)
-      findings.found('statistics', `run ${id}: begun at another place or time, or with another label`);
+      findings.found('statistics', `run ${id}: the start position, start time or label differs`);
     else if (numberOrNull(endedAt) !== run.endedAt || numberOrNull(lastEventAt) !== run.lastEventAt)
       findings.found(
         'statistics',
-        `run ${id}: ended at ${endedAt} after ${lastEventAt}, and in the log at ${run.endedAt} after ${run.lastEventAt}`,
+        `run ${id}: ended at ${endedAt} (last event at ${lastEventAt}), but the log has ${run.endedAt} (${run.lastEventAt})`,
       );
   }
   for (const id of unseen) findings.found('statistics', `run ${id}: missing`);
@@ -117,14 +118,15 @@ async function compareAmounts(session: Session, amounts: ReadonlyMap<string, Amo
     const expected = amounts.get(`${run} ${type}`) ?? { events: 0, lastPlace: 0, seconds: 0n, squares: 0n };
     unseen.delete(`${run} ${type}`);
     const what = (events: string | null) => `run ${run}: ${events ?? 'no'} ${type}`;
-    const isSpread =
+    const hasSameDistribution =
       row.seconds === String(expected.seconds) && row.squares === String(expected.squares) && Number(row.place) === expected.lastPlace;
     if (Number(row.amount) !== expected.events) findings.found('statistics', `${what(row.amount)}, and the log has ${expected.events}`);
     if (Number(row.events) !== expected.events)
       findings.found('statistics', `${what(row.events)} over all seconds, and the log has ${expected.events}`);
-    else if (!isSpread) findings.found('statistics', `${what(row.events)} in other seconds, or up to another place, than in the log`);
+    else if (!hasSameDistribution)
+      findings.found('statistics', `${what(row.events)}, but their times or last position differ from the log`);
     else if (row.peak !== null && row.peak !== row.most)
-      findings.found('statistics', `${what(row.peak)} in one second at the most, where the seconds have ${row.most}`);
+      findings.found('statistics', `${what(row.peak)} at peak, but the busiest second has ${row.most}`);
   }
   for (const [key, { events }] of unseen) findings.found('statistics', `run ${key}: missing, and the log has ${events}`);
   findings.checked('read models', { 'kinds of events in runs': rows.length });

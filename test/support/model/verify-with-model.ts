@@ -20,19 +20,19 @@ import { createStatisticsModel } from './statistics-model.ts';
 import { live } from '../../../src/network/model/live-schema.ts';
 import { statisticsProjection } from '../../../src/projections/statistics/projection.ts';
 
-// `verify` rebuilds rows with the projections' own code, so it cannot see a mistake in that code. The model in this folder can: it is written apart
-// from them. It passes over events, tables and columns that it does not know.
+// `verify` rebuilds rows with the projections' own code, so it cannot detect a bug in that code. The reference model in this folder can,
+// because it is an independent implementation. It ignores the events, tables and columns that it does not model.
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 
-/** All that `verify` and the model find, for all users. */
+/** Returns all findings of `verify` and of the model, for all users. */
 export async function verifyWithModel(log: EventLog, database: Database): Promise<Fault[]> {
-  // First, since it waits until the rows of deleted accounts are gone.
+  // Run `verify` first, because it waits until the rows of deleted accounts have been removed.
   const { faults } = await verifySystem({ log, database }, { sample: { users: Infinity, seed: 1 } }, quiet);
   return [...faults.filter(({ count }) => count > 0), ...(await compareWithModel(log, database))];
 }
 
-/** All rows are compared, and the pages of the first `viewersMax` users. */
+/** Compares all rows, and the timelines, lists and notifications of the first `viewersMax` users. */
 export async function compareWithModel(log: EventLog, database: Database, viewersMax = Infinity): Promise<Fault[]> {
   const findings = createFindings(5);
   const model = createNetworkModel(log.namespace, findings);
@@ -50,7 +50,7 @@ export async function compareWithModel(log: EventLog, database: Database, viewer
     await fill(live, [model, marks]);
     await fill(statisticsProjection.schema, [statistics]);
     const comparing = { session, model, findings, logId: log.id, ...quiet };
-    const viewers = [...model.users.values()].flatMap(({ id, standing }) => (standing === 'there' ? [id] : [])).slice(0, viewersMax);
+    const viewers = [...model.users.values()].flatMap(({ id, standing }) => (standing === 'active' ? [id] : [])).slice(0, viewersMax);
     for (const compare of [compareUsers, compareFollows, comparePosts, compareSearch]) await compare(comparing);
     await compareReports(session, model.reports, findings);
     await compareMarks(comparing, marks);

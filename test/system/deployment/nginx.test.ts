@@ -8,7 +8,7 @@ import { freePorts } from '../../../src/operations/cluster/free-ports.ts';
 import { endWithRunner } from '../../support/end-with-runner.ts';
 import { register } from '../../support/graphql-client.ts';
 import { readPage } from '../../support/page-links.ts';
-import { download, formOf, sample, upload } from '../../support/pictures.ts';
+import { download, formOf, sample, upload } from '../../support/images.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';

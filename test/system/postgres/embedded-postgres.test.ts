@@ -12,7 +12,7 @@ import {
 import { findPostgresBinaries } from '../../../src/projections/postgres/embedded/binaries.ts';
 import { findPackagedPostgres } from '../../../src/projections/postgres/embedded/packaged-binaries.ts';
 import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
-import { copyPostgresTemplate, makePackagedFiles } from '../../support/postgres-template.ts';
+import { copyPostgresTemplate, initializePackagedCluster } from '../../support/postgres-template.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { eventually } from '../../support/wait-for.ts';
 
@@ -147,7 +147,7 @@ describe('the embedded PostgreSQL', () => {
 
   it("keeps using npm's PostgreSQL for a cluster that it created, also after kill -9", async () => {
     const directory = await tempDir('pg');
-    await makePackagedFiles(join(directory, 'cluster'));
+    await initializePackagedCluster(join(directory, 'cluster'));
     const server = await start(directory);
     const pid = server.pid()!;
     await query(server, 'create table kept as select 1 as x');

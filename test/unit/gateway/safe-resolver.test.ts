@@ -2,7 +2,7 @@ import { execute, parse } from 'graphql';
 import { expect, test } from 'vitest';
 import { attachResolvers, createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { compile } from './compile.ts';
-import { unheardFailures } from '../../support/unheard-failures.ts';
+import { unhandledRejections } from '../../support/unhandled-rejections.ts';
 import { networkApi } from '../../support/network-api.ts';
 
 function fail(): never {
@@ -17,7 +17,7 @@ test.each([
   const schema = createSchema(networkApi);
   attachResolvers(schema, { Query: { publicTimeline: async () => ({ edges }) }, Post: { mentions: async () => fail() } });
   const document = parse(source);
-  const unheard = await unheardFailures(async () => {
+  const unheard = await unhandledRejections(async () => {
     expect(await execute({ schema, document })).toMatchObject({ data: null, errors: { length: 1 } });
     expect(await compile(schema, source)()).toMatchObject({ json: 'null', errors: { length: 1 } });
   });

@@ -3,11 +3,11 @@ import { systemClock } from '../../../../src/platform/clock.ts';
 import { endDuePolls } from '../../../../src/network/content/polls/expiry.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
-import { signUp } from '../../../support/people-online.ts';
-import type { Online } from '../../../support/people-online.ts';
+import { signUp } from '../../../support/user-client.ts';
+import type { UserClient } from '../../../support/user-client.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
-import { upload } from '../../../support/pictures.ts';
+import { upload } from '../../../support/images.ts';
 
 let system: WholeSystem;
 let number = 0;
@@ -16,9 +16,9 @@ afterAll(() => system?.stop());
 
 const job = { signal: new AbortController().signal, report: () => undefined };
 const threeUsers = () => signUp(system.urls[0], `ann${++number}`, `ben${number}`, `cem${number}`);
-const app = ({ token }: Online) => appAt(system.urls[0], token);
+const app = ({ token }: UserClient) => appAt(system.urls[0], token);
 
-async function query(user: Online, field: string) {
+async function query(user: UserClient, field: string) {
   await system.caughtUp();
   return (await user.ask(`{ it: ${field} }`)).it;
 }
@@ -33,11 +33,11 @@ async function duringUpgrade<Result>(action: () => Promise<Result>): Promise<Res
 
 type Post = { readonly id: string };
 const poll = { options: ['Yse', 'No'], seconds: 300 };
-const read = (user: Online, { id }: Post, fields: string) => query(user, `post(id: "${id}") { ${fields} }`);
-const edit = (user: Online, { id }: Post, input: string) => user.act('editPost', `id: "${id}" ${input}`);
-const vote = (user: Online, { id }: Post) => user.act('vote', `id: "${id}" choices: [0]`);
+const read = (user: UserClient, { id }: Post, fields: string) => query(user, `post(id: "${id}") { ${fields} }`);
+const edit = (user: UserClient, { id }: Post, input: string) => user.act('editPost', `id: "${id}" ${input}`);
+const vote = (user: UserClient, { id }: Post) => user.act('vote', `id: "${id}" choices: [0]`);
 
-async function countEditNotifications(user: Online): Promise<number> {
+async function countEditNotifications(user: UserClient): Promise<number> {
   await system.caughtUp();
   return (await app(user).get('notifications?types[]=update')).length;
 }
@@ -118,7 +118,7 @@ test('someone mentioned by an edit of a followers-only post cannot read the earl
   const text = `hello @${ben.handle} @${cem.handle}`;
   await edit(ann, post, `text: "${text}"`);
   await edit(ann, post, `text: "${text}!"`);
-  const history = async (user: Online) => (await read(user, post, 'edits { text }')).edits;
+  const history = async (user: UserClient) => (await read(user, post, 'edits { text }')).edits;
   expect(await history(cem)).toEqual([{ text: `${text}!` }, { text }]);
   expect(await app(cem).get(`statuses/${post.url.split('/').at(-1)}/history`)).toHaveLength(2);
   await cem.act('follow', `handle: "${ann.handle}"`);

@@ -3,21 +3,21 @@ import { verifySystem } from '../../../../src/operations/verify/verify-system.ts
 import { importerFor } from '../../../support/imported-history.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
 import type { App } from '../../../support/mastodon-app.ts';
-import { signUp } from '../../../support/people-online.ts';
-import type { Online } from '../../../support/people-online.ts';
+import { signUp } from '../../../support/user-client.ts';
+import type { UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
 
 let system: WholeSystem;
-let ada: Online, ben: Online, cyd: Online;
+let ada: UserClient, ben: UserClient, cyd: UserClient;
 let app: App;
 
 type Edge = { readonly cursor: string; readonly node: { readonly id: string; readonly text: string } };
 const edges = 'edges { cursor node { id text } }';
 const textsOf = (found: readonly Edge[]) => found.map(({ node }) => node.text);
-const ask = async (user: Online, field: string) => (await system.caughtUp(), await user.ask(`{ it: ${field} }`)).it;
-const read = async (user: Online, field: string) => textsOf((await ask(user, `${field} { ${edges} }`)).edges);
+const ask = async (user: UserClient, field: string) => (await system.caughtUp(), await user.ask(`{ it: ${field} }`)).it;
+const read = async (user: UserClient, field: string) => textsOf((await ask(user, `${field} { ${edges} }`)).edges);
 const contentsOf = (statuses: readonly { content: string }[]) => statuses.map(({ content }) => content.replaceAll(/<.*?>/g, ''));
 const statusesOf = async (handle: string) => `accounts/${(await app.get(`accounts/lookup?acct=${handle}`)).id}/statuses`;
 

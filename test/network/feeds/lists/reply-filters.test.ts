@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { appAt } from '../../../support/mastodon-app.ts';
 import type { App } from '../../../support/mastodon-app.ts';
-import { signUp } from '../../../support/people-online.ts';
-import type { Online } from '../../../support/people-online.ts';
+import { signUp } from '../../../support/user-client.ts';
+import type { UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
 
 let system: WholeSystem;
-let owner: Online, author: Online;
+let owner: UserClient, author: UserClient;
 let app: App;
 /** A post of each user, by handle. */
 const parents = new Map<string, string>();

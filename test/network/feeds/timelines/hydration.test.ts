@@ -24,7 +24,7 @@ import { seededRandom } from '../../../../src/platform/random.ts';
 import { homeQuery } from '../../../../web/site/feeds/timelines/operations.generated.ts';
 import { tokenOf } from '../../../support/lived-in/log-in.ts';
 import { sized } from '../../../support/soak.ts';
-import { makeTempDir } from '../../../support/temp-dir.ts';
+import { createTempDir } from '../../../support/temp-dir.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
@@ -83,7 +83,7 @@ async function startRemoteGateway(timelineMemoryMb: number) {
     cluster: { nodes: () => [], transport: 'local', eventLog: 'lmdb', projections: async () => [] },
     ready: async () => ({ ready: true, details: {} }),
   };
-  const folder = await makeTempDir('gateway');
+  const folder = await createTempDir('gateway');
   stack.push('folder', () => folder.remove());
   const config = { ...readConfig({ data: folder.path, port: '0' }, {}, false), timelineMemoryMb, publicUrl: 'https://town.example' };
   return { ...(await startGateway(await loadNetworkApiModule(), ports, config, stack)), statements, caughtUp };

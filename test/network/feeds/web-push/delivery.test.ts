@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { statusOf, untilAlertIs, untilNoWarnings, warningAbout } from '../../../support/dependency-status.ts';
 import { gql, register } from '../../../support/graphql-client.ts';
-import { askAsApp, newApp } from '../../../support/oauth-app.ts';
+import { requestAsApp, newApp } from '../../../support/oauth-app.ts';
 import { startPushService } from '../../../support/push-service.ts';
 import type { PushService } from '../../../support/push-service.ts';
 import { eventually } from '../../../support/wait-for.ts';
@@ -34,13 +34,13 @@ async function phoneOf(handle: string) {
   const token = await (await newApp(url)).logIn(session);
   const device = service.newDevice((await gql(url, '{ webPushKey }', {}, session)).webPushKey);
   const { endpoint, ...keys } = device.subscription;
-  const ask = (method: string, body?: object) => askAsApp(url, `${method} /api/v1/push/subscription`, token, body);
+  const ask = (method: string, body?: object) => requestAsApp(url, `${method} /api/v1/push/subscription`, token, body);
   const response = await fetch(`${url}/api/v1/push/subscription`, {
     method: 'POST',
     headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' },
     body: JSON.stringify({ subscription: { endpoint, keys }, data: { alerts: { mention: true } } }),
   });
-  const received = (count: number) => eventually(() => device.got[count - 1], `${handle} has ${count} notifications`, 20_000);
+  const received = (count: number) => eventually(() => device.received[count - 1], `${handle} has ${count} notifications`, 20_000);
   return { token, device, ask, received, created: await response.json() };
 }
 

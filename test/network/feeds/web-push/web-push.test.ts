@@ -50,7 +50,7 @@ async function receivedBy(device: Device): Promise<string[]> {
   const waiting = `select from starling.push_subscriptions where subscription->>'auth' = $1
     and (token_hash in (select token_hash from starling.pushes) or (select place from starling.push_checkpoints) < $2)`;
   await eventually(async () => (await rows(waiting, device.subscription.auth, end)).length === 0, 'all notifications are sent', 30_000);
-  return device.got.map(({ body }) => body).toSorted();
+  return device.received.map(({ body }) => body).toSorted();
 }
 
 describe.concurrent('Web Push', () => {
@@ -64,9 +64,9 @@ describe.concurrent('Web Push', () => {
     const mention = await post(cy, '@p_ada @p_bob she dies', { contentWarning: 'the ending' });
     for (const { id } of [byAda, byAda, byBob]) await post(cy, 'yes', { inReplyTo: id });
     expect([await receivedBy(adaDevice), await receivedBy(bobDevice)]).toEqual([['yes', 'yes'], ['the ending']]);
-    expect(adaDevice.got[0]).toMatchObject({ title: 'p_cy hat geantwortet', lang: 'de', tag: adaDevice.got[1]!.tag });
-    expect(Math.max(...adaDevice.got.map(({ unread }) => unread!))).toBe(3);
-    expect(bobDevice.got[0]).toMatchObject({ title: 'أشار إليك p_cy', dir: 'rtl', path: new URL(mention.url).pathname.slice(1) });
+    expect(adaDevice.received[0]).toMatchObject({ title: 'p_cy hat geantwortet', lang: 'de', tag: adaDevice.received[1]!.tag });
+    expect(Math.max(...adaDevice.received.map(({ unread }) => unread!))).toBe(3);
+    expect(bobDevice.received[0]).toMatchObject({ title: 'أشار إليك p_cy', dir: 'rtl', path: new URL(mention.url).pathname.slice(1) });
   });
 
   test('sends a follow request, but not a follow', async () => {
@@ -76,7 +76,7 @@ describe.concurrent('Web Push', () => {
     await act(shy, 'lockAccount');
     await act(late, 'follow(input: { handle: "p_shy" })');
     expect(await receivedBy(device)).toEqual(['@p_asks']);
-    expect(device.got[0]).toMatchObject({ title: 'p_asks requested to follow you', path: 'notifications' });
+    expect(device.received[0]).toMatchObject({ title: 'p_asks requested to follow you', path: 'notifications' });
   });
 
   test('skips muted words, muted users, filtered strangers and the user’s own posts', async () => {

@@ -180,8 +180,8 @@ describe('a filter', () => {
     await addFilter(reader, 'thunder', { context: ['notifications'] });
     await addFilter(reader, 'finale', { title: 'Spoilers', filter_action: 'warn' });
     for (const text of ['thunder', 'finale']) await author.say(`@${reader.handle} ${text}`);
-    await eventually(() => device.got.length > 0, 'a notification has arrived');
-    expect(device.got).toMatchObject([{ body: 'Filtered: Spoilers' }]);
+    await eventually(() => device.received.length > 0, 'a notification has arrived');
+    expect(device.received).toMatchObject([{ body: 'Filtered: Spoilers' }]);
   });
 });
 

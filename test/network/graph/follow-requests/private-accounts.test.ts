@@ -6,8 +6,8 @@ import { networkProjection } from '../../../../src/network/tables.ts';
 import { tableSql } from '../../../../src/projections/projection.ts';
 import { inSchema } from '../../../../src/projections/tables/table-sql.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
-import { online, signUp } from '../../../support/people-online.ts';
-import type { Online } from '../../../support/people-online.ts';
+import { userClient, signUp } from '../../../support/user-client.ts';
+import type { UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
@@ -17,8 +17,8 @@ let system: WholeSystem;
 beforeAll(async () => void (system = await startWholeSystem()));
 afterAll(() => system?.stop());
 
-const readLatest = async (user: Online, fields: string) => (await system.caughtUp(), user.ask(`{ ${fields} }`));
-const sinceNow = async (user: Online) =>
+const readLatest = async (user: UserClient, fields: string) => (await system.caughtUp(), user.ask(`{ ${fields} }`));
+const sinceNow = async (user: UserClient) =>
   `since: "${(await readLatest(user, 'publicTimeline { pageInfo { position } }')).publicTimeline.pageInfo.position}"`;
 const valuesOf = ({ edges }: { edges: readonly { node: object }[] }): string[] => edges.map(({ node }) => Object.values(node)[0]);
 const context = { signal: new AbortController().signal, report: () => undefined };
@@ -27,7 +27,7 @@ const verify = () =>
 
 test('a follow request notifies the account and grants access only once accepted, using the REST API', async () => {
   const [ada, bob] = await signUp(system.urls[0], 'ada', 'bob');
-  const rest = async ({ token }: Online, method: string, path: string, body?: object) => {
+  const rest = async ({ token }: UserClient, method: string, path: string, body?: object) => {
     const headers = { authorization: `Bearer ${token}`, ...(body && { 'content-type': 'application/json' }) };
     return (await fetch(`${system.urls[1]}/rest${path}`, { method, headers, ...(body && { body: JSON.stringify(body) }) })).text();
   };
@@ -106,7 +106,7 @@ test(`SQL, memory and subscriptions agree with the model after random activity (
   const random = seededRandom(seed);
   const pick = <Item>(items: readonly Item[]) => items[Math.floor(random.float() * items.length)]!;
   const users = await signUp(system.urls[0], 'p1', 'p2', 'p3');
-  const readers = users.map(({ handle, token }) => online(system.urls[1], handle, token));
+  const readers = users.map(({ handle, token }) => userClient(system.urls[1], handle, token));
   const model = createModel();
   let posts: Post[] = [];
   const since = await sinceNow(users[0]);
@@ -121,7 +121,7 @@ test(`SQL, memory and subscriptions agree with the model after random activity (
     })),
   );
 
-  async function write(author: Online, visibility?: string, mentioned?: string): Promise<void> {
+  async function write(author: UserClient, visibility?: string, mentioned?: string): Promise<void> {
     const { id } = await author.post(mentioned ? `so @${mentioned}` : 'so', { visibility });
     const post = {
       id,

@@ -8,7 +8,7 @@ import type { AppUser } from '../../../support/app-users.ts';
 import { quiet } from '../../../support/archives.ts';
 import { gql } from '../../../support/graphql-client.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
-import { online } from '../../../support/people-online.ts';
+import { userClient } from '../../../support/user-client.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
@@ -116,7 +116,7 @@ describe('privacy', () => {
     await subject.say('First');
     const { publicTimeline } = await gql(url, '{ publicTimeline(first: 1) { edges { cursor } } }');
     const field = `publicTimeline(after: "${publicTimeline.edges[0].cursor}") { node { author { privateNote } } }`;
-    const subscribers = [author.token, bystander.token, subject.token, undefined].map((token) => online(url, '', token).listen(field));
+    const subscribers = [author.token, bystander.token, subject.token, undefined].map((token) => userClient(url, '', token).listen(field));
     // The first post may arrive while the subscriptions catch up. The second one is delivered live.
     for (const count of [1, 2]) {
       await subject.say(`Post ${count}`);
@@ -169,7 +169,7 @@ describe('data lifecycle', () => {
     };
     await setNote({ handle: author.handle, text: 'mutual' }, subject);
     expect(await rows()).toHaveLength(2);
-    await online(url, subject.handle, subject.token).act('deleteAccount');
+    await userClient(url, subject.handle, subject.token).act('deleteAccount');
     expect(await rows()).toEqual([]);
     expect(await send(author.handle, { type: 'SetPrivateNote', otherId, text: 'late' })).toBe(true);
     expect(await rows()).toEqual([]);

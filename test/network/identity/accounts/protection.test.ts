@@ -26,7 +26,7 @@ afterAll(async () => {
 
 async function signUpWithEmail(handle: string, address = `${handle}@example.org`): Promise<string> {
   const token = await signUp(handle);
-  await smtp.giveAddress(url(), token, address);
+  await smtp.addConfirmedAddress(url(), token, address);
   return token;
 }
 

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import { applyRetention } from '../../../../src/network/retention.ts';
 import { register } from '../../../support/graphql-client.ts';
-import { askAsApp, newApp } from '../../../support/oauth-app.ts';
+import { requestAsApp, newApp } from '../../../support/oauth-app.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
@@ -20,7 +20,7 @@ afterAll(() => system?.stop());
 
 type App = Awaited<ReturnType<typeof newApp>>;
 const sql = (text: string) => system.node.readSide!.database.query({ text });
-const works = async (token: string) => (await askAsApp(url, 'GET /api/v1/apps/verify_credentials', token)).status === 200;
+const works = async (token: string) => (await requestAsApp(url, 'GET /api/v1/apps/verify_credentials', token)).status === 200;
 const clientTokenOf = async (app: App): Promise<string> => (await app.redeem({ grant_type: 'client_credentials' })).body.access_token;
 
 test.each([

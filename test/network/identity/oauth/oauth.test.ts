@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { limits } from '../../../../src/config/limits.ts';
 import { gql, gqlResponse, register } from '../../../support/graphql-client.ts';
-import { allowing, askAsApp, newApp } from '../../../support/oauth-app.ts';
+import { allowAppMutation, requestAsApp, newApp } from '../../../support/oauth-app.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
@@ -23,7 +23,7 @@ afterAll(() => system?.stop());
 
 const password = 'correct horse';
 const signUp = async (handle: string) => (await register(url, handle, password)).token;
-const works = async (token: string) => (await askAsApp(other, 'GET /api/v1/apps/verify_credentials', token)).status === 200;
+const works = async (token: string) => (await requestAsApp(other, 'GET /api/v1/apps/verify_credentials', token)).status === 200;
 const waitUntilRevoked = (token: string) => eventually(async () => !(await works(token)), 'the token is rejected');
 const verifier = 'v'.repeat(43);
 const pkce = { code_challenge: hash('sha256', verifier, 'base64url'), code_challenge_method: 'S256' };
@@ -76,13 +76,13 @@ test('an invalid app registration or authorization request gets an error that na
     `a:${'b'.repeat(2_000)}`,
   ];
   for (const wrong of [...invalidUris.map((redirect_uris) => ({ redirect_uris })), { client_name: ' ' }, { scopes: 'read all' }]) {
-    const { status, body } = await askAsApp(url, 'POST /api/v1/apps', '', { client_name: 'A', redirect_uris: 'a://', ...wrong });
+    const { status, body } = await requestAsApp(url, 'POST /api/v1/apps', '', { client_name: 'A', redirect_uris: 'a://', ...wrong });
     expect([status, body.error]).toEqual([422, expect.stringContaining(Object.keys(wrong)[0]!)]);
   }
   const app = await newApp(url, 'read');
   const mistakes = { client_id: '\0', redirect_uri: 'icecubesapp:///', scope: 'write', response_type: 'token', code_challenge: verifier };
   for (const [name, value] of Object.entries(mistakes)) {
-    const { errors } = await gqlResponse(url, allowing, { query: app.query({ [name]: value }) }, ada);
+    const { errors } = await gqlResponse(url, allowAppMutation, { query: app.query({ [name]: value }) }, ada);
     expect(errors?.[0]?.message).toContain(name === 'client_id' ? 'not registered' : name);
   }
 });
@@ -139,7 +139,7 @@ test('an app can register accounts with a client credentials token', async () =>
     body: new URLSearchParams({ grant_type: 'client_credentials' }),
   });
   const { access_token: token } = (await response.json()) as { access_token: string };
-  const join = (username: string, as = token) => askAsApp(url, 'POST /api/v1/accounts', as, { username, password, agreement: true });
+  const join = (username: string, as = token) => requestAsApp(url, 'POST /api/v1/accounts', as, { username, password, agreement: true });
   expect(await works((await join('eve')).body.access_token)).toBe(true);
   expect(await join('ada')).toMatchObject({ status: 422, body: { details: { username: [{ error: 'ERR_TAKEN' }] } } });
   const tokenFor = async (scope: string) => (await app.redeem({ grant_type: 'client_credentials', scope })).body;
@@ -150,7 +150,7 @@ test('an app can register accounts with a client credentials token', async () =>
 });
 
 test('app registration is rate limited per IP address', async () => {
-  const add = async () => (await askAsApp(url, 'POST /api/v1/apps', '', { client_name: 'A', redirect_uris: 'a://' })).status;
+  const add = async () => (await requestAsApp(url, 'POST /api/v1/apps', '', { client_name: 'A', redirect_uris: 'a://' })).status;
   for (let count = 0; count < limits.appsPerAddressMax; count++) await add();
   expect(await add()).toBe(429);
 });

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { silentLogger } from '../../../../src/platform/logger.ts';
 import { createFreshData } from '../../../support/fresh-data.ts';
-import { makeTempDir } from '../../../support/temp-dir.ts';
+import { createTempDir } from '../../../support/temp-dir.ts';
 import type { TempDir } from '../../../support/temp-dir.ts';
 import { startSmtpServer } from '../../../support/smtp-server.ts';
 import type { SmtpServer } from '../../../support/smtp-server.ts';
@@ -22,7 +22,7 @@ async function restart(operators?: string): Promise<void> {
 }
 
 beforeAll(async () => {
-  [folder, smtp] = await Promise.all([makeTempDir('revoked'), startSmtpServer()]);
+  [folder, smtp] = await Promise.all([createTempDir('revoked'), startSmtpServer()]);
   await createFreshData(join(folder.path, 'data'));
   await restart('boss,deputy');
   boss = await createUser('boss');
@@ -54,9 +54,9 @@ async function newModerator(handle: string): Promise<string> {
 
 async function withUndoLink(handle: string) {
   const token = await signUp(handle);
-  await smtp.giveAddress(url(), token, `${handle}@old.example`);
+  await smtp.addConfirmedAddress(url(), token, `${handle}@old.example`);
   await establishAddresses();
-  await smtp.giveAddress(url(), token, `${handle}@new.example`);
+  await smtp.addConfirmedAddress(url(), token, `${handle}@new.example`);
   const link = (await smtp.next(`${handle}@old.example`)).token;
   expect(await isLink(link)).toBe(true);
   return { token, link };
@@ -65,7 +65,7 @@ async function withUndoLink(handle: string) {
 describe('an email undo link', () => {
   test('is not sent to an address that was confirmed less than a day ago', async () => {
     const token = await signUp('brief');
-    await smtp.giveAddress(url(), token, 'brief@example.org');
+    await smtp.addConfirmedAddress(url(), token, 'brief@example.org');
     await outcome('removeEmail(input: {})', token);
     expect(await smtp.next('brief@example.org')).toMatchObject({ subject: 'Your email address on Starling was changed', links: [] });
   });
@@ -100,7 +100,7 @@ describe('an email undo link', () => {
   });
 
   test('is not sent to an address that the owner removes after an operator’s reset', async () => {
-    await smtp.giveAddress(url(), await signUp('rescued'), 'intruder@example.org');
+    await smtp.addConfirmedAddress(url(), await signUp('rescued'), 'intruder@example.org');
     await establishAddresses();
     await job('password', { handle: 'rescued', password });
     await outcome('removeEmail(input: {})', await logIn('rescued'));
@@ -172,10 +172,10 @@ describe('reset links and invitations', () => {
 });
 
 test('an address that an operator removes is notified, without a link', async () => {
-  await smtp.giveAddress(url(), await signUp('wiped_out'), 'wiped_out@old.example');
+  await smtp.addConfirmedAddress(url(), await signUp('wiped_out'), 'wiped_out@old.example');
   await job('password', { handle: 'wiped_out', password, endOtherWays: true });
   // Another email wakes the sender, which otherwise polls slowly.
-  await smtp.giveAddress(url(), await signUp('next_member'), 'next_member@old.example');
+  await smtp.addConfirmedAddress(url(), await signUp('next_member'), 'next_member@old.example');
   expect(await smtp.next('wiped_out@old.example')).toMatchObject({
     text: expect.stringContaining('no longer uses this email address'),
     links: [],

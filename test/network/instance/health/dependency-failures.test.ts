@@ -2,7 +2,7 @@ import { rename } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { statusOf, untilAlertIs, untilNoWarnings, warningAbout } from '../../../support/dependency-status.ts';
 import { gql, register } from '../../../support/graphql-client.ts';
-import { upload } from '../../../support/pictures.ts';
+import { upload } from '../../../support/images.ts';
 import { startSmtpServer } from '../../../support/smtp-server.ts';
 import type { SmtpServer } from '../../../support/smtp-server.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
@@ -33,7 +33,7 @@ const signUp = async (handle: string) => (await register(system.urls[0], handle,
 
 async function userWithAddress(handle: string) {
   const [token, address] = [await signUp(handle), `${handle}@example.org`];
-  await smtp.giveAddress(system.urls[0], token, address);
+  await smtp.addConfirmedAddress(system.urls[0], token, address);
   const requestReset = (url = system.urls[0]) =>
     gql(url, `mutation { requestPasswordReset(input: { account: "${handle}" }) { userErrors { code } } }`);
   return { token, address, requestReset };
@@ -47,11 +47,11 @@ describe('email', () => {
 
   test('a rejected sender address leaves the email queued, and does not flag the recipient', async () => {
     const { token, address, requestReset } = await userWithAddress('ben');
-    smtp.makeTrouble(address, ...Array<string>(20).fill('550 5.1.0 Sender address rejected: User unknown'));
+    smtp.injectFaults(address, ...Array<string>(20).fill('550 5.1.0 Sender address rejected: User unknown'));
     await requestReset();
     expect(await warningAbout(system, 'Sender address rejected')).not.toContain(address);
     expect((await gql(system.urls[0], '{ email { refused } }', {}, token)).email.refused).toBe(false);
-    smtp.makeTrouble(address);
+    smtp.injectFaults(address);
     await smtp.next(address);
     await untilNoWarnings(system);
   });

@@ -34,14 +34,14 @@ test.each([
   ['550 5.1.1', 'recipient'],
   ['554 5.7.1', 'unclear'],
 ])('classifies %s as "%s", and removes the email address from the reason', async (status, cause) => {
-  const { send, makeTrouble } = await start();
-  makeTrouble(address, `${status} no`);
+  const { send, injectFaults } = await start();
+  injectFaults(address, `${status} no`);
   expect(await send()).toEqual({ cause, reason: `the server responded to RCPT TO with ${status} no …` });
 });
 
 test('a delivery to an unresponsive server can be aborted', async () => {
-  const { send, next, makeTrouble } = await start();
-  makeTrouble(address, new Promise(() => undefined));
+  const { send, next, injectFaults } = await start();
+  injectFaults(address, new Promise(() => undefined));
   const timeout = new AbortController();
   void next(address).then(() => timeout.abort(new Error('too slow')));
   expect(await send({ signal: timeout.signal })).toEqual({ cause: 'server', reason: 'too slow' });

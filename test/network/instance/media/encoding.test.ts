@@ -5,11 +5,11 @@ import sharp from 'sharp';
 import { expect, onTestFinished, test } from 'vitest';
 import { encode } from '../../../../src/media/encode.ts';
 import type { Size } from '../../../../src/media/image.ts';
-import { sample } from '../../../support/pictures.ts';
-import { makeTempDir } from '../../../support/temp-dir.ts';
+import { sample } from '../../../support/images.ts';
+import { createTempDir } from '../../../support/temp-dir.ts';
 
 async function encodeFile(file: Buffer, crop?: Size): ReturnType<typeof encode> {
-  const folder = await makeTempDir('encoding');
+  const folder = await createTempDir('encoding');
   onTestFinished(() => folder.remove());
   await writeFile(join(folder.path, 'sent'), file);
   return encode(join(folder.path, 'sent'), crop);

@@ -7,7 +7,7 @@ import { userStreamOf } from '../../../../src/events/ids.ts';
 import type { UserId } from '../../../../src/events/ids.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { Decoder } from '../../../../src/media/decoder.ts';
-import { download, formOf, sample } from '../../../support/pictures.ts';
+import { download, formOf, sample } from '../../../support/images.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startMediaSystem } from './system.ts';
 import type { MediaUser, MediaSystem } from './system.ts';

@@ -6,7 +6,7 @@ import type { Progress, JobContext } from '../../../../src/operations/jobs/conte
 import { createFingerprints, importedPostId } from '../../../../src/operations/import/authors.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { gql } from '../../../support/graphql-client.ts';
-import { download, sample } from '../../../support/pictures.ts';
+import { download, sample } from '../../../support/images.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';

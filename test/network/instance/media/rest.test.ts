@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { download, formOf, sample } from '../../../support/pictures.ts';
+import { download, formOf, sample } from '../../../support/images.ts';
 import { startMediaSystem } from './system.ts';
 import type { MediaUser, MediaSystem } from './system.ts';
 

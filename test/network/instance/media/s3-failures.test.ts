@@ -14,7 +14,7 @@ import { parseStoreAddress } from '../../../../src/config/addresses/media-store.
 import type { MediaStore, StoreJob } from '../../../../src/media/store/media-store.ts';
 import { readFiles } from '../../../../src/media/store/read-files.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';
-import { makeTempDir } from '../../../support/temp-dir.ts';
+import { createTempDir } from '../../../support/temp-dir.ts';
 
 // A scripted double of S3, because a real server cannot be made to fail on cue. The contract tests use a real one.
 
@@ -58,7 +58,7 @@ async function startStore(script: Reply[], job?: StoreJob) {
 }
 
 async function upload(store: MediaStore): Promise<void> {
-  const folder = await makeTempDir('s3-upload');
+  const folder = await createTempDir('s3-upload');
   onTestFinished(() => folder.remove());
   await writeFile(join(folder.path, 'draft'), 'picture');
   await store.put(key, join(folder.path, 'draft'));

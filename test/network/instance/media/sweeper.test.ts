@@ -2,7 +2,7 @@ import { mkdir, utimes, writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { UserId } from '../../../../src/events/ids.ts';
 import { startSweeper, sweep } from '../../../../src/network/instance/media/sweeper.ts';
-import { download, formOf, sample } from '../../../support/pictures.ts';
+import { download, formOf, sample } from '../../../support/images.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startMediaSystem } from './system.ts';
 import type { MediaUser, MediaSystem } from './system.ts';

@@ -5,8 +5,8 @@ import { createGateway } from '../../../../src/gateway/http/server.ts';
 import { startImages } from '../../../../src/network/instance/media/images.ts';
 import { gql } from '../../../support/graphql-client.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';
-import { postPictures, upload } from '../../../support/pictures.ts';
-import { makeTempDir } from '../../../support/temp-dir.ts';
+import { postImages, upload } from '../../../support/images.ts';
+import { createTempDir } from '../../../support/temp-dir.ts';
 import { startSystem } from '../../../integration/gateway/system.ts';
 import { networkApi } from '../../../support/network-api.ts';
 import { networkRoutes } from '../../../../src/api/routes.ts';
@@ -16,7 +16,7 @@ export type MediaUser = Awaited<ReturnType<MediaSystem['createUser']>>;
 
 /** Starts a system whose gateway accepts uploads and runs on a manual clock. */
 export async function startMediaSystem() {
-  const [system, folder] = await Promise.all([startSystem(), makeTempDir('pictures')]);
+  const [system, folder] = await Promise.all([startSystem(), createTempDir('pictures')]);
   const { log, database } = system;
   const clock = createManualClock();
   const ports = { ...system.services, log, database, clock };
@@ -43,7 +43,7 @@ export async function startMediaSystem() {
         id,
         token,
         upload: (form?: FormData | Blob) => upload(url, token, form),
-        post: (media: readonly object[], more?: object) => postPictures(url, token, media, more),
+        post: (media: readonly object[], more?: object) => postImages(url, token, media, more),
         /** Resolves once the read model has applied the mutation. */
         mutate: async (field: string) => (await gql(url, `mutation { it: ${field} }`, {}, token).finally(caughtUp)).it,
       };

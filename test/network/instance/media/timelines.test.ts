@@ -3,7 +3,7 @@ import { live } from '../../../../src/network/model/live-schema.ts';
 import { loadTimelineIndex } from '../../../../src/network/feeds/timelines/memory/load.ts';
 import { gql, register } from '../../../support/graphql-client.ts';
 import { subscribeLive } from '../../../support/live-entries.ts';
-import { formOf, postPictures, sample, upload } from '../../../support/pictures.ts';
+import { formOf, postImages, sample, upload } from '../../../support/images.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
@@ -41,7 +41,7 @@ test('pages from memory and subscriptions match PostgreSQL for post images and f
   for (const [step, [change, author]] of steps.entries()) {
     await ask(`mutation { updateProfile(input: { ${change} }) { position } }`);
     const media = [{ id, description: `Step ${step}`, focus: { x: 0.5, y: -1 } }];
-    await postPictures(url, token, media);
+    await postImages(url, token, media);
     const delivered = await eventually(() => entries[step], 'the post is delivered');
     expect(delivered).toMatchObject({ node: { media, author } });
     // Change a column in PostgreSQL only, to detect which source served a page.
@@ -64,6 +64,6 @@ test('alt text counts toward the timeline memory limit', async () => {
   const { id } = await upload(url, token);
   const countEntries = async (bytesMax: number) =>
     (await readSide!.database.transaction({}, (session) => loadTimelineIndex(session, log, bytesMax))).entries.count;
-  for (let post = 0; post < 7; post++) await postPictures(url, token, [{ id, description: '鳥'.repeat(1_500) }]);
+  for (let post = 0; post < 7; post++) await postImages(url, token, [{ id, description: '鳥'.repeat(1_500) }]);
   expect(await countEntries(7 * 3_000)).toBeLessThan(await countEntries(2 ** 20));
 });

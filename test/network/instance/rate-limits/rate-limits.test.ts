@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { password } from '../../../support/lived-in/people.ts';
 import { quietJob, useModeratedSite } from '../../../support/moderated-site.ts';
-import { formOf, sample } from '../../../support/pictures.ts';
+import { formOf, sample } from '../../../support/images.ts';
 
 const { site, join } = useModeratedSite({ rates: 'unanswered=2,uploads=3,profile=2,commands=4' });
 

@@ -10,12 +10,12 @@ import { live } from '../../../../src/network/model/live-schema.ts';
 import { forgetDeleted } from '../../../../src/operations/log-copy/forget.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { tokenOf } from '../../../support/lived-in/log-in.ts';
-import { online, signUp } from '../../../support/people-online.ts';
-import type { Online } from '../../../support/people-online.ts';
-import { download, upload } from '../../../support/pictures.ts';
+import { userClient, signUp } from '../../../support/user-client.ts';
+import type { UserClient } from '../../../support/user-client.ts';
+import { download, upload } from '../../../support/images.ts';
 import { startPushService } from '../../../support/push-service.ts';
 import type { PushService } from '../../../support/push-service.ts';
-import { makeTempDir } from '../../../support/temp-dir.ts';
+import { createTempDir } from '../../../support/temp-dir.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { readAll } from '../../../support/whole-log.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
@@ -24,13 +24,13 @@ import { readZip } from '../../../support/zip.ts';
 
 let system: WholeSystem;
 let pushService: PushService;
-let warden: Online;
+let warden: UserClient;
 let number = 0;
 
 beforeAll(async () => {
   pushService = await startPushService();
   system = await startWholeSystem({ livedIn: true, operators: 'nora', rates: 'on', pushServices: pushService.url });
-  warden = online(system.urls[0], 'nora', await tokenOf(system.urls[0], 'nora'));
+  warden = userClient(system.urls[0], 'nora', await tokenOf(system.urls[0], 'nora'));
 });
 afterAll(async () => {
   await system?.stop();
@@ -40,20 +40,20 @@ afterAll(async () => {
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 const sql = (text: string) => system.node.readSide!.database.query({ text });
 const threeUsers = () => signUp(system.urls[0], `ann${++number}`, `ben${number}`, `cem${number}`);
-const idOf = ({ handle }: Online) => userIdOf(handle as Handle, system.node.log.namespace);
-const atOtherGateway = ({ handle, token }: Online) => online(system.urls[1], handle, token);
-const readLatest = async (user: Online, field: string) => (
+const idOf = ({ handle }: UserClient) => userIdOf(handle as Handle, system.node.log.namespace);
+const atOtherGateway = ({ handle, token }: UserClient) => userClient(system.urls[1], handle, token);
+const readLatest = async (user: UserClient, field: string) => (
   await system.caughtUp(),
   (await atOtherGateway(user).ask(`{ it: ${field} }`)).it
 );
-const relate = async (user: Online, mutation: string, other: Online) => (
+const relate = async (user: UserClient, mutation: string, other: UserClient) => (
   await user.act(mutation, `handle: "${other.handle}"`),
   system.caughtUp()
 );
 const logAfterErasure = async () => JSON.stringify(await readAll(await forgetDeleted(system.node.log, quiet)));
 
 /** Returns the message with its `conversationId`, or the error code. */
-async function send(from: Online, to: readonly { handle: string }[] | string, text: string, more: object = {}) {
+async function send(from: UserClient, to: readonly { handle: string }[] | string, text: string, more: object = {}) {
   const document = `mutation ($input: SendMessageInput!) { sendMessage(input: $input) {
     message { id number conversation { id } media { url } } userErrors { code } } }`;
   const target = typeof to === 'string' ? { conversationId: to } : { to: to.map(({ handle }) => handle) };
@@ -61,12 +61,12 @@ async function send(from: Online, to: readonly { handle: string }[] | string, te
   return userErrors[0]?.code ?? { ...message, conversationId: message?.conversation.id };
 }
 
-async function textsIn(user: Online, conversationId: string): Promise<string[] | undefined> {
+async function textsIn(user: UserClient, conversationId: string): Promise<string[] | undefined> {
   const found = await readLatest(user, `conversation(id: "${conversationId}") { messages { edges { node { text } } } }`);
   return found?.messages.edges.map(({ node }: { node: { text: string } }) => node.text).toReversed();
 }
 
-async function listOf(user: Online, requests = false): Promise<string[]> {
+async function listOf(user: UserClient, requests = false): Promise<string[]> {
   const { edges } = await readLatest(user, `conversations(requests: ${requests}) { edges { node { unread lastMessage { text } } } }`);
   return edges.map(({ node }: { node: { unread: number; lastMessage: { text: string } } }) => `${node.lastMessage.text} ${node.unread}`);
 }
@@ -197,8 +197,8 @@ test('a new message unarchives a conversation unless it is muted, and Web Push s
   await send(cem, [ann], 'a stranger');
   const welcome = await send(ben, [ann], 'secret');
   expect(await listOf(ann)).toEqual(['secret 1']);
-  await eventually(() => device.got.length, 'a Web Push notification');
-  expect(device.got).toMatchObject([{ title: ben.handle, body: 'New message', path: `messages/${welcome.conversationId}` }]);
+  await eventually(() => device.received.length, 'a Web Push notification');
+  expect(device.received).toMatchObject([{ title: ben.handle, body: 'New message', path: `messages/${welcome.conversationId}` }]);
 });
 
 test('moderators can read only the reported message, even after its deletion, and can delete it', async () => {
@@ -243,7 +243,7 @@ test('images need a signed URL, exports include messages, and deleting an accoun
   const [{ url }] = sent.media;
   expect([(await download(url)).status, (await download(url.split('?')[0])).status]).toEqual([200, 404]);
 
-  const folder = await makeTempDir('messages');
+  const folder = await createTempDir('messages');
   onTestFinished(() => folder.remove());
   await writeFile(
     `${folder.path}/all.zip`,

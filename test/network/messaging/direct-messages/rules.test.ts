@@ -5,9 +5,9 @@ import type { Handle } from '../../../../src/platform/handle.ts';
 import { forgetDeleted } from '../../../../src/operations/log-copy/forget.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
-import { online, signUp } from '../../../support/people-online.ts';
-import type { Online } from '../../../support/people-online.ts';
-import { download } from '../../../support/pictures.ts';
+import { userClient, signUp } from '../../../support/user-client.ts';
+import type { UserClient } from '../../../support/user-client.ts';
+import { download } from '../../../support/images.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { readAll } from '../../../support/whole-log.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
@@ -21,9 +21,9 @@ afterAll(() => system?.stop());
 
 const job = { signal: new AbortController().signal, report: () => undefined };
 const threeUsers = () => signUp(system.urls[0], `ann${++number}`, `ben${number}`, `cem${number}`);
-const app = ({ token }: Online) => appAt(system.urls[0], token);
+const app = ({ token }: UserClient) => appAt(system.urls[0], token);
 
-async function query(user: Online, field: string) {
+async function query(user: UserClient, field: string) {
   await system.caughtUp();
   return (await user.ask(`{ it: ${field} }`)).it;
 }
@@ -36,15 +36,15 @@ async function duringUpgrade<Result>(action: () => Promise<Result>): Promise<Res
   return action().finally(() => understood.mockRestore());
 }
 
-const sendDirect = (user: Online, status: string, more: object = {}) =>
+const sendDirect = (user: UserClient, status: string, more: object = {}) =>
   app(user).post('statuses', { status, visibility: 'direct', ...more });
 
-async function changeAccount({ handle }: Online, type: 'SuspendAccount' | 'RestoreAccount' | 'DeleteAccount'): Promise<void> {
+async function changeAccount({ handle }: UserClient, type: 'SuspendAccount' | 'RestoreAccount' | 'DeleteAccount'): Promise<void> {
   await system.node.commands.send(userIdOf(handle as Handle, system.node.log.namespace), { type, byOperator: true });
   await system.caughtUp();
 }
 
-async function exportMessages({ token }: Online): Promise<object[]> {
+async function exportMessages({ token }: UserClient): Promise<object[]> {
   const path = `${await tempDir('export')}/all.zip`;
   await writeFile(path, (await download(`${system.urls[0]}/export`, { headers: { authorization: `Bearer ${token}` } })).bytes);
   const lines = readZip(path, 'messages.ndjson').trim().split('\n');
@@ -58,10 +58,10 @@ test('a group member never receives what was sent during their suspension', asyn
   const secret = await sendDirect(ann, `@${ben.handle} secret`, { in_reply_to_id: before.id });
   await changeAccount(cem, 'RestoreAccount');
   const after = await sendDirect(ben, 'welcome back', { in_reply_to_id: secret.id });
-  const { login } = await online(system.urls[0], '').ask(
+  const { login } = await userClient(system.urls[0], '').ask(
     `mutation { login(input: { handle: "${cem.handle}", password: "correct horse battery" }) { token } }`,
   );
-  const restored = online(system.urls[0], cem.handle, login.token);
+  const restored = userClient(system.urls[0], cem.handle, login.token);
   expect(await app(restored).get('timelines/direct')).toMatchObject([{ id: after.id, in_reply_to_id: null }, { id: before.id }]);
   expect(await query(restored, `message(id: "${secret.id}") { text }`)).toBeNull();
   expect(await app(ben).get('timelines/direct')).toHaveLength(3);

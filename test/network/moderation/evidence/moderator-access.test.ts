@@ -5,8 +5,8 @@ import { isReportedProfileImage } from '../../../../src/network/instance/media/s
 import { password } from '../../../support/lived-in/people.ts';
 import { quietJob, useModeratedSite } from '../../../support/moderated-site.ts';
 import type { Member } from '../../../support/moderated-site.ts';
-import { online } from '../../../support/people-online.ts';
-import { download } from '../../../support/pictures.ts';
+import { userClient } from '../../../support/user-client.ts';
+import { download } from '../../../support/images.ts';
 
 const { site, join, caseOf, decide } = useModeratedSite();
 const followersOnly = { visibility: 'FOLLOWERS' };
@@ -17,7 +17,7 @@ const report = (by: Member, author: Member, id: string) => by.act('report', `pos
 const lastEntry = async (viewer: Member, fields = evidence) =>
   (await viewer.ask(`{ moderation { record(first: 1) { ${fields} } } }`)).moderation.record[0];
 const waitingFor = async (viewer: Member) => (await viewer.ask('{ moderation { waiting } }')).moderation.waiting;
-const visitor = () => online(site.system.urls[0], 'visitor');
+const visitor = () => userClient(site.system.urls[0], 'visitor');
 
 describe('text that nobody reported', () => {
   test.for(['secret', 'secret @mod'])('a blocked moderator cannot read the edit "%s", even by reporting the post', async (text) => {

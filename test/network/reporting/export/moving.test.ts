@@ -4,8 +4,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import type { ImportSummary } from '../../../../src/operations/import/import-network.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
-import { type Online, signUp } from '../../../support/people-online.ts';
-import { download, upload } from '../../../support/pictures.ts';
+import { type UserClient, signUp } from '../../../support/user-client.ts';
+import { download, upload } from '../../../support/images.ts';
 import { type PushService, startPushService } from '../../../support/push-service.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { eventually } from '../../../support/wait-for.ts';
@@ -26,11 +26,11 @@ const quiet = { signal: new AbortController().signal, report: () => undefined };
 const run = (files: Record<string, string>) => target.runJob({ job: 'import', arguments: files }, quiet) as Promise<ImportSummary>;
 const filesIn = (folder: string) => ({ posts: join(folder, 'outbox.json'), follows: join(folder, 'follows.csv') });
 const leftOut = (what: string, count: number) => ({ what: expect.stringContaining(what), count });
-const mutate = async (user: Online, mutation: string, input = '') => expect(await user.act(mutation, input)).toBeUndefined();
+const mutate = async (user: UserClient, mutation: string, input = '') => expect(await user.act(mutation, input)).toBeUndefined();
 const nodes = (fields: string) => `{ edges { node { ${fields} } } }`;
-const listsOf = (user: Online) => user.ask(`{ followedTags lists { title members ${nodes('handle')} } }`);
+const listsOf = (user: UserClient) => user.ask(`{ followedTags lists { title members ${nodes('handle')} } }`);
 
-async function messagesWith(user: Online, other: string, fields = 'text sender { handle } media { description }') {
+async function messagesWith(user: UserClient, other: string, fields = 'text sender { handle } media { description }') {
   const { conversation } = await user.ask(`{ conversation(with: ["${other}"]) { messages ${nodes(fields)} } }`);
   return conversation.messages.edges.map(({ node }: { node: object }) => node);
 }
@@ -135,8 +135,8 @@ test('an import takes only the owner’s own messages, keeps their dates, and se
   expect(await messagesWith(dee, 'cem', 'text createdAt')).toEqual([{ text: 'hello', createdAt: longAgo }]);
   expect(await readFile(join(await exportOf('cem', undefined, target), 'messages.ndjson'), 'utf8')).toContain(longAgo);
   await cem.post('new @dee');
-  await eventually(async () => device.got.some(({ body }) => body === 'new @dee'), 'the notification about the new post arrives');
-  expect(device.got).toHaveLength(1);
+  await eventually(async () => device.received.some(({ body }) => body === 'new @dee'), 'the notification about the new post arrives');
+  expect(device.received).toHaveLength(1);
 });
 
 test('imports Mastodon lists saved by a spreadsheet into existing lists, adding only followed users', async () => {

@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { outbox, postsOn, quiet, runImport, writeFolder } from '../../../support/archives.ts';
-import { type Online, signUp } from '../../../support/people-online.ts';
-import { sample } from '../../../support/pictures.ts';
+import { type UserClient, signUp } from '../../../support/user-client.ts';
+import { sample } from '../../../support/images.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { extractZip, readZip } from '../../../support/zip.ts';
@@ -15,9 +15,9 @@ beforeAll(async () => {
 });
 afterAll(() => Promise.all([source?.stop(), target?.stop()]));
 
-type Users<Handles> = { [At in keyof Handles]: Online };
+type Users<Handles> = { [At in keyof Handles]: UserClient };
 
-const mutate = async (caller: Online, mutation: string, input = '') => expect(await caller.act(mutation, input)).toBeUndefined();
+const mutate = async (caller: UserClient, mutation: string, input = '') => expect(await caller.act(mutation, input)).toBeUndefined();
 const onBoth = <const Handles extends readonly string[]>(...handles: Handles): Promise<[Users<Handles>, Users<Handles>]> =>
   Promise.all([signUp(source.urls[0], ...handles), signUp(target.urls[0], ...handles)]);
 

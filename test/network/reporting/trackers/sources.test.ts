@@ -18,7 +18,7 @@ import { startJetstreamDouble } from '../../../support/jetstream-double.ts';
 import { startMastodonDouble } from '../../../support/mastodon-double.ts';
 import { startTestPostgres } from '../../../support/postgres.ts';
 import type { TestPostgres } from '../../../support/postgres.ts';
-import { makeTempDir, tempDir } from '../../../support/temp-dir.ts';
+import { createTempDir, tempDir } from '../../../support/temp-dir.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { migrate } from '../../../../src/projections/migrate.ts';
 import { stateMigrations } from '../../../../src/network/tables.ts';
@@ -79,7 +79,7 @@ test('processes every message exactly once across two disconnects', async () => 
 });
 
 test('tails a file from its end, and another node resumes where the first stopped', async () => {
-  const directory = await makeTempDir('tracked');
+  const directory = await createTempDir('tracked');
   const path = join(directory.path, 'messages.ndjson');
   await writeFile(path, '{"text": "an old moth"}\n');
   const source = ndjsonFile(path, systemClock);

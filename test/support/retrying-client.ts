@@ -2,14 +2,14 @@ import { gqlResponse } from './graphql-client.ts';
 import type { GraphqlResponse } from './graphql-client.ts';
 import { eventually } from './wait-for.ts';
 
-/** A yes that a client was given. */
+/** A command that the server acknowledged. */
 export interface Acknowledged {
   readonly commandId: string;
   readonly field: CommandField;
   readonly position: string;
-  /** How often it was sent. */
+  /** The number of times it was sent. */
   readonly tries: number;
-  /** Milliseconds from the first try to the answer. */
+  /** The time from the first attempt to the response. */
   readonly afterMs: number;
   readonly postId?: string | undefined;
 }
@@ -23,82 +23,85 @@ const documents = {
 };
 export type CommandField = keyof typeof documents;
 
-/** Errors after which a client may repeat a command with the same id. */
-const passing = new Set(['TIMEOUT', 'OVERLOADED', 'NOT_CAUGHT_UP']);
+/** Errors after which a command can be retried with the same id. */
+const transientCodes = new Set(['TIMEOUT', 'OVERLOADED', 'NOT_CAUGHT_UP']);
 
-/** The last answer to a command, whatever it was. */
-export interface Answered {
+/** The final outcome of a command. */
+export interface CompletedCommand {
   readonly commandId: string;
   readonly field: CommandField;
   readonly outcome: 'accepted' | 'rejected';
   readonly position?: string;
 }
 
-export interface StubbornClient {
+export interface RetryingClient {
   readonly handle: string;
-  readonly answered: readonly Answered[];
+  readonly answered: readonly CompletedCommand[];
   readonly acknowledged: readonly Acknowledged[];
-  /** Every error that came instead of an answer, as `CODE: message`. */
+  /** Every error that occurred, as `CODE: message`. */
   readonly errors: ReadonlySet<string>;
   token(): string;
-  /** Repeats the command, always with the same id, until there is an answer; a rejection gives its code. @throws for an error that repeating cannot help. */
+  /**
+   * Retries a command with the same id until it is accepted or rejected. Returns the error code for a rejection. @throws on a permanent
+   * error.
+   */
   command(field: CommandField, input: object): Promise<Acknowledged | string>;
-  /** Repeats the query until it has an answer. @throws for an error that repeating cannot help. */
+  /** Retries a query until it succeeds. @throws on a permanent error. */
   read<Data>(query: string, variables: object): Promise<Data>;
 }
 
-export interface StubbornOptions {
+export interface RetryingClientOptions {
   readonly handle: string;
-  /** Of the system as it is now, or a wait until there is one again. */
+  /** Returns the server's current URL. It may wait until the server has restarted. */
   readonly url: () => string | Promise<string>;
-  /** Of its command ids. */
+  /** The prefix of its command ids. */
   readonly prefix?: string;
-  /** Cuts the connection of a try when it aborts: the client then repeats the command, and does not know what came of it. */
+  /** Returns a signal that aborts an attempt, so that the client must retry without knowing the outcome. */
   readonly cut?: () => AbortSignal;
 }
 
-/** A client that never gives up. */
-export function createStubbornClient(options: StubbornOptions): StubbornClient {
+/** Creates a client that retries all transient failures. */
+export function createRetryingClient(options: RetryingClientOptions): RetryingClient {
   const { handle, url, cut, prefix = `test-${handle}` } = options;
   const acknowledged: Acknowledged[] = [];
-  const answered: Answered[] = [];
+  const answered: CompletedCommand[] = [];
   const errors = new Set<string>();
   let token: string | undefined;
   let number = 0;
 
-  async function once<Data>(document: string, variables: object): Promise<GraphqlResponse<Data> | undefined> {
+  async function attempt<Data>(document: string, variables: object): Promise<GraphqlResponse<Data> | undefined> {
     const at = await url();
     try {
       return await gqlResponse(at, document, variables, token, cut?.());
     } catch (cause) {
-      // The connection broke, or there is none: whether a command was carried out is not known.
+      // After a connection error, the outcome of a command is unknown.
       errors.add(`connection: ${(cause as Error).message.slice(0, 60)}`);
       return undefined;
     }
   }
 
-  /** Notes the errors of an answer; one that repeating cannot help comes back. */
-  function lasting({ errors: found }: GraphqlResponse<unknown>, what: string): Error | undefined {
+  /** Records a response's errors, and returns the first one that cannot be retried. */
+  function permanentErrorOf({ errors: found }: GraphqlResponse<unknown>, what: string): Error | undefined {
     for (const { extensions, message } of found) errors.add(`${extensions?.code}: ${message}`);
-    const worst = found.find(({ extensions }) => !passing.has(extensions?.code ?? ''));
+    const worst = found.find(({ extensions }) => !transientCodes.has(extensions?.code ?? ''));
     return worst && new Error(`${handle}: ${what}: ${worst.extensions?.code} ${worst.message}`);
   }
 
-  async function command(field: CommandField, wish: object): Promise<Acknowledged | string> {
+  async function command(field: CommandField, fields: object): Promise<Acknowledged | string> {
     number += 1;
     const commandId = `${prefix}-${number}`;
-    const input = { ...wish, commandId };
-    const begunAt = performance.now();
+    const input = { ...fields, commandId };
+    const startedAt = performance.now();
     let tries = 0;
     let position: string | undefined;
-    const end = await eventually(
+    const result = await eventually(
       async (): Promise<Acknowledged | string | Error | undefined> => {
         tries += 1;
-        const answer = await once<Record<string, Payload | null>>(documents[field], { input });
-        if (answer === undefined) return undefined;
-        const error = lasting(answer, field);
+        const response = await attempt<Record<string, Payload | null>>(documents[field], { input });
+        if (response === undefined) return undefined;
+        const error = permanentErrorOf(response, field);
         if (error) return error;
-        const payload = answer.data?.[field];
+        const payload = response.data?.[field];
         const rejection = payload?.userErrors[0]?.code;
         if (rejection !== undefined) {
           answered.push({ commandId, field, outcome: 'rejected' });
@@ -106,33 +109,33 @@ export function createStubbornClient(options: StubbornOptions): StubbornClient {
         }
         if (typeof payload?.position !== 'string') return undefined;
         position ??= payload.position;
-        if (payload.position !== position) return new Error(`${handle}: ${field}: a repetition got another position`);
-        // Done, but its fields could not be read: whoever repeats it gets them.
+        if (payload.position !== position) return new Error(`${handle}: ${field}: a retry returned a different position`);
+        // The command succeeded, but its result fields could not be read yet. A retry will return them.
         if (payload.token === null || payload.post === null) return undefined;
         token = payload.token ?? token;
-        const yes = { commandId, field, position, tries, afterMs: performance.now() - begunAt, postId: payload.post?.id };
-        acknowledged.push(yes);
+        const ack = { commandId, field, position, tries, afterMs: performance.now() - startedAt, postId: payload.post?.id };
+        acknowledged.push(ack);
         answered.push({ commandId, field, outcome: 'accepted', position });
-        return yes;
+        return ack;
       },
-      `${handle}: ${field} is answered`,
+      `${handle}: ${field} completes`,
       60_000,
     );
-    if (end instanceof Error) throw end;
-    return end;
+    if (result instanceof Error) throw result;
+    return result;
   }
 
   async function read<Data>(query: string, variables: object): Promise<Data> {
-    const end = await eventually(
+    const result = await eventually(
       async () => {
-        const answer = await once<Data>(query, variables);
-        return answer && (lasting(answer, query) ?? (answer.errors.length === 0 && answer.data));
+        const response = await attempt<Data>(query, variables);
+        return response && (permanentErrorOf(response, query) ?? (response.errors.length === 0 && response.data));
       },
-      `${handle}: ${query} is answered`,
+      `${handle}: ${query} completes`,
       60_000,
     );
-    if (end instanceof Error) throw end;
-    return end;
+    if (result instanceof Error) throw result;
+    return result;
   }
 
   return {

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { gql } from './graphql-client.ts';
 
-/** A file of test/pictures. Seen upright, each scene is red at the top left. */
+/** Reads a file from test/pictures. When correctly oriented, each image is red in its top left corner. */
 export const sample = (name: string): Buffer => readFileSync(new URL(`../pictures/${name}`, import.meta.url));
 
-/** The file comes first, and is always called a JPEG. */
+/** Builds an upload form. The file is the first part, and is always declared as a JPEG. */
 export function formOf(file: Buffer, fields: Record<string, string | Blob> = {}): FormData {
   const form = new FormData();
   form.set('file', new Blob([new Uint8Array(file)], { type: 'image/jpeg' }), 'photo.jpg');
@@ -29,8 +29,8 @@ export async function download(url: string, request?: RequestInit) {
   return { status: response.status, headers: Object.fromEntries(response.headers), bytes: Buffer.from(await response.arrayBuffer()) };
 }
 
-/** The payload of a post without text. */
-export async function postPictures(url: string, token: string, media: readonly object[], more: object = {}) {
+/** Creates a post with images and no text, and returns the mutation's payload. */
+export async function postImages(url: string, token: string, media: readonly object[], more: object = {}) {
   const document = `mutation ($input: CreatePostInput!) { createPost(input: $input) {
     post { id media { id url previewUrl description focus { x y } } } userErrors { code field } } }`;
   return (await gql(url, document, { input: { text: '', media, ...more } }, token)).createPost;

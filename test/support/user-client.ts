@@ -1,26 +1,26 @@
 import { gql, register } from './graphql-client.ts';
 import { subscribeLive } from './live-entries.ts';
 
-export type Online = ReturnType<typeof online>;
+export type UserClient = ReturnType<typeof userClient>;
 
-export interface Written {
+export interface CreatedPost {
   readonly id: string;
   readonly url: string;
   readonly visibility: string;
   readonly media: readonly { readonly id: string; readonly url: string }[];
 }
 
-/** Somebody who asks a gateway; without a token, nobody. */
-export function online(url: string, handle: string, token?: string) {
+/** A GraphQL client for one user, or an anonymous client if there is no token. */
+export function userClient(url: string, handle: string, token?: string) {
   const ask = (document: string, variables?: object) => gql(url, document, variables, token);
   return {
     handle,
     token,
     ask,
-    /** The code of the refusal, if there is one. */
+    /** Runs a mutation, and returns the code of its user error, if any. */
     act: async (mutation: string, input = ''): Promise<string | undefined> =>
       (await ask(`mutation { it: ${mutation}(input: { ${input} }) { userErrors { code } } }`)).it.userErrors[0]?.code,
-    async post(text: string, more: object = {}): Promise<Written> {
+    async post(text: string, more: object = {}): Promise<CreatedPost> {
       const document =
         'mutation ($input: CreatePostInput!) { createPost(input: $input) { post { id url visibility media { id url } } userErrors { code } } }';
       const { post, userErrors } = (await ask(document, { input: { text, ...more } })).createPost;
@@ -33,7 +33,7 @@ export function online(url: string, handle: string, token?: string) {
 }
 
 export async function signUp<const Handles extends readonly string[]>(url: string, ...handles: Handles) {
-  const people: Online[] = [];
-  for (const handle of handles) people.push(online(url, handle, (await register(url, handle)).token));
-  return people as { [At in keyof Handles]: Online };
+  const clients: UserClient[] = [];
+  for (const handle of handles) clients.push(userClient(url, handle, (await register(url, handle)).token));
+  return clients as { [At in keyof Handles]: UserClient };
 }
