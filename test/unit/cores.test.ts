@@ -6,14 +6,14 @@ import { describePlan, planProcesses } from '../../src/node/cores/plan.ts';
 const configOf = (flags: Parameters<typeof readConfig>[0]) => readConfig(flags, {});
 const database = 'postgresql://starling@127.0.0.1/starling';
 
-test('two cores keep one process, and more get gateways', () => {
+test('uses one process for up to two cores, and separate gateway processes for more', () => {
   const gateways = [undefined, '1', '2', '3', '4', '8', '128'].map((cores) => planProcesses(configOf({ cores }))?.gateways);
   expect(gateways).toEqual([undefined, undefined, undefined, 2, 2, 4, 8]);
   expect(() => configOf({ cores: '0' })).toThrow('--cores: "0" is not a number of cores');
   expect(() => planProcesses(configOf({ cores: '4', nats: 'nats://127.0.0.1:4222' }))).toThrow('start more nodes');
 });
 
-test('all processes together stay within the connections to PostgreSQL', () => {
+test('keeps all processes together within the PostgreSQL connection limit', () => {
   const usedBy = (flags: Parameters<typeof readConfig>[0]) => {
     const { gateways, connections } = planProcesses(configOf({ cores: '128', ...flags }))!;
     return connections.main + connections.projections + gateways * connections.gateway;

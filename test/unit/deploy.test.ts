@@ -10,7 +10,7 @@ import { settings } from '../../src/config/settings.ts';
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const read = (path: string) => readFileSync(join(root, path), 'utf8');
 
-it('names only metrics that there are, on the board, in alerts and in the docs', async () => {
+it('refers only to existing metrics in the Grafana dashboard, the alerts and the docs', async () => {
   const known = new Set([...(await createMetrics({ process: true }).text()).matchAll(/^# TYPE (\S+)/gm)].map(([, name]) => name));
   for (const file of ['deploy/grafana.json', 'deploy/alerts.yml', 'docs/running/monitoring.md']) {
     const used = [...read(file).matchAll(/\b(?:starling|process)_[a-z_]+[a-z]\b/g)].map(([name]) => name.replace(/_bucket$/, ''));
@@ -22,7 +22,7 @@ it('names only metrics that there are, on the board, in alerts and in the docs',
   }
 });
 
-it('gives the service settings that there are, and time to stop', () => {
+it('gives the systemd service valid settings and enough time to stop', () => {
   const unit = read('deploy/starling.service');
   const variables = [...unit.matchAll(/\b((?:STARLING|NATS|DATABASE)_[A-Z_]+)\b/g)].map(([, name]) => name);
   const known = Object.values(settings).map(({ environment }) => environment as string);

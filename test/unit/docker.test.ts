@@ -13,7 +13,7 @@ import type { Config } from '../../src/config/config.ts';
 import { limits } from '../../src/config/limits.ts';
 import { settings } from '../../src/config/settings.ts';
 
-// What can be said about the files of docker/ without an engine: docs/running/docker.md tells what was tried besides.
+// Static checks of docker/ that need no container engine. See also docs/running/docker.md.
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const folder = join(root, 'docker');
@@ -49,7 +49,7 @@ const read = (name: string): Compose => parse(text(name), { merge: true }) as Co
 const base = read('compose.yaml');
 const override = read('compose.eventstoredb.yaml');
 
-/** As Compose does: the settings of the second file are added to those of the first. */
+/** Merges the override file into the base file, as Compose does. */
 function withOverride(): Compose {
   const services = { ...base.services };
   for (const [name, more] of Object.entries(override.services)) {
@@ -64,25 +64,28 @@ const engines = [
   ['jetstream', base],
   ['eventstoredb', withOverride()],
 ] as const;
-const ours = ({ services }: Compose): [string, Service][] => Object.entries(services).filter(([, { build }]) => build !== undefined);
+const starlingServices = ({ services }: Compose): [string, Service][] =>
+  Object.entries(services).filter(([, { build }]) => build !== undefined);
 
 const example = Object.fromEntries([...text('.env.example').matchAll(/^([A-Z_]+)=(.*)$/gm)].map((match) => [match[1]!, match[2]!]));
 const variable = /\$\{([A-Z_]+)(?::([-?])([^{}]*))?\}/g;
 
-/** `${NAME}`, `${NAME:-otherwise}` and `${NAME:?what to do}` of Compose. @throws where a value is wanted and there is none. */
-function filled(value: string, values: Readonly<Record<string, string>>): string {
+/** Expands Compose's `${NAME}`, `${NAME:-default}` and `${NAME:?message}`. @throws if a required variable is unset. */
+function interpolate(value: string, values: Readonly<Record<string, string>>): string {
   const result = value.replace(variable, (_, name: string, sign?: string, rest?: string) => {
     if (values[name]) return values[name];
     if (sign === '-') return rest!;
     throw new Error(`${name}: ${rest ?? 'has no value'}`);
   });
-  return result === value ? result : filled(result, values);
+  return result === value ? result : interpolate(result, values);
 }
 
 const passwords = { ...example, POSTGRES_PASSWORD: '0123abc', NATS_PASSWORD: '12e45678' };
 
 function environmentOf({ environment = {} }: Service, values: Readonly<Record<string, string>>): NodeJS.ProcessEnv {
-  return Object.fromEntries(Object.entries(environment).map(([key, value]) => [key, value === null ? values[key] : filled(value, values)]));
+  return Object.fromEntries(
+    Object.entries(environment).map(([key, value]) => [key, value === null ? values[key] : interpolate(value, values)]),
+  );
 }
 
 function configOf(service: Service): Config {
@@ -93,7 +96,7 @@ function configOf(service: Service): Config {
   return readConfig(parseArguments(command.spec, rest).flags, environment, false);
 }
 
-/** The project's own files that a script imports, also by way of others. */
+/** The project files that a script imports, directly or transitively. */
 function localImports(script: string): string[] {
   const direct = [...readFileSync(script, 'utf8').matchAll(/\bfrom '(\.[^']+)'/g)].map(([, path]) => join(dirname(script), path!));
   return direct.flatMap((path) => [path, ...localImports(path)]);
@@ -111,7 +114,7 @@ describe('the image', () => {
     expect(validate('FROM node:22\nHEALTHCHECK --often CMD true\n')).not.toEqual([]);
   });
 
-  it('runs as an ordinary user, on a base of a named version', () => {
+  it('runs as a non-root user, on a pinned base image', () => {
     expect(argumentsOf('USER').at(-1)).toMatch(/^[1-9]\d*:[1-9]\d*$/);
     expect(argumentsOf('ARG')).toContainEqual(expect.stringMatching(/^NODE=\d+\.\d+\.\d+-bookworm-slim$/));
     const project = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { engines: { node: string } };
@@ -119,13 +122,13 @@ describe('the image', () => {
     expect(isOlder(node, `${/\d+\.\d+/.exec(project.engines.node)![0]}.0`)).toBe(false);
   });
 
-  it('installs without running scripts of packages', () => {
+  it('installs packages without running their scripts', () => {
     const installs = argumentsOf('RUN').filter((line) => line.includes('npm '));
     expect(installs).toHaveLength(2);
     for (const line of installs) expect(line).toMatch(/^npm ci .*--ignore-scripts$/);
   });
 
-  it('copies only what is there and is let through by .dockerignore', () => {
+  it('copies only files that exist and that .dockerignore allows', () => {
     const ignore = readFileSync(join(root, '.dockerignore'), 'utf8').split('\n');
     expect(ignore.find((line) => line !== '' && !line.startsWith('#'))).toBe('*');
     const sources = argumentsOf('COPY').flatMap((line) => (line.startsWith('--from') ? [] : line.split(' ').slice(0, -1)));
@@ -143,7 +146,7 @@ describe('the image', () => {
     expect(imported.filter((path) => !copied.some((source) => path === source || path.startsWith(`${source}/`)))).toEqual([]);
   });
 
-  it('sets only what Starling reads', () => {
+  it('sets only environment variables that Starling reads', () => {
     const names = argumentsOf('ENV').flatMap((line) => line.split(' ').map((pair) => pair.split('=')[0]!));
     const known = new Set<string>([...Object.values(settings).map((setting) => setting.environment), 'NODE_ENV']);
     expect(names.filter((name) => !known.has(name))).toEqual([]);
@@ -153,7 +156,7 @@ describe('the image', () => {
 describe.each(engines)('the cluster with %s', (engine, compose) => {
   const services = Object.entries(compose.services);
 
-  it.each(services)('%s is watched, limited, started again, and its log is bounded', (_, service) => {
+  it.each(services)('%s has a health check, resource limits, a restart policy and log rotation', (_, service) => {
     expect(service.healthcheck?.test.length).toBeGreaterThan(1);
     expect(service.deploy?.resources?.limits?.memory).toMatch(/^\d+[mg]$/);
     expect(service.deploy?.resources?.limits?.cpus).toMatch(/^\d+(\.\d+)?$/);
@@ -162,14 +165,14 @@ describe.each(engines)('the cluster with %s', (engine, compose) => {
     expect(service.image).toMatch(/:(?!latest)[\w.-]+$/);
   });
 
-  it('is reachable through the balancer alone, and from this machine alone unless somebody decides otherwise', () => {
-    const published = services.flatMap(([name, { ports }]) => (ports ?? []).map((port) => [name, filled(port, {})]));
+  it("publishes only the load balancer's port, on loopback by default", () => {
+    const published = services.flatMap(([name, { ports }]) => (ports ?? []).map((port) => [name, interpolate(port, {})]));
     expect(published).toEqual([['balancer', '127.0.0.1:8080:8080']]);
     expect(compose.networks?.['back']?.internal).toBe(true);
     for (const [name, { networks }] of services) if (name !== 'balancer' && name !== 'gateway') expect(networks, name).toEqual(['back']);
   });
 
-  it('mounts what is there, and keeps its data in volumes with names', () => {
+  it('refers only to existing files, named volumes and services', () => {
     for (const [name, { volumes }] of services) {
       for (const [source = ''] of (volumes ?? []).map((volume) => volume.split(':'))) {
         const found = source.startsWith('.') ? existsSync(join(folder, source)) : source in compose.volumes;
@@ -180,7 +183,7 @@ describe.each(engines)('the cluster with %s', (engine, compose) => {
       for (const needed of Object.keys(needs ?? {})) expect(compose.services, name).toHaveProperty(needed);
   });
 
-  it.each(ours(compose))('%s runs our image with fewer rights, and a configuration that Starling takes', (_, service) => {
+  it.each(starlingServices(compose))('%s runs our image with reduced privileges and a valid configuration', (_, service) => {
     const file = join(folder, service.build!.context, service.build!.dockerfile);
     expect(file).toBe(join(folder, 'Dockerfile'));
     expect(service).toMatchObject({ init: true, read_only: true, cap_drop: ['ALL'] });
@@ -193,26 +196,28 @@ describe.each(engines)('the cluster with %s', (engine, compose) => {
     expect(config).toMatchObject({ logEngine: engine, logReplicas: 3, space: 'starling' });
     expect(config.natsUrl).toHaveLength(3);
     const heapMb = Number(/--max-old-space-size=(\d+)/.exec(service.environment?.['NODE_OPTIONS'] ?? '')?.[1]);
-    // A gateway has the decoder of pictures beside it.
+    // A gateway needs extra memory for the image decoder process.
     expect(service.deploy?.resources?.limits?.memory).toBe(service.command?.includes('gateway') ? '2g' : '1g');
     expect(heapMb).toBeLessThan(1_024);
   });
 
   it('has every role, and more than one node for each', () => {
-    const nodes = ours(compose).map(([name, service]) => [name, name === 'actors' ? ['actors'] : configOf(service).roles] as const);
+    const nodes = starlingServices(compose).map(
+      ([name, service]) => [name, name === 'actors' ? ['actors'] : configOf(service).roles] as const,
+    );
     expect(Object.fromEntries(nodes)).toEqual({ gateway: ['gateway'], actors: ['actors'], projections: ['projections'] });
-    expect(ours(compose).map(([, service]) => service.deploy?.replicas)).toEqual([2, 3, 2]);
+    expect(starlingServices(compose).map(([, service]) => service.deploy?.replicas)).toEqual([2, 3, 2]);
   });
 
-  it('wants passwords, and says where they belong', () => {
-    const [, gateway] = ours(compose)[0]!;
-    expect(() => filled(gateway.environment!['NATS_URL']!, example)).toThrow(/copy docker\/\.env\.example to docker\/\.env/);
-    expect(() => filled(gateway.environment!['DATABASE_URL']!, example)).toThrow(/copy docker\/\.env\.example to docker\/\.env/);
+  it('requires passwords, and explains where to set them', () => {
+    const [, gateway] = starlingServices(compose)[0]!;
+    expect(() => interpolate(gateway.environment!['NATS_URL']!, example)).toThrow(/copy docker\/\.env\.example to docker\/\.env/);
+    expect(() => interpolate(gateway.environment!['DATABASE_URL']!, example)).toThrow(/copy docker\/\.env\.example to docker\/\.env/);
     expect(example).toMatchObject({ POSTGRES_PASSWORD: '', NATS_PASSWORD: '' });
   });
 });
 
-it('explains every variable in .env.example, with the default that holds without it', () => {
+it('lists every variable in .env.example, with its default', () => {
   const used = [...`${text('compose.yaml')}\n${text('compose.eventstoredb.yaml')}`.matchAll(variable)];
   expect([...new Set(used.map((match) => match[1]!))].toSorted()).toEqual(
     Object.keys(example)
@@ -229,23 +234,23 @@ it('passes every setting in docker/.env on to the gateways, except those that co
   expect(environmentOf(base.services['gateway']!, { ...passwords, ...chosen })).toMatchObject(chosen);
 });
 
-it('believes the balancer, at its fixed address, and nobody else about where a request comes from', () => {
+it("trusts only the load balancer's fixed IP address as a proxy", () => {
   const front = base.services['balancer']!.networks as { front: { ipv4_address: string } };
-  expect(configOf(base.services['gateway']!).trustedProxies).toEqual([filled(front.front.ipv4_address, {})]);
+  expect(configOf(base.services['gateway']!).trustedProxies).toEqual([interpolate(front.front.ipv4_address, {})]);
 });
 
-it('takes a NATS that keeps what two writers race for, and gives each server all that its configuration asks', () => {
+it('uses a NATS version that is safe for replicated concurrent appends, and sets every variable in nats.conf', () => {
   const servers = Object.entries(base.services).filter(([, { image }]) => image.startsWith('nats:'));
   expect(servers).toHaveLength(3);
-  const wanted = [...text('nats.conf').matchAll(/\$(\w+)/g)].map((match) => match[1]!);
+  const required = [...text('nats.conf').matchAll(/\$(\w+)/g)].map((match) => match[1]!);
   for (const [name, { image, environment }] of servers) {
     expect(isOlder(/nats:([\d.]+)/.exec(image)![1]!, versionMinReplicated)).toBe(false);
-    for (const asked of wanted) expect(environment, name).toHaveProperty(asked);
+    for (const key of required) expect(environment, name).toHaveProperty(key);
     expect(environment?.['SERVER_NAME']).toBe(name);
   }
 });
 
-it('has a balancer that finds all gateways and waits at least as long as they work', () => {
+it('has a load balancer that discovers all gateways, with timeouts compatible with theirs', () => {
   const balancer = text('haproxy.cfg');
   const seconds = (name: string): number => Number(new RegExp(`timeout ${name} (\\d+)s`).exec(balancer)?.[1]);
   expect(seconds('server') * 1_000).toBeGreaterThan(limits.requestTimeoutMs);

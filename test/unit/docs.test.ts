@@ -5,13 +5,13 @@ import { allResults } from '../../bench/results-page.ts';
 import { translationsOf } from '../../src/i18n/catalogue.ts';
 import { findPages, readPage } from '../support/page-links.ts';
 
-// The pages say what the code says.
+// Checks that the documentation matches the code.
 
-test.each(Object.entries(referencePages))('%s says what the code says (after a change: npm run generate)', async (path, write) => {
+test.each(Object.entries(referencePages))('%s is up to date (run "npm run generate" if not)', async (path, write) => {
   expect(readPage(path)).toBe(await write());
 });
 
-test('the table of the bench shows its newest results', () => {
+test('the benchmark table matches the latest results', () => {
   const run = JSON.parse(readPage('bench/results/results.json')) as Run;
   expect(readPage('bench/results/results.md')).toBe(allResults(run));
 });

@@ -22,12 +22,15 @@ import { deadlineIn } from '../../support/given.ts';
 import { decider } from '../../../src/network/commands.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 
-/** An actor node in a bottle: memory log, local transport, a clock that stands still. `bend` puts something between the actors and the log. */
-export async function startNode(options: { limits?: Partial<ActorHostBounds>; bend?: (log: EventLog) => EventLog } = {}) {
+/**
+ * Starts an actor node with an in-memory log, a local transport and a simulated clock. `wrapLog` can inject faults between the actors and
+ * the log.
+ */
+export async function startNode(options: { limits?: Partial<ActorHostBounds>; wrapLog?: (log: EventLog) => EventLog } = {}) {
   const random = seededRandom(1);
   const clock = createSimulatedClock();
-  const truth = createMemoryLog({ eventTypes, random });
-  const log = options.bend?.(truth) ?? truth;
+  const realLog = createMemoryLog({ eventTypes, random });
+  const log = options.wrapLog?.(realLog) ?? realLog;
   const transport = createLocalTransport({ clock });
   const snapshots = createMemorySnapshots();
   const metrics = createMetrics();
@@ -58,13 +61,17 @@ export async function startNode(options: { limits?: Partial<ActorHostBounds>; be
   const ask = (userId: UserId, message: Message) =>
     transport.request(commandSubject('s', membership.nodeId, shardOf(userId)), message, { timeoutMs: 60_000 });
 
-  async function tell(userId: UserId, command: Command, own: { commandId?: string; deadline?: Deadline } = {}): Promise<CommandReply> {
-    const commandId = (own.commandId as CommandId | undefined) ?? newCommandId(random);
+  async function send(
+    userId: UserId,
+    command: Command,
+    overrides: { commandId?: string; deadline?: Deadline } = {},
+  ): Promise<CommandReply> {
+    const commandId = (overrides.commandId as CommandId | undefined) ?? newCommandId(random);
     const envelope = {
       userId,
       commandId,
-      clientChose: own.commandId !== undefined,
-      deadline: own.deadline ?? deadlineIn(clock, 10_000),
+      clientChose: overrides.commandId !== undefined,
+      deadline: overrides.deadline ?? deadlineIn(clock, 10_000),
       command,
     };
     const reply = await ask(userId, commandMessage([envelope], decider));
@@ -72,9 +79,9 @@ export async function startNode(options: { limits?: Partial<ActorHostBounds>; be
     return (reply.body as readonly [CommandReply])[0];
   }
 
-  const userOf = (name: string) => userIdOf(parseHandle(name)!, truth.namespace);
+  const userOf = (name: string) => userIdOf(parseHandle(name)!, realLog.namespace);
   return {
-    truth,
+    realLog,
     clock,
     random,
     host,
@@ -82,22 +89,26 @@ export async function startNode(options: { limits?: Partial<ActorHostBounds>; be
     snapshots,
     logged,
     ask,
-    tell,
+    send,
     userOf,
-    async register(name: string, own: { commandId?: string } = {}): Promise<UserId> {
-      const answer = await tell(userOf(name), { type: 'RegisterUser', handle: parseHandle(name)!, name, passwordHash: '$argon2id$' }, own);
-      if (answer.outcome !== 'accepted') throw new Error(`not registered: ${JSON.stringify(answer)}`);
+    async register(name: string, overrides: { commandId?: string } = {}): Promise<UserId> {
+      const reply = await send(
+        userOf(name),
+        { type: 'RegisterUser', handle: parseHandle(name)!, name, passwordHash: '$argon2id$' },
+        overrides,
+      );
+      if (reply.outcome !== 'accepted') throw new Error(`not registered: ${JSON.stringify(reply)}`);
       return userOf(name);
     },
     async commitsOf(userId: UserId): Promise<RecordedCommit[]> {
       const commits: RecordedCommit[] = [];
-      for await (const batch of truth.read(userStreamOf(userId))) commits.push(...batch);
+      for await (const batch of realLog.read(userStreamOf(userId))) commits.push(...batch);
       return commits;
     },
   };
 }
 
-/** A gate that work waits at until it is opened. */
+/** Blocks work until `open` is called. */
 export function createGate() {
   let open = () => {};
   const opened = new Promise<void>((resolve) => {

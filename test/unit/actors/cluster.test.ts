@@ -27,9 +27,9 @@ import { bob } from '../../support/given.ts';
 import { decider } from '../../../src/network/commands.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 
-const soon = 50;
+const settleMs = 50;
 
-/** Whole nodes in one process, whose clocks are wrong by as much as each test likes. */
+/** Runs several nodes in one process, with configurable clock skew. */
 function createCluster() {
   const world = createSimulatedClock();
   const random = seededRandom(1);
@@ -39,12 +39,12 @@ function createCluster() {
 
   async function join(
     id: string,
-    { skewMs = 0, ...bent }: { skewMs?: number; log?: EventLog; transport?: Transport; roles?: string[]; leaveMs?: number } = {},
+    { skewMs = 0, ...overrides }: { skewMs?: number; log?: EventLog; transport?: Transport; roles?: string[]; leaveMs?: number } = {},
   ) {
     const clock: Clock = { ...world, now: () => world.now() + skewMs, monotonicMs: () => world.monotonicMs() - 7 * skewMs };
     const metrics = createMetrics();
-    const ports = { log, transport, space: 's', clock, random, logger: silentLogger, metrics, ...bent };
-    const roles = bent.roles ?? ['actors'];
+    const ports = { log, transport, space: 's', clock, random, logger: silentLogger, metrics, ...overrides };
+    const roles = overrides.roles ?? ['actors'];
     let host: ActorHost | undefined;
     const membership = await startMembership({
       ...ports,
@@ -53,7 +53,7 @@ function createCluster() {
       describe: () => host ?? { activeActors: 0, commandsAnswered: 0 },
     });
     const shared = { ...ports, membership };
-    const limits = bent.leaveMs === undefined ? {} : { leaveMs: bent.leaveMs };
+    const limits = overrides.leaveMs === undefined ? {} : { leaveMs: overrides.leaveMs };
     if (roles.includes('actors'))
       host = await startActorHost({ decider, eventTypes, ...shared, limits, snapshots: createMemorySnapshots() });
     const stop = async () => {
@@ -75,8 +75,8 @@ function createCluster() {
   return { world, random, transport, log, join, userOf, register, events };
 }
 
-/** Time goes on until it is settled. */
-async function passed<T>(world: { runUntil(done: () => boolean, ms: number): Promise<boolean> }, work: Promise<T>): Promise<T> {
+/** Advances the simulated clock until `work` settles. */
+async function runUntilSettled<T>(world: { runUntil(done: () => boolean, ms: number): Promise<boolean> }, work: Promise<T>): Promise<T> {
   let settled = false;
   void work.finally(() => (settled = true)).catch(() => {});
   expect(await world.runUntil(() => settled, 60_000)).toBe(true);
@@ -84,7 +84,7 @@ async function passed<T>(world: { runUntil(done: () => boolean, ms: number): Pro
 }
 
 describe('when shards move', () => {
-  test('a joining node takes its share: the old owner refuses it, finishes what it has begun, and puts the actors away', async () => {
+  test('a joining node takes its share, and the old owner finishes in-flight commands and passivates their actors', async () => {
     const gate = createGate();
     const { world, log, join, userOf, register, events } = createCluster();
     const held: EventLog = {
@@ -95,75 +95,75 @@ describe('when shards move', () => {
       },
     };
     const first = await join('a', { log: held });
-    await world.advance(soon);
+    await world.advance(settleMs);
     const names = Array.from({ length: 40 }, (_, n) => `u${n}`);
-    for (const name of names) await passed(world, first.commands.send(userOf(name), register(name)));
+    for (const name of names) await runUntilSettled(world, first.commands.send(userOf(name), register(name)));
     const followed = names.map((name) => first.commands.send(userOf(name), { type: 'FollowUser', followeeId: bob }));
-    await world.advance(soon);
+    await world.advance(settleMs);
     const second = await join('b');
-    await world.advance(soon);
+    await world.advance(settleMs);
     const moved = names.filter((name) => second.membership.owns(shardOf(userOf(name))));
     expect(moved.length).toBeGreaterThan(5);
     expect(first.host.activeActors).toBe(names.length);
     gate.open();
-    const answers = await passed(world, Promise.all(followed));
-    expect(answers.every(({ reply }) => reply.outcome === 'accepted')).toBe(true);
+    const results = await runUntilSettled(world, Promise.all(followed));
+    expect(results.every(({ reply }) => reply.outcome === 'accepted')).toBe(true);
     expect(first.host.activeActors).toBe(names.length - moved.length);
-    await passed(world, first.commands.send(userOf(moved[0]!), { type: 'UnfollowUser', followeeId: bob }));
+    await runUntilSettled(world, first.commands.send(userOf(moved[0]!), { type: 'UnfollowUser', followeeId: bob }));
     expect([first.host.activeActors, second.host.activeActors]).toEqual([names.length - moved.length, 1]);
     expect(await events(moved[0]!)).toEqual(['UserRegistered', 'UserFollowed', 'UserUnfollowed']);
   });
 
-  test('a node refuses what is placed elsewhere, without looking at it', async () => {
+  test("a node rejects a message for another node's shard without parsing it", async () => {
     const { world, transport, join } = createCluster();
     const nodes = [await join('a'), await join('b')];
-    await world.advance(soon);
+    await world.advance(settleMs);
     for (const { id, membership, metrics } of nodes) {
       const shard = Array.from({ length: shardCount }, (_, each) => each).find((each) => !membership.owns(each))!;
-      const asked = transport.request(commandSubject('s', id, shard), { type: 'Wish', format: 9, body: null }, { timeoutMs: 1_000 });
-      expect(await passed(world, asked)).toEqual({ type: 'Refusal', format: 1, body: { refusal: 'placed-elsewhere' } });
+      const request = transport.request(commandSubject('s', id, shard), { type: 'Wish', format: 9, body: null }, { timeoutMs: 1_000 });
+      expect(await runUntilSettled(world, request)).toEqual({ type: 'Refusal', format: 1, body: { refusal: 'placed-elsewhere' } });
       expect((await metrics.commands.get()).values).toMatchObject([{ value: 1, labels: { outcome: 'placed-elsewhere' } }]);
     }
   });
 
-  test('idle actors of shards that moved are put away too', async () => {
+  test('idle actors of moved shards are passivated', async () => {
     const { world, join, userOf, register } = createCluster();
     const first = await join('a');
     const names = Array.from({ length: 1_200 }, (_, n) => `u${n}`);
-    await passed(world, Promise.all(names.map((name) => first.commands.send(userOf(name), register(name)))));
+    await runUntilSettled(world, Promise.all(names.map((name) => first.commands.send(userOf(name), register(name)))));
     expect(first.host.activeActors).toBe(names.length);
     await join('b');
-    await world.advance(soon);
+    await world.advance(settleMs);
     expect(first.host.activeActors).toBe(names.filter((name) => first.membership.owns(shardOf(userOf(name)))).length);
   });
 
-  test('a node that leaves waits for a log that hangs only so long', async () => {
+  test('a leaving node waits at most leaveMs for a hung log', async () => {
     const { world, log, join, userOf, register } = createCluster();
     const first = await join('a', { log: { ...log, append: () => new Promise(() => {}) }, leaveMs: 3_000 });
     void first.commands.send(userOf('ann'), register('ann'));
-    await world.advance(soon);
-    const begunAt = world.now();
-    await passed(world, first.host.stop());
-    expect(world.now() - begunAt).toBe(3_000);
+    await world.advance(settleMs);
+    const startedAt = world.now();
+    await runUntilSettled(world, first.host.stop());
+    expect(world.now() - startedAt).toBe(3_000);
   });
 });
 
 describe('a command', () => {
-  test('waits for a node to serve it, and not longer than its deadline', async () => {
+  test('waits for an actor node until its deadline', async () => {
     const { world, join, userOf, register } = createCluster();
     const gateway = await join('g', { roles: ['gateway'] });
-    const patient = gateway.commands.send(userOf('ann'), register('ann'));
-    const hasty = gateway.commands.send(userOf('ben'), register('ben'), { deadlineMs: 2_000 });
+    const withDefaultDeadline = gateway.commands.send(userOf('ann'), register('ann'));
+    const withShortDeadline = gateway.commands.send(userOf('ben'), register('ben'), { deadlineMs: 2_000 });
     await world.advance(3_000);
-    const begunAt = world.now();
+    const startedAt = world.now();
     await join('a');
-    expect((await passed(world, patient)).reply).toMatchObject({ outcome: 'accepted' });
-    expect(world.now() - begunAt).toBeLessThan(soon);
-    expect((await hasty).reply).toEqual({ outcome: 'unavailable', reason: 'stopping' });
+    expect((await runUntilSettled(world, withDefaultDeadline)).reply).toMatchObject({ outcome: 'accepted' });
+    expect(world.now() - startedAt).toBeLessThan(settleMs);
+    expect((await withShortDeadline).reply).toEqual({ outcome: 'unavailable', reason: 'stopping' });
   });
 
   test.each([0, 300_000, -300_000])(
-    'that was lost on the way cannot be carried out after it was refused, whatever the clocks show: those of its node are %i ms ahead',
+    'that was delayed in transit cannot run after its retry was rejected (clock skew: %i ms)',
     async (skewMs) => {
       const { world, random, transport, join, userOf, register, events } = createCluster();
       await join('a', { skewMs });
@@ -179,11 +179,11 @@ describe('a command', () => {
         },
       };
       const gateway = await join('g', { roles: ['gateway'], transport: slow });
-      await world.advance(soon);
+      await world.advance(settleMs);
       const ann = userOf('ann');
       const postId = newPostId(world, random);
       const send = async (command: Command, commandId?: string): Promise<CommandReply> =>
-        (await passed(world, gateway.commands.send(ann, command, commandId === undefined ? {} : { commandId: commandId as CommandId })))
+        (await runUntilSettled(world, gateway.commands.send(ann, command, commandId === undefined ? {} : { commandId: commandId as CommandId }),))
           .reply;
       expect(await send(register('ann'))).toMatchObject({ outcome: 'accepted' });
       expect(await send({ type: 'DeletePost', postId, authorId: ann }, 'late')).toEqual({
@@ -198,15 +198,15 @@ describe('a command', () => {
 });
 
 describe('a run', () => {
-  test('is begun by the first actor node, joined by later ones, and ended by the last to leave', async () => {
+  test('is started by the first actor node, joined by later ones, and ended by the last to leave', async () => {
     const { world, log, join } = createCluster();
     const label = 'test';
     const nodes = [await join('a'), await join('b', { skewMs: 200_000 }), await join('c', { skewMs: -200_000 })];
-    await world.advance(soon);
+    await world.advance(settleMs);
     const runs = [];
     for (const node of nodes) {
       runs.push(await beginRun({ ...node.shared, label }));
-      await world.advance(soon);
+      await world.advance(settleMs);
     }
     expect(runs.map(({ begun }) => begun)).toEqual([true, false, false]);
     expect(new Set(runs.map(({ id }) => id)).size).toBe(1);
@@ -220,17 +220,17 @@ describe('a run', () => {
       await node.host.stop();
       await endRun({ ...node.shared, run: runs[n]!.id });
       await node.membership.stop();
-      await world.advance(soon);
+      await world.advance(settleMs);
     }
     expect(await types()).toEqual(['RunStarted', 'RunEnded']);
   });
 
-  test('whose nodes are silent is closed by the next one to start', async () => {
+  test('whose nodes are gone is closed by the next node to start', async () => {
     const { world, join } = createCluster();
     const dead = await join('a');
     const first = await beginRun({ ...dead.shared, label: 'dead' });
     await dead.membership.stop();
-    await world.advance(soon);
+    await world.advance(settleMs);
     const next = await beginRun({ ...(await join('b')).shared, label: 'next' });
     expect(next.begun).toBe(true);
     expect(next.id).not.toBe(first.id);

@@ -16,13 +16,13 @@ const unfollowBob = { type: 'UnfollowUser', followeeId: bob } as const;
 const post = (postId = post1): Command => ({ type: 'CreatePost', postId, text: 'hello' });
 const deletePost = (authorId: UserId): Command => ({ type: 'DeletePost', postId: post1, authorId });
 
-/** A node whose log tells how many commits came with each append; `bend` stands before `appendAll`. */
+/** Starts a node that records the number of commits in each append. `intercept` wraps `appendAll`. */
 async function startCountingNode(
-  bend: (append: AppendAll, ...args: Parameters<AppendAll>) => ReturnType<AppendAll> = (append, ...args) => append(...args),
+  intercept: (append: AppendAll, ...args: Parameters<AppendAll>) => ReturnType<AppendAll> = (append, ...args) => append(...args),
 ) {
   const appends: number[] = [];
   const node = await startNode({
-    bend: (log) => ({
+    wrapLog: (log) => ({
       ...log,
       async append(stream, expected, commit) {
         appends.push(1);
@@ -30,7 +30,7 @@ async function startCountingNode(
       },
       async appendAll(stream, expected, commits) {
         appends.push(commits.length);
-        return bend(log.appendAll!, stream, expected, commits);
+        return intercept(log.appendAll!, stream, expected, commits);
       },
     }),
   });
@@ -40,7 +40,7 @@ async function startCountingNode(
   return { node, ann, appends, types };
 }
 
-describe('commands that come together', () => {
+describe('commands in one message', () => {
   const envelopeOf = (node: Awaited<ReturnType<typeof startNode>>, userId: UserId) => (command: Command, n: number) => ({
     userId,
     commandId: `c${n}` as CommandId,
@@ -49,7 +49,7 @@ describe('commands that come together', () => {
     command,
   });
 
-  test('in one message are appended together, and their answers go back together', async () => {
+  test('share one append and one reply message', async () => {
     const { node, ann, appends, types } = await startCountingNode();
     const [first, ...others] = [post(post1), followBob, post(post2)].map(envelopeOf(node, ann));
     const reply = await node.ask(ann, commandMessage([first!, ...others], decider));
@@ -59,7 +59,7 @@ describe('commands that come together', () => {
     expect(reply).toMatchObject({ type: 'Answer', format: 3, body: commits.map(({ commit }) => ({ position: { commit } })) });
   });
 
-  test('find room in the mailbox or are turned away, each for itself', async () => {
+  test('are admitted to the mailbox or rejected individually', async () => {
     const node = await startNode({ limits: { mailboxSizeMax: 2 } });
     const ann = await node.register('ann');
     const [first, ...others] = [post(post1), followBob, post(post2)].map(envelopeOf(node, ann));
@@ -75,37 +75,35 @@ describe('commands that come together', () => {
   });
 });
 
-describe('commands that wait together', () => {
-  test('are appended together when they are about different things, and each is answered with its own position', async () => {
+describe('queued commands', () => {
+  test('share an append if they do not conflict, and each reply has its own position', async () => {
     const { node, ann, appends, types } = await startCountingNode();
-    const wishes = [post(post1), followBob, post(post2)];
-    const answers = await Promise.all(wishes.map((fingerprintFields, n) => node.tell(ann, fingerprintFields, { commandId: `c${n}` })));
+    const commands = [post(post1), followBob, post(post2)];
+    const replies = await Promise.all(commands.map((command, n) => node.send(ann, command, { commandId: `c${n}` })));
     expect(appends).toEqual([3]);
     expect(await types()).toEqual(['UserRegistered', 'PostCreated', 'UserFollowed', 'PostCreated']);
     const commits = (await node.commitsOf(ann)).slice(1);
-    expect(answers).toMatchObject(commits.map(({ commit }) => ({ outcome: 'accepted', repeated: false, position: { commit } })));
+    expect(replies).toMatchObject(commits.map(({ commit }) => ({ outcome: 'accepted', repeated: false, position: { commit } })));
     expect(commits.map(({ metadata }) => metadata?.commandId)).toEqual(['c0', 'c1', 'c2']);
-    expect(await Promise.all(wishes.map((fingerprintFields, n) => node.tell(ann, fingerprintFields, { commandId: `c${n}` })))).toEqual(
-      answers.map((answer) => ({ ...answer, repeated: true })),
+    expect(await Promise.all(commands.map((command, n) => node.send(ann, command, { commandId: `c${n}` })))).toEqual(
+      replies.map((reply) => ({ ...reply, repeated: true })),
     );
   });
 
-  test('are decided one after the other when they are about the same thing', async () => {
+  test('are decided sequentially if they have the same conflict key', async () => {
     const { node, ann, appends, types } = await startCountingNode();
-    const answers = await Promise.all(
-      [post(), deletePost(ann), followBob, unfollowBob, followBob].map((fingerprintFields) => node.tell(ann, fingerprintFields)),
+    const replies = await Promise.all(
+      [post(), deletePost(ann), followBob, unfollowBob, followBob].map((command) => node.send(ann, command)),
     );
-    expect(answers.map(({ outcome }) => outcome)).toEqual(Array.from({ length: 5 }, () => 'accepted'));
+    expect(replies.map(({ outcome }) => outcome)).toEqual(Array.from({ length: 5 }, () => 'accepted'));
     expect(appends).toEqual([1, 2, 1, 1]);
     expect(await types()).toEqual(['UserRegistered', 'PostCreated', 'PostDeleted', 'UserFollowed', 'UserUnfollowed', 'UserFollowed']);
   });
 
-  test('with one id are one command', async () => {
+  test('are deduplicated by command id', async () => {
     const { node, ann, types } = await startCountingNode();
-    const answers = await Promise.all(
-      [followBob, followBob, post()].map((fingerprintFields) => node.tell(ann, fingerprintFields, { commandId: 'c1' })),
-    );
-    expect(answers).toMatchObject([
+    const replies = await Promise.all([followBob, followBob, post()].map((command) => node.send(ann, command, { commandId: 'c1' })));
+    expect(replies).toMatchObject([
       { outcome: 'accepted', repeated: false },
       { outcome: 'accepted', repeated: true },
       { outcome: 'rejected', rejection: 'command-id-reused' },
@@ -113,59 +111,59 @@ describe('commands that wait together', () => {
     expect(await types()).toEqual(['UserRegistered', 'UserFollowed']);
   });
 
-  test('are answered only when all of them are durable, also those that append nothing', async () => {
+  test('get no reply until the whole batch is durable, even if they append nothing', async () => {
     const gate = createGate();
     const { node, ann } = await startCountingNode(async (append, ...args) => {
       await gate.opened;
       return append(...args);
     });
-    const answered: string[] = [];
-    const wishes = [
+    const outcomes: string[] = [];
+    const commands = [
       post(),
       unfollowBob,
       { type: 'CreatePost', postId: post2, text: '' },
       { type: 'FollowUser', followeeId: node.userOf('cid') },
     ] as const;
-    const all = Promise.all(wishes.map(async (fingerprintFields) => answered.push((await node.tell(ann, fingerprintFields)).outcome)));
+    const all = Promise.all(commands.map(async (command) => outcomes.push((await node.send(ann, command)).outcome)));
     await node.clock.advance(1_000);
-    expect(answered).toEqual([]);
+    expect(outcomes).toEqual([]);
     gate.open();
     await all;
-    expect(answered.toSorted()).toEqual(['accepted', 'accepted', 'accepted', 'rejected']);
+    expect(outcomes.toSorted()).toEqual(['accepted', 'accepted', 'accepted', 'rejected']);
   });
 
-  test('of a user whose history is damaged are told, each, that the log cannot serve them', async () => {
+  test('all fail as unavailable if the stream is corrupt', async () => {
     let isDamaged = false;
-    const bend = (log: EventLog): EventLog => ({
+    const intercept = (log: EventLog): EventLog => ({
       ...log,
       async *read(stream, fromVersion) {
         if (isDamaged) throw new LogCorrupt('commit 1: is not JSON');
         yield* log.read(stream, fromVersion);
       },
     });
-    const node = await startNode({ bend, limits: { activeActorsMax: 1 } });
+    const node = await startNode({ wrapLog: intercept, limits: { activeActorsMax: 1 } });
     const ann = await node.register('ann');
     await node.register('cid');
     isDamaged = true;
     const unavailable = { outcome: 'unavailable', reason: 'log-unavailable' };
-    expect(await Promise.all([node.tell(ann, post()), node.tell(ann, followBob)])).toEqual([unavailable, unavailable]);
+    expect(await Promise.all([node.send(ann, post()), node.send(ann, followBob)])).toEqual([unavailable, unavailable]);
     isDamaged = false;
-    expect(await node.tell(ann, followBob)).toMatchObject({ outcome: 'accepted' });
+    expect(await node.send(ann, followBob)).toMatchObject({ outcome: 'accepted' });
   });
 
-  test('and whose time is over are not begun', async () => {
+  test('are skipped if their deadline has passed', async () => {
     const { node, ann, types } = await startCountingNode();
     const late = { deadline: deadlineIn(node.clock, -1) };
-    const answers = await Promise.all([node.tell(ann, post()), node.tell(ann, followBob, late), node.tell(ann, post(post2))]);
-    expect(answers[1]).toEqual({ outcome: 'unavailable', reason: 'deadline-passed' });
+    const replies = await Promise.all([node.send(ann, post()), node.send(ann, followBob, late), node.send(ann, post(post2))]);
+    expect(replies[1]).toEqual({ outcome: 'unavailable', reason: 'deadline-passed' });
     expect(await types()).toEqual(['UserRegistered', 'PostCreated', 'PostCreated']);
   });
 
-  test('are as many as a mailbox holds, whether they wait or share a turn', async () => {
+  test('are limited by the mailbox size, counting those in the current batch', async () => {
     const gate = createGate();
     const node = await startNode({
       limits: { mailboxSizeMax: 4 },
-      bend: (log) => ({
+      wrapLog: (log) => ({
         ...log,
         async appendAll(stream, expected, commits) {
           await gate.opened;
@@ -174,7 +172,7 @@ describe('commands that wait together', () => {
       }),
     });
     const ann = await node.register('ann');
-    const follow = (n: number) => node.tell(ann, { type: 'FollowUser', followeeId: node.userOf(`u${n}`) });
+    const follow = (n: number) => node.send(ann, { type: 'FollowUser', followeeId: node.userOf(`u${n}`) });
     const first = [0, 1, 2].map(follow);
     await node.clock.advance(1);
     const more = [3, 4, 5, 6].map(follow);
@@ -185,21 +183,21 @@ describe('commands that wait together', () => {
   });
 });
 
-describe('a turn whose append', () => {
+describe('a batch whose append', () => {
   const twoPosts = [post(post1), post(post2)];
 
   test.each<[string, Error, boolean, boolean]>([
     ['was lost', new AppendOutcomeUnknown('lost'), false, false],
-    ['was done, and its answer lost', new AppendOutcomeUnknown('lost'), true, true],
-    ['came too late', new WrongExpectedVersion(userStreamOf(bob)), false, false],
-    ['found no room', new LogUnavailable('no space left'), false, false],
-  ])('%s is carried out one by one, and nothing has two effects', async (_, error, written, repeated) => {
+    ['succeeded without an acknowledgment', new AppendOutcomeUnknown('lost'), true, true],
+    ['hit a version conflict', new WrongExpectedVersion(userStreamOf(bob)), false, false],
+    ['failed on a full disk', new LogUnavailable('no space left'), false, false],
+  ])('%s is retried one command at a time, without duplicates', async (_, error, written, repeated) => {
     const { node, ann, appends, types } = await startCountingNode(async (append, ...args) => {
       if (written) await append(...args);
       throw error;
     });
-    const answers = await Promise.all(twoPosts.map((fingerprintFields) => node.tell(ann, fingerprintFields)));
-    expect(answers).toMatchObject([
+    const replies = await Promise.all(twoPosts.map((command) => node.send(ann, command)));
+    expect(replies).toMatchObject([
       { outcome: 'accepted', repeated },
       { outcome: 'accepted', repeated },
     ]);
@@ -207,28 +205,25 @@ describe('a turn whose append', () => {
     expect(await types()).toEqual(['UserRegistered', 'PostCreated', 'PostCreated']);
   });
 
-  test('may still come in leaves the outcome of what is not tried again unknown', async () => {
+  test('may still succeed reports an unknown outcome for commands that are not retried', async () => {
     const { node, ann } = await startCountingNode(async () => {
       await node.clock.sleep(2_000);
       throw new AppendOutcomeUnknown('lost');
     });
-    const answers = Promise.all(
-      twoPosts.map((fingerprintFields) => node.tell(ann, fingerprintFields, { deadline: deadlineIn(node.clock, 1_000) })),
-    );
+    const replies = Promise.all(twoPosts.map((command) => node.send(ann, command, { deadline: deadlineIn(node.clock, 1_000) })));
     await node.clock.advance(3_000);
-    expect(await answers).toEqual([{ outcome: 'unknown' }, { outcome: 'unknown' }]);
+    expect(await replies).toEqual([{ outcome: 'unknown' }, { outcome: 'unknown' }]);
   });
 
-  test('ends in a way that nobody thought of stops the actor, and no command of it counts as done', async () => {
+  test('fails unexpectedly stops the actor, and reports unknown outcomes', async () => {
     const { node, ann } = await startCountingNode(async (append, ...args) => {
       const [first, ...others] = await append(...args);
       return [{ ...first, version: first.version + 7 }, ...others];
     });
-    expect(
-      await Promise.all(
-        twoPosts.map((fingerprintFields) => node.tell(ann, fingerprintFields, { commandId: JSON.stringify(fingerprintFields) })),
-      ),
-    ).toEqual([{ outcome: 'unknown' }, { outcome: 'unknown' }]);
+    expect(await Promise.all(twoPosts.map((command) => node.send(ann, command, { commandId: JSON.stringify(command) })))).toEqual([
+      { outcome: 'unknown' },
+      { outcome: 'unknown' },
+    ]);
     expect(node.host.activeActors).toBe(0);
   });
 });

@@ -25,22 +25,22 @@ const holding =
   });
 
 describe('a mailbox', () => {
-  test('is bounded: beyond it the answer is OVERLOADED, and what waited is carried out in order', async () => {
+  test('replies with "overloaded" when it is full, and runs queued commands in order', async () => {
     const gate = createGate();
-    const node = await startNode({ bend: holding(gate), limits: { mailboxSizeMax: 3, overloadedRetryMs: 100 } });
+    const node = await startNode({ wrapLog: holding(gate), limits: { mailboxSizeMax: 3, overloadedRetryMs: 100 } });
     const ann = await node.register('ann');
-    const held = node.tell(ann, followBob);
+    const held = node.send(ann, followBob);
     await node.clock.advance(1);
     const posts = ['1', '2', '3', '4', '5'].map((text) =>
-      node.tell(ann, { type: 'CreatePost', postId: newPostId(node.clock, node.random), text }),
+      node.send(ann, { type: 'CreatePost', postId: newPostId(node.clock, node.random), text }),
     );
     await node.clock.advance(1);
     gate.open();
-    const answers = await Promise.all(posts);
+    const replies = await Promise.all(posts);
     expect(await held).toMatchObject({ outcome: 'accepted' });
-    expect(answers.slice(0, 3)).toMatchObject([{ outcome: 'accepted' }, { outcome: 'accepted' }, { outcome: 'accepted' }]);
-    expect(answers.slice(3)).toMatchObject([{ outcome: 'overloaded' }, { outcome: 'overloaded' }]);
-    const pauses = answers.flatMap((answer) => (answer.outcome === 'overloaded' ? [answer.retryAfterMs] : []));
+    expect(replies.slice(0, 3)).toMatchObject([{ outcome: 'accepted' }, { outcome: 'accepted' }, { outcome: 'accepted' }]);
+    expect(replies.slice(3)).toMatchObject([{ outcome: 'overloaded' }, { outcome: 'overloaded' }]);
+    const pauses = replies.flatMap((reply) => (reply.outcome === 'overloaded' ? [reply.retryAfterMs] : []));
     expect(Math.min(...pauses)).toBeGreaterThanOrEqual(100);
     expect(Math.max(...pauses)).toBeLessThanOrEqual(200);
     const texts = (await node.commitsOf(ann)).flatMap(({ events }) =>
@@ -50,26 +50,26 @@ describe('a mailbox', () => {
     expect((await node.metrics.mailboxDepth.get()).values[0]?.value).toBe(0);
   });
 
-  test('of the whole node is bounded too', async () => {
+  test('is also subject to the node-wide command limit', async () => {
     const gate = createGate();
-    const node = await startNode({ bend: holding(gate), limits: { commandsPerNodeMax: 2 } });
+    const node = await startNode({ wrapLog: holding(gate), limits: { commandsPerNodeMax: 2 } });
     const users = await Promise.all(['ann', 'ben'].map((name) => node.register(name)));
-    const held = users.map((user) => node.tell(user, followBob));
+    const held = users.map((user) => node.send(user, followBob));
     await node.clock.advance(1);
-    expect(await node.tell(users[0]!, followBob)).toMatchObject({ outcome: 'overloaded' });
+    expect(await node.send(users[0]!, followBob)).toMatchObject({ outcome: 'overloaded' });
     gate.open();
     expect(await Promise.all(held)).toMatchObject([{ outcome: 'accepted' }, { outcome: 'accepted' }]);
   });
 });
 
-test('each append is observed, once', async () => {
+test('records each append once in the latency metric', async () => {
   const node = await startNode({});
   await node.register('ann');
   expect(await node.metrics.text()).toContain('starling_append_seconds_count 1');
 });
 
 describe('passivation', () => {
-  test('puts actors away that are idle, and nothing is forgotten', async () => {
+  test('unloads idle actors without losing their state', async () => {
     const node = await startNode({ limits: { passivateAfterMs: 1_000 } });
     const ann = await node.register('ann');
     await node.clock.advance(700);
@@ -79,10 +79,10 @@ describe('passivation', () => {
     await node.clock.advance(1_000);
     expect(node.host.activeActors).toBe(0);
     expect((await node.metrics.activeActors.get()).values[0]?.value).toBe(0);
-    expect(await node.tell(ann, followBob)).toMatchObject({ outcome: 'accepted' });
+    expect(await node.send(ann, followBob)).toMatchObject({ outcome: 'accepted' });
   });
 
-  test('goes on when the clock on the wall is set back', async () => {
+  test('still works after the wall clock is set back', async () => {
     const node = await startNode({ limits: { passivateAfterMs: 1_000 } });
     await node.register('ann');
     const { now } = node.clock;
@@ -92,41 +92,38 @@ describe('passivation', () => {
     expect(node.host.activeActors).toBe(0);
   });
 
-  test('makes room by putting away the actor that was not used for longest', async () => {
+  test('evicts the least recently used actor at capacity', async () => {
     const node = await startNode({ limits: { activeActorsMax: 2 } });
     const recoveries = async () => (await node.metrics.recoveries.get()).values[0]?.value;
     const ann = await node.register('ann');
     const ben = await node.register('ben');
-    await node.tell(ann, followBob);
+    await node.send(ann, followBob);
     await node.register('cid');
     expect(node.host.activeActors).toBe(2);
     expect(await recoveries()).toBe(3);
-    await node.tell(ann, followBob);
+    await node.send(ann, followBob);
     expect(await recoveries()).toBe(3);
-    await node.tell(ben, followBob);
+    await node.send(ben, followBob);
     expect(await recoveries()).toBe(4);
   });
 
-  test.each([1, 64])(
-    'never touches an actor that works: with nobody to put away among %d, there is no room',
-    async (passivationScanMax) => {
-      const gate = createGate();
-      const node = await startNode({ bend: holding(gate), limits: { activeActorsMax: 1, passivateAfterMs: 100, passivationScanMax } });
-      const ann = await node.register('ann');
-      const held = node.tell(ann, followBob);
-      await node.clock.advance(1_000);
-      expect(await node.tell(node.userOf('ben'), followBob)).toMatchObject({ outcome: 'overloaded' });
-      gate.open();
-      expect(await held).toMatchObject({ outcome: 'accepted' });
-    },
-  );
+  test.each([1, 64])('never evicts a busy actor, and replies with "overloaded" instead (scan limit: %d)', async (passivationScanMax) => {
+    const gate = createGate();
+    const node = await startNode({ wrapLog: holding(gate), limits: { activeActorsMax: 1, passivateAfterMs: 100, passivationScanMax } });
+    const ann = await node.register('ann');
+    const held = node.send(ann, followBob);
+    await node.clock.advance(1_000);
+    expect(await node.send(node.userOf('ben'), followBob)).toMatchObject({ outcome: 'overloaded' });
+    gate.open();
+    expect(await held).toMatchObject({ outcome: 'accepted' });
+  });
 });
 
-test('no more streams are read at the same time than allowed', async () => {
+test('limits concurrent recoveries', async () => {
   let reading = 0;
   let readingMax = 0;
   const gate = createGate();
-  const bend = (log: EventLog): EventLog => ({
+  const wrapLog = (log: EventLog): EventLog => ({
     ...log,
     async head(stream) {
       readingMax = Math.max(readingMax, ++reading);
@@ -135,7 +132,7 @@ test('no more streams are read at the same time than allowed', async () => {
       return log.head(stream);
     },
   });
-  const node = await startNode({ bend, limits: { recoveriesMax: 2 } });
+  const node = await startNode({ wrapLog, limits: { recoveriesMax: 2 } });
   const registered = names.map((name) => node.register(name));
   await node.clock.advance(1);
   gate.open();
@@ -144,14 +141,14 @@ test('no more streams are read at the same time than allowed', async () => {
 });
 
 describe('stopping', () => {
-  test('carries out what waits, and takes nothing new', async () => {
+  test('finishes queued commands and accepts no new ones', async () => {
     const gate = createGate();
-    const node = await startNode({ bend: holding(gate) });
+    const node = await startNode({ wrapLog: holding(gate) });
     const ann = await node.register('ann');
-    const held = [node.tell(ann, followBob), node.tell(ann, { type: 'UnfollowUser', followeeId: bob })];
+    const held = [node.send(ann, followBob), node.send(ann, { type: 'UnfollowUser', followeeId: bob })];
     await node.clock.advance(1);
     const stopped = node.host.stop();
-    await expect(node.tell(ann, followBob)).rejects.toThrow(NoResponders);
+    await expect(node.send(ann, followBob)).rejects.toThrow(NoResponders);
     gate.open();
     await stopped;
     expect(await Promise.all(held)).toMatchObject([{ outcome: 'accepted' }, { outcome: 'accepted' }]);
@@ -160,8 +157,8 @@ describe('stopping', () => {
   });
 });
 
-describe('messages that a node does not understand are refused, counted and logged', () => {
-  const good = async () => {
+describe('a node rejects, counts and logs a message', () => {
+  const validMessage = async () => {
     const node = await startNode();
     const ann = node.userOf('ann');
     const command: Command = { type: 'RegisterUser', handle: parseHandle('ann')!, name: 'Ann', passwordHash: '$' };
@@ -171,33 +168,33 @@ describe('messages that a node does not understand are refused, counted and logg
   };
 
   test.each([
-    ['of another type', 'unknown-type', (m: Awaited<ReturnType<typeof good>>) => ({ ...m.message, type: 'Wish' })],
+    ['of another type', 'unknown-type', (m: Awaited<ReturnType<typeof validMessage>>) => ({ ...m.message, type: 'Wish' })],
     [
       'of a newer format',
       'newer-format',
-      (m: Awaited<ReturnType<typeof good>>) => ({ ...m.message, format: newestFormat(decider.formats) + 1 }),
+      (m: Awaited<ReturnType<typeof validMessage>>) => ({ ...m.message, format: newestFormat(decider.formats) + 1 }),
     ],
-    ['without a body', 'malformed', (m: Awaited<ReturnType<typeof good>>) => ({ ...m.message, body: null })],
+    ['without a body', 'malformed', (m: Awaited<ReturnType<typeof validMessage>>) => ({ ...m.message, body: null })],
     [
       'with an unknown command',
       'malformed',
-      (m: Awaited<ReturnType<typeof good>>) => ({
+      (m: Awaited<ReturnType<typeof validMessage>>) => ({
         ...m.message,
         body: { ...m.body, commands: [{ commandId: 'c1', clientChose: true, command: { type: 'Shout' } }] },
       }),
     ],
     [
-      'that take a handle for another user id',
+      'that registers a handle under the wrong user id',
       'malformed',
-      (m: Awaited<ReturnType<typeof good>>) => ({ ...m.message, body: { ...m.body, userId: bob } }),
+      (m: Awaited<ReturnType<typeof validMessage>>) => ({ ...m.message, body: { ...m.body, userId: bob } }),
     ],
-  ])('%s', async (_what, refusal, spoil) => {
-    const made = await good();
-    const { node, ann } = made;
-    expect(await node.ask(ann, spoil(made))).toEqual({ type: 'Refusal', format: 1, body: { refusal } });
+  ])('%s', async (_what, refusal, corrupt) => {
+    const valid = await validMessage();
+    const { node, ann } = valid;
+    expect(await node.ask(ann, corrupt(valid))).toEqual({ type: 'Refusal', format: 1, body: { refusal } });
     expect((await node.metrics.commands.get()).values).toMatchObject([{ value: 1, labels: { outcome: 'refused' } }]);
     expect(node.logged).toMatchObject([{ level: 'warn', fields: { refusal } }]);
     expect(node.host.activeActors).toBe(0);
-    expect(await node.ask(ann, made.message)).toMatchObject({ type: 'Answer', body: [{ outcome: 'accepted' }] });
+    expect(await node.ask(ann, valid.message)).toMatchObject({ type: 'Answer', body: [{ outcome: 'accepted' }] });
   });
 });

@@ -2,14 +2,14 @@ import { fc } from '../../support/fast-check.ts';
 import { expect, test } from 'vitest';
 import { IdSet } from '../../../src/actors/id-set.ts';
 
-// Few ids, so that they meet; and such as differ in their first or last byte alone.
+// A small pool forces duplicates. Some ids differ only in their first or last byte.
 const id = fc.oneof(
   fc.nat(40).map((n) => `01890000-0000-7000-8000-0000000000${n.toString(16).padStart(2, '0')}`),
   fc.nat(20).map((n) => `${n.toString(16).padStart(2, '0')}ffffff-ffff-5fff-bfff-ffffffffffff`),
 );
 const step = fc.record({ do: fc.constantFrom('add', 'add', 'delete' as const), id });
 
-test('is a set, whatever is added and deleted', () => {
+test('behaves like a Set for any sequence of additions and deletions', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 200 }), id, (steps, other) => {
       const packed = new IdSet();
@@ -31,7 +31,7 @@ test('is a set, whatever is added and deleted', () => {
   );
 });
 
-test('gives back the room of what is deleted, and loses none of the rest', () => {
+test('retains the remaining ids when it shrinks after deletions', () => {
   const ids = Array.from({ length: 100 }, (_, n) => `01890000-0000-7000-8000-0000000000${n.toString(16).padStart(2, '0')}`);
   const packed = new IdSet();
   for (const each of ids) packed.add(each);
@@ -42,7 +42,7 @@ test('gives back the room of what is deleted, and loses none of the rest', () =>
   expect(ids.every((each) => packed.has(each))).toBe(true);
 });
 
-test('goes on from its packed form', () => {
+test('can be restored from its packed form and modified', () => {
   fc.assert(
     fc.property(fc.uniqueArray(id, { maxLength: 50 }), id, (ids, next) => {
       const whole = new IdSet();

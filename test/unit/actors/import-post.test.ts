@@ -17,7 +17,7 @@ test('an imported post is recorded as history, once', () => {
   given(annRegistered, event).when(command).isAcceptedWith();
 });
 
-test('history may be as long as the longest tweet, but is limited in bytes', () => {
+test('an imported post can be as long as the longest tweet, but is limited in bytes', () => {
   const text = '😀'.repeat(25_000);
   given(annRegistered)
     .when({ ...command, text, history: {} })
@@ -27,12 +27,12 @@ test('history may be as long as the longest tweet, but is limited in bytes', () 
     .isRejectedWith('post-too-long');
 });
 
-test('history waits until every node can read it', () => {
+test('an imported post requires event generation 5 and message format 7', () => {
   expect([generationOf(event, eventTypes), formatOf([{ command }], decider)]).toEqual([5, 7]);
 });
 
 test.each<PostCreated>([event, { ...event, history: {}, inReplyTo: { postId: post2, authorId: bob }, details: { language: 'de' } }])(
-  'history is read as it was stored: %#',
+  'an imported post round-trips through its stored fields: %#',
   (stored) => {
     const { toFields, fits, fromFields } = postEvents.PostCreated;
     expect(fits(toFields(stored))).toBe(true);

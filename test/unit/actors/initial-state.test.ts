@@ -3,7 +3,7 @@ import type { UserId } from '../../../src/events/ids.ts';
 import { decider } from '../../../src/network/commands.ts';
 import { memoryAfterCollection } from '../../support/heap.ts';
 
-test('the state of an actor takes a few hundred bytes, however many concerns have a part in it', () => {
+test('the initial actor state takes less than 600 bytes, with all features included', () => {
   const before = memoryAfterCollection().heapUsed;
   const states = Array.from({ length: 20_000 }, () => decider.initial('ada' as UserId));
   expect((memoryAfterCollection().heapUsed - before) / states.length).toBeLessThan(600);

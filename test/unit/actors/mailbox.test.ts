@@ -12,10 +12,10 @@ test('a mailbox is a bounded queue', () => {
       const mailbox = new Mailbox<{ n: number }>();
       const plain: { n: number }[] = [];
       for (const [n, put] of steps.entries()) {
-        const room = plain.length < sizeMax;
+        const hasCapacity = plain.length < sizeMax;
         const outcome = put ? mailbox.offer({ n }, sizeMax) : mailbox.take();
-        if (put && room) plain.push({ n });
-        expect(outcome).toEqual(put ? room : plain.shift());
+        if (put && hasCapacity) plain.push({ n });
+        expect(outcome).toEqual(put ? hasCapacity : plain.shift());
         expect(mailbox.size).toBe(plain.length);
       }
     }),
@@ -23,7 +23,7 @@ test('a mailbox is a bounded queue', () => {
   );
 });
 
-test('commands that came together are answered together, and the first answer to each counts', () => {
+test('commands from one message get one combined reply, and only the first reply to each counts', () => {
   const [registered, followed] = [registerAnn, { type: 'FollowUser', followeeId: bob } as const].map((command, n) => ({
     userId: ann,
     commandId: `c${n}` as CommandId,
@@ -31,12 +31,12 @@ test('commands that came together are answered together, and the first answer to
     deadline: { monotonicMs: 0, wallMs: 0 },
     command,
   }));
-  const answered: (readonly CommandReply[])[] = [];
-  const [first, second] = pendingCommands([registered!, followed!], (answers) => answered.push(answers));
+  const sent: (readonly CommandReply[])[] = [];
+  const [first, second] = pendingCommands([registered!, followed!], (replies) => sent.push(replies));
   first!.reply({ outcome: 'rejected', rejection: 'handle-taken' });
   first!.reply({ outcome: 'unknown' });
-  expect(answered).toEqual([]);
+  expect(sent).toEqual([]);
   second!.reply({ outcome: 'unknown' });
   second!.reply({ outcome: 'unknown' });
-  expect(answered).toEqual([[{ outcome: 'rejected', rejection: 'handle-taken' }, { outcome: 'unknown' }]]);
+  expect(sent).toEqual([[{ outcome: 'rejected', rejection: 'handle-taken' }, { outcome: 'unknown' }]]);
 });

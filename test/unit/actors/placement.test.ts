@@ -5,11 +5,11 @@ import { shardCount } from '../../../src/transport/subjects.ts';
 
 const nodeIds = fc.uniqueArray(fc.stringMatching(/^[0-9a-f]{12}$/), { minLength: 1, maxLength: 12 });
 
-test('without nodes nobody owns anything', () => {
+test('assigns no shards without nodes', () => {
   expect(placeShards([])).toEqual([]);
 });
 
-test('every shard has one owner, whatever the order in which nodes are known', () => {
+test('assigns each shard one owner, regardless of node order', () => {
   fc.assert(
     fc.property(nodeIds, fc.nat(), (ids, turn) => {
       const owners = placeShards(ids);
@@ -21,7 +21,7 @@ test('every shard has one owner, whatever the order in which nodes are known', (
   );
 });
 
-test('a node that joins takes only its share, and one that leaves gives only its own', () => {
+test('moves only the shards of the node that joins or leaves', () => {
   fc.assert(
     fc.property(nodeIds, fc.nat(), (ids, which) => {
       const one = ids[which % ids.length]!;
@@ -32,13 +32,13 @@ test('a node that joins takes only its share, and one that leaves gives only its
   );
 });
 
-test('shares are even: nobody has more than twice the mean, nor less than a third', () => {
+test('gives each node between about a third of the mean and twice the mean', () => {
   fc.assert(
     fc.property(nodeIds, (ids) => {
       const mean = shardCount / ids.length;
       for (const id of ids) {
         const share = placeShards(ids).filter((owner) => owner === id).length;
-        // Of 12 nodes a share is 21 of 256, give or take 4.4: this is four of those and more.
+        // With 12 nodes, the mean share is 21 of 256 with a standard deviation of 4.4. These bounds allow more than four of those.
         expect(share).toBeGreaterThanOrEqual(Math.floor(mean / 3) - 6);
         expect(share).toBeLessThanOrEqual(mean * 2 + 6);
       }
@@ -47,6 +47,6 @@ test('shares are even: nobody has more than twice the mean, nor less than a thir
   );
 });
 
-test('is the same for ever: nodes of two versions must agree', () => {
+test('never changes, because nodes of different versions must agree', () => {
   expect(placeShards(['a', 'b', 'c']).join('').slice(0, 32)).toMatchInlineSnapshot(`"aabbcaccacbcccccccaccbcacbbbacaa"`);
 });

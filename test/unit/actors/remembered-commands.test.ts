@@ -6,32 +6,32 @@ import type { CommandId } from '../../../src/events/ids.ts';
 const bounds = { rememberedCommandsMin: 3, rememberedCommandsMax: 20, rememberedCommandsMs: 10_000 };
 const second = 1_000;
 
-test('the last few are remembered whatever their age', () => {
+test('retains a minimum number of commands, regardless of age', () => {
   const commands = new RememberedCommands(undefined, bounds);
   for (let n = 0; n < 10; n++) commands.remember(n, n, n * 1_000 * second);
   expect(commands.size).toBe(3);
   expect([6, 7, 8, 9].map((n) => commands.commitsOf(n))).toEqual([[], [7], [8], [9]]);
 });
 
-test('those of the last while are remembered however many they are', () => {
+test('retains recent commands beyond the minimum', () => {
   const commands = new RememberedCommands(undefined, bounds);
   for (let n = 0; n < 10; n++) commands.remember(n, n, n * second);
   expect(commands.size).toBe(10);
   expect(commands.commitsOf(0)).toEqual([0]);
 });
 
-test('after a clock that ran ahead, a command counts as no younger than those behind it', () => {
+test('expires commands with future timestamps no later than the commands that follow them', () => {
   const commands = new RememberedCommands(undefined, bounds);
   const ahead = 1_000_000 * second;
   for (let n = 0; n < 5; n++) commands.remember(n, n, ahead + n * second);
   for (let n = 5; n < 10; n++) commands.remember(n, n, n * second);
   expect(commands.size).toBe(10);
-  // Had the times of the first five been believed, none of them would ever be forgotten.
+  // If the first five timestamps were trusted, nothing would expire.
   for (let n = 10; n < 20; n++) commands.remember(n, n, n * 10 * second);
   expect(commands.size).toBe(3);
 });
 
-test('beyond the bound the oldest are forgotten', () => {
+test('evicts the oldest commands at the maximum', () => {
   const commands = new RememberedCommands(undefined, bounds);
   for (let n = 0; n < 100; n++) commands.remember(n, n, 0);
   expect(commands.size).toBe(20);
@@ -55,7 +55,7 @@ test('agrees with a plain list, with and without an index', () => {
           time += pauseMs;
           commands.remember(hash, version, time);
           plain.push({ hash, version, time });
-          // Each is as old as the earliest time from it on says.
+          // A command's effective time is the earliest among itself and all later commands.
           let earliest = time;
           for (let n = version; n >= first; n--) {
             earliest = Math.min(earliest, plain[n]!.time);
@@ -65,7 +65,7 @@ test('agrees with a plain list, with and without an index', () => {
         const kept = plain.slice(Math.max(first, plain.length - 1_000));
         for (const { hash } of steps.slice(0, 30)) {
           const versions = commands.commitsOf(hash);
-          // What must be remembered is; what is remembered beyond that is true.
+          // Every required entry is present, and any extra entry is correct.
           expect(versions).toEqual(expect.arrayContaining(kept.filter((each) => each.hash === hash).map((each) => each.version)));
           expect(versions.filter((version) => plain[version]!.hash !== hash)).toEqual([]);
           expect(versions).toEqual(versions.toSorted((a, b) => b - a));
@@ -91,25 +91,25 @@ test('takes at most 32 bytes for each of many commands', () => {
   expect(bytesMax).toBeLessThanOrEqual(32);
 });
 
-test('holds numbers of commits of any size', () => {
+test('stores commit numbers beyond 32 bits', () => {
   const commands = new RememberedCommands(undefined, bounds);
   for (const commit of [2 ** 32 - 1, 2 ** 32, Number.MAX_SAFE_INTEGER]) commands.remember(1, commit, 0);
   expect(commands.commitsOf(1)).toEqual([Number.MAX_SAFE_INTEGER, 2 ** 32, 2 ** 32 - 1]);
 });
 
-test('goes on from an empty packed form', () => {
+test('can be restored from an empty packed form', () => {
   const commands = new RememberedCommands(new RememberedCommands().packed());
   commands.remember(1, 5, 0);
   expect(commands.commitsOf(1)).toEqual([5]);
 });
 
-test('hashes of ids depend on the log', () => {
+test('command id hashes differ between logs', () => {
   const id = 'client-1' as CommandId;
   expect(hashOfCommandId(id, 'a')).toBe(hashOfCommandId(id, 'a'));
   expect(hashOfCommandId(id, 'a')).not.toBe(hashOfCommandId(id, 'b'));
   expect(hashOfCommandId(id, 'a')).toBeLessThan(2 ** 32);
 });
 
-test('hashes of ids stay as they are: they stand in snapshots, which another one would leave without a memory', () => {
+test('command id hashes never change, because snapshots store them', () => {
   expect(hashOfCommandId('client-1' as CommandId, 'a')).toMatchInlineSnapshot(`2821344377`);
 });

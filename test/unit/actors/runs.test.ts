@@ -43,7 +43,7 @@ test('a run begins and ends', async () => {
   ]);
 });
 
-test('a run that a dead system left open is closed at the last event of the log, in the commit that begins the next', async () => {
+test('a run left open by a crash is closed at the time of the last event, in the commit that starts the next run', async () => {
   const { clock, log, begin, end, runs } = setUp();
   const dead = await begin('dead');
   await clock.advance(1_000);
@@ -55,12 +55,12 @@ test('a run that a dead system left open is closed at the last event of the log,
     { type: 'RunEnded', runId: dead.id, endedAt: lastSignOfLife, time: clock.now() },
     { type: 'RunStarted', runId: next.id, label: 'next', time: clock.now() },
   ]);
-  // The dead one comes to and wants to end its run: it has ended.
+  // The old node resumes and tries to end its run, which is already closed.
   await end(dead.id);
   expect(await runs()).toHaveLength(3);
 });
 
-test('after a clock that ran ahead, runs begin and end when they do', async () => {
+test('runs use the current time even if the previous run had a fast clock', async () => {
   const { clock, begin, end, runs } = setUp();
   const { now } = clock;
   clock.now = () => now() + 8 * 3_600_000;
@@ -79,7 +79,7 @@ test('after a clock that ran ahead, runs begin and end when they do', async () =
   );
 });
 
-test('of several nodes that start at the same moment one begins the run, and the others join it', async () => {
+test('when nodes start concurrently, one starts the run and the others join it', async () => {
   const { begin, runs } = setUp();
   await begin('dead');
   const begun = await Promise.all(['a', 'b', 'c'].map((label) => begin(label)));
@@ -88,10 +88,10 @@ test('of several nodes that start at the same moment one begins the run, and the
   expect((await runs()).map(({ type }) => type)).toEqual(['RunStarted', 'RunEnded', 'RunStarted']);
 });
 
-test.each([true, false])('an append without an answer (written: %s) leaves exactly one run', async (written) => {
+test.each([true, false])('an unacknowledged append (written: %s) leaves exactly one run', async (written) => {
   const { log, begin, end, runs } = setUp();
   let failures = 1;
-  const unsure: EventLog = {
+  const unreliable: EventLog = {
     ...log,
     async append(stream, expected, commit) {
       if (failures-- <= 0) return log.append(stream, expected, commit);
@@ -99,27 +99,27 @@ test.each([true, false])('an append without an answer (written: %s) leaves exact
       throw new AppendOutcomeUnknown('lost');
     },
   };
-  const run = await begin('only', unsure);
+  const run = await begin('only', unreliable);
   expect(run.begun).toBe(true);
   failures = 1;
-  await end(run.id, unsure);
+  await end(run.id, unreliable);
   expect((await runs()).map(({ type }) => type)).toEqual(['RunStarted', 'RunEnded']);
 });
 
-test('an append that was lost does not make the run of a dead system the one that is joined', async () => {
+test('a lost append does not make a node join the run of a crashed system', async () => {
   const { log, begin, runs } = setUp();
   const dead = await begin('dead');
   let failures = 1;
-  const unsure: EventLog = {
+  const unreliable: EventLog = {
     ...log,
     append: (...given) => (failures-- > 0 ? Promise.reject(new AppendOutcomeUnknown('lost')) : log.append(...given)),
   };
-  const next = await begin('next', unsure);
+  const next = await begin('next', unreliable);
   expect(next.begun).toBe(true);
   expect(await runs()).toMatchObject([{ label: 'dead' }, { type: 'RunEnded', runId: dead.id }, { label: 'next', runId: next.id }]);
 });
 
-test('a node begins one run, however long it lives', async () => {
+test('a node starts only one run during its lifetime', async () => {
   const { clock, random, log, runs } = setUp();
   const part = await joinRun({ log, clock, random, label: 'one', membership: fixedMembership(clock), logger: silentLogger });
   await clock.advance(10 * runRetryMs);
@@ -127,13 +127,13 @@ test('a node begins one run, however long it lives', async () => {
   await part.stop();
 });
 
-test('a log that is not there is for the caller to handle', async () => {
+test('beginRun throws if the log is unavailable', async () => {
   const { log, begin } = setUp();
   await log.close();
   await expect(begin('none')).rejects.toThrow(LogUnavailable);
 });
 
-test('a node whose log takes nothing starts all the same, and begins its run as soon as it does', async () => {
+test('a node starts while the log rejects writes, and starts its run once the log recovers', async () => {
   const { clock, random, log, runs } = setUp();
   let full = true;
   const own: EventLog = {

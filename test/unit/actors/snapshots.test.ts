@@ -56,7 +56,7 @@ const recoverFrom = (log: EventLog, snapshots: SnapshotStore) =>
   recover(ann, { log, decider, snapshots, logger: silentLogger, snapshotEveryEvents: 1 });
 const bytesOf = async (log: EventLog, snapshots = createMemorySnapshots()) => encodeSnapshot(await recoverFrom(log, snapshots), decider);
 
-/** A log that answers as it did when the stream was shorter. */
+/** A view of the log that ends after this many commits. */
 function cutAfter(log: EventLog, commits: number): EventLog {
   const cut: EventLog = {
     ...log,
@@ -76,16 +76,16 @@ function cutAfter(log: EventLog, commits: number): EventLog {
   return cut;
 }
 
-test('law: a snapshot and the events after it tell the same as the whole stream', async () => {
+test('recovering from a snapshot and later events gives the same state as a full replay', async () => {
   await fc.assert(
     fc.asyncProperty(history, fc.nat(), async (commits, where) => {
       const log = await logOf(commits);
       const early = cutAfter(log, 1 + (where % (commits.length + 1)));
       const snapshots = createMemorySnapshots();
       await snapshots.save(stream, 0, await bytesOf(early));
-      const known = await recoverFrom(log, snapshots);
-      expect(known.snapshotVersion).toBeGreaterThanOrEqual(0);
-      expect(encodeSnapshot(known, decider)).toEqual(await bytesOf(log));
+      const recovered = await recoverFrom(log, snapshots);
+      expect(recovered.snapshotVersion).toBeGreaterThanOrEqual(0);
+      expect(encodeSnapshot(recovered, decider)).toEqual(await bytesOf(log));
     }),
     { numRuns: 60 },
   );
@@ -97,47 +97,50 @@ describe('a snapshot is ignored', () => {
     pauseMs: 5,
   }));
 
-  async function ignored(log: EventLog, bytes: Uint8Array): Promise<void> {
+  async function expectIgnored(log: EventLog, bytes: Uint8Array): Promise<void> {
     const snapshots = createMemorySnapshots();
     await snapshots.save(stream, 0, bytes);
-    const known = await recoverFrom(log, snapshots);
-    expect(known.snapshotVersion).toBe(-1);
-    expect(encodeSnapshot(known, decider)).toEqual(await bytesOf(log));
+    const recovered = await recoverFrom(log, snapshots);
+    expect(recovered.snapshotVersion).toBe(-1);
+    expect(encodeSnapshot(recovered, decider)).toEqual(await bytesOf(log));
   }
 
-  test('when any byte of it is altered, or its end is missing', async () => {
+  test('when it is corrupt or truncated', async () => {
     const log = await logOf(commits);
-    const sound = await bytesOf(log);
-    expect(decodeSnapshot(sound, ann, log, decider)).toBeDefined();
-    for (let at = 0; at < sound.length; at += 7) {
-      const spoilt = Uint8Array.from(sound);
-      spoilt[at]! ^= 1;
-      await ignored(log, spoilt);
-      await ignored(log, sound.subarray(0, at));
+    const intact = await bytesOf(log);
+    expect(decodeSnapshot(intact, ann, log, decider)).toBeDefined();
+    for (let at = 0; at < intact.length; at += 7) {
+      const corrupt = Uint8Array.from(intact);
+      corrupt[at]! ^= 1;
+      await expectIgnored(log, corrupt);
+      await expectIgnored(log, intact.subarray(0, at));
     }
   });
 
-  test('when it is of another log', async () => ignored(await logOf(commits), await bytesOf(await logOf(commits, 2))));
+  test('when it belongs to another log', async () => expectIgnored(await logOf(commits), await bytesOf(await logOf(commits, 2))));
 
-  test('when the log has less than it (a backup was restored)', async () => {
+  test('when it is ahead of the log, as after a restore', async () => {
     const log = await logOf(commits);
-    await ignored(cutAfter(log, 5), await bytesOf(log));
+    await expectIgnored(cutAfter(log, 5), await bytesOf(log));
   });
 
   const last = commits.at(-1)!;
   test.each([
-    ['something else in its place', () => logOf(commits.map((commit) => ({ ...commit, pauseMs: 6 })))],
-    ['more in its place', () => logOf([...commits.slice(0, -1), { ...last, events: [...last.events, { type: 'CommandNoted' }] }])],
-    ['it in another place', () => logOf(commits, 1, 1)],
-  ])('when the log has %s', async (_, other) => ignored(await other(), await bytesOf(await logOf(commits))));
+    ['a different commit at its position', () => logOf(commits.map((commit) => ({ ...commit, pauseMs: 6 })))],
+    [
+      'a longer commit at its position',
+      () => logOf([...commits.slice(0, -1), { ...last, events: [...last.events, { type: 'CommandNoted' }] }]),
+    ],
+    ['its commit at another position', () => logOf(commits, 1, 1)],
+  ])('when the log has %s', async (_, other) => expectIgnored(await other(), await bytesOf(await logOf(commits))));
 
-  test('when it is of another format, or of another user', async () => {
+  test('when it has another format or belongs to another user', async () => {
     const log = await logOf(commits);
     const bytes = Buffer.from(await bytesOf(log));
     expect(decodeSnapshot(bytes, bob, log, decider)).toBeUndefined();
     bytes.write('9', bytes.indexOf('"format":') + '"format":'.length);
     bytes.writeUInt32LE(crc32(bytes.subarray(4)));
-    await ignored(log, bytes);
+    await expectIgnored(log, bytes);
   });
 
   test('when it cannot be read', async () => {
@@ -157,29 +160,29 @@ test('a snapshot is read by the names of its sets, and ignored if it lacks one',
   expect(readWith([...fields, ['added', undefined]])).toBeUndefined();
 });
 
-test('an actor keeps one every so many events, and recovers from it', async () => {
+test('an actor saves a snapshot every snapshotEveryEvents events, and recovers from it', async () => {
   const node = await startNode({ limits: { snapshotEveryEvents: 10, activeActorsMax: 1 } });
   const user = await node.register('ann');
-  const follow = (n: number) => node.tell(user, { type: 'FollowUser', followeeId: userIds[n]! }, { commandId: `c${n}` });
+  const follow = (n: number) => node.send(user, { type: 'FollowUser', followeeId: userIds[n]! }, { commandId: `c${n}` });
   for (let n = 0; n < 8; n++) await follow(n);
   expect(await node.snapshots.load(userStreamOf(user))).toBeUndefined();
   await follow(8);
-  const kept = decodeSnapshot((await node.snapshots.load(userStreamOf(user)))!, user, node.truth, decider);
-  expect(kept).toMatchObject({ snapshotVersion: 9, state: { registered: true } });
-  expect((kept!.state as UserState).followees?.size).toBe(9);
+  const stored = decodeSnapshot((await node.snapshots.load(userStreamOf(user)))!, user, node.realLog, decider);
+  expect(stored).toMatchObject({ snapshotVersion: 9, state: { registered: true } });
+  expect((stored!.state as UserState).followees?.size).toBe(9);
   await node.register('ben');
   expect(await follow(0)).toMatchObject({ outcome: 'accepted', repeated: true });
   expect(node.logged).toEqual([]);
 });
 
-describe('snapshots in files', () => {
+describe('the file snapshot store', () => {
   async function folder(): Promise<string> {
     const directory = await mkdtemp(join(tmpdir(), 'starling-snapshots-'));
     onTestFinished(() => rm(directory, { recursive: true, force: true }));
     return directory;
   }
 
-  test('are there after a restart, the last one alone', async () => {
+  test('retains only the latest snapshot, across restarts', async () => {
     const directory = await folder();
     const log = await logOf([]);
     const before = await openFileSnapshots(join(directory, 'new'));
@@ -191,7 +194,7 @@ describe('snapshots in files', () => {
     expect(await readdir(join(directory, 'new', stream.slice(-2)))).toEqual([`${stream}.snapshot`]);
   });
 
-  test('that were half written when the process was killed are removed by the next start, and nothing else', async () => {
+  test('removes only leftover temporary files at startup', async () => {
     const directory = await folder();
     const before = await openFileSnapshots(directory);
     await before.save(stream, 1, Buffer.from('whole'));
@@ -201,7 +204,7 @@ describe('snapshots in files', () => {
     expect(await readdir(inside)).toEqual([`${stream}.snapshot`]);
   });
 
-  test('that are only half there do not hurt', async () => {
+  test('ignores a truncated snapshot during recovery', async () => {
     const directory = await folder();
     const log = await logOf([{ events: [{ type: 'CommandNoted' }], pauseMs: 1 }]);
     const snapshots = await openFileSnapshots(directory);

@@ -26,10 +26,10 @@ const envelope = (command: Command) => ({
   deadline: { monotonicMs: 1.5, wallMs: 2 },
   command,
 });
-/** As over a wire. */
+/** Simulates serialization over the network. */
 const sent = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
 
-test.each(commands)('a $type arrives as it was sent', (command) => {
+test.each(commands)('$type round-trips', (command) => {
   expect(readCommandMessage(sent(commandMessage([envelope(command)], decider)), decider)).toEqual([envelope(command)]);
 });
 
@@ -44,19 +44,19 @@ test.each<[Command, format: number]>([
   [{ type: 'DeleteAccount', byOperator: true }, 5],
   [{ type: 'SuspendAccount', byOperator: true }, 5],
   [{ type: 'RestoreAccount', byOperator: true }, 5],
-])('%j travels in format %i', (command, format) => {
+])('%j uses format %i', (command, format) => {
   const message = sent(commandMessage([envelope(command)], decider));
   expect(message.format).toBe(format);
   expect(readCommandMessage(message, decider)).toEqual([envelope(command)]);
 });
 
-test('several of one user arrive together, in their order', () => {
+test("a user's commands round-trip in one message, in order", () => {
   const [first, ...others] = commands.map((command, n) => ({ ...envelope(command), commandId: `c${n}` as CommandId }));
   const message = sent(commandMessage([first!, ...others], decider));
   expect(readCommandMessage(message, decider)).toEqual([first, ...others]);
   const body = message.body as { commands: unknown[] };
-  for (const spoilt of [[], 'x', [...body.commands, { command: null }], Array(limits.commandsTogetherMax + 1).fill(body.commands[1])]) {
-    expect(readCommandMessage({ ...message, body: { ...body, commands: spoilt } }, decider)).toBe('malformed');
+  for (const invalid of [[], 'x', [...body.commands, { command: null }], Array(limits.commandsTogetherMax + 1).fill(body.commands[1])]) {
+    expect(readCommandMessage({ ...message, body: { ...body, commands: invalid } }, decider)).toBe('malformed');
   }
   expect(readCommandMessage({ ...message, body: { ...body, userId: 'x' } }, decider)).toBe('malformed');
 });
@@ -64,7 +64,7 @@ test('several of one user arrive together, in their order', () => {
 describe('a released version', () => {
   const { userId, deadline, ...one } = envelope({ type: 'FollowUser', followeeId: bob });
 
-  test('is sent format 3, which it reads, with all the commands that it knows', () => {
+  test('receives format 3 for all the commands that it supports', () => {
     expect(commandMessage(commands.map(envelope) as [CommandEnvelope], decider)).toMatchObject({ type: 'Command', format: 3 });
     expect(commandMessage([envelope(one.command)], decider)).toEqual({
       type: 'Command',
@@ -74,7 +74,7 @@ describe('a released version', () => {
   });
 });
 
-test('a message with a new command has its format, which older readers refuse', () => {
+test('a message uses the format of its newest command, which older nodes reject', () => {
   const formats = { ...decider.formats, DeletePost: newestFormat(decider.formats) + 1 };
   const [known, unknown] = [envelope(commands[1]!), envelope(commands.at(-1)!)];
   expect(commandMessage([known], { ...decider, formats }).format).toBe(3);
@@ -84,51 +84,51 @@ test('a message with a new command has its format, which older readers refuse', 
   expect(readCommandMessage(message, decider)).toBe('newer-format');
 });
 
-describe('an envelope is malformed', () => {
+describe('parsing an envelope', () => {
   const read = (body: unknown) =>
     readCommandMessage({ type: 'Command', format: 3, body: { ...(body as object), commands: [body] } }, decider);
-  const spoilt: [string, (body: Record<string, unknown>) => unknown][] = [
-    ['that is no object', () => 'x'],
-    ['without a user', (body) => ({ ...body, userId: undefined })],
-    ['of a user id in capitals', (body) => ({ ...body, userId: ann.toUpperCase() })],
-    ['with an empty command id', (body) => ({ ...body, commandId: '' })],
-    ['with a command id that is too long', (body) => ({ ...body, commandId: 'x'.repeat(101) })],
-    ['with a command id that breaks lines', (body) => ({ ...body, commandId: 'a\nb' })],
-    ['with a deadline in words', (body) => ({ ...body, deadline: 'tomorrow' })],
-    ['with no deadline at all', (body) => ({ ...body, deadline: { monotonicMs: Infinity, wallMs: 1 } })],
-    ['with a deadline by one clock alone', (body) => ({ ...body, deadline: { monotonicMs: 1 } })],
-    ['without its command', (body) => ({ ...body, command: null })],
-    ['whose command has no such type', (body) => ({ ...body, command: { type: 'toString' } })],
-    ['whose post is no UUIDv7', (body) => ({ ...body, command: { type: 'CreatePost', postId: ann, text: 'x' } })],
-    ['whose text is no text', (body) => ({ ...body, command: { type: 'CreatePost', postId: post1, text: 7 } })],
-    ['whose text has a NUL', (body) => ({ ...body, command: { type: 'CreatePost', postId: post1, text: 'a\0b' } })],
-    ['whose text has half a surrogate pair', (body) => ({ ...body, command: { type: 'CreatePost', postId: post1, text: 'a\ud800b' } })],
+  const invalid: [string, (body: Record<string, unknown>) => unknown][] = [
+    ['a non-object', () => 'x'],
+    ['a missing user id', (body) => ({ ...body, userId: undefined })],
+    ['an uppercase user id', (body) => ({ ...body, userId: ann.toUpperCase() })],
+    ['an empty command id', (body) => ({ ...body, commandId: '' })],
+    ['an overlong command id', (body) => ({ ...body, commandId: 'x'.repeat(101) })],
+    ['a command id with a line break', (body) => ({ ...body, commandId: 'a\nb' })],
+    ['a string as the deadline', (body) => ({ ...body, deadline: 'tomorrow' })],
+    ['an infinite deadline', (body) => ({ ...body, deadline: { monotonicMs: Infinity, wallMs: 1 } })],
+    ['a deadline without a wall clock time', (body) => ({ ...body, deadline: { monotonicMs: 1 } })],
+    ['a missing command', (body) => ({ ...body, command: null })],
+    ['an unknown command type', (body) => ({ ...body, command: { type: 'toString' } })],
+    ['a post id that is not a UUIDv7', (body) => ({ ...body, command: { type: 'CreatePost', postId: ann, text: 'x' } })],
+    ['text that is not a string', (body) => ({ ...body, command: { type: 'CreatePost', postId: post1, text: 7 } })],
+    ['text with a NUL', (body) => ({ ...body, command: { type: 'CreatePost', postId: post1, text: 'a\0b' } })],
+    ['text with a lone surrogate', (body) => ({ ...body, command: { type: 'CreatePost', postId: post1, text: 'a\ud800b' } })],
     [
-      'whose parent is incomplete',
+      'a parent without a post id',
       (body) => ({ ...body, command: { type: 'CreatePost', postId: post1, text: 'x', inReplyTo: { authorId: bob } } }),
     ],
     [
-      'whose parent is nobody of ours',
+      'a parent with an invalid author id',
       (body) => ({ ...body, command: { type: 'CreatePost', postId: post1, text: 'x', inReplyTo: { postId: post2, authorId: 'bob' } } }),
     ],
-    ['that does not say who chose its id', (body) => ({ ...body, clientChose: 'yes' })],
-    ['whose followee is nobody of ours', (body) => ({ ...body, command: { type: 'FollowUser', followeeId: 'bob' } })],
-    ['whose post to delete has no author', (body) => ({ ...body, command: { type: 'DeletePost', postId: post1 } })],
-    ['whose handle is none', (body) => ({ ...body, command: { ...registerAnn, handle: 'no handle' } })],
-    ['without a name', (body) => ({ ...body, command: { ...registerAnn, name: undefined } })],
-    ['without a password hash', (body) => ({ ...body, command: { ...registerAnn, passwordHash: '' } })],
-    ['whose password hash is endless', (body) => ({ ...body, command: { ...registerAnn, passwordHash: 'x'.repeat(5_000) } })],
-    ['whose name is endless', (body) => ({ ...body, command: { ...registerAnn, name: 'x'.repeat(5_000) } })],
+    ['a non-boolean clientChose', (body) => ({ ...body, clientChose: 'yes' })],
+    ['an invalid followee id', (body) => ({ ...body, command: { type: 'FollowUser', followeeId: 'bob' } })],
+    ['a deletion without an author', (body) => ({ ...body, command: { type: 'DeletePost', postId: post1 } })],
+    ['an invalid handle', (body) => ({ ...body, command: { ...registerAnn, handle: 'no handle' } })],
+    ['a missing name', (body) => ({ ...body, command: { ...registerAnn, name: undefined } })],
+    ['an empty password hash', (body) => ({ ...body, command: { ...registerAnn, passwordHash: '' } })],
+    ['an overlong password hash', (body) => ({ ...body, command: { ...registerAnn, passwordHash: 'x'.repeat(5_000) } })],
+    ['an overlong name', (body) => ({ ...body, command: { ...registerAnn, name: 'x'.repeat(5_000) } })],
   ];
-  test.each(spoilt)('%s', (_what, spoil) => {
-    expect(read(spoil(envelope({ type: 'FollowUser', followeeId: bob })))).toBe('malformed');
+  test.each(invalid)('rejects %s', (_what, corrupt) => {
+    expect(read(corrupt(envelope({ type: 'FollowUser', followeeId: bob })))).toBe('malformed');
   });
 
-  test('or read, whatever it is, but never throws', () => {
+  test('never throws', () => {
     fc.assert(fc.property(fc.anything(), (body) => void read(body)));
   });
 
-  test('and carries over nothing that was not asked for', () => {
+  test('drops unknown fields', () => {
     const body = { ...envelope({ type: 'FollowUser', followeeId: bob, admin: true } as unknown as Command), extra: 1 };
     expect(read(body)).toEqual([envelope({ type: 'FollowUser', followeeId: bob })]);
   });
@@ -140,11 +140,11 @@ test.each<CommandReply>([
   { outcome: 'overloaded', retryAfterMs: 5 },
   { outcome: 'unavailable', reason: 'stopping' },
   { outcome: 'unknown' },
-])('an answer arrives: $outcome', (answer) => {
-  expect(readReplyMessage(sent(replyMessage([answer, answer], 3)), decider)).toEqual([answer, answer]);
+])('a reply round-trips: $outcome', (reply) => {
+  expect(readReplyMessage(sent(replyMessage([reply, reply], 3)), decider)).toEqual([reply, reply]);
 });
 
-test('an answer that nobody knows is malformed', () => {
+test('an unrecognized reply is malformed', () => {
   for (const body of [null, 'x', {}, { outcome: 'perhaps' }, { outcome: 'rejected', rejection: 'too-late' }, { outcome: 'accepted' }]) {
     expect(readReplyMessage({ type: 'Answer', format: 3, body: [body] }, decider)).toBe('malformed');
     expect(readReplyMessage({ type: 'Answer', format: 3, body }, decider)).toBe('malformed');
@@ -156,17 +156,17 @@ test('emoji, accents and line breaks can be stored', () => {
 });
 
 describe('a fingerprint', () => {
-  test('tells wishes apart', () => {
-    const wishes: Command[] = [
+  test('differs between different commands', () => {
+    const distinct: Command[] = [
       ...commands,
       { type: 'FollowUser', followeeId: ann },
       { type: 'CreatePost', postId: post1, text: 'naïve' },
       { type: 'DeletePost', postId: post2, authorId: ann },
     ];
-    expect(new Set(wishes.map((command) => fingerprintOf(command, decider))).size).toBe(wishes.length);
+    expect(new Set(distinct.map((command) => fingerprintOf(command, decider))).size).toBe(distinct.length);
   });
 
-  test('leaves out secrets, what the sender makes up, and facts about others', () => {
+  test('excludes secrets, generated ids and looked-up data about other users', () => {
     expect(fingerprintOf({ ...registerAnn, passwordHash: 'other' } as Command, decider)).toBe(fingerprintOf(registerAnn, decider));
     const reply = { type: 'CreatePost', text: 'x', inReplyTo } as const;
     expect(fingerprintOf({ ...reply, postId: post1 }, decider)).toBe(
@@ -174,7 +174,7 @@ describe('a fingerprint', () => {
     );
   });
 
-  test('is the same for ever: it stands in the log', () => {
+  test('never changes, because the log stores it', () => {
     expect(commands.map((command) => fingerprintOf(command, decider))).toEqual([
       '83lv_6AVPg4',
       'NZym1bilOky',

@@ -15,7 +15,7 @@ const spec: CommandSpec = {
 };
 
 describe('parseArguments', () => {
-  it('tells positionals, switches, texts and settings apart', () => {
+  it('separates positional arguments, switches, option values and settings', () => {
     expect(parseArguments(spec, ['south', '--fast', '--height=3', '--data', '/d', '--log-level', 'info'])).toEqual({
       help: false,
       positionals: ['south'],
@@ -25,7 +25,7 @@ describe('parseArguments', () => {
     });
   });
 
-  it('lets the last of two win, and -- end the options', () => {
+  it('uses the last value of a repeated option, and stops parsing options at --', () => {
     const given = parseArguments(spec, ['--height', '1', '--height', '-2', '--', '--fast']);
     expect(given).toMatchObject({ text: { height: '-2' }, positionals: ['--fast'] });
     expect(given.switches.size).toBe(0);
@@ -40,7 +40,7 @@ describe('parseArguments', () => {
     [['south', '--height', '--fast'], '--height needs a value: --height METRES'],
     [[], 'WHERE is missing: the place'],
     [['a', 'b', 'c'], 'unexpected argument "c"'],
-  ])('refuses %j', (argv, message) => {
+  ])('rejects %j', (argv, message) => {
     const parse = () => parseArguments(spec, argv);
     expect(parse).toThrow(UsageError);
     expect(parse).toThrow(new UsageError(message));
@@ -50,16 +50,16 @@ describe('parseArguments', () => {
     ['STARLING_DATABASE_URL', '; did you mean DATABASE_URL?'],
     ['STARLING_TRUSTPROXY', '; did you mean STARLING_TRUST_PROXY?'],
     ['STARLING_COLOUR', ''],
-  ])('names the setting that %s may mean', (name, near) => {
+  ])('suggests a similar setting for %s, if there is one', (name, near) => {
     expect(unknownVariableText(name)).toBe(`ignoring unknown setting ${name}${near}`);
   });
 
-  it('asks for nothing else where help is wanted', () => {
+  it('requires no other arguments with --help', () => {
     expect(parseArguments(spec, ['--help']).help).toBe(true);
     expect(parseArguments(spec, ['-h']).help).toBe(true);
   });
 
-  it('writes the help from the same table', () => {
+  it('generates the help text from the command spec', () => {
     const text = helpText(spec);
     expect(text).toContain('Usage: starling fly WHERE [VIA] [OPTIONS]');
     expect(text).toMatch(/--height METRES {4}how high/);

@@ -17,8 +17,8 @@ import { openFileStore } from '../../../src/media/store/file-store.ts';
 
 const about = { format: 1, createdAt: '2026-01-01T00:00:00.000Z', logId: 'id', commits: 3, position: null, sessions: 1 };
 
-describe('a backup that is replaced', () => {
-  it('is a backup, or nothing yet', async () => {
+describe('overwriting a backup target', () => {
+  it('is allowed if it is missing, empty or a backup', async () => {
     const folder = await tempDir('backup-files');
     const target = join(folder, 'one.tar.gz');
     await assertReplaceable(target);
@@ -30,7 +30,7 @@ describe('a backup that is replaced', () => {
     await assertReplaceable(target);
   });
 
-  it('is nothing else', async () => {
+  it('is rejected for any other path', async () => {
     const folder = await tempDir('backup-files');
     await writeFile(join(folder, 'log.mdb'), Buffer.alloc(8192, 7));
     await writeFile(join(folder, 'posts.txt.gz'), gzipSync('a post\n'.repeat(10_000)));
@@ -39,13 +39,13 @@ describe('a backup that is replaced', () => {
   });
 });
 
-/** In ticks of 10 ms. Unlike the time of the event loop it does not grow while the machine runs others. */
+/** CPU time in 10 ms ticks. Unlike event loop time, it is not affected by other processes. */
 function cpuOf(who: 'self' | 'thread-self'): number {
   const fields = readFileSync(`/proc/${who}/stat`, 'latin1').split(') ').at(-1)!.split(' ');
   return Number(fields[11]) + Number(fields[12]);
 }
 
-it.runIf(process.platform === 'linux')('a backup is compressed beside the work of the node', async () => {
+it.runIf(process.platform === 'linux')('compresses a backup off the main thread', async () => {
   const folder = await tempDir('backup-files');
   await writeFile(join(folder, 'log.mdb'), randomBytes(2 ** 23).toString('hex'));
   const [own, all] = [cpuOf('thread-self'), cpuOf('self')];
@@ -53,7 +53,7 @@ it.runIf(process.platform === 'linux')('a backup is compressed beside the work o
   expect(cpuOf('thread-self') - own).toBeLessThan((cpuOf('self') - all) / 2);
 });
 
-it('pictures are read as they are packed: one that is swept meanwhile is left out, and a store that goes ends the backup', async () => {
+it('skips an image that is deleted during a backup, but fails if the whole store disappears', async () => {
   const folder = await tempDir('backup-files');
   const store = await openFileStore(join(folder, 'files'));
   const ids = new Set(Array.from({ length: 20 }, (_, number) => `id${number}`));
@@ -75,25 +75,25 @@ it('pictures are read as they are packed: one that is swept meanwhile is left ou
   expect(await readdir(folder)).toEqual(['media.sha256']);
 });
 
-it('pictures follow the packed files, and tar reads both as one archive, wherever a read ends', async () => {
+it('appends images to the packed files as one valid tar archive, for any read boundary', async () => {
   const [folder, out] = [await tempDir('backup-files'), await tempDir('unpacked')];
   await writeFile(join(folder, 'log.mdb'), 'log'.repeat(10_000));
-  const [target, picture, signal] = [join(out, 'one.tar.gz'), randomBytes(70_000), new AbortController().signal];
+  const [target, image, signal] = [join(out, 'one.tar.gz'), randomBytes(70_000), new AbortController().signal];
   let packedBytes = 0;
   async function* more() {
     packedBytes = (await stat(draftOf(folder))).size;
-    yield { name: 'picture', bytes: picture.length, content: [picture] };
+    yield { name: 'picture', bytes: image.length, content: [image] };
   }
   await pack(folder, ['log.mdb'], target, { replace: false, signal, more: more() });
   expect(execFileSync('tar', ['-tzf', target], { encoding: 'utf8' })).toBe('log.mdb\npicture\n');
   for (const maxReadSize of [packedBytes - 1, packedBytes, packedBytes + 1]) {
     await extract({ file: target, cwd: out, strict: true, maxReadSize });
-    expect((await readFile(join(out, 'picture'))).equals(picture)).toBe(true);
+    expect((await readFile(join(out, 'picture'))).equals(image)).toBe(true);
     await rm(join(out, 'picture'));
   }
 });
 
-it('a manifest that lacks something is told before anything is restored', async () => {
+it('rejects an incomplete manifest before restoring anything', async () => {
   const folder = await tempDir('backup-files');
   for (const missing of ['createdAt', 'logId', 'commits', 'sessions', 'files']) {
     const manifest = { ...(await createManifest(about, [])), [missing]: undefined };
@@ -102,7 +102,7 @@ it('a manifest that lacks something is told before anything is restored', async 
   }
 });
 
-it('a backup is restored when every file is what was saved, and not where one is damaged, missing, or of a newer Starling', async () => {
+it('accepts an intact backup, and rejects one that is damaged, incomplete or from a newer version', async () => {
   const folder = await tempDir('backup-files');
   const path = join(folder, 'log.mdb');
   const verified = () => verifyManifest(folder, ['log.mdb']);
@@ -125,7 +125,7 @@ it('a backup is restored when every file is what was saved, and not where one is
   await expect(verified()).rejects.toMatchObject({ code: 'BACKUP_NEWER', message: expect.stringContaining('supports formats up to 4') });
 });
 
-it('sessions are saved whole where the disk takes a part of what is written', async () => {
+it('saves all sessions despite short writes', async () => {
   const path = join(await tempDir('backup-files'), 'sessions.ndjson');
   const pages = [Array.from({ length: 5 }, (_, index) => ({ key: String(index), line: JSON.stringify({ index }) })), []];
   const database = {
@@ -140,7 +140,7 @@ it('sessions are saved whole where the disk takes a part of what is written', as
   expect((await readFile(path, 'utf8')).split('\n')).toHaveLength(6);
 });
 
-it('a log is the same behind a link', async () => {
+it('recognizes the same log through a symlink', async () => {
   const folder = await tempDir('backup-files');
   const [directory, linked] = [join(folder, 'data'), join(folder, 'linked')];
   await mkdir(directory);

@@ -7,14 +7,14 @@ import { withStagingFolder } from '../../../src/operations/backup/partial.ts';
 import { truncateGradually } from '../../../src/operations/backup/share-disk.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
-test('a backup removes what killed ones have left beside its file, and nothing else', async () => {
+test('a backup removes the temporary files of killed backups, and nothing else', async () => {
   const folder = await tempDir('backup');
   const file = join(folder, 'backup.tar.gz');
   const living = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1_000)'], { stdio: 'ignore' });
   onTestFinished(() => void living.kill());
   const dead = spawn(process.execPath, ['-e', ''], { stdio: 'ignore' });
   await once(dead, 'exit');
-  // In a container the one that was killed had the pid of this one.
+  // In a container, the killed process may have had the same pid as this one.
   const left = [`backup.tar.gz.partial-${dead.pid}`, `backup.tar.gz.partial-${process.pid}`];
   const kept = [
     `backup.tar.gz.partial-${living.pid}`,
@@ -38,15 +38,15 @@ test('a backup removes what killed ones have left beside its file, and nothing e
   await expect(withStagingFolder(join(folder, 'none', 'backup'), async () => undefined)).rejects.toThrow('its folder does not exist');
 });
 
-test('a backup to a full disk says which one', async () => {
+test('a backup to a full disk reports the target path', async () => {
   const file = join(await tempDir('backup'), 'backup.tar.gz');
   const full = `${file} cannot be written: its disk is full: free some space or choose another disk`;
   await expect(withStagingFolder(file, () => writeFile('/dev/full', 'part'))).rejects.toThrow(full);
-  // As LMDB says it.
+  // LMDB reports a full disk with this message.
   await expect(withStagingFolder(file, () => Promise.reject(new Error('No space left on device')))).rejects.toThrow(full);
 });
 
-test('the copy of a log is given back to the disk in small parts, with a rest after each, unless the job is cancelled', async () => {
+test('truncates a log copy in small steps with pauses, unless the job is canceled', async () => {
   const file = join(await tempDir('backup'), 'log.mdb');
   const mebibyte = 2 ** 20;
   await writeFile(file, Buffer.alloc(20 * mebibyte));

@@ -5,16 +5,16 @@ import { openTemporaryDirectory } from '../../../src/platform/disk/temporary-dir
 import { identityOf } from '../../../src/platform/disk/process-identity.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
-it('goes with its node; one that a killed node has left goes with the next start, and nothing else does', async () => {
+it("removes a node's temporary directory on release, or at the next start if the node was killed", async () => {
   const parent = await tempDir('temporary');
-  const made = async (name: string, files: Readonly<Record<string, string>>) => {
+  const create = async (name: string, files: Readonly<Record<string, string>>) => {
     await mkdir(join(parent, name));
     for (const [file, text] of Object.entries(files)) await writeFile(join(parent, name, file), text);
   };
   const dead = JSON.stringify({ ...(await identityOf(process.pid)), pid: 4_194_304 });
-  await made('starling-node-killed', { version: '1\n', 'lock.1': dead, 'control.sock': '' });
-  await made('starling-node-unfinished', {});
-  await made('starling-other', { version: '1\n', 'lock.1': dead });
+  await create('starling-node-killed', { version: '1\n', 'lock.1': dead, 'control.sock': '' });
+  await create('starling-node-unfinished', {});
+  await create('starling-other', { version: '1\n', 'lock.1': dead });
   await writeFile(join(parent, 'starling-node-file'), '');
   const running = await openTemporaryDirectory(parent);
   const another = await openTemporaryDirectory(parent);

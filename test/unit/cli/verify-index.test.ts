@@ -8,8 +8,8 @@ import type { StreamName } from '../../../src/events/ids.ts';
 const stream = 'user-a' as StreamName;
 const headOf = (version: number, commit: number): ExpectedVersion => ({ version, position: { logId: 'log' as never, commit, index: 0 } });
 
-/** What is found where the log was read up to commit 6, of which 2 and 4 are of the stream, and 5 could not be read. */
-async function foundWith(head: ExpectedVersion | undefined): Promise<readonly string[]> {
+/** Returns the findings for a log read up to commit 6. Commits 2 and 4 belong to the stream, and commit 5 is undecodable. */
+async function findingsFor(head: ExpectedVersion | undefined): Promise<readonly string[]> {
   const findings = createFindings(5);
   const sorting = { spill: createSpill([]), signal: new AbortController().signal, report: () => undefined };
   const check = createLogCheck({ indexedHead: (name) => (name === stream ? head : undefined) }, findings, sorting);
@@ -28,11 +28,11 @@ async function foundWith(head: ExpectedVersion | undefined): Promise<readonly st
   return findings.report().faults.flatMap(({ kind, count }) => (count > 0 && kind !== 'undecodable' ? [kind] : []));
 }
 
-test('an index of ends is right, also where it knows nothing, is ahead of what was read, or ends with what cannot be read', async () => {
-  for (const head of [headOf(1, 4), undefined, headOf(2, 7), headOf(2, 5)]) expect(await foundWith(head)).toEqual([]);
+test('accepts an indexed stream head that matches, is missing, is ahead of the scan, or points to an undecodable commit', async () => {
+  for (const head of [headOf(1, 4), undefined, headOf(2, 7), headOf(2, 5)]) expect(await findingsFor(head)).toEqual([]);
 });
 
-test('an index that has another end for a stream is named', async () => {
+test('reports an indexed stream head that differs from the log', async () => {
   for (const head of [headOf(0, 2), headOf(0, 4), headOf(1, 3), headOf(1, 6), 'no-stream'] as const)
-    expect(await foundWith(head)).toEqual(['wrongEnds']);
+    expect(await findingsFor(head)).toEqual(['wrongEnds']);
 });

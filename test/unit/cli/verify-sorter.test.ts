@@ -13,7 +13,7 @@ const notes = fc.uniqueArray(fc.tuple(fc.constantFrom('a', 'a b', 'ab', 'é'), f
   size: 'medium',
 });
 
-test.each(['on disk', 'without a disk'])('notes come back by subject and order, through several merges %s', async (where) => {
+test.each(['on disk', 'without a disk'])('sorts records by subject and order across several merges %s', async (where) => {
   const [folder, onFull] = [await tempDir('sorted'), vi.fn<() => void>()];
   const spill = createSpill([`${folder}/missing`, ...(where === 'on disk' ? [folder] : [])], onFull);
   const property = fc.asyncProperty(notes, async (given) => {
@@ -33,7 +33,7 @@ test.each(['on disk', 'without a disk'])('notes come back by subject and order, 
   spill.close();
 });
 
-test('the examples are the first of the log, in whatever order they are found', () => {
+test('reports the earliest commits as examples, regardless of discovery order', () => {
   const findings = createFindings(2);
   for (const commit of [5, 9, 2, 7]) findings.found('brokenChains', `commit ${commit}`, commit);
   expect(findings.report().faults).toMatchObject([{ count: 4, examples: ['commit 2', 'commit 5'] }]);

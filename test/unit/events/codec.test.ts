@@ -37,7 +37,7 @@ const recordedOf = (event: DomainEvent, rest: Partial<RecordedCommit> = {}): Rec
 
 const written = (json: string, event: DomainEvent) => [`[1,"${stream}",3,8,${time},null,[${json}]]`, recordedOf(event)] as const;
 
-// What version 1 wrote, byte for byte. These lines are never changed: logs that hold such bytes are out there. A new schema version adds its own.
+// The exact bytes that version 1 wrote. Never change them, because existing logs contain them. Add new fixtures for a new schema version.
 const version1: Record<
   EventType | 'a reply' | 'a report of a post' | 'a report of an earlier version' | 'several, with metadata',
   readonly [json: string, commit: RecordedCommit]
@@ -427,30 +427,30 @@ test.each<[json: string, event: DomainEvent]>([
   ],
   [`["PostDeleted",2,"${postId}",true]`, { type: 'PostDeleted', postId, byOperator: true }],
   ['["AccountDeleted",1,true]', { type: 'AccountDeleted', byOperator: true }],
-])('who changed something stands in the log: %s', (row, event) => {
+])('stores who made a change: %s', (row, event) => {
   const json = `[1,"${stream}",3,8,${time},null,[${row}]]`;
   expect(encodeCommit(recordedOf(event), eventTypes).toString()).toBe(json);
   expect(decodeCommit(Buffer.from(json), 9, eventTypes)).toEqual(recordedOf(event));
 });
 
-describe('what version 1 wrote', () => {
-  it.each(Object.entries(version1))('%s is read', (_, [json, commit]) => {
+describe('version 1 fixtures', () => {
+  it.each(Object.entries(version1))('decodes %s', (_, [json, commit]) => {
     expect(decodeCommit(Buffer.from(json), commit.commit, eventTypes)).toEqual(commit);
   });
 
-  // Where a schema is at a later version by now, its line is left out here: the same commit is written in another way.
-  it.each(Object.entries(version1))('%s is written in the same bytes', (_, [json, commit]) => {
+  // Exclude a fixture here if its event is now encoded with a later schema version.
+  it.each(Object.entries(version1))('encodes %s to the same bytes', (_, [json, commit]) => {
     expect(encodeCommit(commit, eventTypes).toString()).toBe(json);
   });
 });
 
 describe('the codec', () => {
-  it('leaves room before the JSON when it is asked to', () => {
+  it('can reserve space before the JSON', () => {
     const [json, commit] = version1.PostDeleted;
     expect(encodeCommit(commit, eventTypes, 16).subarray(16).toString()).toBe(json);
   });
 
-  it('gives back what it was given', () => {
+  it('round-trips any commit', () => {
     fc.assert(
       fc.property(commits(), (commit) => {
         expect(decodeCommit(encodeCommit(commit, eventTypes), commit.commit, eventTypes)).toEqual(commit);
@@ -458,7 +458,7 @@ describe('the codec', () => {
     );
   });
 
-  it('refuses every proper beginning of a commit', () => {
+  it('rejects a truncated commit', () => {
     fc.assert(
       fc.property(commits(), fc.double({ min: 0, max: 0.999, noNaN: true }), (commit, part) => {
         const bytes = encodeCommit(commit, eventTypes);
@@ -495,27 +495,27 @@ describe('the codec', () => {
     ['event 0 (PostDeleted) has schema version 0, for which there is no upcaster', good.replace('"PostDeleted",1', '"PostDeleted",0')],
     ['event 0 (PostDeleted) has fields of the wrong shape', good.replace(`"${postId}"`, 'null')],
     ['event 0 (PostDeleted) has fields of the wrong shape', good.replace(`"${postId}"`, `"${postId}","more"`)],
-  ])('says that commit 9 %s', (what, json) => {
+  ])('reports that commit 9 %s', (what, json) => {
     const decode = () => decodeCommit(Buffer.from(json), 9, eventTypes);
     expect(decode).toThrow(LogCorrupt);
     expect(decode).toThrow(`commit 9: ${what}`);
   });
 
-  it.each(Object.entries(version1))('refuses %s with a field too many, too few or of another type', (_, [json]) => {
+  it.each(Object.entries(version1))('rejects %s with an extra, missing or wrongly typed field', (_, [json]) => {
     const [row, ...others] = JSON.parse(json)[6] as [unknown[], ...unknown[]];
     const fields = row.slice(2);
-    const bent = [
+    const mutations = [
       [...row, 'more'],
       ...fields.map((field, at) => row.with(at + 2, Array.isArray(field) ? 0 : [])),
       ...fields.map((_field, at) => row.toSpliced(at + 2, 1)),
     ];
-    for (const each of bent) {
+    for (const each of mutations) {
       const whole = (JSON.parse(json) as unknown[]).with(6, [each, ...others]);
       expect(() => decodeCommit(Buffer.from(JSON.stringify(whole)), 9, eventTypes)).toThrow('has fields of the wrong shape');
     }
   });
 
-  it('says nothing of the content in its errors', () => {
+  it('does not leak event content in its errors', () => {
     const cut = version1.PostCreated[0].slice(0, -3);
     expect(() => decodeCommit(Buffer.from(cut), 9, eventTypes)).toThrow(/^commit 9: is not JSON$/);
     const wrong = version1.UserRegistered[0].replace('"ada_l"', '7');
@@ -524,8 +524,8 @@ describe('the codec', () => {
     );
   });
 
-  it('reads an old shape through its upcasters, one version after another', () => {
-    // A made-up past: version -1 is not to be had, so the shape before the first is called 0. It had the text before the id.
+  it('decodes an old schema version through its chain of upcasters', () => {
+    // A fictional version 0, with the text before the id.
     const old = version1.PostCreated[0].replace(/\["PostCreated".*?\]\]/, `["PostCreated",0,"from long ago","${postId}"]]`);
     const upcasters = { ...eventTypes.PostCreated.upcasters, 0: ([text, id]: readonly unknown[]) => [id, text] };
     const decoded = decodeCommit(Buffer.from(old), 9, { ...eventTypes, PostCreated: { ...eventTypes.PostCreated, upcasters } });
@@ -533,11 +533,11 @@ describe('the codec', () => {
     expect(() => decodeCommit(Buffer.from(old), 9, eventTypes)).toThrow('no upcaster');
   });
 
-  it.each(Object.entries(eventTypes))('can read %s in every version that it had', (_, { version, upcasters = {} }) => {
+  it.each(Object.entries(eventTypes))('has an upcaster for every earlier version of %s', (_, { version, upcasters = {} }) => {
     for (let older = 1; older < version; older += 1) expect(upcasters).toHaveProperty(String(older));
   });
 
-  it('knows what is personal in each event', () => {
+  it('declares the personal fields of each event', () => {
     const personal = Object.fromEntries(Object.entries(eventTypes).map(([type, { personal: fields }]) => [type, fields]));
     expect(personal).toEqual({
       ProfileChanged: ['name', 'bio', 'avatar', 'header'],
@@ -630,7 +630,7 @@ describe('the codec', () => {
 
 function commits(): fc.Arbitrary<RecordedCommit> {
   const id = fc.uuid() as unknown as fc.Arbitrary<never>;
-  // 'binary' covers everything that a string can hold, also half of a surrogate pair.
+  // 'binary' generates characters from the whole Unicode range.
   const text = fc.string({ unit: 'binary' });
   const typed = <T extends EventType>(type: T) => ({ type: fc.constant(type) });
   const event = fc.oneof(

@@ -12,7 +12,7 @@ const logId = '00000000-0000-4000-8000-000000000000' as LogId;
 const [a, b, c] = ['a', 'b', 'c'] as unknown as [StreamName, StreamName, StreamName];
 const commit: NewCommit = { events: [{ type: 'CommandNoted' }], time: 1 };
 
-/** A disk whose writes wait until the test lets them go. */
+/** A fake disk whose writes block until the test completes them. */
 function createDisk() {
   const heads = new Map<StreamName, StreamHead>();
   const started: { group: readonly EncodedCommit[]; succeed: () => void; fail: (error: Error) => void }[] = [];
@@ -37,22 +37,22 @@ function createDisk() {
 }
 
 describe('group commit', () => {
-  it('answers nobody and shows nothing before the disk has the group', async () => {
+  it('neither acknowledges nor publishes a commit before it is on disk', async () => {
     const disk = createDisk();
-    let answered = false;
+    let acknowledged = false;
     const append = disk.appends.append(a, 'no-stream', [commit]).then(([head]) => {
-      answered = true;
+      acknowledged = true;
       return head;
     });
     const first = await disk.write(0);
     await new Promise(setImmediate);
-    expect([answered, disk.written]).toEqual([false, []]);
+    expect([acknowledged, disk.written]).toEqual([false, []]);
     first.succeed();
     expect(await append).toEqual({ version: 0, position: { logId, commit: 1, index: 0 } });
     expect(disk.written).toEqual([1]);
   });
 
-  it('takes everything that arrives during a write into the next one', async () => {
+  it('batches appends that arrive during a write into the next write', async () => {
     const disk = createDisk();
     const one = disk.appends.append(a, 'no-stream', [commit]);
     const first = await disk.write(0);
@@ -80,7 +80,7 @@ describe('group commit', () => {
     expect((await Promise.all(chain)).flat()).toEqual(heads);
   });
 
-  it('bounds a group', async () => {
+  it('limits the size of a group', async () => {
     const disk = createDisk();
     const count = appendsPerGroupMax + 10;
     const all = Promise.all(Array.from({ length: count }, (_, n) => disk.appends.append(`s${n}` as StreamName, 'no-stream', [commit])));
@@ -114,12 +114,12 @@ describe('group commit', () => {
   it('appends all of several commits or none', async () => {
     const disk = createDisk();
     const both = disk.appends.append(a, 'no-stream', [commit, commit]);
-    const rival = disk.appends.append(a, { version: 0, position: { logId, commit: 1, index: 0 } }, [commit]);
-    const refused = expect(rival).rejects.toThrow(WrongExpectedVersion);
+    const conflicting = disk.appends.append(a, { version: 0, position: { logId, commit: 1, index: 0 } }, [commit]);
+    const rejected = expect(conflicting).rejects.toThrow(WrongExpectedVersion);
     const first = await disk.write(0);
     first.fail(new LogUnavailable('no space left'));
     await expect(both).rejects.toThrow('no space left');
-    await refused;
+    await rejected;
     const malformed = { ...commit, time: 0.5 };
     await expect(disk.appends.append(a, 'no-stream', [commit, malformed])).rejects.toThrow('whole milliseconds');
     const again = disk.appends.append(a, 'no-stream', [commit, commit]);
@@ -128,29 +128,29 @@ describe('group commit', () => {
     expect(disk.written).toEqual([1, 2]);
   });
 
-  it('refuses a rival only when the append that it lost to is settled', async () => {
+  it('rejects a conflicting append only after the winning append has settled', async () => {
     const disk = createDisk();
     const winner = disk.appends.append(a, 'no-stream', [commit]);
-    let refused: unknown;
-    const rival = disk.appends.append(a, 'no-stream', [commit]).catch((error: unknown) => (refused = error));
+    let rejected: unknown;
+    const conflicting = disk.appends.append(a, 'no-stream', [commit]).catch((error: unknown) => (rejected = error));
     const first = await disk.write(0);
     await new Promise(setImmediate);
-    expect(refused).toBeUndefined();
+    expect(rejected).toBeUndefined();
     first.succeed();
     await winner;
-    await rival;
-    expect(refused).toBeInstanceOf(WrongExpectedVersion);
+    await conflicting;
+    expect(rejected).toBeInstanceOf(WrongExpectedVersion);
   });
 
-  it('when nothing was written refuses the whole queue, and then goes on as if it had never been', async () => {
+  it('rejects all queued appends after a failed write, and then continues from the previous state', async () => {
     const disk = createDisk();
     const failing = disk.appends.append(a, 'no-stream', [commit]);
     const first = await disk.write(0);
     const behind = disk.appends.append(a, { version: 0, position: { logId, commit: 1, index: 0 } }, [commit]);
-    const rival = disk.appends.append(a, 'no-stream', [commit]);
+    const conflicting = disk.appends.append(a, 'no-stream', [commit]);
     const full = new LogUnavailable('no space left');
     first.fail(full);
-    const [one, two, three] = await Promise.allSettled([failing, behind, rival]);
+    const [one, two, three] = await Promise.allSettled([failing, behind, conflicting]);
     expect(one).toMatchObject({ reason: full });
     expect(two).toMatchObject({ reason: { code: 'LOG_UNAVAILABLE', cause: full } });
     expect(three).toMatchObject({ reason: { code: 'WRONG_EXPECTED_VERSION' } });
@@ -160,7 +160,7 @@ describe('group commit', () => {
     expect(disk.written).toEqual([1]);
   });
 
-  it('when it is not known what was written says so, and stops', async () => {
+  it('reports a write with an unknown outcome, and stops', async () => {
     const disk = createDisk();
     const failing = disk.appends.append(a, 'no-stream', [commit]);
     const first = await disk.write(0);
@@ -176,7 +176,7 @@ describe('group commit', () => {
     expect(disk.started).toHaveLength(1);
   });
 
-  it('closes after the queue is empty', async () => {
+  it('finishes queued appends before it closes', async () => {
     const disk = createDisk();
     const running = disk.appends.append(a, 'no-stream', [commit]);
     const first = await disk.write(0);

@@ -9,7 +9,7 @@ test.each([
   [10_002, 'resource limits exceeded for account'],
   [10_077, 'maximum bytes exceeded'],
   [10_167, 'too many requests'],
-])('JetStream says %i (%s) before it stores anything, also with replicas', (code, description) => {
+])('error %i (%s) is a definite failure, with or without replicas', (code, description) => {
   for (const replicas of [1, 3])
     expect(appendFailure(new JetStreamError(code, description), stream, 0, replicas)).toMatchObject({ code: 'LOG_UNAVAILABLE' });
 });
@@ -17,6 +17,6 @@ test.each([
 test.each([
   [10_023, 'insufficient resources'],
   [10_077, 'no space left on device'],
-])('with replicas, %i (%s) may come after the others have stored the message', (code, description) => {
+])('error %i (%s) leaves the outcome unknown, because replicas may have stored the message', (code, description) => {
   expect(appendFailure(new JetStreamError(code, description), stream, 0, 3)).toMatchObject({ code: 'APPEND_OUTCOME_UNKNOWN' });
 });

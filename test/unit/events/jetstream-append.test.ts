@@ -10,9 +10,9 @@ import { eventTypes } from '../../../src/network/events.ts';
 const busy = new JetStreamError(10_164, 'wrong last sequence');
 const taken = new JetStreamError(10_071, 'wrong last sequence: 7');
 
-/** A double, since no real server is busy on demand. It gives these refusals in turn, and then takes the message. */
-function appendDespite(refusals: Error[]) {
-  const publish = async () => (refusals.length > 0 ? Promise.reject(refusals.shift()) : 2);
+/** Uses a fake, because a real server cannot be made busy on demand. It returns these errors in order, and then accepts the message. */
+function appendDespite(errors: Error[]) {
+  const publish = async () => (errors.length > 0 ? Promise.reject(errors.shift()) : 2);
   const append = createAppend({
     api: { publish } as unknown as JetStreamApi,
     commits: { remember: () => undefined } as unknown as KnownCommits,
@@ -25,11 +25,11 @@ function appendDespite(refusals: Error[]) {
   return append('user-0a0a0a0a-0000-5000-8000-00000000000a' as StreamName, 'no-stream', { events: [{ type: 'CommandNoted' }], time: 1 });
 }
 
-test('a subject that is busy for a moment is no rival', async () => {
+test('retries an append while the subject is briefly busy', async () => {
   expect((await appendDespite([busy, busy])).position.commit).toBe(1);
 });
 
-test('an append loses to a rival that kept the subject busy, or keeps it so', async () => {
+test('reports a conflict if another append wins or the subject stays busy', async () => {
   await expect(appendDespite([busy, taken])).rejects.toThrow(WrongExpectedVersion);
   await expect(appendDespite(Array<Error>(100).fill(busy))).rejects.toThrow(WrongExpectedVersion);
 });

@@ -4,15 +4,15 @@ import { createConsumerReport } from '../../../src/events/jetstream/delivery/con
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { NatsRequestFailed } from '../../../src/platform/nats/pending-requests.ts';
 
-test('that the log gives no consumer is told once for each reason, and that it does again', () => {
+test('logs each kind of consumer creation failure once, and logs the recovery', () => {
   const lines: string[] = [];
   const warn = ({ err }: { err?: Error }) => void lines.push(err!.message);
   const report = createConsumerReport({ ...silentLogger, warn, info: () => void lines.push('well') });
   report.created();
-  for (let tries = 1; tries < 100; tries++) report.failed(new NatsRequestFailed('no-answer', `no answer for consumer ${tries}`));
-  for (let tries = 1; tries < 100; tries++) {
+  for (let attempt = 1; attempt < 100; attempt++) report.failed(new NatsRequestFailed('no-answer', `no answer for consumer ${attempt}`));
+  for (let attempt = 1; attempt < 100; attempt++) {
     report.failed(new JetStreamError(10_008, 'no leader'));
-    report.failed(new NatsRequestFailed('no-answer', `no answer for consumer ${tries}`));
+    report.failed(new NatsRequestFailed('no-answer', `no answer for consumer ${attempt}`));
   }
   report.created();
   report.created();

@@ -16,24 +16,24 @@ import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 
 const timeoutMs = 4_000;
 
-interface Played {
-  /** Sequences that the log has, where it answers. */
+interface FakeServers {
+  /** The sequence numbers in the log, or `silent` if the servers do not respond. */
   readonly held?: ReadonlySet<number> | 'silent';
-  /** Where the servers put one consumer after the other; this node is connected to `near`. */
+  /** The server that hosts each successive consumer. This node is connected to `near`. */
   readonly places?: string[];
   readonly subject?: string;
 }
 
-/** A consumer of everything, from message 7 on, of servers that are played by the test. */
-async function setUp({ held = new Set(), places = ['near'], subject }: Played = {}) {
+/** Opens a consumer from sequence 7 against fake servers. */
+async function setUp({ held = new Set(), places = ['near'], subject }: FakeServers = {}) {
   const clock = createSimulatedClock();
-  let hear: (message: object) => void = () => {};
-  const made: string[] = [];
+  let deliver: (message: object) => void = () => {};
+  const created: string[] = [];
   const deleted: string[] = [];
   const connection = {
     info: { server_name: 'near' },
     subscribe(_inbox: string, { callback }: { callback: (error: null, message: object) => void }) {
-      hear = (message) => callback(null, message);
+      deliver = (message) => callback(null, message);
       return { unsubscribe() {} };
     },
     publish() {},
@@ -41,8 +41,8 @@ async function setUp({ held = new Set(), places = ['near'], subject }: Played = 
   };
   const api = {
     createConsumer: async (_stream: string, name: string) => {
-      made.push(name);
-      return { cluster: { leader: places[made.length - 1] ?? 'far' } };
+      created.push(name);
+      return { cluster: { leader: places[created.length - 1] ?? 'far' } };
     },
     deleteConsumer: async (_stream: string, name: string) => void deleted.push(name),
     messageAnywhere: (_stream: string, sequence: number) =>
@@ -65,37 +65,37 @@ async function setUp({ held = new Set(), places = ['near'], subject }: Played = 
   take();
   return {
     clock,
-    made,
+    created,
     deleted,
     take,
     taken: () => taken,
-    beat: () => hear({ headers: { code: 100, description: 'Idle Heartbeat' } }),
+    beat: () => deliver({ headers: { code: 100, description: 'Idle Heartbeat' } }),
     send: (sequence: number, order: number) =>
-      hear({ subject: 's', data: new Uint8Array(1), reply: `$JS.ACK.LOG.${made.at(-1)}.1.${sequence}.${order}.0.0` }),
+      deliver({ subject: 's', data: new Uint8Array(1), reply: `$JS.ACK.LOG.${created.at(-1)}.1.${sequence}.${order}.0.0` }),
   };
 }
 
-describe('a consumer of everything', () => {
-  test('lives on the server that this node is connected to, where that comes about', async () => {
-    const { made, deleted } = await setUp({ places: ['far', 'further', 'near'] });
-    expect(made).toHaveLength(3);
-    expect(deleted).toEqual(made.slice(0, 2));
+describe('consumer placement', () => {
+  test('retries until a whole-log consumer is on the server that this node is connected to', async () => {
+    const { created, deleted } = await setUp({ places: ['far', 'further', 'near'] });
+    expect(created).toHaveLength(3);
+    expect(deleted).toEqual(created.slice(0, 2));
   });
 
-  test('may live elsewhere when it does not', async () => {
-    const { made, deleted } = await setUp({ places: [] });
-    expect(made).toHaveLength(placementAttemptsMax);
-    expect(deleted).toEqual(made.slice(0, -1));
+  test('accepts another server after the maximum number of attempts', async () => {
+    const { created, deleted } = await setUp({ places: [] });
+    expect(created).toHaveLength(placementAttemptsMax);
+    expect(deleted).toEqual(created.slice(0, -1));
   });
 
-  test('is worth the search, one of a single stream is not', async () => {
-    const { made, deleted } = await setUp({ places: ['far'], subject: 'a.stream' });
-    expect([made.length, deleted.length]).toEqual([1, 0]);
+  test('accepts any server for a single-stream consumer', async () => {
+    const { created, deleted } = await setUp({ places: ['far'], subject: 'a.stream' });
+    expect([created.length, deleted.length]).toEqual([1, 0]);
   });
 });
 
-describe('a consumer that says nothing', () => {
-  test('is lost soon where the log has what it should have sent', async () => {
+describe('a consumer', () => {
+  test('is abandoned early if it is silent while the log has its next message', async () => {
     const { clock, taken } = await setUp({ held: new Set([7]) });
     await clock.advance(probeSilentMs - 1);
     expect(taken()).toBe('nothing yet');
@@ -103,13 +103,13 @@ describe('a consumer that says nothing', () => {
     expect(taken()).toBeUndefined();
   });
 
-  test('is lost in its time also where nobody else answers', async () => {
+  test('is abandoned at the heartbeat timeout even if probes get no reply', async () => {
     const { clock, taken } = await setUp({ held: 'silent' });
     await clock.advance(heartbeatTimeoutMs + heartbeatMs / 2);
     expect(taken()).toBeUndefined();
   });
 
-  test('gets more time where the log has nothing either', async () => {
+  test('gets the full heartbeat timeout if the log has no new message', async () => {
     const { clock, taken } = await setUp();
     await clock.advance(heartbeatTimeoutMs);
     expect(taken()).toBe('nothing yet');
@@ -117,31 +117,31 @@ describe('a consumer that says nothing', () => {
     expect(taken()).toBeUndefined();
   });
 
-  test('is asked about now and then while it says that it lives, since its server may be behind', async () => {
+  test('is probed periodically despite heartbeats, because its server may be lagging', async () => {
     const held = new Set([7]);
     const { clock, taken, take, beat, send } = await setUp({ held });
     send(7, 1);
     await clock.advance(0);
     expect(taken()).toMatchObject([{ sequence: 7 }]);
     take();
-    const live = async (ms: number) => {
-      for (let lived = 0; lived < ms; lived += heartbeatMs) {
+    const sendHeartbeatsFor = async (ms: number) => {
+      for (let elapsed = 0; elapsed < ms; elapsed += heartbeatMs) {
         beat();
         await clock.advance(heartbeatMs);
       }
     };
-    await live(10 * probeEmptyMs);
-    expect(taken(), 'nobody has more').not.toBeUndefined();
+    await sendHeartbeatsFor(10 * probeEmptyMs);
+    expect(taken(), 'the log has no new message').not.toBeUndefined();
     held.add(8);
-    await live(probeEmptyMs / 2);
-    expect(taken(), 'it has its time').not.toBeUndefined();
-    await live(probeEmptyMs);
+    await sendHeartbeatsFor(probeEmptyMs / 2);
+    expect(taken(), 'the next probe is not due yet').not.toBeUndefined();
+    await sendHeartbeatsFor(probeEmptyMs);
     expect(taken()).toBeUndefined();
   });
 
-  test('brings nothing of one stream, which has more, and is lost before patience is', async () => {
+  test('of a single stream is abandoned before the read times out if it delivers nothing', async () => {
     const { clock, taken, beat } = await setUp({ subject: 'a.stream' });
-    for (let lived = 0; lived <= timeoutMs / 2; lived += heartbeatMs / 2) {
+    for (let elapsed = 0; elapsed <= timeoutMs / 2; elapsed += heartbeatMs / 2) {
       expect(taken()).toBe('nothing yet');
       beat();
       await clock.advance(heartbeatMs / 2);
@@ -149,7 +149,7 @@ describe('a consumer that says nothing', () => {
     expect(taken()).toBeUndefined();
   });
 
-  test('begins a new batch after a gap, which is where gaps are looked for', async () => {
+  test('starts a new batch after a gap, because gaps are checked between batches', async () => {
     const { clock, taken, take, send } = await setUp();
     for (const [order, sequence] of [7, 8, 10, 11].entries()) send(sequence, order + 1);
     await clock.advance(0);
@@ -159,7 +159,7 @@ describe('a consumer that says nothing', () => {
     expect(taken()).toMatchObject([{ sequence: 10 }, { sequence: 11 }]);
   });
 
-  test('is not asked about what has come', async () => {
+  test('is not abandoned over a message that it has already delivered', async () => {
     const held = new Set([7]);
     const { clock, taken, take, send } = await setUp({ held });
     send(7, 1);

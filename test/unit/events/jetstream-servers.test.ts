@@ -9,26 +9,26 @@ function connectedTo(version: string) {
   const connection = { info: infoOf(version) as ServerInfo | undefined, async *status() {} };
   const log = { replicas: 1 };
   const { assertCompatible } = watchServers(connection, { log, logger: silentLogger });
-  return { connection, log, assertFit: assertCompatible };
+  return { connection, log, assertCompatible };
 }
 
-test('a server that is too old for replicas takes no appends any more once there are some', () => {
-  const { log, assertFit } = connectedTo('2.10.29');
-  assertFit();
+test('rejects appends on a server that is too old for replication, while the log is replicated', () => {
+  const { log, assertCompatible } = connectedTo('2.10.29');
+  assertCompatible();
   log.replicas = 3;
-  expect(assertFit).toThrow('an event log with 3 replicas needs 2.11.0 or later');
+  expect(assertCompatible).toThrow('an event log with 3 replicas needs 2.11.0 or later');
   log.replicas = 1;
-  assertFit();
+  assertCompatible();
 });
 
-test('another server is looked at when the connection comes to it, and none while there is no connection', () => {
-  const { connection, log, assertFit } = connectedTo('2.11.0');
+test('rechecks the server version after a reconnect, and skips the check while disconnected', () => {
+  const { connection, log, assertCompatible } = connectedTo('2.11.0');
   log.replicas = 3;
-  assertFit();
+  assertCompatible();
   connection.info = undefined;
-  assertFit();
+  assertCompatible();
   connection.info = infoOf('2.10.29');
-  expect(assertFit).toThrow('this nats-server is version 2.10.29');
+  expect(assertCompatible).toThrow('this nats-server is version 2.10.29');
   connection.info = infoOf('2.15.1');
-  assertFit();
+  assertCompatible();
 });

@@ -8,7 +8,7 @@ const logId = '01928374-0000-7000-8000-000000000001' as LogId;
 const other = '01928374-0000-7000-8000-000000000002' as LogId;
 const groups = fc.array(fc.array(fc.uint8Array({ maxLength: 6_000 }), { minLength: 1, maxLength: 5 }), { minLength: 1, maxLength: 6 });
 
-/** Each group goes on where the one before ends, the first with this number. */
+/** Encodes one frame per group, with consecutive commit numbers starting at `first`. */
 function framesOf(stored: readonly (readonly Uint8Array[])[], first = 1, id = logId): Buffer[] {
   let next = first;
   return stored.map((group) => {
@@ -20,8 +20,8 @@ function framesOf(stored: readonly (readonly Uint8Array[])[], first = 1, id = lo
 
 const plain = (stored: readonly Uint8Array[]) => stored.map((bytes) => [...bytes]);
 
-describe('the frames of an area', () => {
-  it('come back as they were written, whatever stood there before', () => {
+describe('journal frames', () => {
+  it('round-trip when they overwrite older frames', () => {
     fc.assert(
       fc.property(groups, groups, fc.integer({ min: 1, max: 2 ** 40 }), (older, newer, first) => {
         const before = framesOf(older, first);
@@ -38,19 +38,19 @@ describe('the frames of an area', () => {
     );
   });
 
-  it('end before the first that is not whole', () => {
+  it('are read up to the first corrupt one', () => {
     fc.assert(
       fc.property(groups, fc.nat(), fc.integer({ min: 1, max: 255 }), (stored, place, change) => {
         const frames = framesOf(stored);
         const last = frames.at(-1)!;
-        // Somewhere in what counts: behind it a frame is filled up with zeros.
+        // Corrupt the frame's content rather than its zero padding.
         last[place % last.readUInt32BE(4)]! ^= change;
         expect(plain(decodeFrames(logId, Buffer.concat(frames)).stored)).toEqual(plain(stored.slice(0, -1).flat()));
       }),
     );
   });
 
-  it('end where the area does', () => {
+  it('are ignored if they are truncated by the end of the area', () => {
     const [short, long] = framesOf([[Buffer.alloc(100, 1)], [Buffer.alloc(9_000, 2)]]) as [Buffer, Buffer];
     const whole = short.length + long.readUInt32BE(4);
     const frames = Buffer.concat([short, long]);
@@ -61,7 +61,7 @@ describe('the frames of an area', () => {
     expect(decodeFrames(logId, Buffer.alloc(frameAlignment)).stored).toEqual([]);
   });
 
-  it('of the first version are read for ever, as is where they stand', () => {
+  it('keep the encoding and layout of the first version', () => {
     const recorded = Buffer.from('25076f970000002100000000000700000002000000036f6e650000000474776f21', 'hex');
     const commits = { first: 7, stored: [Buffer.from('one'), Buffer.from('two!')] };
     expect(decodeFrames(logId, recorded)).toEqual(commits);
@@ -69,7 +69,7 @@ describe('the frames of an area', () => {
     expect([frameAlignment, journalAreaBytes]).toEqual([4_096, 1_048_576]);
   });
 
-  it('of another log are none', () => {
+  it('are ignored if they belong to another log', () => {
     expect(decodeFrames(other, Buffer.concat(framesOf([[Buffer.from('x')]]))).stored).toEqual([]);
   });
 });

@@ -14,16 +14,16 @@ const positions: fc.Arbitrary<Position> = fc.record({
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 
 describe('a position', () => {
-  it('comes back from its opaque form', () => {
+  it('round-trips through its opaque form', () => {
     fc.assert(fc.property(positions, (position) => void expect(parsePosition(formatPosition(position))).toEqual(position)));
   });
 
-  it('keeps its opaque form for ever', () => {
+  it('has a stable opaque form', () => {
     const logId = parseLogId('01234567-89ab-4cde-8f01-23456789abcd') as LogId;
     expect(formatPosition({ logId, commit: 123_456_789, index: 42 })).toBe('AQEjRWeJq0zejwEjRWeJq80AAAAAB1vNFQAqp4CHiQ');
   });
 
-  it('is refused when one character is another one', () => {
+  it('is rejected if any character is changed', () => {
     fc.assert(
       fc.property(positions, fc.nat(41), fc.nat(62), (position, at, other) => {
         const text = formatPosition(position);
@@ -33,7 +33,7 @@ describe('a position', () => {
     );
   });
 
-  it('is refused when it is cut, longer, or something else', () => {
+  it('is rejected if it is truncated, extended or arbitrary text', () => {
     fc.assert(
       fc.property(positions, fc.nat(41), (position, length) => {
         const text = formatPosition(position);
@@ -45,14 +45,14 @@ describe('a position', () => {
     expect(parsePosition('A'.repeat(42))).toBeUndefined();
   });
 
-  it('is refused when it names a place that no log has, whoever made its checksum', () => {
+  it('is rejected if it is out of range, even with a valid checksum', () => {
     const position: Position = { logId: parseLogId('01234567-89ab-4cde-8f01-23456789abcd') as LogId, commit: 7, index: 0 };
     expect(parsePosition(formatPosition({ ...position, index: limits.eventsPerCommitMax - 1 }))).toBeDefined();
     expect(parsePosition(formatPosition({ ...position, index: limits.eventsPerCommitMax }))).toBeUndefined();
     expect(parsePosition(formatPosition({ ...position, commit: 2 ** 53 }))).toBeUndefined();
   });
 
-  it('comes back from its place, as a number and as the text that SQL gives', () => {
+  it('round-trips through its SQL value, as a bigint or a string', () => {
     fc.assert(
       fc.property(positions, (position) => {
         const place = placeOf(position);
@@ -63,7 +63,7 @@ describe('a position', () => {
     );
   });
 
-  it('sorts as its place does', () => {
+  it('sorts in the same order as its SQL value', () => {
     fc.assert(
       fc.property(positions, positions, (a, b) => {
         const [placeA, placeB] = [placeOf(a), placeOf(b)];

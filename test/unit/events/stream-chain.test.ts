@@ -14,7 +14,7 @@ const commit = (number: number, firstVersion: number, predecessor: number | null
   events: [{ type: 'CommandNoted' }, { type: 'CommandNoted' }],
 });
 
-describe('the check of a chain', () => {
+describe('the stream chain check', () => {
   test('accepts whole streams, from the start and from the middle', () => {
     const fromStart = createChainCheck(stream, true);
     fromStart(commit(3, 0, null));
@@ -25,17 +25,17 @@ describe('the check of a chain', () => {
   });
 
   test.each<[string, RecordedCommit]>([
-    ['has another version than the next', commit(7, 3, 3)],
-    ['follows another commit than the last', commit(7, 2, 5)],
+    ['has the wrong version', commit(7, 3, 3)],
+    ['has the wrong predecessor', commit(7, 2, 5)],
     ['begins the stream a second time', commit(7, 2, null)],
-    ['is of another stream', commit(7, 2, 3, 'user-b' as StreamName)],
-  ])('refuses a commit that %s', (_, next) => {
+    ['belongs to another stream', commit(7, 2, 3, 'user-b' as StreamName)],
+  ])('rejects a commit that %s', (_, next) => {
     const check = createChainCheck(stream, true);
     check(commit(3, 0, null));
     expect(() => check(next)).toThrow(LogCorrupt);
   });
 
-  test.each([commit(3, 2, null), commit(3, 0, 1)])('refuses a first commit that is not the first', (first) => {
+  test.each([commit(3, 2, null), commit(3, 0, 1)])('rejects a first commit with a predecessor or a nonzero version', (first) => {
     expect(() => createChainCheck(stream, true)(first)).toThrow(LogCorrupt);
   });
 });

@@ -7,7 +7,7 @@ import { createStreamHeads, streamHeadsHeldMax, commitsNotIndexedMax } from '../
 const logId = '00000000-0000-4000-8000-000000000000' as LogId;
 const headOf = (commit: number): StreamHead => ({ version: commit, position: { logId, commit, index: 0 } });
 
-/** What is on disk, written as the log writes it: now and then a slice, which may get lost. */
+/** A fake on-disk index. Like the real one, it is written in slices, and a write may be lost. */
 function createTable() {
   const disk = new Map<StreamName, StreamHead>();
   let indexed = 0;
@@ -19,8 +19,8 @@ function createTable() {
   return { disk, open, write, indexed: () => indexed };
 }
 
-describe('the heads of streams', () => {
-  it('stay in memory until there are enough, then leave in sorted slices', () => {
+describe('stream heads', () => {
+  it('are buffered in memory up to a limit, and then flushed in sorted slices', () => {
     const table = createTable();
     const heads = table.open();
     const streams = streamHeadsHeldMax;
@@ -28,24 +28,24 @@ describe('the heads of streams', () => {
       expect(heads.slice(1)).toBeUndefined();
       heads.record(`s${(commit * 7_919) % streams}` as StreamName, headOf(commit));
     }
-    const left: StreamName[] = [];
+    const flushed: StreamName[] = [];
     while (table.indexed() === 0) {
       const slice = heads.slice(100);
       expect(slice?.heads.length).toBeLessThanOrEqual(200);
-      left.push(...(slice?.heads ?? []).map(([stream]) => stream));
+      flushed.push(...(slice?.heads ?? []).map(([stream]) => stream));
       table.write(slice);
       if (slice) heads.written(slice);
     }
-    expect(left).toEqual(left.toSorted());
-    expect([left.length, table.indexed()]).toEqual([streams, streams]);
+    expect(flushed).toEqual(flushed.toSorted());
+    expect([flushed.length, table.indexed()]).toEqual([streams, streams]);
     expect(heads.remaining()).toBeUndefined();
   });
 
-  it('are let go when they are on disk and the next ones leave', () => {
+  it('are evicted from memory once they are on disk and the next flush starts', () => {
     const table = createTable();
-    const asked: StreamName[] = [];
+    const diskReads: StreamName[] = [];
     const headOnDisk = (stream: StreamName) => {
-      asked.push(stream);
+      diskReads.push(stream);
       return table.disk.get(stream);
     };
     const heads = createStreamHeads({ indexed: 0, headOnDisk });
@@ -59,25 +59,25 @@ describe('the heads of streams', () => {
     }
     const [early, late] = ['s1', `s${2 * streamHeadsHeldMax}`] as StreamName[];
     expect(heads.get(late!)).toEqual(headOf(2 * streamHeadsHeldMax));
-    expect(asked).toEqual([]);
+    expect(diskReads).toEqual([]);
     expect(heads.get(early!)).toEqual(headOf(1));
-    expect(asked).toEqual([early]);
+    expect(diskReads).toEqual([early]);
     expect(heads.slice(1)).toBeUndefined();
   });
 
-  it('leave also when few streams have many commits', () => {
+  it('are also flushed after many commits to few streams', () => {
     const heads = createTable().open();
     for (let commit = 1; commit <= commitsNotIndexedMax; commit += 1) heads.record('one' as StreamName, headOf(commit));
     expect(heads.slice(1)).toEqual({ heads: [['one', headOf(commitsNotIndexedMax)]], indexed: commitsNotIndexedMax });
   });
 
-  it('are right at every moment, and after a crash from the commits since the last one indexed', () => {
+  it('are always correct, and can be rebuilt after a crash from the unindexed commits', () => {
     const step = fc.record({ stream: fc.nat(9_000), lost: fc.boolean(), crash: fc.nat(2_000).map((n) => n === 0) });
     fc.assert(
       fc.property(fc.array(step, { minLength: 12_000, maxLength: 20_000 }), (steps) => {
         const table = createTable();
         let heads = table.open();
-        const truth: StreamName[] = [];
+        const commits: StreamName[] = [];
         const last = new Map<StreamName, StreamHead>();
         for (const { stream, lost, crash } of steps) {
           const name = `s${stream}` as StreamName;
@@ -86,12 +86,13 @@ describe('the heads of streams', () => {
           if (lost) continue;
           table.write(slice);
           if (slice) heads.written(slice);
-          truth.push(name);
-          last.set(name, headOf(truth.length));
-          heads.record(name, headOf(truth.length));
+          commits.push(name);
+          last.set(name, headOf(commits.length));
+          heads.record(name, headOf(commits.length));
           if (crash) {
             heads = table.open();
-            for (let commit = table.indexed() + 1; commit <= truth.length; commit += 1) heads.record(truth[commit - 1]!, headOf(commit));
+            for (let commit = table.indexed() + 1; commit <= commits.length; commit += 1)
+              heads.record(commits[commit - 1]!, headOf(commit));
           }
           if (heads.get(name) !== last.get(name)) expect(heads.get(name)).toEqual(last.get(name));
         }

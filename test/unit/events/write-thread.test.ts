@@ -10,7 +10,7 @@ import { createManualClock } from '../../support/manual-clock.ts';
 function startWriting() {
   const clock = createManualClock();
   const thread = createWriteThread(clock);
-  /** How many of so many groups in a row the main thread writes, when each takes it so long. */
+  /** Returns how many of `groups` consecutive groups the main thread writes, if each write takes `ms`. */
   const written = (groups: number, ms: number): number => {
     let count = 0;
     for (let group = 0; group < groups; group += 1) {
@@ -23,25 +23,25 @@ function startWriting() {
   return { clock, thread, written };
 }
 
-it('the main thread writes large groups alone', () => {
+it('uses the main thread only for large groups', () => {
   const { thread } = startWriting();
   expect(thread.isMain(enough - 1)).toBe(false);
   expect(thread.isMain(enough)).toBe(true);
 });
 
-it('the main thread goes on writing on a disk that is fast', () => {
+it('keeps using the main thread on a fast disk', () => {
   const { written } = startWriting();
   expect(written(10_000, msMax * 0.9)).toBe(10_000);
 });
 
-it('one long wait on a fast disk changes nothing', () => {
+it('tolerates a single slow write on a fast disk', () => {
   const { written } = startWriting();
   written(100, msMax / 4);
   written(1, msMax * 20);
   expect(written(100, msMax / 4)).toBe(100);
 });
 
-it('a slow disk is noticed after some groups, and looked at again after a rest', async () => {
+it('stops using the main thread on a slow disk, and tries again after a pause', async () => {
   const { clock, thread, written } = startWriting();
   const slow = written(1_000, msMax * 3);
   expect(slow).toBeGreaterThan(1);

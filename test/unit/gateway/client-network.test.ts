@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { networkOf } from '../../../src/gateway/attempts/client-network.ts';
 
-test('attempts are counted by address, those of IPv6 by the network that one client owns', () => {
+test('keys rate limits by IPv4 address or IPv6 /64 prefix', () => {
   expect(networkOf('192.0.2.7')).toBe('192.0.2.7');
   expect(networkOf('::ffff:192.0.2.7')).toBe('192.0.2.7');
   expect(networkOf('2001:db8:1:2:3:4:5:6')).toBe('2001:db8:1:2::/64');

@@ -2,7 +2,7 @@ import { getOperationAST, parse } from 'graphql';
 import type { GraphQLSchema } from 'graphql';
 import { CompiledOperations, compiledAfter } from '../../../src/gateway/graphql/compiled-operations.ts';
 
-/** Executes as the gateway does what comes often. */
+/** Returns a function that executes the query through its compiled plan. */
 export function compile(schema: GraphQLSchema, query: string, bytesMax?: number) {
   const operations = new CompiledOperations(schema, bytesMax);
   const definition = getOperationAST(parse(query))!;

@@ -21,33 +21,33 @@ const codeOf = (work: () => unknown) => {
 };
 
 describe('a cursor', () => {
-  test('gives its position back', () => {
+  test('round-trips its position', () => {
     fc.assert(
       fc.property(fc.nat(2 ** 31 - 1), fc.nat(1023), fc.uuid(), (commit, index, entry) => {
-        const made = formatCursor('public', { logId, commit, index }, entry);
-        expect(parseCursor('public', made, logId)).toEqual({ logId, commit, index });
+        const encoded = formatCursor('public', { logId, commit, index }, entry);
+        expect(parseCursor('public', encoded, logId)).toEqual({ logId, commit, index });
       }),
     );
   });
 
-  test('is refused by every other connection', () => {
+  test('is rejected by every other connection', () => {
     const user = '5f0f3a52-7c7e-5d7a-9a5b-0f3a1c2d4e5f' as UserId;
     const other = '6f0f3a52-7c7e-5d7a-9a5b-0f3a1c2d4e5f' as UserId;
     const kinds: CursorKind[] = ['home', 'public', 'runs', `user/${user}`, `user/${other}`, `followers/${user}`, `following/${user}`];
     for (const kind of kinds) {
-      for (const wanted of kinds) {
-        const outcome = codeOf(() => parseCursor(wanted, formatCursor(kind, position, id), logId));
-        expect(outcome).toEqual(kind === wanted ? position : 'CURSOR_INVALID');
+      for (const expectedKind of kinds) {
+        const outcome = codeOf(() => parseCursor(expectedKind, formatCursor(kind, position, id), logId));
+        expect(outcome).toEqual(kind === expectedKind ? position : 'CURSOR_INVALID');
       }
     }
   });
 
-  test('of another log is refused, and says so', () => {
+  test('from another log is rejected with a specific message', () => {
     expect(() => parseCursor('home', cursor, otherLog)).toThrow('This cursor belongs to a different event log. Start again without it.');
     expect(codeOf(() => parseCursor('home', cursor, otherLog))).toBe('CURSOR_INVALID');
   });
 
-  test('that is altered in any character is refused', () => {
+  test('is rejected if any character is changed', () => {
     const letters = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'];
     fc.assert(
       fc.property(fc.nat(cursor.length - 1), fc.constantFrom(...letters), (at, letter) => {
@@ -57,7 +57,7 @@ describe('a cursor', () => {
     );
   });
 
-  test('whose spare bits at the end are altered is refused: one entry has one cursor', () => {
+  test('is rejected if its unused trailing bits are set', () => {
     const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
     const last = letters.indexOf(cursor.at(-1)!);
     expect(last % 4).toBe(0);
@@ -66,7 +66,7 @@ describe('a cursor', () => {
     }
   });
 
-  test('that is forged, with a true checksum, to a place beyond every log is refused', () => {
+  test('is rejected if it is out of range, even with a valid checksum', () => {
     for (const [commit, index] of [
       [2 ** 53, 0],
       [2 ** 63, 0],
@@ -81,7 +81,7 @@ describe('a cursor', () => {
     expect(placeOf(last) < 2n ** 63n).toBe(true);
   });
 
-  test('that is cut, lengthened or nothing of the kind is refused', () => {
+  test('is rejected if it is truncated, extended or arbitrary text', () => {
     for (const text of [
       '',
       cursor.slice(1),

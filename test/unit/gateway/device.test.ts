@@ -33,7 +33,7 @@ it.each([
   [`${iPad} ${webKit} CriOS/138.0.7204.33 Mobile/15E148 Safari/604.1`, 'Chrome on iPad'],
   [`${iPhone} ${webKit} FxiOS/140.0 Mobile/15E148 Safari/605.1.15`, 'Firefox on iPhone'],
   [`${iPhone} ${webKit} Version/18.0 EdgiOS/138.0.0.0 Mobile/15E148 Safari/604.1`, 'Edge on iPhone'],
-  // A page inside of an app
+  // An in-app web view
   [`${iPhone} ${webKit} Mobile/15E148`, 'Browser on iPhone'],
   // Programs
   ['curl/8.14.1', 'curl'],
@@ -47,7 +47,7 @@ it.each([
   ['Flock/2 CFNetwork/3826.500.131 Darwin/24.5.0', 'Flock'],
   ['Mozilla/5.0 (Windows NT; Windows NT 10.0; en-US) WindowsPowerShell/5.1.26100.4202', 'PowerShell on Windows'],
   ['Mozilla/5.0 (Windows NT 10.0; Microsoft Windows 10.0.26100; en-US) PowerShell/7.5.1', 'PowerShell on Windows'],
-  // Nothing that could be shown
+  // Unrecognizable
   ['', null],
   ['\u{1f426}', null],
   [undefined, null],

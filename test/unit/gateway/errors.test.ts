@@ -19,48 +19,48 @@ const logger = {
 const mask = createErrorMask({ logger, metrics: createMetrics(), random: seededRandom(1), clock: createManualClock() });
 const located = (cause: Error) => new GraphQLError(cause.message, { path: ['post'], originalError: cause });
 
-describe('an error that reaches a client', () => {
-  test('keeps a code of the catalogue with its details', () => {
+describe('the error mask', () => {
+  test('passes through a known code and its details', () => {
     const error = apiError('RATE_LIMITED', 'Too many attempts.', { retryAfterMs: 5 });
     expect(mask(error)).toEqual({ message: 'Too many attempts.', extensions: { code: 'RATE_LIMITED', retryAfterMs: 5 } });
   });
 
-  test('that was not foreseen shows an id and nothing else, and the log has the same id', () => {
-    const shown = mask(located(new Error('column "password" does not exist in select secret from users')));
-    expect(shown).toEqual({
+  test('replaces an unexpected error with an id that is also logged', () => {
+    const masked = mask(located(new Error('column "password" does not exist in select secret from users')));
+    expect(masked).toEqual({
       message: 'Something went wrong on our side.',
       path: ['post'],
       extensions: { code: 'INTERNAL', errorId: expect.any(String), messageId: 'error.internal', messageParameters: [] },
     });
-    expect(logged.at(-1)?.fields.errorId).toBe(shown.extensions?.errorId);
-    expect(JSON.stringify(shown)).not.toMatch(/select|stack|column/);
+    expect(logged.at(-1)?.fields.errorId).toBe(masked.extensions?.errorId);
+    expect(JSON.stringify(masked)).not.toMatch(/select|stack|column/);
   });
 
-  test('is logged without the rows that an error of a database carries', () => {
+  test('does not log the row data in a database error', () => {
     mask(located(Object.assign(new Error('duplicate key'), { code: '23505', detail: 'Key (handle)=(ada) already exists.' })));
     expect(logged.at(-1)?.fields.error).toEqual({ name: 'Error', code: '23505', stack: expect.stringContaining('duplicate key') });
   });
 
-  test('calls read models away whose tables are missing, since they are made again', () => {
+  test('treats a missing table as a temporary outage', () => {
     const gone = Object.assign(new Error('relation "starling.sessions" does not exist'), { code: '42P01' });
     expect(mask(located(gone))).toMatchObject({ extensions: { code: 'OVERLOADED' } });
   });
 
-  test('of a code that is not ours is masked too', () => {
+  test('masks unknown codes and thrown values that are not errors', () => {
     const foreign = new GraphQLError('secret', { extensions: { code: 'SECRET' }, path: ['a'] });
     expect(mask(foreign).extensions?.code).toBe('INTERNAL');
     expect(mask('a string').extensions?.code).toBe('INTERNAL');
     expect(mask(undefined).message).toBe('Something went wrong on our side.');
   });
 
-  test("of a document or a variable is the client's", () => {
+  test('reports an invalid document as BAD_USER_INPUT', () => {
     expect(mask(new GraphQLError('Cannot query field "x".'))).toEqual({
       message: 'Cannot query field "x".',
       extensions: { code: 'BAD_USER_INPUT' },
     });
   });
 
-  test('of a resolver that gives what its field cannot be is ours', () => {
+  test('reports a resolver result of the wrong type as INTERNAL', () => {
     const { errors } = executeSync({
       schema: buildSchema('type Query { count: Int }'),
       document: parse('{ count }'),
@@ -69,21 +69,21 @@ describe('an error that reaches a client', () => {
     expect(mask(errors?.[0]).extensions?.code).toBe('INTERNAL');
   });
 
-  test('of a limit of GraphQL itself names that limit', () => {
-    const refused = (source: string) => {
+  test("reports graphql-js's own limits as QUERY_TOO_COMPLEX", () => {
+    const errorsOf = (source: string) => {
       const prepared = prepareDocument(createSchema(networkApi), source);
       return 'errors' in prepared ? prepared.errors.map((error) => mask(error)) : [];
     };
-    expect(refused(`{ viewer { ${'id '.repeat(700)} } }`)).toEqual([]);
-    const [{ message, extensions } = { message: '' }] = refused(`{ viewer { ${'id '.repeat(750)} } }`);
+    expect(errorsOf(`{ viewer { ${'id '.repeat(700)} } }`)).toEqual([]);
+    const [{ message, extensions } = { message: '' }] = errorsOf(`{ viewer { ${'id '.repeat(750)} } }`);
     expect([message, extensions?.code]).toEqual([expect.stringMatching(/exceeds the cost limit of 500000/), 'QUERY_TOO_COMPLEX']);
     const endless = '{ __schema { types { fields { type { fields { type { fields { type { fields { name } } } } } } } } } }';
-    expect(refused(endless)[0]?.extensions?.code).toBe('QUERY_TOO_COMPLEX');
+    expect(errorsOf(endless)[0]?.extensions?.code).toBe('QUERY_TOO_COMPLEX');
   });
 
-  test('of a database that is away says when to come back', () => {
-    const shown = mask(located(new DatabaseUnavailable('connect ENOENT /secret/path')));
-    expect(shown).toEqual({
+  test('adds a retry delay when the database is unavailable', () => {
+    const masked = mask(located(new DatabaseUnavailable('connect ENOENT /secret/path')));
+    expect(masked).toEqual({
       message: 'The database is temporarily unavailable. Try again.',
       path: ['post'],
       extensions: { code: 'OVERLOADED', retryAfterMs: 1_000, messageId: 'error.databaseUnavailable', messageParameters: [] },

@@ -15,14 +15,14 @@ import { fixedMembership } from '../../support/fixed-membership.ts';
 import { ann, bob } from '../../support/given.ts';
 import { decider } from '../../../src/network/commands.ts';
 
-const wanted = { commandId: 'c1' as CommandId, clientChose: true, command: { type: 'FollowUser', followeeId: bob } } as const;
+const commandRequest = { commandId: 'c1' as CommandId, clientChose: true, command: { type: 'FollowUser', followeeId: bob } } as const;
 const reply: CommandReply = { outcome: 'unknown' };
 const encodedReply: Message = { type: 'Answer', format: 3, body: [reply] };
 
-/** A node that sees `owner` own everything; what was asked is noted, and `respond` says how the transport takes it. */
+/** Sets up a sender for which `owner` has every shard. Requests are recorded, and `respond` supplies their results. */
 function setUp(respond: () => Promise<Message> = () => Promise.resolve(encodedReply)) {
   const clock = createSimulatedClock();
-  const asked: { subject: string; deadline: Deadline }[] = [];
+  const requests: { subject: string; deadline: Deadline }[] = [];
   const seen: { owner: Peer | undefined; alive: boolean; losses: number } = {
     owner: { id: 'a', clockOffset: { monotonicMs: 0, wallMs: 0 } },
     alive: true,
@@ -31,7 +31,7 @@ function setUp(respond: () => Promise<Message> = () => Promise.resolve(encodedRe
   let changed = () => {};
   const request: Transport['request'] = (subject, message) => {
     const [envelope] = readCommandMessage(message, decider) as readonly [CommandEnvelope];
-    asked.push({ subject, deadline: envelope.deadline });
+    requests.push({ subject, deadline: envelope.deadline });
     return respond();
   };
   const membership = {
@@ -44,42 +44,42 @@ function setUp(respond: () => Promise<Message> = () => Promise.resolve(encodedRe
       return () => {};
     },
   };
-  const tryOnce = createSendOnce({ decider, transport: { request } as Transport, space: 's', clock, logger: silentLogger, membership });
-  const ask = async (userId = ann) => (await tryOnce(userId, [wanted], 1_000))[0];
-  return { clock, asked, seen, ask, change: () => changed() };
+  const sendOnce = createSendOnce({ decider, transport: { request } as Transport, space: 's', clock, logger: silentLogger, membership });
+  const ask = async (userId = ann) => (await sendOnce(userId, [commandRequest], 1_000))[0];
+  return { clock, requests, seen, ask, change: () => changed() };
 }
 
-test('the owner is asked, and the next one when it changes', async () => {
-  const { asked, seen, ask } = setUp();
+test("sends to the shard's current owner", async () => {
+  const { requests, seen, ask } = setUp();
   await ask();
   await ask(bob);
   seen.owner = { id: 'b', clockOffset: { monotonicMs: 0, wallMs: 0 } };
   await ask();
-  const [ofAnn, ofBob] = [shardOf(ann), shardOf(bob)];
-  expect(asked.map(({ subject }) => subject)).toEqual([
-    `starling.s.commands.a.${ofAnn}`,
-    `starling.s.commands.a.${ofBob}`,
-    `starling.s.commands.b.${ofAnn}`,
+  const [annShard, bobShard] = [shardOf(ann), shardOf(bob)];
+  expect(requests.map(({ subject }) => subject)).toEqual([
+    `starling.s.commands.a.${annShard}`,
+    `starling.s.commands.a.${bobShard}`,
+    `starling.s.commands.b.${annShard}`,
   ]);
 });
 
-test('a deadline is told in the clocks of the owner, and ends before the time of the sender does', async () => {
-  const { clock, asked, seen, ask } = setUp();
+test("converts the deadline to the owner's clocks, and makes it expire before the sender's timeout", async () => {
+  const { clock, requests, seen, ask } = setUp();
   seen.owner = { id: 'a', clockOffset: { monotonicMs: 300_000, wallMs: -300_000 } };
   await ask();
   const ends = clock.monotonicMs() + 1_000 - commandDriftMs;
-  expect(asked[0]?.deadline).toEqual({ monotonicMs: ends + 300_000, wallMs: ends - 300_000 });
+  expect(requests[0]?.deadline).toEqual({ monotonicMs: ends + 300_000, wallMs: ends - 300_000 });
 });
 
-test('without an owner nobody is asked', async () => {
-  const { asked, seen, ask } = setUp();
+test('sends nothing if the shard has no owner', async () => {
+  const { requests, seen, ask } = setUp();
   seen.owner = undefined;
   expect(await ask()).toBe('not-handled');
-  expect(asked).toEqual([]);
+  expect(requests).toEqual([]);
 });
 
-describe('a node that', () => {
-  test('is held dead while it is asked has lost the command: nobody waits for its answer any more', async () => {
+describe('when the owner', () => {
+  test('is declared dead, in-flight commands are reported as lost', async () => {
     const { seen, ask, change } = setUp(() => new Promise(() => {}));
     const lost = ask();
     change();
@@ -88,25 +88,25 @@ describe('a node that', () => {
     expect(await lost).toBe('lost');
   });
 
-  test('has lost its connection since it was asked gives no answer any more, and is asked again', async () => {
-    const answers = [new Promise<Message>(() => {}), Promise.resolve(encodedReply)];
-    const { asked, seen, ask, change } = setUp(() => answers.shift()!);
+  test('loses its connection, in-flight commands are reported as lost and later ones are still sent', async () => {
+    const replies = [new Promise<Message>(() => {}), Promise.resolve(encodedReply)];
+    const { requests, seen, ask, change } = setUp(() => replies.shift()!);
     const lost = ask();
     seen.losses = 1;
     change();
     expect(await lost).toBe('lost');
     change();
     expect(await ask()).toEqual({ reply });
-    expect(asked).toHaveLength(2);
+    expect(requests).toHaveLength(2);
   });
 
-  test('does not respond is left alone for a moment', async () => {
-    const { clock, asked, ask } = setUp(() => Promise.reject(new NoResponders('gone')));
+  test('has no responder, it is skipped briefly', async () => {
+    const { clock, requests, ask } = setUp(() => Promise.reject(new NoResponders('gone')));
     expect(await ask()).toBe('not-handled');
     expect(await ask()).toBe('not-handled');
-    expect(asked).toHaveLength(1);
+    expect(requests).toHaveLength(1);
     await clock.advance(suspectMs + 1);
     expect(await ask()).toBe('not-handled');
-    expect(asked).toHaveLength(2);
+    expect(requests).toHaveLength(2);
   });
 });
