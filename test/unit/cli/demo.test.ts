@@ -11,7 +11,7 @@ import { startNode } from '../actors/actor-node.ts';
 
 /** `seedDemo` starts the demo, and simulates a crash after the given number of commands. */
 async function startSystem() {
-  const { truth, clock, random, tell } = await startNode();
+  const { realLog, clock, random, send } = await startNode();
   const seedDemo = async (commandsUntilCrash: number) => {
     const crash = new AbortController();
     let left = commandsUntilCrash;
@@ -19,21 +19,21 @@ async function startSystem() {
       async send(userId, command) {
         if (left-- <= 0) crash.abort();
         crash.signal.throwIfAborted();
-        return { reply: await tell(userId, command), commandId: newCommandId(random) };
+        return { reply: await send(userId, command), commandId: newCommandId(random) };
       },
       sendAll: () => Promise.reject(new Error('the demo should not use sendAll')),
     };
-    const demo = await startDemo({ log: truth, commands, clock, random }, { signal: crash.signal, logger: silentLogger });
+    const demo = await startDemo({ log: realLog, commands, clock, random }, { signal: crash.signal, logger: silentLogger });
     onTestFinished(() => demo.stop());
     return demo;
   };
   const registered = async () =>
-    (await readAll(truth)).flatMap(({ events }) => events.flatMap((event) => (event.type === 'UserRegistered' ? [event.handle] : [])));
+    (await readAll(realLog)).flatMap(({ events }) => events.flatMap((event) => (event.type === 'UserRegistered' ? [event.handle] : [])));
   const count = async (matches: (event: DomainEvent) => boolean) =>
-    (await readAll(truth)).flatMap(({ events }) => events).filter((event) => matches(event)).length;
+    (await readAll(realLog)).flatMap(({ events }) => events).filter((event) => matches(event)).length;
   const register = async (name: string, password: string) => {
     const handle = parseHandle(name)!;
-    await tell(userIdOf(handle, truth.namespace), { type: 'RegisterUser', handle, name, passwordHash: await hashPassword(password) });
+    await send(userIdOf(handle, realLog.namespace), { type: 'RegisterUser', handle, name, passwordHash: await hashPassword(password) });
   };
   return { seedDemo, registered, count, register };
 }

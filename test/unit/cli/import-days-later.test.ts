@@ -27,7 +27,7 @@ test('an interrupted import resumes without duplicates days later, after actors 
   await writeFile(texts, Array.from({ length: posts }, (_, index) => `text ${index % 700}\n`).join(''));
 
   const node = await startNode({ limits: { passivateAfterMs: day } });
-  const commits = async () => (await node.truth.tail())!.position.commit;
+  const commits = async () => (await node.realLog.tail())!.position.commit;
   const run = async (stopAfter: number) => {
     const interrupted = new AbortController();
     let sent = 0;
@@ -43,7 +43,7 @@ test('an interrupted import resumes without duplicates days later, after actors 
     };
     return importNetwork(
       { follows, posts: texts, passwordHash: '!', seed: 1, inFlight: 8 },
-      { commands, namespace: node.truth.namespace, clock: node.clock, signal: interrupted.signal, report: () => undefined },
+      { commands, namespace: node.realLog.namespace, clock: node.clock, signal: interrupted.signal, report: () => undefined },
     );
   };
 
@@ -51,7 +51,7 @@ test('an interrupted import resumes without duplicates days later, after actors 
   const daysLater = async () => {
     await node.clock.advance(3 * day);
     const text = `written on ${new Date(node.clock.now()).toISOString()}`;
-    await node.tell(node.userOf('u1'), { type: 'CreatePost', postId: newPostId(node.clock, node.random), text });
+    await node.send(node.userOf('u1'), { type: 'CreatePost', postId: newPostId(node.clock, node.random), text });
   };
 
   const all = users + lines.length + posts;

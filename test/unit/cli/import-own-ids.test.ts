@@ -17,8 +17,8 @@ test('an existing user cannot disrupt an import by using command ids that look l
   const node = await startNode();
   const squatter = await node.register('u1', { commandId: 'import:register:u1' });
   const [second, third] = [node.userOf('u2'), node.userOf('u3')];
-  await node.tell(squatter, { type: 'FollowUser', followeeId: second }, { commandId: 'import:follow:u1:u2' });
-  await node.tell(squatter, { type: 'UnfollowUser', followeeId: second }, { commandId: 'import:follow:u1:u3' });
+  await node.send(squatter, { type: 'FollowUser', followeeId: second }, { commandId: 'import:follow:u1:u2' });
+  await node.send(squatter, { type: 'UnfollowUser', followeeId: second }, { commandId: 'import:follow:u1:u3' });
 
   const commands: CommandClient = {
     send: () => Promise.reject(new Error('an import should only use sendAll')),
@@ -30,7 +30,7 @@ test('an existing user cannot disrupt an import by using command ids that look l
   };
   const summary = await importNetwork(
     { follows, posts: undefined, passwordHash: '!', seed: 1, inFlight: 8 },
-    { commands, namespace: node.truth.namespace, clock: node.clock, signal: new AbortController().signal, report: () => undefined },
+    { commands, namespace: node.realLog.namespace, clock: node.clock, signal: new AbortController().signal, report: () => undefined },
   );
   expect(summary).toMatchObject({ users: 3, knownUsers: 1, follows: 2, repeated: 0 });
   const events = (await node.commitsOf(squatter)).flatMap((commit) => commit.events);
