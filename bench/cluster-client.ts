@@ -31,7 +31,7 @@ const connection = (): Connected => {
 };
 
 const text = 'a post of a length that posts have, on the whole, give or take a few words: this is it';
-const baselineStream = 'FLOOR';
+const baselineStream = 'BASELINE';
 /** The last sequence of each baseline subject, for optimistic concurrency. */
 const baselineSequences = new Map<string, number>();
 
@@ -87,7 +87,7 @@ const handlers = {
     const manager = await bare.jetstreamManager();
     await manager.streams.add({
       name: baselineStream,
-      subjects: ['floor.>'],
+      subjects: ['baseline.>'],
       num_replicas: replicas,
       storage: StorageType.File,
       retention: RetentionPolicy.Limits,
@@ -127,7 +127,7 @@ const handlers = {
   /** Returns publishes per second, with expected sequences and commit-sized messages. */
   async publishes({ count, limit, subjects }: { count: number; limit: number; subjects: number }): Promise<number> {
     const bytes = new Uint8Array(await commitBytes());
-    return runConcurrently(count, limit, (index) => baselinePublish(`floor.${index % subjects}`, bytes));
+    return runConcurrently(count, limit, (index) => baselinePublish(`baseline.${index % subjects}`, bytes));
   },
 
   /** The median latency of sequential commands, in milliseconds. */
@@ -142,7 +142,7 @@ const handlers = {
     const bytes = new Uint8Array(await commitBytes());
     return medianOf(count, async (index) => {
       await connection().bare.request(subject, bytes, { timeout: 5_000 });
-      await baselinePublish(`floor.${index % 100}`, bytes);
+      await baselinePublish(`baseline.${index % 100}`, bytes);
     });
   },
 

@@ -11,7 +11,7 @@ import type { ClientCalls } from './fan-out-clients.ts';
 
 export interface FanOutRound {
   /** The baseline: deliveries per second for a plain `ws` broadcast of a message of the same length. */
-  readonly floor: number;
+  readonly baseline: number;
   /** End-to-end deliveries per second when all subscribers use the same document. */
   readonly same: number;
   /** The same when every subscriber uses a different document. */
@@ -60,7 +60,7 @@ export async function measureFanOut(options: FanOutOptions): Promise<readonly Fa
     };
 
     // The two cases run in sequence, because a post goes to every open subscription.
-    const results: { [kind in keyof FanOutRound]: number[] } = { floor: [], same: [], different: [] };
+    const results: { [kind in keyof FanOutRound]: number[] } = { baseline: [], same: [], different: [] };
     let messageBytes = 0;
     let expected = 0;
     const measure = async (clients: Child<ClientCalls>, kind: keyof FanOutRound, send: (count: number) => Promise<void>) => {
@@ -82,23 +82,23 @@ export async function measureFanOut(options: FanOutOptions): Promise<readonly Fa
         'every subscriber has caught up',
         60_000,
       );
-      const floor = await startBaseline(options.subscribers, (stop) => stops.push(stop));
+      const baseline = await startBaseline(options.subscribers, (stop) => stops.push(stop));
       const first = clients.call('first', undefined);
       await post(1);
       messageBytes = await first;
-      await floor.warmUp(Math.round(messageBytes));
+      await baseline.warmUp(Math.round(messageBytes));
       for (let round = 0; round <= options.rounds; round += 1) {
         options.progress?.(`${kind} documents, round ${round}`);
-        await measure(floor.clients, 'floor', floor.send);
+        await measure(baseline.clients, 'baseline', baseline.send);
         await measure(clients, kind, post);
         // The first round warms up.
-        if (round === 0) for (const list of [results.floor, results[kind]]) list.pop();
+        if (round === 0) for (const list of [results.baseline, results[kind]]) list.pop();
       }
       await clients.call('close', undefined);
-      await floor.clients.call('close', undefined);
+      await baseline.clients.call('close', undefined);
     }
     return results.same.map((same, round) => ({
-      floor: (results.floor[round]! + results.floor[round + options.rounds]!) / 2,
+      baseline: (results.baseline[round]! + results.baseline[round + options.rounds]!) / 2,
       same,
       different: results.different[round]!,
     }));
@@ -142,9 +142,9 @@ async function startBaseline(subscribers: number, onStop: (stop: () => Promise<u
 if (process.argv[1] === import.meta.filename) {
   const subscribers = Number(process.argv[2] ?? 3_469);
   const rounds = await measureFanOut({ subscribers, rounds: 5, posts: 20, progress: (text) => process.stderr.write(`${text}\n`) });
-  for (const { floor, same, different } of rounds) {
+  for (const { baseline, same, different } of rounds) {
     process.stdout.write(
-      `baseline ${Math.round(floor)}/s, same ${Math.round(same)}/s (${(same / floor).toFixed(2)}), different ${Math.round(different)}/s (${(different / floor).toFixed(2)})\n`,
+      `baseline ${Math.round(baseline)}/s, same ${Math.round(same)}/s (${(same / baseline).toFixed(2)}), different ${Math.round(different)}/s (${(different / baseline).toFixed(2)})\n`,
     );
   }
 }

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { cpus, loadavg, platform, release, totalmem } from 'node:os';
 import type { Percentiles } from './load.ts';
 
-/** One measurement: a row in the table and a bar in the chart. `subject` is Starling's figure, and `floor` is the baseline's. */
+/** One measurement: a row in the table and a bar in the chart. `subject` is Starling's figure, and `baseline` is the baseline's. */
 export interface Result {
   readonly scenario: string;
   readonly title: string;
@@ -13,6 +13,7 @@ export interface Result {
   /** Omitted for informational results. */
   readonly target?: Target;
   readonly subject?: Rate;
+  /** The baseline. The key is part of `results.json`. */
   readonly floor?: Rate & { readonly what: string };
   readonly latencyMs?: Percentiles;
   readonly notes: readonly string[];
@@ -54,7 +55,7 @@ export function targetRatio(result: Result): number | undefined {
 }
 
 export interface Round {
-  readonly floor: number;
+  readonly baseline: number;
   readonly subject: number;
 }
 
@@ -62,15 +63,19 @@ export interface Round {
  * Alternates between the baseline and Starling, swapping their order every round, so that drift (heat, other tenants, a growing log)
  * affects both equally. The result is the median of the per-round ratios.
  */
-export async function interleave(count: number, floor: () => Promise<number>, subject: () => Promise<number>): Promise<readonly Round[]> {
+export async function interleave(
+  count: number,
+  baseline: () => Promise<number>,
+  subject: () => Promise<number>,
+): Promise<readonly Round[]> {
   const rounds: Round[] = [];
   for (let round = 0; round < count; round++) {
     if (round % 2 === 0) {
-      const first = await floor();
-      rounds.push({ floor: first, subject: await subject() });
+      const first = await baseline();
+      rounds.push({ baseline: first, subject: await subject() });
     } else {
       const first = await subject();
-      rounds.push({ subject: first, floor: await floor() });
+      rounds.push({ subject: first, baseline: await baseline() });
     }
   }
   return rounds;
@@ -83,11 +88,11 @@ export function ratioResult(
   return {
     scenario: about.scenario,
     title: about.title,
-    measured: spreadOf(rounds.map((round) => round.subject / round.floor)),
+    measured: spreadOf(rounds.map((round) => round.subject / round.baseline)),
     unit: 'x',
     ...(about.target === undefined ? {} : { target: about.target }),
     subject: { median: median(rounds.map((round) => round.subject)), unit: about.unit },
-    floor: { median: median(rounds.map((round) => round.floor)), unit: about.unit, what: about.baselineDescription },
+    floor: { median: median(rounds.map((round) => round.baseline)), unit: about.unit, what: about.baselineDescription },
     notes: about.notes ?? [],
   };
 }

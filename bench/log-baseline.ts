@@ -8,10 +8,10 @@ import { open } from 'lmdb';
  */
 export async function measureLogBaseline(options: { folder: string; commits: readonly Uint8Array[]; inFlight: number }): Promise<number> {
   const { folder, commits, inFlight } = options;
-  const directory = await mkdtemp(join(folder, 'log-floor-'));
+  const directory = await mkdtemp(join(folder, 'log-baseline-'));
   // With overlapping sync a write would count as done before it is on disk.
   const environment = open({
-    path: join(directory, 'floor.mdb'),
+    path: join(directory, 'baseline.mdb'),
     noSubdir: true,
     overlappingSync: false,
     encoding: 'binary',

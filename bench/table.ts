@@ -27,11 +27,11 @@ export function verdict(result: Result): 'reached' | 'missed' | '' {
 export const headings = ['scenario', 'measured', 'baseline', 'ratio or size', 'min–max', 'target', ''];
 
 export function cells(result: Result): string[] {
-  const { target, subject, floor } = result;
+  const { target, subject, floor: baseline } = result;
   return [
     result.title,
     subject === undefined ? '' : `${figure(subject.median)} ${subject.unit}`,
-    floor === undefined ? '' : `${figure(floor.median)} ${floor.unit}`,
+    baseline === undefined ? '' : `${figure(baseline.median)} ${baseline.unit}`,
     measure(result.measured, result.unit),
     rangeOf(result.measured),
     target === undefined ? '' : `${target.kind === 'at least' ? '≥' : '≤'} ${figure(target.value)}`,

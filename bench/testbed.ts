@@ -63,7 +63,7 @@ export function createTestbed(options: {
   const load: Child<LoadCalls> = startChild(new URL('load-process.ts', import.meta.url));
   const systems = new Set<System>();
   let current: System | undefined;
-  let people: readonly UserSession[] | undefined;
+  let sessions: readonly UserSession[] | undefined;
 
   const testbed: Testbed = {
     sizes,
@@ -94,7 +94,7 @@ export function createTestbed(options: {
     async setLoaded(system) {
       const before = current;
       current = system;
-      people = undefined;
+      sessions = undefined;
       await before?.stop();
     },
     async loaded() {
@@ -108,7 +108,7 @@ export function createTestbed(options: {
     },
     async sessions() {
       const system = await testbed.loaded();
-      return (people ??= await system.call('openSessions', {}));
+      return (sessions ??= await system.call('openSessions', {}));
     },
     async tokens() {
       return (await testbed.sessions()).map(({ token }) => token);

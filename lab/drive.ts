@@ -71,10 +71,10 @@ export async function drive(options: LabOptions, scenario: LabScenario, ports: D
   if (options.cpu !== undefined) limitServers(options.cpu, ports);
 
   log(`running the load for ${options.seconds} s`);
-  const [begun, from, finished] = [performance.now(), new Date(), new AbortController()];
+  const [startMs, from, finished] = [performance.now(), new Date(), new AbortController()];
   const measuring = measureCpu(network, { clock, signal: finished.signal });
   for (const client of clients) client.writeLine('begin');
-  const faults = await injectFaults(options, scenario, { ...ports, begun });
+  const faults = await injectFaults(options, scenario, { ...ports, startMs });
   await Promise.race([allEnded(clients, (options.seconds + 60) * 1_000 + drainMs), aborted(signal)]);
   finished.abort();
   if (signal.aborted) await Promise.all(clients.map((client) => client.stop()));
@@ -192,16 +192,16 @@ function groupByLink<HostResult extends { readonly host: LabHost }>(
 async function injectFaults(
   options: LabOptions,
   scenario: LabScenario,
-  { network, servers, spare, signal, log, begun }: DrivePorts & { begun: number },
+  { network, servers, spare, signal, log, startMs }: DrivePorts & { startMs: number },
 ): Promise<InjectedFault[]> {
-  const seconds = () => Math.round((performance.now() - begun) / 100) / 10;
+  const seconds = () => Math.round((performance.now() - startMs) / 100) / 10;
   const wait = (ms: number) => clock.sleep(Math.max(0, ms), signal);
   const placed = placeFaults(scenario.faults, { hosts: network.hosts, spare, seconds: options.seconds, seed: options.seed });
   return Promise.all(
     placed.map(async (placedFault) => {
       const { fault, host, from } = placedFault;
       const at = fault.role === 'cluster' ? `the cluster of ${host.name}` : host.name;
-      await wait(from * 1_000 - (performance.now() - begun));
+      await wait(from * 1_000 - (performance.now() - startMs));
       const began = seconds();
       log(`${fault.kind}: ${at}`);
       await injectFault(placedFault, {

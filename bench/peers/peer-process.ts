@@ -17,16 +17,16 @@ interface StartOptions {
   readonly directory: string;
   /** The Starling database to copy the data from. */
   readonly database: DatabaseAddress;
-  readonly people: readonly UserSession[];
+  readonly sessions: readonly UserSession[];
 }
 
 let peer: Peer | undefined;
 let gateway: { close(): Promise<void> } | undefined;
 
 const handlers = {
-  async start({ name, directory, database, people }: StartOptions): Promise<{ port: number }> {
+  async start({ name, directory, database, sessions }: StartOptions): Promise<{ port: number }> {
     peer = await peers[name](directory);
-    await peer.load(await readNetwork(database, people));
+    await peer.load(await readNetwork(database, sessions));
     const served = await servePeer(peer);
     gateway = served;
     return { port: served.port };

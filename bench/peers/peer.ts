@@ -39,7 +39,7 @@ export interface Network {
 }
 
 /** Reads Starling's tables, so that all systems serve the same data. */
-export async function readNetwork(connection: ClientConfig, people: readonly UserSession[]): Promise<Network> {
+export async function readNetwork(connection: ClientConfig, sessions: readonly UserSession[]): Promise<Network> {
   const client = new Client(connection);
   await client.connect();
   try {
@@ -50,7 +50,7 @@ export async function readNetwork(connection: ClientConfig, people: readonly Use
       users,
       follows: await rows('select follower, followee from network5.follows order by place'),
       posts: await rows('select id, author_id as author, text, created_at::float8 as "createdAt" from network5.posts order by place'),
-      sessions: people.map(({ handle, token }) => ({ token, user: idOf.get(handle)! })),
+      sessions: sessions.map(({ handle, token }) => ({ token, user: idOf.get(handle)! })),
     };
   } finally {
     await client.end();

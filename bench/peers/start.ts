@@ -15,7 +15,7 @@ export interface Server {
 /** Starts both peers with the loaded system's data and these users' sessions. */
 export async function startPeers(
   testbed: Testbed,
-  people: readonly UserSession[],
+  sessions: readonly UserSession[],
 ): Promise<{ sql: Server; redis: Server; stop(): Promise<void> }> {
   const database = await (await testbed.loaded()).call('findDatabase', undefined);
   const children: Child<PeerCalls>[] = [];
@@ -28,7 +28,7 @@ export async function startPeers(
     await mkdir(directory, { recursive: true });
     const child: Child<PeerCalls> = startChild(new URL('peer-process.ts', import.meta.url), { nodeOptions });
     children.push(child);
-    const { port } = await child.call('start', { name, directory, database, people });
+    const { port } = await child.call('start', { name, directory, database, sessions });
     return { pid: child.pid, port };
   };
   try {

@@ -24,14 +24,14 @@ export async function measureCores(testbed: Testbed): Promise<readonly Result[]>
   try {
     await system.call('importFiles', { ...testbed.input, inFlight: commandsInFlight });
     await system.call('vacuumed', undefined);
-    const [people, database] = [await system.call('openSessions', {}), await system.call('findDatabase', undefined)];
+    const [sessions, database] = [await system.call('openSessions', {}), await system.call('findDatabase', undefined)];
     const directory = join(testbed.folder, 'cores-sql');
     await mkdir(directory);
-    const sql = { pid: peer.pid, ...(await peer.call('start', { name: 'plain-sql', directory, database, people })) };
+    const sql = { pid: peer.pid, ...(await peer.call('start', { name: 'plain-sql', directory, database, sessions })) };
 
     const plan = {
       connections,
-      tokens: people.map(({ token }) => token),
+      tokens: sessions.map(({ token }) => token),
       bodies: testbed.texts.map(createPost),
       expect: expected.mutation,
     };
@@ -46,14 +46,14 @@ export async function measureCores(testbed: Testbed): Promise<readonly Result[]>
         }),
       );
     testbed.progress(`cores: ${rounds} rounds`);
-    for (const { port } of [system, sql]) await testbed.load({ ...plan, port, forMs: warmUpMsMax, requestsMax: 3 * people.length });
+    for (const { port } of [system, sql]) await testbed.load({ ...plan, port, forMs: warmUpMsMax, requestsMax: 3 * sessions.length });
     const [baselines, subjects]: [Efficiency[], Efficiency[]] = [[], []];
     await interleave(rounds, posts(sql, baselines), posts(system, subjects));
 
     const row = (of: keyof Efficiency, title: string, target?: Target) =>
       ratioResult(
         { scenario: 'cores', title, unit: 'posts/CPU s', baselineDescription: 'an INSERT, from one process', ...(target && { target }) },
-        baselines.map((floor, round) => ({ floor: floor[of], subject: subjects[round]![of] })),
+        baselines.map((baseline, round) => ({ baseline: baseline[of], subject: subjects[round]![of] })),
       );
     return [
       row('main', 'durable posts with --cores 4 vs. plain SQL, main thread', { kind: 'at least', value: 1.5 }),

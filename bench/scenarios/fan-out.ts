@@ -20,11 +20,11 @@ export async function measureFanOut(testbed: Testbed): Promise<readonly Result[]
     return [
       ratioResult(
         { ...about, title: `post to ${count} subscribers, same document`, target: { kind: 'at least', value: 0.5 } },
-        measured.map(({ floor, same }) => ({ floor, subject: same })),
+        measured.map(({ baseline, same }) => ({ baseline, subject: same })),
       ),
       ratioResult(
         { ...about, title: `post to ${count} subscribers, all documents different`, target: { kind: 'at least', value: 0.12 } },
-        measured.map(({ floor, different }) => ({ floor, subject: different })),
+        measured.map(({ baseline, different }) => ({ baseline, subject: different })),
       ),
     ];
   } finally {

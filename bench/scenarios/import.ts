@@ -15,7 +15,7 @@ export async function measureImport(testbed: Testbed): Promise<readonly Result[]
     const { commands, seconds } = await system.call('importFiles', { ...testbed.input, inFlight: commandsInFlight });
     await system.call('caughtUp', undefined);
     const { perSecond } = await system.call('logBaseline', { folder: testbed.folder, inFlight: commandsInFlight });
-    rounds.push({ subject: commands / seconds, floor: perSecond });
+    rounds.push({ subject: commands / seconds, baseline: perSecond });
     if (round === importRounds) await testbed.setLoaded(system);
     else await system.stop();
   }

@@ -71,7 +71,7 @@ async function comparePages(testbed: Testbed, what: string, body: string, ten: S
   );
 }
 
-async function measureMemory({ sizes: { million } }: Testbed, { pid, kept, loaded, tablesMb }: SeededSystem): Promise<Result[]> {
+async function measureMemory({ sizes: { million } }: Testbed, { pid, memoryStats, loaded, tablesMb }: SeededSystem): Promise<Result[]> {
   const peakKb = Number(/VmHWM:\s*(\d+)/.exec(await readFile(`/proc/${pid}/status`, 'utf8'))![1]);
   return [
     {
@@ -80,8 +80,8 @@ async function measureMemory({ sizes: { million } }: Testbed, { pid, kept, loade
       measured: spreadOf([peakKb / 1_024]),
       unit: 'MB',
       notes: [
-        `${counted(million.people)} users, ${counted(kept.follows)} follows and ${counted(million.posts)} posts, inserted by SQL (${counted(tablesMb)} MB) without a log or notifications`,
-        `${counted(kept.entries)} posts cached, using ${counted(kept.usedMb)} of ${counted(kept.givenMb)} MB of timeline memory`,
+        `${counted(million.people)} users, ${counted(memoryStats.follows)} follows and ${counted(million.posts)} posts, inserted by SQL (${counted(tablesMb)} MB) without a log or notifications`,
+        `${counted(memoryStats.entries)} posts cached, using ${counted(memoryStats.usedMb)} of ${counted(memoryStats.givenMb)} MB of timeline memory`,
       ],
     },
     {

@@ -15,10 +15,10 @@ const atMost = (value: number): Target => ({ kind: 'at most', value });
 
 /** Compares Starling with two conventional designs on the same data: a PostgreSQL join and Redis lists. */
 export async function measurePeers(testbed: Testbed): Promise<readonly Result[]> {
-  const people = await testbed.sessions();
-  const readers = await addReaders(testbed, people);
+  const sessions = await testbed.sessions();
+  const readers = await addReaders(testbed, sessions);
   const starling = await testbed.loaded();
-  const { sql, redis, stop } = await startPeers(testbed, [...people, ...readers.few, ...readers.many]);
+  const { sql, redis, stop } = await startPeers(testbed, [...sessions, ...readers.few, ...readers.many]);
   try {
     return [
       ...(await comparePages(testbed, starling, sql, redis)),
@@ -39,12 +39,12 @@ interface Readers {
 }
 
 /** Adds users with few and with many follows, spread evenly. They skip the most followed user, whose followers are measured separately. */
-async function addReaders(testbed: Testbed, people: readonly UserSession[]): Promise<Readers> {
+async function addReaders(testbed: Testbed, sessions: readonly UserSession[]): Promise<Readers> {
   testbed.progress('peers: adding users with few and many follows');
   const { peers, commandsInFlight } = testbed.sizes;
   const system = await testbed.loaded();
   const { author } = await system.call('mostFollowed', undefined);
-  const others = people.filter(({ handle }) => handle !== author);
+  const others = sessions.filter(({ handle }) => handle !== author);
   const lines = ['follower,followee'];
   const named = (follows: number) =>
     Array.from({ length: peers.readers }, (_, reader) => {
@@ -95,9 +95,9 @@ async function comparePages(testbed: Testbed, starling: Server, sql: Server, red
 /** Measures the CPU of all processes of a system, including its database. */
 async function compareReaders(testbed: Testbed, what: string, { pid, port }: Server, readers: Readers, target?: Target): Promise<Result> {
   const { rounds, connections, peers } = testbed.sizes;
-  const cpuOf = (people: readonly UserSession[]) => async () => {
+  const cpuOf = (sessions: readonly UserSession[]) => async () => {
     const before = await cpuSecondsOf(pid);
-    const tokens = people.map(({ token }) => token);
+    const tokens = sessions.map(({ token }) => token);
     const plan = { port, connections, tokens, bodies: [homeTimeline], expect: expected.homeTimeline, forMs: peers.cpuMs };
     const { succeeded } = await testbed.load(plan);
     return ((await cpuSecondsOf(pid)) - before) * (1e6 / succeeded);

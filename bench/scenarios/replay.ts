@@ -11,9 +11,9 @@ export async function measureReplay(testbed: Testbed): Promise<readonly Result[]
   const measured = await interleave(
     rounds,
     async () => {
-      const floor = await system.call('copyBaseline', undefined);
-      rows = floor.rows;
-      return floor.seconds;
+      const baseline = await system.call('copyBaseline', undefined);
+      rows = baseline.rows;
+      return baseline.seconds;
     },
     async () => {
       return (await system.call('replay', undefined)).seconds;

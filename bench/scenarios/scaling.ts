@@ -8,7 +8,7 @@ import type { Testbed, System } from '../testbed.ts';
 interface SizedSystem {
   readonly users: number;
   readonly system: System;
-  readonly people: readonly { readonly handle: string; readonly token: string }[];
+  readonly sessions: readonly { readonly handle: string; readonly token: string }[];
   /** The clients that resume subscriptions, with their cursors. */
   readonly resuming: readonly { readonly token: string; readonly after: string }[];
 }
@@ -33,14 +33,14 @@ export async function measureScaling(testbed: Testbed): Promise<readonly Result[
     for (const count of users) systems.push(await populate(testbed, count));
     const homePage = { bodies: [homeTimeline], expect: expected.homeTimeline };
     // Warm up the session cache. Otherwise only the large network would look up sessions in PostgreSQL during the measurement.
-    for (const { system, people } of systems) {
-      testbed.progress(`warm-up at ${people.length} users`);
-      const warmUp = { tokens: people.map(({ token }) => token), forMs: warmUpMsMax, requestsMax: people.length };
+    for (const { system, sessions } of systems) {
+      testbed.progress(`warm-up at ${sessions.length} users`);
+      const warmUp = { tokens: sessions.map(({ token }) => token), forMs: warmUpMsMax, requestsMax: sessions.length };
       await testbed.load({ port: system.port, connections, ...homePage, ...warmUp });
     }
     const load = (of: (sized: SizedSystem) => { bodies: readonly string[]; expect: string }): Operation => {
       return async (sized, round) => {
-        const tokens = sized.people.map((person) => person.token);
+        const tokens = sized.sessions.map((session) => session.token);
         const from = Math.floor((round * tokens.length) / (rounds + 1));
         const result = await testbed.load({ port: sized.system.port, connections, tokens, ...of(sized), forMs: roundMs, from });
         return result.perSecond;
@@ -50,14 +50,14 @@ export async function measureScaling(testbed: Testbed): Promise<readonly Result[
       ['home timeline', load(() => homePage)],
       [
         'user timeline',
-        load(({ people }) => ({ bodies: people.map(({ handle }) => userTimeline(handle)), expect: expected.userTimeline })),
+        load(({ sessions }) => ({ bodies: sessions.map(({ handle }) => userTimeline(handle)), expect: expected.userTimeline })),
       ],
       [
         'subscription resume',
         async (sized) =>
           (await testbed.resumes({ port: sized.system.port, clients: sized.resuming, entries: resumedEntries, forMs: roundMs })).perSecond,
       ],
-      ['follow', load(({ people }) => ({ bodies: followThenUnfollow(people.map(({ handle }) => handle)), expect: expected.mutation }))],
+      ['follow', load(({ sessions }) => ({ bodies: followThenUnfollow(sessions.map(({ handle }) => handle)), expect: expected.mutation }))],
       ['post', load(() => ({ bodies: testbed.texts.map(createPost), expect: expected.mutation }))],
     ];
     const results: Result[] = [];
@@ -103,13 +103,13 @@ async function populate(testbed: Testbed, users: number): Promise<SizedSystem> {
   testbed.progress(`projecting ${count} users`);
   await system.call('caughtUp', undefined);
   await system.call('vacuumed', undefined);
-  const people = await system.call('openSessions', { usersMax: scaling.sessionsMax });
+  const sessions = await system.call('openSessions', { usersMax: scaling.sessionsMax });
   const resuming = await findResuming(
     system.port,
-    people.map((person) => person.token),
+    sessions.map((session) => session.token),
     scaling.connections,
   );
-  return { users, system, people, resuming };
+  return { users, system, sessions, resuming };
 }
 
 /**

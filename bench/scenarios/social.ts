@@ -39,8 +39,8 @@ export async function measureSocial(testbed: Testbed): Promise<readonly Result[]
   await system.call('caughtUp', undefined);
   await system.call('vacuumed', undefined);
   const after = await home('with reactions');
-  const plain = median(before.map((round) => round.subject / round.floor));
-  const ratios = after.map((round) => round.subject / round.floor / plain);
+  const plain = median(before.map((round) => round.subject / round.baseline));
+  const ratios = after.map((round) => round.subject / round.baseline / plain);
 
   const postRate = rate(system.port, testbed.texts.map(createPost), expected.mutation);
   const reactionResult = async (title: string, bodyOf: (id: string) => string) => {

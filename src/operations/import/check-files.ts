@@ -40,7 +40,7 @@ export interface CheckedFiles {
   readonly population: Population;
   readonly posts: PostsFile | undefined;
   readonly postCount: number;
-  readonly hasPictures: boolean;
+  readonly hasImages: boolean;
   readonly reactions: ReactionsFile | undefined;
   /** Counts only reactions to posts in the posts file. */
   readonly reactionCount: number;
@@ -65,7 +65,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     throw new ImportFileError(files.reactions, undefined, 'refers to posts by id, so it requires a posts file with an "id" column');
   const naming = follows?.naming ?? (posts?.format === 'table' ? posts.naming : 'handles');
   const reactions = files.reactions === undefined ? undefined : await openReactions(files.reactions, naming);
-  const media = { pictures: 0, others: 0 };
+  const media = { images: 0, others: 0 };
   const state: CheckState = { ...context, population, newcomers: new Set(), privateAuthors: new Set(), ids: new Set(), media };
   const postCount = posts === undefined ? 0 : await checkPosts(posts, state);
   if (postCount > 0 && !hasAuthors(posts!) && population.users.length === 0)
@@ -111,7 +111,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     population,
     posts,
     postCount,
-    hasPictures: media.pictures > 0,
+    hasImages: media.images > 0,
     reactions,
     reactionCount,
     messages: messages?.sent ?? [],
@@ -127,7 +127,7 @@ interface CheckState extends CheckContext {
   readonly privateAuthors: Set<FileUser>;
   /** Post ids. */
   readonly ids: Set<string>;
-  readonly media: { pictures: number; others: number };
+  readonly media: { images: number; others: number };
 }
 
 async function checkPosts(
@@ -148,7 +148,7 @@ async function checkPosts(
     for (const post of batch) {
       if (post.id !== undefined) ids.add(post.id);
       checkOrder(post);
-      media.pictures += post.pictures?.length ?? 0;
+      media.images += post.images?.length ?? 0;
       media.others += post.otherMedia ?? 0;
       if (!areAuthored) continue;
       if (!isPublicOrUnlisted(post.details)) privateAuthors.add(post.author!);

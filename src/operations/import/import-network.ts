@@ -77,7 +77,7 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
   const readLinked = (file: PostsFile, ids: ImportedPosts) => withLinks(withAuthors(readPosts(file), population, request.seed), ids);
   const earlier = files.posts?.format === 'archive' ? await findEarlierImports(files.posts, context) : undefined;
   let posts = earlier?.archive ?? files.posts;
-  const images = files.hasPictures ? new ImageImport(posts!, { ...context, intake: await context.openIntake?.() }) : undefined;
+  const images = files.hasImages ? new ImageImport(posts!, { ...context, intake: await context.openIntake?.() }) : undefined;
   if (images) posts = await images.check(readLinked(posts!, new Map()));
   if (posts?.format === 'archive') posts = repairThreads(posts);
   const users = newcomers.length === 0 ? population.users : [...population.users, ...newcomers];

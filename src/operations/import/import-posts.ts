@@ -35,7 +35,7 @@ export function postsPhase(file: PostsFile, posts: AsyncIterable<readonly Linked
     name: 'posts',
     total: archive?.posts.length ?? context.total,
     ...(isOrdered ? { items: oneByOne(posts), aheadMax: 1 } : { items: posts }),
-    togetherMax: Math.max(1, Math.floor(messageBytesMax / (longest * bytesPerCharacter))),
+    batchSizeMax: Math.max(1, Math.floor(messageBytesMax / (longest * bytesPerCharacter))),
     userOf: ({ author }) => author,
     otherOf: ({ reposted }) => reposted?.author,
     commandOf: (post) => postCommand(post, archive?.isHistory ?? false, context),
@@ -45,8 +45,8 @@ export function postsPhase(file: PostsFile, posts: AsyncIterable<readonly Linked
   };
 }
 
-function lengthOf({ text, details, pictures = [] }: Partial<Pick<LinkedPost, 'text' | 'details' | 'pictures'>>): number {
-  return [text, details?.contentWarning, ...pictures.map(({ description }) => description)].reduce(
+function lengthOf({ text, details, images = [] }: Partial<Pick<LinkedPost, 'text' | 'details' | 'images'>>): number {
+  return [text, details?.contentWarning, ...images.map(({ description }) => description)].reduce(
     (sum, each) => sum + (each?.length ?? 0),
     0,
   );

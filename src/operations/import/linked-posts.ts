@@ -15,7 +15,7 @@ export type ImportedPosts = Map<string, ImportedPost>;
 export interface LinkedPost extends ImportedPost {
   readonly text: string;
   readonly details: PostDetails | undefined;
-  readonly pictures: readonly ImageReference[] | undefined;
+  readonly images: readonly ImageReference[] | undefined;
   readonly line: number | undefined;
   readonly editedAt: number | undefined;
   /** An earlier import is known to have created this post. */
@@ -34,7 +34,7 @@ export async function* withLinks(
 ): AsyncGenerator<readonly LinkedPost[]> {
   for await (const batch of batches) {
     yield batch.map((post) => {
-      const { id, answers: replyTo, reposts, author, fingerprint, text, time, details, pictures, line, editedAt, existingId } = post;
+      const { id, replyTo, reposts, author, fingerprint, text, time, details, images, line, editedAt, existingId } = post;
       const postId = existingId ?? importedPostId(handleOf(author), fingerprint, time);
       const [parent, reposted, quoted] = [replyTo, reposts, post.quotes].map((other) =>
         other === undefined ? undefined : imported.get(other),
@@ -45,7 +45,7 @@ export async function* withLinks(
         author,
         text,
         details,
-        pictures: reposted ? undefined : pictures,
+        images: reposted ? undefined : images,
         line,
         editedAt,
         exists: existingId !== undefined,

@@ -8,7 +8,7 @@ import { isRounded, plainNumber, roundedNumberMessage } from './users.ts';
 /** Column indexes, or -1 for a missing column. */
 export interface LinkColumns {
   readonly id: number;
-  readonly answers: number;
+  readonly replyTo: number;
   readonly reposts: number;
   readonly quotes?: number;
 }
@@ -16,7 +16,7 @@ export interface LinkColumns {
 /** The ids in a row, as they appear in the file. */
 export interface Links {
   readonly id?: string;
-  readonly answers?: string;
+  readonly replyTo?: string;
   readonly reposts?: string;
   readonly quotes?: string;
 }
@@ -36,15 +36,15 @@ export function linkColumns(header: Row): LinkColumns | undefined {
       .toLowerCase()
       .replace(/[\s_.-]+/g, ' '),
   );
-  const [id, answers, reposts] = [idName, replyToName, repostsName].map((name) => names.findIndex((each) => name.test(each)));
+  const [id, replyTo, reposts] = [idName, replyToName, repostsName].map((name) => names.findIndex((each) => name.test(each)));
   const quotes = names.findIndex((each) => quotesName.test(each));
-  return id === undefined || id < 0 ? undefined : { id, answers: answers!, reposts: reposts!, ...(quotes >= 0 && { quotes }) };
+  return id === undefined || id < 0 ? undefined : { id, replyTo: replyTo!, reposts: reposts!, ...(quotes >= 0 && { quotes }) };
 }
 
 /** Returns the links in a row, or an error message. */
 export function parseLinks(row: Row, columns: LinkColumns): Links | string {
   const links: { -readonly [Name in keyof Links]: string } = {};
-  for (const name of ['id', 'answers', 'reposts'] as const) {
+  for (const name of ['id', 'replyTo', 'reposts'] as const) {
     const id = parseFileId(row[columns[name]]);
     if (id !== undefined && isRounded(id)) return roundedNumberMessage(id);
     if (id !== undefined) links[name] = id;
@@ -64,14 +64,14 @@ export function parseFileId(cell: string | undefined): string | undefined {
 export function createOrderCheck(path: string): (links: Links) => void {
   const awaited = new Set<string>();
   const seen = new Set<string>();
-  return ({ id, answers, reposts }) => {
+  return ({ id, replyTo, reposts }) => {
     if (id !== undefined && awaited.has(id))
       throw new ImportFileError(
         path,
         undefined,
         `post ${id} appears after a reply to it or a repost of it: sort the file by time, oldest first`,
       );
-    for (const other of [answers, reposts]) if (other !== undefined && !seen.has(other)) awaited.add(other);
+    for (const other of [replyTo, reposts]) if (other !== undefined && !seen.has(other)) awaited.add(other);
     if (id !== undefined) seen.add(id);
   };
 }

@@ -67,7 +67,7 @@ export interface PostsTable extends TextFile {
   readonly author: number | undefined;
   readonly naming: Naming;
   readonly links?: LinkColumns | undefined;
-  readonly pictures?: ImageColumns | undefined;
+  readonly images?: ImageColumns | undefined;
   /** The texts are HTML-escaped, with "&amp;" for "&". */
   readonly areEscaped: boolean;
   /** Networks usually export in this order. Such a file is imported in reverse. */
@@ -139,12 +139,12 @@ async function* readPostLines({ path, writer }: PostLines): AsyncGenerator<reado
 
 async function* readPostRows(file: PostsTable): AsyncGenerator<readonly Post[]> {
   let rowsToSkip = file.layout.rowsAbove;
-  for await (const { rows, lineOf } of readRows(file.path, (file.pictures ?? file).layout)) {
+  for await (const { rows, lineOf } of readRows(file.path, (file.images ?? file).layout)) {
     const posts: Post[] = [];
     for (let at = rowsToSkip; at < rows.length; at++) {
       const found = parseRow(rows[at]!, file);
       if (typeof found === 'string') throw new ImportFileError(file.path, lineOf(at), found);
-      if (found !== undefined) posts.push(found.pictures ? { ...found, line: lineOf(at) } : found);
+      if (found !== undefined) posts.push(found.images ? { ...found, line: lineOf(at) } : found);
     }
     rowsToSkip = Math.max(0, rowsToSkip - rows.length);
     yield posts;
@@ -162,13 +162,13 @@ function parseRow(row: Row, file: PostsTable): Post | string | undefined {
   if (typeof details === 'string') return details;
   if (details?.visibility === 'followers' && !hasAuthors(file))
     return 'this is a followers-only post, but the file names no author: pass --author HANDLE';
-  const width = (file.pictures ?? file).layout.header?.length ?? 1;
+  const width = (file.images ?? file).layout.header?.length ?? 1;
   if (!isBlank(row.slice(width)))
     return `the row has ${row.length} cells instead of ${width}: put quotation marks around any text that contains the separator`;
   const cell = row[file.text]?.trim() ?? '';
-  const media = file.pictures && parseImages(row, file.pictures);
+  const media = file.images && parseImages(row, file.images);
   if (typeof media === 'string') return media;
-  const imagesOnly = cell === '' || isMissingText(cell) ? media?.pictures : undefined;
+  const imagesOnly = cell === '' || isMissingText(cell) ? media?.images : undefined;
   if (!imagesOnly && cell === '' && media?.otherMedia)
     return 'the post has no text, and none of its attachments is an image file next to the table';
   if (!imagesOnly && isMissingText(cell)) return `"${cell}" is a placeholder for a missing text: remove the rows that have no text`;

@@ -63,8 +63,8 @@ export async function openPosts(
   if (writer !== undefined && file.format === 'table' && file.author !== undefined)
     throw new ImportFileError(path, undefined, 'already has an author column: omit --author, or remove that column');
   if (file.format === 'lines') return file;
-  const pictures = await findImageColumns(path, file.layout);
-  return { ...file, pictures, areEscaped: await areEscaped(textsOf(file)), areNewestFirst: await areNewestFirst(file) };
+  const images = await findImageColumns(path, file.layout);
+  return { ...file, images, areEscaped: await areEscaped(textsOf(file)), areNewestFirst: await areNewestFirst(file) };
 }
 
 /** Later posts have numerically greater ids, so descending ids mean newest first. */

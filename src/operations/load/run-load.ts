@@ -90,7 +90,7 @@ export async function runLoad(
     measurements,
     records: options.records,
     signUps: new SignUps(numbers, {
-      together: Math.max(1, Math.round((concurrentSignUps * count) / options.users)),
+      concurrency: Math.max(1, Math.round((concurrentSignUps * count) / options.users)),
       onDone: ports.onSignUp,
       others: ports.waitForSignUps,
     }),

@@ -14,9 +14,9 @@ export class SignUps {
 
   constructor(
     users: readonly number[],
-    { together, onDone, others }: { together: number; onDone(done: number): void; others(): Promise<void> },
+    { concurrency, onDone, others }: { concurrency: number; onDone(done: number): void; others(): Promise<void> },
   ) {
-    this.semaphore = new Semaphore(together);
+    this.semaphore = new Semaphore(concurrency);
     this.onDone = () => onDone(users.length - this.awaited.size);
     this.awaited = new Set(users);
     this.all = new Promise((resolve) => (this.release = () => resolve(others())));

@@ -16,8 +16,8 @@ async function read(files: Readonly<Record<string, unknown>>, author?: string) {
   const checked = await checkFiles({ posts, author: author as FileUser | undefined }, context);
   const found: unknown[] = [];
   for await (const batch of readPosts(checked.posts!))
-    for (const { author: by, time, text, answers, details } of batch)
-      found.push([handleOf(by!), time && new Date(time).toISOString(), text, ...(answers ? [answers] : []), ...(details ? [details] : [])]);
+    for (const { author: by, time, text, replyTo, details } of batch)
+      found.push([handleOf(by!), time && new Date(time).toISOString(), text, ...(replyTo ? [replyTo] : []), ...(details ? [details] : [])]);
   return { found, leftOut: checked.leftOut.map(({ count }) => count) };
 }
 

@@ -47,7 +47,7 @@ describe('forEachInLanes', () => {
       fc.asyncProperty(
         fc.array(fc.constantFrom('a', 'b', 'c', 'd', 'e'), { maxLength: 300 }),
         fc.record({
-          togetherMax: fc.integer({ min: 1, max: 4 }),
+          batchSizeMax: fc.integer({ min: 1, max: 4 }),
           inFlightMax: fc.integer({ min: 1, max: 6 }),
           aheadMax: fc.integer({ min: 1, max: 200 }),
         }),
@@ -62,7 +62,7 @@ describe('forEachInLanes', () => {
           const work = async (batch: readonly Item[]): Promise<void> => {
             const [{ user }] = batch as [Item];
             expect(batch.every((item) => item.user === user)).toBe(true);
-            expect(batch.length).toBeLessThanOrEqual(bounds.togetherMax);
+            expect(batch.length).toBeLessThanOrEqual(bounds.batchSizeMax);
             expect([...inFlight].some((item) => item.user === user)).toBe(false);
             for (const item of batch) inFlight.add(item);
             started.push(...batch);
@@ -78,7 +78,7 @@ describe('forEachInLanes', () => {
           };
           const finished = forEachInLanes(inBatches(items, batchSize, readMore), {
             ...bounds,
-            togetherMax: () => bounds.togetherMax,
+            batchSizeMax: () => bounds.batchSizeMax,
             keyOf: userOf,
             signal: never,
             work,
@@ -103,7 +103,7 @@ describe('forEachInLanes', () => {
         yield itemsOf('aa');
         await ending;
       })();
-      const all = forEachInLanes(batches, { keyOf: userOf, togetherMax: () => 1, inFlightMax: 1, aheadMax: 10, signal: never, work });
+      const all = forEachInLanes(batches, { keyOf: userOf, batchSizeMax: () => 1, inFlightMax: 1, aheadMax: 10, signal: never, work });
       await turn();
       const ends = [endBatches, () => running.get(0)!.end()];
       const [later, now] = offset < 0 ? ends : ends.toReversed();
@@ -128,7 +128,7 @@ describe('forEachInLanes', () => {
     const { work, running, started } = heldWork();
     const finished = forEachInLanes(inBatches(itemsOf('abbbccd'), 7), {
       keyOf: userOf,
-      togetherMax: () => 1,
+      batchSizeMax: () => 1,
       inFlightMax: 2,
       aheadMax: 100,
       signal: never,
@@ -152,7 +152,7 @@ describe('forEachInLanes', () => {
     const { work, running, started } = heldWork();
     const finished = forEachInLanes(inBatches(itemsOf('abbbbb'), 6), {
       keyOf: userOf,
-      togetherMax: () => 3,
+      batchSizeMax: () => 3,
       inFlightMax: 5,
       aheadMax: 100,
       signal: never,
@@ -174,7 +174,7 @@ describe('forEachInLanes', () => {
     const { work, running, started } = heldWork();
     const finished = forEachInLanes(inBatches(itemsOf('abcd'), 2), {
       keyOf: userOf,
-      togetherMax: () => 1,
+      batchSizeMax: () => 1,
       inFlightMax: 2,
       aheadMax: 1,
       signal: never,
@@ -197,7 +197,7 @@ describe('forEachInLanes', () => {
     const stop = new AbortController();
     const finished = forEachInLanes(inBatches(itemsOf('abc'), 3), {
       keyOf: userOf,
-      togetherMax: () => 1,
+      batchSizeMax: () => 1,
       inFlightMax: 1,
       aheadMax: 9,
       signal: stop.signal,
@@ -217,7 +217,7 @@ describe('forEachInLanes', () => {
       yield itemsOf('aab');
       throw new Error('line 4');
     }
-    const finished = forEachInLanes(broken(), { keyOf: userOf, togetherMax: () => 1, inFlightMax: 1, aheadMax: 9, signal: never, work });
+    const finished = forEachInLanes(broken(), { keyOf: userOf, batchSizeMax: () => 1, inFlightMax: 1, aheadMax: 9, signal: never, work });
     const outcome = expect(finished).rejects.toThrow('line 4');
     await turn();
     for (const { end } of [...running.values()]) end();

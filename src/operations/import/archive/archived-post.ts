@@ -66,11 +66,9 @@ interface Attachment {
 }
 
 export function imagesOf(attachments: readonly Attachment[]): PostImages {
-  const pictures = attachments
-    .flatMap((each) => (each.name ? { name: each.name, ...captionOf(each) } : []))
-    .slice(0, limits.mediaPerPostMax);
-  const otherMedia = attachments.length - pictures.length;
-  return { ...(pictures.length > 0 && { pictures }), ...(otherMedia > 0 && { otherMedia }) };
+  const images = attachments.flatMap((each) => (each.name ? { name: each.name, ...captionOf(each) } : [])).slice(0, limits.mediaPerPostMax);
+  const otherMedia = attachments.length - images.length;
+  return { ...(images.length > 0 && { images }), ...(otherMedia > 0 && { otherMedia }) };
 }
 
 /** Truncates the alt text, because other networks allow longer ones. */

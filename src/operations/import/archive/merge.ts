@@ -42,7 +42,7 @@ export async function mergeArchives(path: string, archives: readonly OwnedArchiv
       // Pages that were saved from an API may overlap.
       if (original.id !== '' && sources.get(original.id)!.post !== original) continue;
       const { lost = [], ...linked } = withCheckedLinks(followersOnly ? asFollowersOnly(original) : original, archive, sources);
-      const { details, pictures, ...rest } = linked;
+      const { details, images, ...rest } = linked;
       // A community that moves between Starling servers keeps its handles. But a mention also grants access to a followers-only post.
       const keepsMentions = archive.network === 'starling' && isPublicOrUnlisted(details);
       const post: ArchivePost = {
@@ -51,7 +51,7 @@ export async function mergeArchives(path: string, archives: readonly OwnedArchiv
         key: linked.id,
         text: keepsMentions ? linked.text : qualifyMentions(linked.text, server, owners),
         ...(details && Object.keys(details).length > 0 && { details }),
-        ...(pictures && { pictures: pictures.map((picture) => ({ ...picture, folder })) }),
+        ...(images && { images: images.map((image) => ({ ...image, folder })) }),
       };
       const reason = post.leftOut ?? whyInvalid(post, isHistory);
       for (const what of reason === undefined ? lost : [reason]) leftOut.push(leftOutItem(what, post.url ?? post.id));
@@ -96,18 +96,18 @@ function sourcesOf(archives: readonly OwnedArchive[]): Sources {
 }
 
 function withCheckedLinks(post: ArchivedPost, { folder }: OwnedArchive, sources: Sources): ArchivedPost {
-  const { answers = '', quotes = '', quoteUrl, text, lost = [] } = post;
+  const { replyTo = '', quotes = '', quoteUrl, text, lost = [] } = post;
   // The author of the parent can read a followers-only reply. An archive can claim any id, so the id itself has to name that author.
-  const parent = sources.get(answers)?.archive;
+  const parent = sources.get(replyTo)?.archive;
   const isUnproven =
     parent &&
     parent.folder !== folder &&
     !isPublicOrUnlisted(post.details) &&
-    /\/(?:@|users\/)(\w+)\//.exec(answers)?.[1] !== parent.username;
+    /\/(?:@|users\/)(\w+)\//.exec(replyTo)?.[1] !== parent.username;
   const lacksQuoted = quotes !== '' && (!sources.has(quotes) || sources.get(quotes)!.post.leftOut !== undefined);
   return {
     ...post,
-    ...(isUnproven && { answers: '' }),
+    ...(isUnproven && { replyTo: '' }),
     ...(lacksQuoted && quoteUrl && !text.includes(quoteUrl) && { text: `${text}\n\n${quoteUrl}`.trim() }),
     ...(lacksQuoted && quoteUrl === null && { lost: [...lost, 'links to quoted posts, whose URL the file does not contain'] }),
   };
@@ -127,9 +127,9 @@ function qualifyMentions(text: string, server: string | undefined, owners: Owner
     .join('');
 }
 
-function whyInvalid({ text, details, pictures }: ArchivePost, isHistory: boolean): string | undefined {
+function whyInvalid({ text, details, images }: ArchivePost, isHistory: boolean): string | undefined {
   const rejection = isHistory ? rejectionOfHistoryText(text) : rejectionOfPostText(text);
   if (rejection === 'post-too-long') return reasons.tooLong;
   if (!isStorable(text) || !hasValidWarning(details)) return reasons.unreadable;
-  return rejection === 'post-empty' && !pictures ? reasons.mediaOnly : undefined;
+  return rejection === 'post-empty' && !images ? reasons.mediaOnly : undefined;
 }

@@ -41,7 +41,7 @@ function parseActivity(activity: JsonRecord, folder: Folder, followersUrl: strin
   const [id, time] = [idOf(object), timeOf(note['published'] ?? published)];
   if (id === undefined || time === undefined || !isRecord(object)) return { id: id ?? '', text: '', leftOut: reasons.unreadable };
   const parent = idOf(note['inReplyTo']) ?? (note['isReply'] === true ? `${id}#unavailable-parent` : undefined);
-  const base = { id, time, ...(parent && { answers: parent }) };
+  const base = { id, time, ...(parent && { replyTo: parent }) };
   const audience = audienceOf(note, [followersUrl, `${idOf(actor)}/followers`]);
   if (audience === undefined) return { ...base, text: '', leftOut: reasons.direct };
 

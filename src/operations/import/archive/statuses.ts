@@ -41,13 +41,13 @@ export async function readStatuses(folder: Folder, file: string, path: RecordPat
 }
 
 function parseStatus(status: JsonRecord): ArchivedPost {
-  const [id = '', answers] = [status['id'], status['in_reply_to_id']].map((each) =>
+  const [id = '', replyTo] = [status['id'], status['in_reply_to_id']].map((each) =>
     typeof each === 'number' ? String(each) : stringOf(each),
   );
   const [time, editedAt] = [timeOf(status['created_at']), timeOf(status['edited_at'])];
   const [html, plain] = [stringOf(status['content']), stringOf(status['text'])];
   const url = stringOf(status['url']);
-  const base = { id, text: '', tableKey: (plain ?? html ?? '').trim(), ...(url && { url }), ...(answers && { answers }) };
+  const base = { id, text: '', tableKey: (plain ?? html ?? '').trim(), ...(url && { url }), ...(replyTo && { replyTo }) };
   if (id === '' || time === undefined) return { ...base, leftOut: reasons.unreadable };
   if (isRecord(status['reblog'])) return { ...base, leftOut: reasons.repost };
   const audience = parseAudience(stringOf(status['visibility'])?.trim() ?? '');

@@ -9,12 +9,12 @@ export function repairThreads(archive: PostsArchive): PostsArchive {
   const kept = new Map(archive.posts.map((post) => [post.id, post]));
   const omitted = new Map(archive.omitted.map((post) => [post.id, post]));
   for (const post of archive.posts) {
-    let id = post.answers;
-    for (let steps = 0; id && omitted.has(id) && steps < gapLengthMax; steps++) id = omitted.get(id)!.answers;
-    const ancestor = id === post.answers ? undefined : kept.get(id ?? '');
+    let id = post.replyTo;
+    for (let steps = 0; id && omitted.has(id) && steps < gapLengthMax; steps++) id = omitted.get(id)!.replyTo;
+    const ancestor = id === post.replyTo ? undefined : kept.get(id ?? '');
     // The author of the new parent could read a followers-only reply that was not addressed to them.
     if (ancestor && (isPublicOrUnlisted(post.details) || ancestor.author === post.author))
-      kept.set(post.id, { ...post, answers: ancestor.id });
+      kept.set(post.id, { ...post, replyTo: ancestor.id });
   }
   return { ...archive, posts: parentsFirst(kept) };
 }
@@ -27,7 +27,7 @@ function parentsFirst(posts: ReadonlyMap<string, ArchivePost>): ArchivePost[] {
     const stack = [first];
     for (let post = stack.at(-1); post !== undefined; post = stack.at(-1)) {
       unvisited.delete(post.id);
-      const needed = unvisited.get(post.answers ?? '') ?? unvisited.get(post.quotes ?? '');
+      const needed = unvisited.get(post.replyTo ?? '') ?? unvisited.get(post.quotes ?? '');
       if (needed) stack.push(needed);
       else ordered.push(stack.pop()!);
     }

@@ -33,7 +33,7 @@ export function parseTweet(tweet: JsonRecord, folder: Folder, longTweets: LongTw
   // A quote is a tweet that ends with the URL of another. A note may lack that URL.
   const quote = [text, visible].map((each) => linkedTweet.exec(each)).find((found) => found && found[1] !== id);
   const media = mediaOf(id, extended ?? entities, folder);
-  const answers = stringOf(tweet['in_reply_to_status_id_str'] ?? tweet['in_reply_to_status_id']);
+  const replyTo = stringOf(tweet['in_reply_to_status_id_str'] ?? tweet['in_reply_to_status_id']);
   return {
     id,
     text: quote && !text.includes(quote[0]) ? `${text} ${quote[0]}` : text,
@@ -42,8 +42,8 @@ export function parseTweet(tweet: JsonRecord, folder: Folder, longTweets: LongTw
     ...(note && { isLongTweet: true }),
     ...(versionsOf(tweet).indexOf(id) > 0 && { editedAt: time }),
     ...(quote && { quotes: quote[1]! }),
-    ...(answers && { answers }),
-    ...(media.pictures && tweet['possibly_sensitive'] === true && { details: { sensitive: true } }),
+    ...(replyTo && { replyTo }),
+    ...(media.images && tweet['possibly_sensitive'] === true && { details: { sensitive: true } }),
   };
 }
 

@@ -100,17 +100,17 @@ async function isProtected(history: AsyncIterable<JsonRecord>): Promise<boolean>
 /** A reply to a Circle tweet was visible only to that Circle. */
 function leaveOutCircleReplies(posts: Map<string, ArchivedPost>): void {
   for (const post of [...posts.values()].toSorted((a, b) => compareIds(a.id, b.id)))
-    if (posts.get(post.answers ?? '')?.leftOut === reasons.circle) posts.set(post.id, { ...post, leftOut: reasons.circle });
+    if (posts.get(post.replyTo ?? '')?.leftOut === reasons.circle) posts.set(post.id, { ...post, leftOut: reasons.circle });
 }
 
 /** Each version of an edited tweet has its own record and id. */
 function withLastVersions(post: ArchivedPost, lastVersions: ReadonlyMap<string, string>): ArchivedPost {
-  const [answers, quotes] = [post.answers, post.quotes].map((id) => lastVersions.get(id ?? ''));
+  const [replyTo, quotes] = [post.replyTo, post.quotes].map((id) => lastVersions.get(id ?? ''));
   return {
     ...(lastVersions.has(post.id) && { leftOut: reasons.outdated }),
     ...post,
     url: tweetUrl(post.id),
-    ...(answers && { answers }),
+    ...(replyTo && { replyTo }),
     ...(quotes && { quotes }),
   };
 }

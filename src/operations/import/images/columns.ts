@@ -16,7 +16,7 @@ export interface ImageColumns {
 }
 
 export interface PostImages {
-  readonly pictures?: readonly ImageReference[];
+  readonly images?: readonly ImageReference[];
   /** The number of attachments that cannot be imported, such as videos and URLs. */
   readonly otherMedia?: number;
 }
@@ -56,8 +56,8 @@ export function parseImages(row: Row, columns: ImageColumns): PostImages | strin
   if (descriptions.length > names.length)
     return `${descriptions.length} descriptions for ${names.length} images: use "|" only to separate descriptions`;
   try {
-    const pictures = names.flatMap((name, at) => (isImageName(name) ? { name, ...parseCaption({ description: descriptions[at] }) } : []));
-    return { pictures, otherMedia: names.length - count };
+    const images = names.flatMap((name, at) => (isImageName(name) ? { name, ...parseCaption({ description: descriptions[at] }) } : []));
+    return { images, otherMedia: names.length - count };
   } catch (error) {
     return (error as Error).message;
   }

@@ -57,9 +57,9 @@ export class ImageImport {
     const { intake, signal, report } = this.#context;
     if (intake === undefined && file.format !== 'archive')
       throw new ImportFileError(file.path, undefined, `refers to images, but this node has no media store: ${noStoreAdvice}`);
-    const pictures = await this.#findNew(posts);
+    const images = await this.#findNew(posts);
     if (intake === undefined)
-      return this.#without(new Set(pictures.keys()), 'images, because this node has no STARLING_MEDIA or no database');
+      return this.#without(new Set(images.keys()), 'images, because this node has no STARLING_MEDIA or no database');
 
     const rejected = new Set<string>();
     const attempt = (image: LocatedImage, work: Promise<unknown>) =>
@@ -69,8 +69,8 @@ export class ImageImport {
         rejected.add(keyOf(image));
       });
     // Check all names first, so that a wrong one is not reported only after minutes of decoding.
-    for (const image of pictures.values()) if (!signal.aborted) await attempt(image, this.#find(image));
-    const found = [...pictures.values()].filter((image) => !rejected.has(keyOf(image)));
+    for (const image of images.values()) if (!signal.aborted) await attempt(image, this.#find(image));
+    const found = [...images.values()].filter((image) => !rejected.has(keyOf(image)));
     for (const [at, image] of found.entries()) {
       signal.throwIfAborted();
       await attempt(image, this.#find(image).then(intake.check));
@@ -84,7 +84,7 @@ export class ImageImport {
     for await (const batch of posts) {
       let ready: LinkedPost[] = [];
       for (const post of batch) {
-        const owner = post.pictures?.length && !this.written.has(post.postId) && ownerOf(post.author);
+        const owner = post.images?.length && !this.written.has(post.postId) && ownerOf(post.author);
         if (!owner) ready.push(post);
         else {
           yield [...ready, { ...post, details: { ...post.details, media: await this.#storeImages(post, owner) } }];
@@ -95,9 +95,9 @@ export class ImageImport {
     }
   }
 
-  async #storeImages({ pictures = [], line }: LinkedPost, owner: UserId): Promise<Image[]> {
+  async #storeImages({ images = [], line }: LinkedPost, owner: UserId): Promise<Image[]> {
     const media: Image[] = [];
-    for (const image of pictures) {
+    for (const image of images) {
       const { name, folder: _, ...caption } = image;
       this.#context.signal.throwIfAborted();
       try {
@@ -116,14 +116,14 @@ export class ImageImport {
     let tooLate = 0;
     for await (const batch of posts) {
       this.#context.signal.throwIfAborted();
-      const unwritten = new Map(batch.filter(({ pictures }) => pictures?.length).map((post) => [post.postId, post]));
-      for (const { id, hasPictures } of (await this.#context.intake?.findWritten([...unwritten.keys()])) ?? []) {
-        if (!hasPictures) tooLate += unwritten.get(id)!.pictures!.length;
+      const unwritten = new Map(batch.filter(({ images }) => images?.length).map((post) => [post.postId, post]));
+      for (const { id, hasImages } of (await this.#context.intake?.findWritten([...unwritten.keys()])) ?? []) {
+        if (!hasImages) tooLate += unwritten.get(id)!.images!.length;
         this.written.add(id);
         unwritten.delete(id);
       }
-      for (const { pictures = [], line } of unwritten.values())
-        for (const image of pictures) if (!found.has(keyOf(image))) found.set(keyOf(image), { ...image, line });
+      for (const { images = [], line } of unwritten.values())
+        for (const image of images) if (!found.has(keyOf(image))) found.set(keyOf(image), { ...image, line });
     }
     this.leftOut.push({ what: 'images of posts that were previously imported without them', count: tooLate });
     return found;
@@ -136,8 +136,8 @@ export class ImageImport {
   #without(keys: ReadonlySet<string>, what: string): PostsFile {
     const file = this.#file;
     if (file.format !== 'archive' || keys.size === 0) return file;
-    const posts = file.posts.map((post) => ({ ...post, pictures: post.pictures?.filter((image) => !keys.has(keyOf(image))) ?? [] }));
-    const empty = new Set(posts.filter(({ text, pictures }) => !isVisible(text) && pictures.length === 0));
+    const posts = file.posts.map((post) => ({ ...post, images: post.images?.filter((image) => !keys.has(keyOf(image))) ?? [] }));
+    const empty = new Set(posts.filter(({ text, images }) => !isVisible(text) && images.length === 0));
     for (const key of keys) this.leftOut.push(leftOutItem(what, key));
     for (const { url, id } of empty) this.leftOut.push(leftOutItem(reasons.mediaOnly, url ?? id));
     return { ...file, posts: posts.filter((post) => !empty.has(post)), omitted: [...file.omitted, ...empty] };

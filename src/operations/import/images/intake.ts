@@ -12,7 +12,7 @@ import type { InputFile } from '../text/input-file.ts';
 /** The node services that an import uses to validate and store images. */
 export interface Intake {
   /** Returns which of these posts were ever created, and whether they had images. */
-  findWritten(ids: readonly PostId[]): Promise<readonly { readonly id: PostId; readonly hasPictures: boolean }[]>;
+  findWritten(ids: readonly PostId[]): Promise<readonly { readonly id: PostId; readonly hasImages: boolean }[]>;
   /** Validates an image without storing it. @throws {MediaRefused} */
   check(file: InputFile): Promise<void>;
   /** Stores an image, so that a command can attach it. @throws {MediaRefused} @throws {MediaStoreUnavailable} */
@@ -26,21 +26,21 @@ export async function openIntake(node: Node): Promise<Intake | undefined> {
   if (media === undefined || node.readSide === undefined) return undefined;
   const { database } = node.readSide;
   // Use a separate registry, because the node's metrics describe the gateway's decoder.
-  const pictures = await startImages({ ...node, database, metrics: createMetrics() }, { media }, {});
+  const images = await startImages({ ...node, database, metrics: createMetrics() }, { media }, {});
   return {
     findWritten: (ids) =>
       database.query({
-        text: `select post_id as id, exists (select from ${live}.picture_uses where shown_by = post_id) as "hasPictures"
+        text: `select post_id as id, exists (select from ${live}.picture_uses where shown_by = post_id) as "hasImages"
           from ${live}.entries where post_id = any($1::uuid[]) and not reposted`,
         values: [plainArray(ids)],
       }),
-    check: (file) => pictures.check(senderOf(file, {})),
+    check: (file) => images.check(senderOf(file, {})),
     async take(owner, file, caption, purpose) {
-      const image = await pictures.uploadAsOperator(owner, senderOf(file, caption, purpose));
-      await pictures.uploads.claim(owner, image.id);
+      const image = await images.uploadAsOperator(owner, senderOf(file, caption, purpose));
+      await images.uploads.claim(owner, image.id);
       return image;
     },
-    close: () => pictures.close(),
+    close: () => images.close(),
   };
 }
 

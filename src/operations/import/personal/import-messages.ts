@@ -18,7 +18,7 @@ const messagesPerReport = 64;
 export async function importMessages(messages: readonly ArchivedMessage[], tally: Tally, context: ImportContext): Promise<void> {
   const database = await context.readModels?.();
   if (database === undefined) return tally.leaveOut('messages, since this node has no database', messages.length);
-  const intake = messages.some(({ pictures }) => pictures.length > 0) ? await context.openIntake?.() : undefined;
+  const intake = messages.some(({ images }) => images.length > 0) ? await context.openIntake?.() : undefined;
   const reportProgress = (done: number) => context.report({ phase: 'messages', done, total: messages.length, unit: 'commands' });
   for (const [at, message] of messages.entries()) {
     context.signal.throwIfAborted();
@@ -50,9 +50,9 @@ async function findSkipReason(database: Session, from: UserId, to: readonly User
   return canWrite(await conversationWith(database, from, to)) ? undefined : 'messages prevented by a block';
 }
 
-async function storeImages({ folder, pictures }: ArchivedMessage, owner: UserId, intake: Intake | undefined, tally: Tally) {
+async function storeImages({ folder, images }: ArchivedMessage, owner: UserId, intake: Intake | undefined, tally: Tally) {
   const media: Image[] = [];
-  for (const { name, ...caption } of pictures) {
+  for (const { name, ...caption } of images) {
     try {
       if (intake) media.push(await intake.take(owner, await folder.findImage(name), caption));
       else tally.leaveOut('images in messages, because this node has no STARLING_MEDIA');

@@ -29,7 +29,7 @@ export interface ArchivedMessage {
   readonly to: readonly Handle[];
   readonly text: string;
   readonly details: MessageDetails;
-  readonly pictures: readonly ImageReference[];
+  readonly images: readonly ImageReference[];
 }
 
 export interface ArchivedMessages {
@@ -131,7 +131,7 @@ function parseMessage({
   if (typeof contentWarning !== 'string' || !isStorable(contentWarning) || contentWarning.length > limits.postBytesMax)
     return '"contentWarning" is damaged or too long';
   const details: MessageDetails = { ...(contentWarning && { contentWarning }), ...(sensitive === true && { sensitive }) };
-  return { time, from, to, text, details, pictures: mediaOf({ attachment: pictures }, []).pictures ?? [] };
+  return { time, from, to, text, details, images: mediaOf({ attachment: pictures }, []).images ?? [] };
 }
 
 const handleIn = (value: unknown): Handle | undefined => (typeof value === 'string' ? parseHandle(value) : undefined);

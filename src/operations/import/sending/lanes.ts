@@ -5,7 +5,7 @@ export interface LaneOptions<T, K> {
   /** Items with the same key are processed in order. */
   readonly keyOf: (item: T) => K;
   /** The maximum number of items per call to `work`. Evaluated for each batch. */
-  readonly togetherMax: () => number;
+  readonly batchSizeMax: () => number;
   /** The concurrency limit in items, across all keys. */
   readonly inFlightMax: number;
   /** How many items to read ahead to find idle keys. May be exceeded by one input batch. */
@@ -20,7 +20,7 @@ export interface LaneOptions<T, K> {
  * the concurrency limit. After a failure or an abort, it starts nothing new, waits for running batches, and then throws.
  */
 export async function forEachInLanes<T, K>(batches: AsyncIterable<readonly T[]>, options: LaneOptions<T, K>): Promise<void> {
-  const { togetherMax, inFlightMax, aheadMax, signal, work } = options;
+  const { batchSizeMax, inFlightMax, aheadMax, signal, work } = options;
   const queue = createLaneQueue(options.keyOf);
   let running = 0;
   let isDispatchScheduled = false;
@@ -31,7 +31,7 @@ export async function forEachInLanes<T, K>(batches: AsyncIterable<readonly T[]>,
 
   const dispatch = (): void => {
     while (running < inFlightMax && !stopped()) {
-      const laneBatch = queue.take(Math.min(togetherMax(), inFlightMax - running));
+      const laneBatch = queue.take(Math.min(batchSizeMax(), inFlightMax - running));
       if (laneBatch === undefined) return;
       running += laneBatch.items.length;
       work(laneBatch.items).then(

@@ -30,7 +30,7 @@ export interface Phase<T> {
   readonly isSlow?: (item: T) => boolean;
   readonly aheadMax?: number;
   /** A lower batch size for large commands. */
-  readonly togetherMax?: number;
+  readonly batchSizeMax?: number;
   /** Delays `send` until the commands that these items depend on are in the log. */
   readonly afterDependencies?: (items: NonEmpty<T>, send: () => Promise<void>) => Promise<void>;
   /** A no-op command that checks the account status of a user whose command turned out to be a repeat. */
@@ -87,8 +87,8 @@ export async function runPhase<T>(phase: Phase<T>, context: PhaseContext): Promi
   reportProgress();
   await forEachInLanes(pendingItems(), {
     keyOf: userOf,
-    togetherMax: () =>
-      Math.min(phase.togetherMax ?? Infinity, throttle.isThrottling() ? throttledBatchSizeMax : limits.commandsTogetherMax),
+    batchSizeMax: () =>
+      Math.min(phase.batchSizeMax ?? Infinity, throttle.isThrottling() ? throttledBatchSizeMax : limits.commandsTogetherMax),
     inFlightMax,
     aheadMax,
     signal,
