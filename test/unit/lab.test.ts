@@ -7,18 +7,18 @@ import { labScenarios } from '../../lab/scenarios.ts';
 import { variantsOf } from '../../lab/sweep.ts';
 import { readPage } from '../support/page-links.ts';
 
-describe.each(Object.entries(labPages))('the page %s of the lab', (name, { title, command, setting, lessons }) => {
-  test('was made by its command, which can be typed', () => {
+describe.each(Object.entries(labPages))('the lab page %s', (name, { title, command, setting, lessons }) => {
+  test('matches its definition and shows a valid command', () => {
     expect(readPage(`docs/lab/${name}.md`)).toContain(`# ${title}\n`);
     expect(readPage(`docs/lab/${name}.md`)).toContain(`npm run lab -- ${command}`);
     for (const text of [setting, ...lessons]) expect(readPage(`docs/lab/${name}.md`)).toContain(text);
     for (const { argv } of variantsOf(command.split(' '))) expect(readOptions(argv)).toBeDefined();
   });
 
-  test('can be found', () => expect(readPage('docs/lab/README.md')).toContain(`| [${title}](${name}.md) |`));
+  test('is listed in the index', () => expect(readPage('docs/lab/README.md')).toContain(`| [${title}](${name}.md) |`));
 });
 
-test('faults come one after the other, each with time to recover from it', () => {
+test('faults are scheduled in sequence, with time to recover after each', () => {
   const roles = ['actors', 'gateway', 'client', 'nats'] as const;
   const hosts = roles.flatMap((role) => [1, 2, 3].map((number): LabHost => ({ name: `${role}${number}`, role, ip: '10.0.0.1' })));
   for (let seed = 0; seed < 50; seed++) {

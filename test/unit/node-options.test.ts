@@ -4,7 +4,7 @@ import { nodeOptions } from '../../src/operations/cluster/node-options.ts';
 
 const file = (name: string) => readFile(new URL(`../../${name}`, import.meta.url), 'utf8');
 
-test('Node gets the same options wherever read models are built', async () => {
+test('npm start uses the same Node.js options as other processes that build read models', async () => {
   const { scripts } = JSON.parse(await file('package.json')) as { scripts: Record<string, string> };
   expect(scripts['start']).toBe(`node ${nodeOptions.join(' ')} bin/starling.js start`);
 });

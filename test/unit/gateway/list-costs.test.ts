@@ -12,7 +12,7 @@ function leadsToUsers(type: GraphQLNamedType, seen = new Set<GraphQLNamedType>()
   return type.name === 'User' || fieldsOf(type).some((field) => leadsToUsers(getNamedType(field.type), seen));
 }
 
-test('a query is charged for the entries of each list from which it can go on to further lists', () => {
+test('query complexity counts the size of every list that can contain further lists', () => {
   const uncharged = Object.values(buildSchema(readSchemaText()).getTypeMap()).flatMap((type) =>
     fieldsOf(type)
       .filter((field) => isListType(getNullableType(field.type)) && leadsToUsers(getNamedType(field.type)))
@@ -20,6 +20,6 @@ test('a query is charged for the entries of each list from which it can go on to
       .filter((field) => assumedSizeOf(field) === undefined)
       .map(({ name }) => `${type.name}.${name}`),
   );
-  // The last few posts, for operators.
+  // This list has only a few posts, and only operators can read it.
   expect(uncharged).toEqual(['MachineRoom.posts']);
 });

@@ -8,7 +8,7 @@ import type { PostRow } from '../../../src/network/model/post-row.ts';
 import type { ReadModel } from '../../../src/network/model/read-model.ts';
 import type { PostLookup } from '../../../src/network/model/viewer-state.ts';
 
-test('requests of one turn look for posts in one statement, each with its own viewer, and later ones read again', async () => {
+test('batches the post lookups of different viewers within one event loop turn, without caching them for later requests', async () => {
   const reads: (readonly PostLookup[])[] = [];
   const readModel = shareReads({
     postsById(wanted: readonly PostLookup[]) {
@@ -20,7 +20,7 @@ test('requests of one turn look for posts in one statement, each with its own vi
   const textFor = async (viewer: string) => (await new Loaders({ readModel }, viewer as UserId).posts.load(post))!.text;
 
   const first = textFor('ann');
-  // As for two requests whose bytes have come together.
+  // Simulates two requests that arrive together.
   await Promise.resolve();
   expect(await Promise.all([first, textFor('bob')])).toEqual(['for ann', 'for bob']);
   expect(reads).toEqual([['ann', 'bob'].map((viewer) => ({ id: post, viewer }))]);

@@ -3,7 +3,7 @@ import { createOutageLog } from '../../../src/gateway/outage-log.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 
-test('an outage writes one line a second with how many requests met it, and begins again at once the next time', async () => {
+test('logs the start of each outage immediately, then the number of failed requests once a second', async () => {
   const clock = createManualClock();
   const lines: unknown[] = [];
   const report = createOutageLog({ clock, logger: { ...silentLogger, warn: (fields, message) => lines.push([message, fields]) } });

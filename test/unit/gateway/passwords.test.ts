@@ -4,14 +4,14 @@ import { createPasswords, hashPassword } from '../../../src/gateway/sessions/pas
 import { expectTiming } from '../../support/timing.ts';
 
 describe('passwords', () => {
-  test('are kept as argon2id with the parameters of OWASP', async () => {
+  test('are hashed with argon2id and the OWASP parameters', async () => {
     const hash = await hashPassword('correct horse');
     expect(hash).toMatch(/^\$argon2id\$v=19\$m=19456,t=2,p=1\$/);
     expect(hash).not.toContain('horse');
     expect(await hashPassword('correct horse')).not.toBe(hash);
   });
 
-  test('fit or do not fit; nobody and what is no hash never fit', async () => {
+  test('match only their own hash, and never a missing or invalid one', async () => {
     const passwords = createPasswords();
     const hash = await passwords.hash('correct horse');
     expect(await passwords.verify('correct horse', hash)).toBe(true);
@@ -21,7 +21,7 @@ describe('passwords', () => {
     expect(await passwords.verify('', '')).toBe(false);
   });
 
-  test('fit however the keyboard composed them', async () => {
+  test('match regardless of Unicode normalization', async () => {
     const passwords = createPasswords();
     expect(await passwords.verify('zürich mañana', await passwords.hash('zu\u0308rich man\u0303ana'))).toBe(true);
   });
@@ -37,7 +37,7 @@ describe('passwords', () => {
       await passwords.verify('wrong horse', recorded).finally(() => hook.disable());
       expect(jobs).toBeGreaterThan(0);
     }
-    // In turns, so that whatever else the machine does falls on all of them.
+    // Alternate between the cases, so that background load affects them equally.
     const best = new Map<string | null, number>();
     for (let round = 0; round < 9; round++) {
       for (const recorded of [hash, null, 'no hash']) {
@@ -47,13 +47,13 @@ describe('passwords', () => {
       }
     }
     const [known, unknown, unusable] = [best.get(hash)!, best.get(null)!, best.get('no hash')!];
-    // The same work: the quickest of several runs differs by noise alone, and no work at all would be a thousandth.
+    // The fastest runs should differ only by noise. Skipping the hash would be about a thousand times faster.
     expectTiming(unknown / known).toBeGreaterThan(0.4);
     expectTiming(unknown / known).toBeLessThan(2.5);
     expectTiming(unusable / known).toBeGreaterThan(0.4);
   });
 
-  test('are hashed a few at a time, and refused when too many wait', async () => {
+  test('are hashed with limited concurrency, and rejected when the queue is full', async () => {
     const passwords = createPasswords({ concurrent: 1, waitingMax: 2 });
     const outcomes = await Promise.allSettled(Array.from({ length: 5 }, () => passwords.hash('correct horse')));
     expect(outcomes.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'fulfilled', 'rejected', 'rejected']);

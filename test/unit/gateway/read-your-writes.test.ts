@@ -6,7 +6,7 @@ import { waitForAtLeast } from '../../../src/network/model/read-your-writes.ts';
 import type { ProjectionName } from '../../../src/projections/projection.ts';
 import type { ReadModel } from '../../../src/network/model/read-model.ts';
 
-test('what was read before a position was reached is read again, once, and not because of another projection', async () => {
+test('waiting for a position clears the loaders only if it is a newer position of the network projection', async () => {
   const logId = '0c0c0c0c-0000-4000-8000-000000000003' as LogId;
   const ann = '0a0a0a0a-0000-5000-8000-000000000001' as UserId;
   let reads = 0;

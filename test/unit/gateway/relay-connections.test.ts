@@ -15,20 +15,20 @@ const failure = (args: Parameters<typeof pageRange>[0]) => {
   }
 };
 
-describe('the arguments of a connection', () => {
-  test('left out or null mean the first 20', () => {
+describe('pagination arguments', () => {
+  test('default to the first 20 entries', () => {
     expect(range({})).toEqual({ take: 'first', count: 20 });
     expect(range({ first: null, last: null, after: null, before: null })).toEqual({ take: 'first', count: 20 });
   });
 
-  test('take 0 to 100, from either end', () => {
+  test('accept a page size of 0 to 100 in either direction', () => {
     expect(range({ first: 0 })).toEqual({ take: 'first', count: 0 });
     expect(range({ first: 100 })).toEqual({ take: 'first', count: 100 });
     expect(range({ last: 1 })).toEqual({ take: 'last', count: 1 });
     expect(range({ first: null, last: 3 })).toEqual({ take: 'last', count: 3 });
   });
 
-  test('outside of that are refused, never cut in silence', () => {
+  test('are rejected if the size is out of range, or if both first and last are given', () => {
     expect(failure({ first: -1 })).toBe('BAD_USER_INPUT: "first" must be from 0 to 100, not -1.');
     expect(failure({ first: 101 })).toBe('BAD_USER_INPUT: "first" must be from 0 to 100, not 101.');
     expect(failure({ last: 101 })).toBe('BAD_USER_INPUT: "last" must be from 0 to 100, not 101.');
@@ -36,7 +36,7 @@ describe('the arguments of a connection', () => {
     expect(failure({ first: 0, last: 0 })).toBe('BAD_USER_INPUT: Use either "first" or "last", not both.');
   });
 
-  test('may be cursors at both ends', () => {
+  test('accept both cursors together', () => {
     const after = { logId, commit: 9, index: 0 };
     const before = { logId, commit: 3, index: 1 };
     const args = { first: 5, after: formatCursor('home', after, id), before: formatCursor('home', before, id) };
@@ -45,7 +45,7 @@ describe('the arguments of a connection', () => {
   });
 });
 
-test('a page of a log without events stands at its start', () => {
+test('a page read from an empty log has the start position', () => {
   const empty = { rows: [], hasNextPage: false, hasPreviousPage: false, position: null };
   const { edges, pageInfo } = connectionOf(empty, logId, () => new Edge('home', { logId, commit: 1, index: 0 }, id, null));
   expect([edges, pageInfo.startCursor, pageInfo.endCursor]).toEqual([[], null, null]);

@@ -11,15 +11,15 @@ function fail(): never {
 const brokenEdge = Object.defineProperty({}, 'cursor', { get: fail });
 
 test.each([
-  ['a later entry fails at once', '{ publicTimeline { edges { node { mentions { id } } } } }', [{ node: {} }, { node: null }]],
-  ['a property fails', '{ publicTimeline { edges { cursor } } }', [{ cursor: 'a' }, brokenEdge]],
-])('whoever executes hears of all that fails: %s', async (_, source, edges) => {
+  ['a later list item fails synchronously', '{ publicTimeline { edges { node { mentions { id } } } } }', [{ node: {} }, { node: null }]],
+  ['a getter throws', '{ publicTimeline { edges { cursor } } }', [{ cursor: 'a' }, brokenEdge]],
+])('returns the error and leaves no unhandled rejection when %s', async (_, source, edges) => {
   const schema = createSchema(networkApi);
   attachResolvers(schema, { Query: { publicTimeline: async () => ({ edges }) }, Post: { mentions: async () => fail() } });
   const document = parse(source);
-  const unheard = await unhandledRejections(async () => {
+  const unhandled = await unhandledRejections(async () => {
     expect(await execute({ schema, document })).toMatchObject({ data: null, errors: { length: 1 } });
     expect(await compile(schema, source)()).toMatchObject({ json: 'null', errors: { length: 1 } });
   });
-  expect(unheard).toEqual([]);
+  expect(unhandled).toEqual([]);
 });

@@ -15,19 +15,19 @@ const [ann, ben] = [userIdNumber(1), userIdNumber(2)];
 function entry(): PostItem {
   const position = { logId: '00000000-0000-4000-8000-000000000001' as never, commit: 1, index: 0 };
   const id = '00000000-0000-7000-8000-000000000001' as never;
-  const made = new Entry(postRow(id, ben, position), null, []);
-  return new PostItem(made, made);
+  const post = new Entry(postRow(id, ben, position), null, []);
+  return new PostItem(post, post);
 }
 
-/** Executions that count the contexts they make: one for each. */
-function counting() {
-  const made = { shared: 0, own: 0 };
+/** Counts executions by counting their contexts, since each execution creates one. */
+function countingExecutions() {
+  const contexts = { shared: 0, own: 0 };
   const contextOf = (viewerId: string | null) =>
     ({ viewerId, loaders: { shownRelation: async (_: string, name: string) => name === 'follows' } }) as unknown as Context;
   const executions = new Executions({
     maskError: (error) => ({ message: (error as Error).message }),
     createAnonymousContext: () => {
-      made.shared += 1;
+      contexts.shared += 1;
       return contextOf(null);
     },
   });
@@ -38,11 +38,11 @@ function counting() {
       viewerId,
       publicUrl: 'https://example.org',
       newContext: () => {
-        made.own += 1;
+        contexts.own += 1;
         return contextOf(viewerId);
       },
     });
-  return { executions, made, join };
+  return { executions, contexts, join };
 }
 
 const prefix = Buffer.from('{"id":"1","type":"next","payload":');
@@ -52,14 +52,14 @@ const message = async (group: { messageOf(item: PostItem): unknown }, item = ent
 };
 const plain = 'subscription ($after: String) { homeTimeline(after: $after) { node { text } } }';
 
-describe('who shares an execution', () => {
-  test('the same document, whoever looks and wherever they resume', async () => {
-    const { executions, made, join } = counting();
+describe('shared subscription executions', () => {
+  test('subscribers with the same document share one, regardless of viewer and cursor', async () => {
+    const { executions, contexts, join } = countingExecutions();
     const groups = [join(plain), join(plain, {}, ben), join(plain, { after: 'a cursor' }), join(plain, {}, null)];
     const item = entry();
     const messages = groups.map((group) => group.messageOf(item));
     expect(new Set(messages).size).toBe(1);
-    expect([executions.size, made]).toEqual([1, { shared: 1, own: 0 }]);
+    expect([executions.size, contexts]).toEqual([1, { shared: 1, own: 0 }]);
     expect(await message(groups[0]!)).toEqual({
       id: '1',
       type: 'next',
@@ -70,8 +70,8 @@ describe('who shares an execution', () => {
     expect(executions.size).toBe(0);
   });
 
-  test('not another document, nor other variables where the message depends on them', () => {
-    const { executions, join } = counting();
+  test('different documents, or variables that affect the result, get separate ones', () => {
+    const { executions, join } = countingExecutions();
     const included = 'subscription ($yes: Boolean!) { homeTimeline { cursor @include(if: $yes) node { id } } }';
     join(plain);
     join(`${plain} `);
@@ -81,35 +81,35 @@ describe('who shares an execution', () => {
     expect(executions.size).toBe(4);
   });
 
-  test('where a field depends on the viewer, only the same viewer; also behind fragments and aliases', async () => {
-    const { executions, made, join } = counting();
+  test('each viewer gets their own if a field depends on the viewer, even through fragments and aliases', async () => {
+    const { executions, contexts, join } = countingExecutions();
     const personal =
       'subscription { homeTimeline { ...F } } fragment F on PostEdge { node { author { ... on User { mine: viewerFollows } } } }';
-    const [one, same, other, nobody] = [join(personal), join(personal), join(personal, {}, ben), join(personal, {}, null)];
+    const [one, same, other, anonymous] = [join(personal), join(personal), join(personal, {}, ben), join(personal, {}, null)];
     expect(executions.size).toBe(3);
     const item = entry();
     expect(one.messageOf(item)).toBe(same.messageOf(item));
     expect(other.messageOf(item)).not.toBe(one.messageOf(item));
-    expect(made).toEqual({ shared: 0, own: 2 });
+    expect(contexts).toEqual({ shared: 0, own: 2 });
     expect((await message(one)).payload.data.homeTimeline.node.author.mine).toBe(true);
-    expect((await message(nobody)).payload.data.homeTimeline.node.author.mine).toBe(false);
+    expect((await message(anonymous)).payload.data.homeTimeline.node.author.mine).toBe(false);
   });
 });
 
-test('an id with quotes and other letters is part of the message as it is', async () => {
-  const { join } = counting();
+test('preserves subscription ids that contain quotes or special characters', async () => {
+  const { join } = countingExecutions();
   const payload = await join(plain).messageOf(entry());
   for (const id of ['"', 'ü\n', '1', '']) {
     expect(JSON.parse(payload.frameFor(Buffer.from(`{"id":${JSON.stringify(id)},"type":"next","payload":`)).toString()).id).toBe(id);
   }
 });
 
-test('frames of the same id are the same bytes, made once', async () => {
-  const payload = await counting().join(plain).messageOf(entry());
+test('reuses the frame for subscriptions with the same id', async () => {
+  const payload = await countingExecutions().join(plain).messageOf(entry());
   expect(payload.frameFor(prefix)).toBe(payload.frameFor(Buffer.from(prefix)));
 });
 
-test('variables in arguments below the root field count', () => {
+test('only variables that are used outside the arguments of the root field affect sharing', () => {
   expect(
     traitsOf(
       schema,
@@ -122,7 +122,7 @@ test('variables in arguments below the root field count', () => {
   ).toEqual(['a']);
 });
 
-test('every field that depends on the viewer says so, in its name or by a directive', () => {
+test('every field that depends on the viewer is marked by its name or by @perViewer', () => {
   const found = Object.values(schema.getTypeMap())
     .filter((type) => isObjectType(type) && !type.name.startsWith('__'))
     .flatMap((type) =>
@@ -130,7 +130,7 @@ test('every field that depends on the viewer says so, in its name or by a direct
     )
     .filter(([, field]) => dependsOnViewer(field))
     .map(([coordinate]) => coordinate);
-  // Whoever adds a field that answers differently to different viewers adds it here, after its name or directive says so.
+  // If you add a field whose value depends on the viewer, mark it and add it here.
   expect(found.toSorted()).toEqual([
     'Appeal.viewerMayDecide',
     'BlockPayload.viewer',

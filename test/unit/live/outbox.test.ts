@@ -4,20 +4,20 @@ import { systemClock } from '../../../src/platform/clock.ts';
 import { createOutbox } from '../../../src/gateway/websocket/outbox.ts';
 import { eventually } from '../../support/wait-for.ts';
 
-test('all that is written to a connection in a turn leaves at once, in each turn anew', async () => {
+test('coalesces all writes to a connection within each event loop turn', async () => {
   const outbox = createOutbox(systemClock);
-  const left: string[] = [];
+  const flushed: string[] = [];
   const connection = new Writable({
     decodeStrings: false,
-    write: (chunk: string, _encoding, done) => done(void left.push(chunk)),
-    writev: (chunks, done) => done(void left.push(chunks.map(({ chunk }) => chunk as string).join())),
+    write: (chunk: string, _encoding, done) => done(void flushed.push(chunk)),
+    writev: (chunks, done) => done(void flushed.push(chunks.map(({ chunk }) => chunk as string).join())),
   });
   for (const turn of ['first', 'second', 'third']) {
     for (const part of ['a', 'b', 'c']) {
       outbox.hold(connection);
       connection.write(turn + part);
     }
-    await eventually(() => left.at(-1)?.startsWith(turn) === true, `what was written in the ${turn} turn has left`);
+    await eventually(() => flushed.at(-1)?.startsWith(turn) === true, `the writes of the ${turn} turn are flushed`);
   }
-  expect(left).toEqual(['firsta,firstb,firstc', 'seconda,secondb,secondc', 'thirda,thirdb,thirdc']);
+  expect(flushed).toEqual(['firsta,firstb,firstc', 'seconda,secondb,secondc', 'thirda,thirdb,thirdc']);
 });

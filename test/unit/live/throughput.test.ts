@@ -15,7 +15,7 @@ function collect(stream: ThroughputStream): ThroughputSample[] {
   return samples;
 }
 
-test('a sample counts what happened in its window, and the peak is that of its busiest second', async () => {
+test('a sample reports the rates of its window and the peak of its busiest second', async () => {
   const clock = createManualClock();
   const throughput = new Throughput({ clock, metrics: createMetrics() });
   throughput.countCommits(commits(99, 'PostCreated'));
@@ -44,7 +44,7 @@ test('a sample counts what happened in its window, and the peak is that of its b
   throughput.close();
 });
 
-test('a sample that comes late does not make the next window so short that its rates mean nothing', async () => {
+test('a late sample does not make the next window too short for meaningful rates', async () => {
   const clock = createManualClock();
   let lateMs = 80;
   const busy = { ...clock, sleep: (ms: number, signal?: AbortSignal) => clock.sleep(ms + lateMs, signal) };
@@ -63,7 +63,7 @@ test('a sample that comes late does not make the next window so short that its r
   throughput.close();
 });
 
-test('subscribers of the same window share a timer, and the last to leave ends it', async () => {
+test('subscribers with the same interval share a timer, which stops when the last one leaves', async () => {
   const clock = createManualClock();
   const throughput = new Throughput({ clock, metrics: createMetrics() });
   const [one, two, other] = [throughput.open(100), throughput.open(100), throughput.open(500)];
@@ -79,12 +79,12 @@ test('subscribers of the same window share a timer, and the last to leave ends i
   expect([clock.sleepers(), samples.length]).toEqual([0, 2]);
 });
 
-test('pushes are told in sums, and samples are not entries', async () => {
+test('reports subscription events to the meters in batches, excluding throughput samples', async () => {
   const metrics = createMetrics();
-  const told: number[] = [];
-  const counts = new PushCounts({ metrics, meters: { count: (_, amount) => told.push(amount) } });
+  const reported: number[] = [];
+  const counts = new PushCounts({ metrics, meters: { count: (_, amount) => reported.push(amount) } });
   for (const field of ['homeTimeline', 'throughput', 'homeTimeline', 'homeTimeline']) counts.add(field);
   await Promise.resolve();
-  expect(told).toEqual([3]);
+  expect(reported).toEqual([3]);
   expect(await metrics.text()).toMatch(/pushes_total\{field="homeTimeline"\} 3\n.*pushes_total\{field="throughput"\} 1\n/s);
 });

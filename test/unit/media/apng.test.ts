@@ -10,7 +10,7 @@ function frame(pixels: string[], options: Partial<ApngFrame> = {}): ApngFrame {
   return { width: pixels.length, height: 1, left: 0, top: 0, delayMs: 100, dispose: 'keep', blends: false, data, ...options };
 }
 
-test('frames are placed, blended and disposed of as their control chunks say', async () => {
+test('frames are placed, blended and disposed of according to their control chunks', async () => {
   const frames = [
     frame([red, red]),
     frame([halfBlue], { left: 1, blends: true, dispose: 'restore' }),
@@ -21,7 +21,7 @@ test('frames are placed, blended and disposed of as their control chunks say', a
   expect(pages.toString('hex').match(/.{16}/g)).toEqual([red + red, red + purple, blue + red, clear + halfBlue]);
 });
 
-test('a frame cannot be larger than the picture whose size was checked', () => {
+test('rejects a frame that exceeds the validated image size', () => {
   const file = Buffer.from(sample('animated.png'));
   file.writeUInt32BE(100_000, file.lastIndexOf('fcTL') + 8);
   expect(() => parseApng(file, 500)).toThrow('outside the picture');

@@ -9,42 +9,50 @@ import { decider } from '../../../src/network/commands.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 
 const postId = '01890a5d-ac96-774b-bcce-b302099a8057' as PostId;
-const picture = { id: 'ab'.repeat(16), width: 4, height: 3, animated: false, blurhash: '00TSUA' };
+const image = { id: 'ab'.repeat(16), width: 4, height: 3, animated: false, blurhash: '00TSUA' };
 const post = (details: object) => ({ type: 'PostCreated', postId, text: '', details }) as const;
 const command = (details: object) => ({ ...post(details), type: 'CreatePost' }) as const;
 const parse = (details: object) => entryOf(command(details), decider).parse(command(details));
 const readBack = (event: DomainEvent) =>
   decodeEnvelope([1, 'user', 0, null, 0, null, [encodeEvent(event, eventTypes)]], 1, eventTypes).events[0];
-const built = [{ visibility: 'followers' }, { poll: { options: ['a', 'b'], endsAt: 1 } }, { answers: 'nobody' }];
-const unbuilt = [{ visibility: 'circle' }, { quote: { postId, authorId: 'u' } }, { poll: { options: ['a'], endsAt: 1 } }, { to: ['u'] }];
+const supported = [{ visibility: 'followers' }, { poll: { options: ['a', 'b'], endsAt: 1 } }, { answers: 'nobody' }];
+const unsupported = [
+  { visibility: 'circle' },
+  { quote: { postId, authorId: 'u' } },
+  { poll: { options: ['a'], endsAt: 1 } },
+  { to: ['u'] },
+];
 
-test.each([{ media: [picture] }, ...built, ...unbuilt])('a post with %j is kept from older nodes', (details) => {
-  expect(encodeEvent(post(details), eventTypes)).toEqual(['PostCreated', 3, postId, '', null, null, details]);
-  expect(readBack(post(details))).toEqual(post(details));
-  expect([generationOf(post(details), eventTypes), formatOf([{ command: command(details) }], decider)]).toEqual([4, 6]);
-  expect(newestFormat(decider.formats)).toBeGreaterThanOrEqual(6);
-});
+test.each([{ media: [image] }, ...supported, ...unsupported])(
+  'a post with %j requires event generation 4 and message format 6',
+  (details) => {
+    expect(encodeEvent(post(details), eventTypes)).toEqual(['PostCreated', 3, postId, '', null, null, details]);
+    expect(readBack(post(details))).toEqual(post(details));
+    expect([generationOf(post(details), eventTypes), formatOf([{ command: command(details) }], decider)]).toEqual([4, 6]);
+    expect(newestFormat(decider.formats)).toBeGreaterThanOrEqual(6);
+  },
+);
 
-test('so are faces, and nothing that older nodes know', () => {
-  const changed = { type: 'ProfileChanged', avatar: picture, header: null } as const;
-  expect(encodeEvent(changed, eventTypes)).toEqual(['ProfileChanged', 2, null, null, { avatar: picture, header: null }]);
+test('profile images require event generation 4, but a bio or an unlisted post does not', () => {
+  const changed = { type: 'ProfileChanged', avatar: image, header: null } as const;
+  expect(encodeEvent(changed, eventTypes)).toEqual(['ProfileChanged', 2, null, null, { avatar: image, header: null }]);
   expect(readBack(changed)).toEqual(changed);
   const events: DomainEvent[] = [changed, { type: 'ProfileChanged', bio: '' }, post({ visibility: 'unlisted' })];
   expect(events.map((event) => generationOf(event, eventTypes))).toEqual([4, 2, 2]);
 });
 
-test('actors refuse what is not built or not known, instead of dropping it', () => {
-  expect(parse({ media: [picture] })).toEqual(command({ media: [picture] }));
-  const wrong = [
+test('actors reject unsupported or unknown post details instead of dropping them', () => {
+  expect(parse({ media: [image] })).toEqual(command({ media: [image] }));
+  const invalid = [
     { colour: 'red' },
     { media: [] },
-    { media: [{ ...picture, id: '..' }] },
-    { media: Array.from({ length: 5 }, () => picture) },
+    { media: [{ ...image, id: '..' }] },
+    { media: Array.from({ length: 5 }, () => image) },
   ];
-  expect([...built, ...unbuilt, ...wrong].filter(parse)).toEqual(built);
+  expect([...supported, ...unsupported, ...invalid].filter(parse)).toEqual(supported);
 });
 
-test('a gateway of a cluster keeps pictures only where it is told, and never repeats the secret', () => {
+test('a cluster gateway has no default media store, and configuration errors do not reveal the secret', () => {
   const cluster = { STARLING_LOG: 'jetstream', NATS_URL: 'nats://127.0.0.1', DATABASE_URL: 'postgresql://me@127.0.0.1/x' };
   const mediaOf = (STARLING_MEDIA?: string) => readConfig({}, { ...cluster, STARLING_MEDIA }).media;
   expect(mediaOf()).toBeUndefined();

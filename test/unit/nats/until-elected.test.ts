@@ -3,33 +3,33 @@ import { expect, test } from 'vitest';
 import { untilElected } from '../../../src/platform/nats/until-elected.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 
-/** What becomes of a request that fails like this for so long. */
-async function asked(failure: NatsError, forMs: number): Promise<unknown> {
+/** Returns the final result or error of a request that keeps failing for `forMs`. */
+async function outcomeOf(failure: NatsError, forMs: number): Promise<unknown> {
   const clock = createSimulatedClock();
-  const begunAt = clock.monotonicMs();
-  let end: unknown;
-  const ask = async () => {
-    if (clock.monotonicMs() - begunAt < forMs) throw failure;
+  const startedAt = clock.monotonicMs();
+  let outcome: unknown;
+  const request = async () => {
+    if (clock.monotonicMs() - startedAt < forMs) throw failure;
     return 'made';
   };
-  untilElected(ask, clock).then(
-    (made) => (end = made),
-    (error: unknown) => (end = error),
+  untilElected(request, clock).then(
+    (result) => (outcome = result),
+    (error: unknown) => (outcome = error),
   );
-  await clock.runUntil(() => end !== undefined, 60_000);
-  return end;
+  await clock.runUntil(() => outcome !== undefined, 60_000);
+  return outcome;
 }
 
-const late = new NatsError('late', ErrorCode.Timeout);
+const timeout = new NatsError('late', ErrorCode.Timeout);
 const leaderless = Object.assign(new NatsError('no leader', ErrorCode.JetStreamNotEnabled), { api_error: { err_code: 10_008 } });
 const absent = new NatsError('no JetStream', ErrorCode.NoResponders);
 
-test('what JetStream cannot do during an election is done after it', async () => {
-  expect(await asked(late, 9_000)).toBe('made');
-  expect(await asked(leaderless as NatsError, 9_000)).toBe('made');
-  expect(await asked(late, 60_000)).toBe(late);
+test('retries a JetStream request during a leader election, but not indefinitely', async () => {
+  expect(await outcomeOf(timeout, 9_000)).toBe('made');
+  expect(await outcomeOf(leaderless as NatsError, 9_000)).toBe('made');
+  expect(await outcomeOf(timeout, 60_000)).toBe(timeout);
 });
 
-test('nobody waits for a JetStream that is not there', async () => {
-  expect(await asked(absent, 1)).toBe(absent);
+test('fails immediately if JetStream is not running', async () => {
+  expect(await outcomeOf(absent, 1)).toBe(absent);
 });

@@ -11,7 +11,7 @@ function start(notes: readonly object[], bytesMax?: number) {
   const schema = createSchema({
     typeDefs: `scalar DateTime interface Node { id: ID! } type Query { notes: [Note]! }
       type Note implements Node { id: ID! text: String! at: DateTime greeting: String }`,
-    // Nothing says that the greeting depends on who asks.
+    // The greeting depends on the viewer, but is deliberately not marked as such.
     resolvers: [{ Query: { notes: () => notes }, Note: { greeting: (_note: unknown, _: unknown, viewer?: string) => viewer } }],
   });
   const execute = compile(schema, source, bytesMax);
@@ -20,18 +20,18 @@ function start(notes: readonly object[], bytesMax?: number) {
     expect(bytesOf(json!)).toEqual(Buffer.from(JSON.stringify(plain.data)));
     expect(new Set(errors?.map((error) => error.toJSON()))).toEqual(new Set(plain.errors?.map((error) => error.toJSON())));
   };
-  return { execute, compare, written: vi.spyOn(schema.getType('DateTime') as GraphQLScalarType, 'serialize') };
+  return { execute, compare, serialize: vi.spyOn(schema.getType('DateTime') as GraphQLScalarType, 'serialize') };
 }
 
-test('a piece is written once, and again when the room was full', async () => {
+test('serializes a JSON fragment only once, unless it is evicted from the cache', async () => {
   const notes = Array.from({ length: 10 }, (_, at) => ({ id: at, text: 'a'.repeat(1_000), at }));
-  const [roomy, narrow] = [start(notes), start(notes, 10_000)];
-  for (const { execute } of [roomy, roomy, narrow, narrow]) await execute();
-  expect(roomy.written).toHaveBeenCalledTimes(10);
-  expect(narrow.written).toHaveBeenCalledTimes(20);
+  const [largeCache, smallCache] = [start(notes), start(notes, 10_000)];
+  for (const { execute } of [largeCache, largeCache, smallCache, smallCache]) await execute();
+  expect(largeCache.serialize).toHaveBeenCalledTimes(10);
+  expect(smallCache.serialize).toHaveBeenCalledTimes(20);
 });
 
-test('no piece outlives a change, or goes to another viewer', async () => {
+test('never serves a cached JSON fragment that is stale or belongs to another viewer', async () => {
   const note = { id: 'a', text: '', at: 1 };
   const { compare } = start([note]);
   for (const text of ['plain', '"', '\\', 'line\n', '\u007F\0', 'é', '海🌊', '\uD800', '']) {
@@ -40,7 +40,7 @@ test('no piece outlives a change, or goes to another viewer', async () => {
   }
 });
 
-test('an error inside an entry is told each time, as by GraphQL itself', async () => {
+test('reports an error in a list item on every execution, as graphql-js does', async () => {
   const { compare } = start([{ id: 'a', text: 'no date', at: 1e20 }, { id: 'b' }, { id: 'c', text: 'whole' }]);
   await compare();
   await compare();

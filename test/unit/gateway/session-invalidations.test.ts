@@ -5,28 +5,28 @@ import type { Database } from '../../../src/projections/postgres/database.ts';
 import { systemRandom } from '../../../src/platform/random.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 
-test('a connection that is lost as it begins to listen is replaced with the next beat, not when beats have stayed out', async () => {
+test('reconnects at the next heartbeat if the LISTEN connection is lost during setup', async () => {
   const clock = createManualClock();
   let connections = 0;
-  let hear: (payload: string) => void = () => undefined;
+  let notify: (payload: string) => void = () => undefined;
   const database = {
-    listen: async (_channel: string, onMessage: typeof hear, onLost: (cause: unknown) => void) => {
+    listen: async (_channel: string, onMessage: typeof notify, onLost: (cause: unknown) => void) => {
       connections += 1;
       if (connections === 1) onLost(new Error('cut'));
-      else hear = onMessage;
+      else notify = onMessage;
       return async () => undefined;
     },
     query: async ({ values }: { values: readonly string[] }) => {
-      hear(values[1]!);
+      notify(values[1]!);
       return [];
     },
   } as unknown as Database;
-  const news = startSessionInvalidations(
+  const invalidations = startSessionInvalidations(
     { database, clock, random: systemRandom, logger: silentLogger },
     { isNeeded: () => true, ended: () => undefined, missed: () => undefined, onHeartbeat: async () => undefined },
   );
   await clock.advance(sessionHeartbeatMs);
   expect(connections).toBe(2);
-  expect(news.isFresh()).toBe(true);
-  await news.close();
+  expect(invalidations.isFresh()).toBe(true);
+  await invalidations.close();
 });
