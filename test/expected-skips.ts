@@ -1,7 +1,7 @@
 /** The only tests that CI may skip. Each pattern is matched against `FILE > TEST NAME: NOTE`. */
 export const expectedSkips: readonly { readonly pattern: RegExp; readonly reason: string }[] = [
   {
-    pattern: /> appendAll >|> and opening anew keeps everything/,
+    pattern: /> appendAll >|> preserves everything, so that a reopened log/,
     reason: 'These cases of the event log contract need a capability that the adapter does not declare.',
   },
   { pattern: /with EVENTSTOREDB_URL/, reason: 'Set EVENTSTOREDB_URL to test against a real EventStoreDB, which Debian does not package.' },

@@ -13,7 +13,7 @@ import { createLocalTransport } from '../../src/transport/local-transport.ts';
 import { eventLogContract } from './event-log-contract.ts';
 import { transportContract } from './transport-contract.ts';
 
-/** As between processes, all goes through JSON. */
+/** Connects two channels through JSON, as between processes. */
 function connect() {
   const main: Channel = new Channel((frames) => worker.receive(JSON.parse(JSON.stringify(frames))));
   const worker: Channel = new Channel((frames) => main.receive(JSON.parse(JSON.stringify(frames))));
@@ -30,9 +30,9 @@ eventLogContract(
   'The log of a worker',
   async () => {
     const log = await logOfWorker();
-    return { log, reopen: () => Promise.reject(new Error('it is gone')), remove: () => log.close() };
+    return { log, reopen: () => Promise.reject(new Error('this log cannot be reopened')), remove: () => log.close() };
   },
-  { raceAppends: 1_000, longStream: 3_000, manyStreams: 1_000, notPersistent: 'the main process keeps it' },
+  { raceAppends: 1_000, longStream: 3_000, manyStreams: 1_000, notPersistent: 'the main process owns the log' },
 );
 
 transportContract('The transport of a worker', async () => {
@@ -46,7 +46,7 @@ transportContract('The transport of a worker', async () => {
   return { transports: [ofWorker(), ofWorker()], close: () => local.close() };
 });
 
-test('nothing is read for a worker that does not ask, and its reader ends with it', async () => {
+test("reads only the batches that a worker requests, and closes the reader when the worker's iteration ends", async () => {
   const step = () => vi.fn<() => Promise<{ value: [] }>>(async () => ({ value: [] }));
   const reader = { next: step(), return: step() };
   const log = await logOfWorker({ subscribe: () => ({ [Symbol.asyncIterator]: () => reader }) });
@@ -58,7 +58,7 @@ test('nothing is read for a worker that does not ask, and its reader ends with i
   expect([reader.next.mock.calls.length, reader.return.mock.calls.length]).toEqual([1, 1]);
 });
 
-test('an error keeps its very class', async () => {
+test('preserves the exact class of an error across the channel', async () => {
   const log = await logOfWorker({ tail: () => Promise.reject(new LogEndLost(2, 1)) });
   await expect(log.tail()).rejects.toBeInstanceOf(LogEndLost);
 });

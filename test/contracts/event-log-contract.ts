@@ -11,25 +11,25 @@ import { limits } from '../../src/config/limits.ts';
 import { sized } from '../support/soak.ts';
 
 export interface EventLogCapabilities {
-  /** Appends of the race of two writers, all streams together. */
+  /** The total number of appends in the concurrent writers test. */
   readonly raceAppends: number;
-  /** Commits of the longest stream, each appended after the one before was answered. */
+  /** The number of sequential appends in the long stream test. */
   readonly longStream: number;
   readonly manyStreams: number;
-  /** Has `appendAll`. An engine without it writes each commit with an answer of its own. */
+  /** True if the adapter implements `appendAll`. */
   readonly appendsTogether?: true;
-  /** Why a log opened anew does not hold the same events. */
+  /** If set, the reason why the log cannot be reopened. */
   readonly notPersistent?: string;
 }
 
-/** A place for one log. */
+/** A log and its storage. */
 export interface LogUnderTest {
   readonly log: EventLog;
-  /** The same log opened a second time, as another node would; absent where one process alone may write. `remove` closes it. */
+  /** Opens a second instance, as another node would. Absent for single-writer logs. `remove` closes it. */
   another?(): Promise<EventLog>;
-  /** Closes the log and opens it anew. */
+  /** Closes and reopens the log. */
   reopen(): Promise<EventLog>;
-  /** Closes what is open and removes the place. */
+  /** Closes all instances and deletes the storage. */
   remove(): Promise<void>;
 }
 
@@ -37,29 +37,29 @@ const streamA = 'user-0a0a0a0a-0000-5000-8000-00000000000a' as StreamName;
 const streamB = 'user-0b0b0b0b-0000-5000-8000-00000000000b' as StreamName;
 const postId = '01928374-1234-7abc-8def-0123456789ab' as PostId;
 
-/** What every event log promises, whatever it stands on. */
+/** The contract tests that every `EventLog` adapter must pass. */
 export function eventLogContract(name: string, createLog: () => Promise<LogUnderTest>, capabilities: EventLogCapabilities): void {
   const { longStream, manyStreams } = capabilities;
   const raceAppends = sized(capabilities.raceAppends / 5, { soak: capabilities.raceAppends });
 
-  describe(`${name} keeps the contract of the event log`, () => {
-    let place: LogUnderTest;
+  describe(`${name} satisfies the event log contract`, () => {
+    let fixture: LogUnderTest;
     let log: EventLog;
     let ending: AbortController;
 
     beforeEach(async () => {
-      place = await createLog();
-      log = place.log;
+      fixture = await createLog();
+      log = fixture.log;
       ending = new AbortController();
       setMaxListeners(100, ending.signal);
     });
     afterEach(async () => {
       ending.abort();
-      await place.remove();
+      await fixture.remove();
     });
 
     describe('append', () => {
-      it('begins a stream at version 0 and goes on without a gap', async () => {
+      it('numbers the events of a stream consecutively from 0', async () => {
         const first = await log.append(streamA, 'no-stream', commitOf(3));
         const second = await log.append(streamA, first, commitOf(2));
         expect([first.version, second.version]).toEqual([2, 4]);
@@ -72,19 +72,19 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
         ]);
       });
 
-      it('refuses another beginning of a stream that exists', async () => {
+      it('rejects "no-stream" for an existing stream', async () => {
         await log.append(streamA, 'no-stream', commitOf(1));
         await expect(log.append(streamA, 'no-stream', commitOf(1))).rejects.toThrow(WrongExpectedVersion);
         expect(await readAll(log, streamA)).toHaveLength(1);
       });
 
       it.each<[string, (heads: readonly [StreamHead, StreamHead]) => ExpectedVersion]>([
-        ['an end that the stream had before', ([first]) => first],
-        ['an end that it has not reached', ([, second]) => ({ ...second, version: second.version + 1 })],
+        ['an earlier head', ([first]) => first],
+        ['a future head', ([, second]) => ({ ...second, version: second.version + 1 })],
         ['the right version at another position', ([first, second]) => ({ version: second.version, position: first.position })],
         ['the right position at another version', ([first, second]) => ({ version: first.version, position: second.position })],
-        ['an end in another log', ([, second]) => ({ ...second, position: { ...second.position, logId: otherLogId } })],
-      ])('with %s appends nothing', async (_, expectedOf) => {
+        ['a head from another log', ([, second]) => ({ ...second, position: { ...second.position, logId: otherLogId } })],
+      ])('appends nothing when the writer expects %s', async (_, expectedOf) => {
         const first = await log.append(streamA, 'no-stream', commitOf(1));
         const second = await log.append(streamA, first, commitOf(1));
         const refused = log.append(streamA, expectedOf([first, second]), commitOf(2));
@@ -94,13 +94,13 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
         expect((await log.tail())?.position).toEqual(second.position);
       });
 
-      it('to a stream that does not exist fails when an end is expected', async () => {
+      it('rejects an expected head for a stream that does not exist', async () => {
         const head = await log.append(streamA, 'no-stream', commitOf(1));
         await expect(log.append(streamB, head, commitOf(1))).rejects.toThrow(WrongExpectedVersion);
         expect(await log.head(streamB)).toBe('no-stream');
       });
 
-      it('refuses what is no commit, and nothing of it is there', async () => {
+      it('rejects malformed commits without writing anything', async () => {
         const none = { ...commitOf(1), events: [] } as unknown as NewCommit;
         const tooMany = commitOf(limits.eventsPerCommitMax + 1);
         const tooLarge = { ...commitOf(1), events: [post('x'.repeat(limits.commitBytesMax))] as const };
@@ -111,8 +111,8 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
         expect(head.position.index).toBe(limits.eventsPerCommitMax - 1);
       });
 
-      it('takes many of one stream that are on their way together, each after the one before', async () => {
-        // Positions are only known from the answers, so the next goes out as soon as the one before was answered; others fill the time between.
+      it('keeps a stream in order while other streams are written concurrently', async () => {
+        // Each append needs the previous one's position, so only appends to other streams can run concurrently.
         const others = Promise.all(Array.from({ length: 200 }, (_, n) => log.append(streamOf(n), 'no-stream', commitOf(1))));
         let head: ExpectedVersion = 'no-stream';
         for (let n = 0; n < 20; n += 1) head = await log.append(streamA, head, commitOf(2));
@@ -125,13 +125,13 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
         'acknowledges no version twice when two writers race, and subscribers see exactly what was acknowledged',
         { timeout: 120_000 },
         async () => {
-          const logs = [log, (await place.another?.()) ?? log];
+          const logs = [log, (await fixture.another?.()) ?? log];
           const streams = numbersTo(16).map(streamOf);
           const acknowledged: [commit: number, stream: StreamName, version: number, text: string][] = [];
-          const race = async (writer: EventLog, stream: StreamName, who: number) => {
+          const race = async (writer: EventLog, stream: StreamName, writerNumber: number) => {
             let head: ExpectedVersion = 'no-stream';
             for (let n = 0; acknowledged.length < raceAppends; n += 1) {
-              const text = `${who} ${n}`;
+              const text = `${writerNumber} ${n}`;
               try {
                 head = await writer.append(stream, head, commitOf(1, text));
                 acknowledged.push([head.position.commit, stream, head.version, text]);
@@ -157,14 +157,14 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
       );
     });
 
-    it('has appendAll or not, as it says', () => {
+    it('implements appendAll only if its capabilities say so', () => {
       expect(log.appendAll !== undefined).toBe(capabilities.appendsTogether ?? false);
     });
 
     describe.skipIf(!capabilities.appendsTogether)('appendAll', () => {
       const appendAll = (...args: Parameters<NonNullable<EventLog['appendAll']>>) => log.appendAll!(...args);
 
-      it('appends the commits one after the other, as append would have', async () => {
+      it('produces the same commits as sequential appends', async () => {
         const first = await log.append(streamA, 'no-stream', commitOf(2));
         const metadata = { commandId: 'c1' as CommandId, fingerprint: 'f1' };
         const heads = await appendAll(streamA, first, [
@@ -191,7 +191,7 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
         expect(await log.append(streamA, heads[2]!, commitOf(1))).toMatchObject({ version: 7 });
       });
 
-      it('appends nothing where another end was expected', async () => {
+      it('appends nothing if the expected head is wrong', async () => {
         const head = await log.append(streamA, 'no-stream', commitOf(1));
         const second = await log.append(streamA, head, commitOf(1));
         for (const expected of ['no-stream', head] as const) {
@@ -201,7 +201,7 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
         expect(await readAll(log, streamA)).toHaveLength(2);
       });
 
-      it('appends nothing when one of them is no commit', async () => {
+      it('appends nothing if any commit is malformed', async () => {
         const none = { ...commitOf(1), events: [] } as unknown as NewCommit;
         const tooLarge = { ...commitOf(1), events: [post('x'.repeat(limits.commitBytesMax))] as const };
         for (const bad of [none, tooLarge]) await expect(appendAll(streamA, 'no-stream', [commitOf(1), bad])).rejects.toThrow();
@@ -209,7 +209,7 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
         expect(await appendAll(streamA, 'no-stream', [commitOf(1), commitOf(1)])).toHaveLength(2);
       });
 
-      it('takes those of many streams at once, and nobody else comes between', async () => {
+      it('does not interleave concurrent batches for different streams', async () => {
         const each = 50;
         const commits = Array.from({ length: each }, () => commitOf(1)) as unknown as NonEmpty<NewCommit>;
         const streams = numbersTo(40).map(streamOf);
@@ -222,7 +222,7 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
         }
       });
 
-      it('lets one of two rivals win, whole', async () => {
+      it('applies exactly one of two conflicting batches, in full', async () => {
         const two = [commitOf(1), commitOf(1)] as const;
         const outcomes = await Promise.allSettled([appendAll(streamA, 'no-stream', two), appendAll(streamA, 'no-stream', two)]);
         expect(outcomes.map(({ status }) => status).toSorted()).toEqual(['fulfilled', 'rejected']);
@@ -232,12 +232,12 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
     });
 
     describe('read', () => {
-      it('of a stream that does not exist finds nothing', async () => {
+      it('returns nothing for a stream that does not exist', async () => {
         expect(await readAll(log, streamA)).toEqual([]);
         expect(await log.head(streamA)).toBe('no-stream');
       });
 
-      it('gives back what was appended: text of all kinds, times, metadata', async () => {
+      it('round-trips arbitrary text, times and metadata', async () => {
         const texts = ['', 'plain', 'Grüße, 日本語, 👩‍👩‍👧‍👦, \u0000 and "quotes"\n', 'é'.repeat(limits.postBytesMax / 2), '\ud800 alone'];
         const commit: NewCommit = {
           events: [post('first', { postId, authorId: userId }), ...texts.map((text) => post(text))],
@@ -250,7 +250,7 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
         ]);
       });
 
-      it('begins with the commit that holds the version', async () => {
+      it('starts with the commit that contains the requested version', async () => {
         let head: ExpectedVersion = 'no-stream';
         for (let n = 0; n < 4; n += 1) head = await log.append(streamA, head, commitOf(3));
         const from = async (version: number) => (await readAll(log, streamA, version)).map(({ firstVersion }) => firstVersion);
@@ -261,7 +261,7 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
         expect(await from(12)).toEqual([]);
       });
 
-      it('keeps streams apart, also when one name begins with another', async () => {
+      it('separates streams even if one name is a prefix of another', async () => {
         const names = ['runs', 'runs2', 'run', 'process-a', 'process-a-b', streamA, streamB] as StreamName[];
         await Promise.all(names.map((stream) => log.append(stream, 'no-stream', commitOf(2))));
         for (const stream of names) {
@@ -270,7 +270,7 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
         }
       });
 
-      it('hands out a long stream whole, in bounded batches', async () => {
+      it('returns a long stream completely, in bounded batches', async () => {
         await appendChain(log, streamA, longStream);
         const batches = await collect(log.read(streamA));
         for (const batch of batches) {
@@ -284,16 +284,16 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
 
       it('finds each of many streams', async () => {
         const streams = numbersTo(manyStreams).map(streamOf);
-        const heads = await inFlight(64, streams, (stream) => log.append(stream, 'no-stream', commitOf(1)));
+        const heads = await mapConcurrently(64, streams, (stream) => log.append(stream, 'no-stream', commitOf(1)));
         expect(new Set(heads.map(({ position }) => position.commit)).size).toBe(manyStreams);
-        const found = await inFlight(64, streams, (stream) => log.head(stream));
+        const found = await mapConcurrently(64, streams, (stream) => log.head(stream));
         expect(found).toEqual(heads);
         expect(await readAll(log, streams[manyStreams - 1] as StreamName)).toHaveLength(1);
       });
     });
 
     describe('commitAt', () => {
-      it('finds the commit that a position stands in', async () => {
+      it('returns the commit that contains a position', async () => {
         const heads = await appendChain(log, streamA, 5, 2);
         const commits = await readAll(log, streamA);
         for (const [at, { position }] of heads.entries()) {
@@ -306,7 +306,7 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
     });
 
     describe('head and tail', () => {
-      it('show an append as soon as it is answered', async () => {
+      it('reflect an append as soon as it is acknowledged', async () => {
         let head: ExpectedVersion = 'no-stream';
         for (let n = 0; n < 50; n += 1) {
           head = await log.append(streamA, head, { ...commitOf(2), time: 1_000 + n });
@@ -316,13 +316,13 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
         expect(await log.head(streamB)).toBe('no-stream');
       });
 
-      it('of an empty log is undefined', async () => {
+      it('report no tail for an empty log', async () => {
         expect(await log.tail()).toBeUndefined();
       });
     });
 
     describe('subscribe', () => {
-      it('reports what append returned, in strictly rising order', async () => {
+      it('yields the positions that append returned, in strictly increasing order', async () => {
         const appended = new Map<string, StreamHead>();
         for (let n = 0; n < 5; n += 1) {
           for (const stream of [streamA, streamB]) {
@@ -341,7 +341,7 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
         expect((await log.tail())?.position).toEqual(reported.at(-1)?.position);
       });
 
-      it('starts after the commit that the position stands in, at any of its events', async () => {
+      it('starts after the commit that contains the position, whatever its event index', async () => {
         const heads = await appendChain(log, streamA, 6, 3);
         const third = heads[2] as StreamHead;
         for (const index of [0, 1, 2]) {
@@ -352,7 +352,7 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
         expect(afterStart?.firstVersion).toBe(0);
       });
 
-      it('from the end waits for the next commit', async () => {
+      it('waits for the next commit when started at the end', async () => {
         const [head] = (await appendChain(log, streamA, 1)) as [StreamHead];
         const next = firstOf(log, 1, head.position);
         const appended = await log.append(streamA, head, commitOf(2));
@@ -377,7 +377,7 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
         expect(sizes.length).toBeGreaterThan(1);
       });
 
-      it('hands over from the past to the present without a gap or a repeat, whoever appends meanwhile', async () => {
+      it('switches from catching up to live commits without gaps or duplicates during concurrent appends', async () => {
         const writers = 8;
         const each = 100;
         const everything = writers * each;
@@ -399,7 +399,7 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
         }
       });
 
-      it('ends when it is aborted, waiting or not, and others go on', async () => {
+      it('ends when aborted, whether idle or busy, without affecting other subscriptions', async () => {
         const waiting = new AbortController();
         const busy = new AbortController();
         const other = firstOf(log, 2);
@@ -418,7 +418,7 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
         expect(await collect(log.subscribe('start', AbortSignal.abort()))).toEqual([]);
       });
 
-      it('refuses a position of another log, and one that this log has not reached', async () => {
+      it('rejects a position from another log, and a position past the end', async () => {
         const [head] = (await appendChain(log, streamA, 1)) as [StreamHead];
         await expect(firstOf(log, 1, { ...head.position, logId: otherLogId })).rejects.toThrow(PositionOfAnotherLog);
         const ahead = firstOf(log, 1, { ...head.position, commit: head.position.commit + 1_000_000 });
@@ -427,7 +427,7 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
     });
 
     describe('close', () => {
-      it('lets running appends finish, refuses new ones, and ends subscriptions', async () => {
+      it('finishes in-flight appends, rejects new ones, and ends subscriptions', async () => {
         const watching = collect(log.subscribe('start', ending.signal));
         const running = Array.from({ length: 100 }, (_, n) => log.append(streamOf(n), 'no-stream', commitOf(1)));
         await Promise.all([log.close(), ...running]);
@@ -435,13 +435,13 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
         await watching;
       });
 
-      it.skipIf(capabilities.notPersistent)('and opening anew keeps everything, and the log goes on where it was', async () => {
+      it.skipIf(capabilities.notPersistent)('preserves everything, so that a reopened log continues where it ended', async () => {
         const heads = await appendChain(log, streamA, 20, 2);
-        await inFlight(64, numbersTo(500), (n) => log.append(streamOf(n), 'no-stream', commitOf(1)));
+        await mapConcurrently(64, numbersTo(500), (n) => log.append(streamOf(n), 'no-stream', commitOf(1)));
         const { id, namespace } = log;
         const before = await firstOf(log, 520);
         const tail = await log.tail();
-        log = await place.reopen();
+        log = await fixture.reopen();
         expect([log.id, log.namespace]).toEqual([id, namespace]);
         expect(await firstOf(log, 520)).toEqual(before);
         expect(await log.tail()).toEqual(tail);
@@ -453,7 +453,7 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
       });
     });
 
-    it('has an id and a name space of its own', async () => {
+    it('has a unique id and namespace', async () => {
       const other = await createLog();
       expect(new Set([log.id, log.namespace, other.log.id, other.log.namespace]).size).toBe(4);
       await other.remove();
@@ -516,7 +516,7 @@ function numbersTo(end: number): number[] {
   return Array.from({ length: end }, (_, number) => number);
 }
 
-async function inFlight<T, R>(width: number, items: readonly T[], work: (item: T) => Promise<R>): Promise<R[]> {
+async function mapConcurrently<T, R>(concurrency: number, items: readonly T[], work: (item: T) => Promise<R>): Promise<R[]> {
   const results: R[] = [];
   let next = 0;
   const worker = async () => {
@@ -526,6 +526,6 @@ async function inFlight<T, R>(width: number, items: readonly T[], work: (item: T
       results[at] = await work(items[at] as T);
     }
   };
-  await Promise.all(Array.from({ length: width }, worker));
+  await Promise.all(Array.from({ length: concurrency }, worker));
   return results;
 }

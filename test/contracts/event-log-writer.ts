@@ -5,7 +5,7 @@ import { silentLogger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { eventTypes } from '../../src/network/events.ts';
 
-// A process to be killed: appends to many streams at once and prints a line for each answer, `<stream> <version> <commit>`.
+// A process for crash tests. It appends to many streams concurrently, and prints `<stream> <version> <commit>` for each acknowledgment.
 const [directory = '', streams = '32', appends = 'Infinity'] = process.argv.slice(2);
 const log = await openLmdbLog({ eventTypes, directory, random: systemRandom, logger: silentLogger });
 process.stdout.write('open\n');

@@ -10,9 +10,9 @@ eventLogContract(
   'MemoryLog',
   async () => {
     const log = createMemoryLog({ eventTypes, random: systemRandom });
-    return { log, reopen: () => Promise.reject(new Error('it is gone')), remove: () => log.close() };
+    return { log, reopen: () => Promise.reject(new Error('this log cannot be reopened')), remove: () => log.close() };
   },
-  { raceAppends: 10_000, longStream: 10_000, manyStreams: 10_000, appendsTogether: true, notPersistent: 'it lives as long as the object' },
+  { raceAppends: 10_000, longStream: 10_000, manyStreams: 10_000, appendsTogether: true, notPersistent: 'it exists only in memory' },
 );
 
 eventLogContract(
@@ -35,6 +35,6 @@ eventLogContract(
       },
     };
   },
-  // Appends that follow one another cost a sync each.
+  // Sequential appends cost one sync each, so the long stream is shorter.
   { raceAppends: 10_000, longStream: 1_000, manyStreams: 10_000, appendsTogether: true },
 );

@@ -21,26 +21,26 @@ import { eventually } from '../support/wait-for.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { fc } from '../support/fast-check.ts';
 
-// The journal is a real file; the table behind it is a double, so that its writes can be held, refused, and cut off by a crash at any moment.
+// The journal is a real file. The table is a test double, so that its writes can be blocked, failed or interrupted by a crash at any point.
 
 const logId = '01928374-0000-7000-8000-000000000001' as LogId;
 const stream = 'user-0a0a0a0a-0000-5000-8000-00000000000a' as StreamName;
 
 interface Table {
   readonly store: LmdbStore;
-  /** What a crash leaves of it. */
+  /** The commits that would survive a crash. */
   readonly commits: Uint8Array[];
-  /** Until it is released, nothing that is written comes to an end, or is there. */
+  /** Blocks all writes until `release` is called. */
   hold(): void;
   release(): void;
-  /** Of writes, until told otherwise. */
-  refuse(error: Error | undefined): void;
+  /** Fails all writes with this error, until it is called with undefined. */
+  failWith(error: Error | undefined): void;
 }
 
 function createTable(commits: Uint8Array[] = []): Table {
   const heads = new Map<StreamName, StreamHead>();
   let held: { readonly released: Promise<void>; release(): void } | undefined;
-  let refusal: Error | undefined;
+  let failure: Error | undefined;
   let indexed = 0;
   const store: LmdbStore = {
     eventTypes,
@@ -57,7 +57,7 @@ function createTable(commits: Uint8Array[] = []): Table {
     indexed: () => indexed,
     async write(group, slice) {
       await held?.released;
-      if (refusal) throw refusal;
+      if (failure) throw failure;
       const first = group[0]?.recorded.commit ?? commits.length + 1;
       if (first <= commits.length) return false;
       commits.push(...group.map(({ encoded }) => encoded));
@@ -81,11 +81,11 @@ function createTable(commits: Uint8Array[] = []): Table {
       held?.release();
       held = undefined;
     },
-    refuse: (error) => (refusal = error),
+    failWith: (error) => (failure = error),
   };
 }
 
-/** Commits from this number on, one for each size of text. */
+/** Builds consecutive commits starting at `first`, one for each text size. */
 function commitsOf(first: number, sizes: readonly number[]): EncodedCommit[] {
   return sizes.map((size, index) => {
     const recorded = {
@@ -99,7 +99,7 @@ function commitsOf(first: number, sizes: readonly number[]): EncodedCommit[] {
 async function start(table: Table, path: string) {
   const clock = createManualClock();
   const journal = await openJournal(path, { logId, clock });
-  /** Whoever needs room waits for the table. */
+  /** Unblocks the table when the journal is out of space, because the write would otherwise wait forever. */
   const releasing = (has: boolean): boolean => (has || table.release(), has);
   const watched: Journal = {
     ...journal,
@@ -109,7 +109,7 @@ async function start(table: Table, path: string) {
   return { clock, journal, store: createJournaledStore(table.store, watched, { clock, logger: silentLogger }) };
 }
 
-/** What an opening after a crash finds. */
+/** Returns the commits that crash recovery would find. */
 async function recovered(table: Table, path: string): Promise<Uint8Array[]> {
   const after = createTable([...table.commits]);
   await recoverFrom(readJournal(path, logId), after.store);
@@ -117,17 +117,17 @@ async function recovered(table: Table, path: string): Promise<Uint8Array[]> {
 }
 
 const bytesOf = (commits: readonly EncodedCommit[]) => commits.map(({ encoded }) => encoded);
-/** To compare by: some are large. */
+/** Compare hashes, because some commits are large. */
 const digestsOf = (stored: readonly Uint8Array[]) => stored.map((bytes) => hash('sha1', bytes));
 const numbersOf = (stored: readonly Uint8Array[]) => stored.map((bytes, index) => decodeStored(index + 1, bytes, eventTypes).commit);
 
 describe('a journaled store', () => {
-  it('loses nothing that was answered, whatever is on its way when it crashes, and however often', { timeout: 120_000 }, async () => {
+  it('loses no acknowledged commit across any sequence of writes, failures and crashes', { timeout: 120_000 }, async () => {
     const half = journalAreaBytes / 2;
     const size = fc.oneof(fc.integer({ min: 0, max: 9_000 }), fc.constantFrom(half / 2, half - 1_000, half, 3 * half));
     const step = fc.oneof(
       { weight: 6, arbitrary: fc.array(size, { minLength: 1, maxLength: 4 }) },
-      { weight: 2, arbitrary: fc.constant('rest' as const) },
+      { weight: 2, arbitrary: fc.constant('wait' as const) },
       { weight: 2, arbitrary: fc.constantFrom('hold' as const, 'release' as const, 'full' as const, 'space' as const) },
       { weight: 1, arbitrary: fc.constantFrom('crash' as const, 'stop' as const) },
     );
@@ -136,38 +136,38 @@ describe('a journaled store', () => {
         const path = join(await tempDir('journal'), 'journal');
         let table = createTable();
         let running = await start(table, path);
-        const answered: EncodedCommit[] = [];
-        for (const what of [...steps, 'crash' as const]) {
-          if (what === 'rest') await running.clock.advance(journalFlushDelayMs);
-          else if (what === 'hold') table.hold();
-          else if (what === 'release') table.release();
-          else if (what === 'full') table.refuse(new LogUnavailable('no space left'));
-          else if (what === 'space') table.refuse(undefined);
-          else if (what === 'stop') {
+        const acknowledged: EncodedCommit[] = [];
+        for (const action of [...steps, 'crash' as const]) {
+          if (action === 'wait') await running.clock.advance(journalFlushDelayMs);
+          else if (action === 'hold') table.hold();
+          else if (action === 'release') table.release();
+          else if (action === 'full') table.failWith(new LogUnavailable('no space left'));
+          else if (action === 'space') table.failWith(undefined);
+          else if (action === 'stop') {
             table.release();
             await running.store.close();
             table = createTable(await recovered(table, path));
             running = await start(table, path);
-          } else if (what === 'crash') {
-            // What the table was writing just now is not there; nor is what waited for it.
+          } else if (action === 'crash') {
+            // In-flight and queued table writes are lost.
             const left = await recovered(table, path);
-            expect(digestsOf(left)).toEqual(digestsOf(bytesOf(answered)));
-            expect(numbersOf(left)).toEqual(answered.map(({ recorded }) => recorded.commit));
+            expect(digestsOf(left)).toEqual(digestsOf(bytesOf(acknowledged)));
+            expect(numbersOf(left)).toEqual(acknowledged.map(({ recorded }) => recorded.commit));
             await running.journal.close();
             table = createTable(left);
             running = await start(table, path);
           } else {
-            const group = commitsOf(answered.length + 1, what);
+            const group = commitsOf(acknowledged.length + 1, action);
             await running.store.write(group, undefined).then(
               (written) => {
                 expect(written).toBe(true);
-                answered.push(...group);
+                acknowledged.push(...group);
               },
               (error: unknown) => expect(error).toBeInstanceOf(LogUnavailable),
             );
-            expect(running.store.last()).toBe(answered.length);
+            expect(running.store.last()).toBe(acknowledged.length);
           }
-          for (const { recorded, encoded } of answered.slice(-6))
+          for (const { recorded, encoded } of acknowledged.slice(-6))
             expect(encoded.equals(running.store.commit(recorded.commit) ?? Buffer.alloc(0))).toBe(true);
         }
         await running.journal.close();
@@ -176,7 +176,7 @@ describe('a journaled store', () => {
     );
   });
 
-  it('puts commits and ends of streams in their place together, after a rest, and reads them from memory until then', async () => {
+  it('flushes commits and stream heads together after a delay, and serves them from memory until then', async () => {
     const table = createTable();
     const { clock, store } = await start(table, join(await tempDir('journal'), 'journal'));
     const group = commitsOf(1, [10, 20]);
@@ -197,7 +197,7 @@ describe('a journaled store', () => {
     await store.close();
   });
 
-  it('keeps an append that is on its way together with the area in which it will stand', async () => {
+  it('flushes an in-flight append together with the area that contains it', async () => {
     const path = join(await tempDir('journal'), 'journal');
     const table = createTable();
     const clock = createManualClock();
@@ -214,7 +214,7 @@ describe('a journaled store', () => {
     await clock.advance(journalFlushDelayMs);
     arrive();
     await second;
-    // The other area now, and once more the first one, while what is in the other is on its way.
+    // Write to the second area, and then reuse the first while the second is being flushed.
     await write(3);
     table.hold();
     await clock.advance(journalFlushDelayMs);
@@ -226,10 +226,10 @@ describe('a journaled store', () => {
     await store.close();
   });
 
-  it('takes what two areas hold while the table takes nothing, then refuses, and goes on where there is space', async () => {
+  it('fills both areas while the table is full, then rejects writes, and resumes when there is space', async () => {
     const table = createTable();
     const { clock, store } = await start(table, join(await tempDir('journal'), 'journal'));
-    table.refuse(new LogUnavailable('no space left'));
+    table.failWith(new LogUnavailable('no space left'));
     let count = 0;
     const write = () => store.write(commitsOf(count + 1, [100_000]), undefined);
     const fill = async () => {
@@ -240,28 +240,28 @@ describe('a journaled store', () => {
     expect(count).toBeLessThanOrEqual((2 * journalAreaBytes) / 100_000);
     await expect(write()).rejects.toThrow(LogUnavailable);
     expect([store.last(), table.commits]).toEqual([count, []]);
-    table.refuse(undefined);
+    table.failWith(undefined);
     expect(await write()).toBe(true);
     count += 1;
     await clock.advance(journalRetryMs);
     expect(table.commits).toHaveLength(count);
-    // Both areas at the end as well.
-    table.refuse(new LogUnavailable('no space left'));
+    // Closing must flush both areas too.
+    table.failWith(new LogUnavailable('no space left'));
     const before = table.commits.length;
     await expect(fill()).rejects.toThrow('no space left');
-    table.refuse(undefined);
+    table.failWith(undefined);
     await store.close();
     expect(table.commits).toHaveLength(count);
     expect(count).toBeGreaterThan(before + journalAreaBytes / 100_000);
   });
 
-  it('writes nothing more once it is not known what the table holds; the next opening finds all of it', async () => {
+  it('stops writing after a flush with an unknown outcome, and recovers everything on reopening', async () => {
     const path = join(await tempDir('journal'), 'journal');
     const table = createTable();
     const failing: LmdbStore = {
       ...table.store,
-      write: async (...what) => {
-        await table.store.write(...what);
+      write: async (...args) => {
+        await table.store.write(...args);
         throw new AppendOutcomeUnknown('input/output error');
       },
     };
@@ -274,21 +274,21 @@ describe('a journaled store', () => {
     expect(await recovered(table, path)).toEqual(bytesOf(commitsOf(1, [10])));
   });
 
-  it('tries again what the table failed to write, when it is not there', async () => {
+  it('retries a failed flush that wrote nothing', async () => {
     const table = createTable();
     const { clock, store } = await start(table, join(await tempDir('journal'), 'journal'));
     await store.write(commitsOf(1, [10]), undefined);
-    table.refuse(new AppendOutcomeUnknown('input/output error'));
+    table.failWith(new AppendOutcomeUnknown('input/output error'));
     await clock.advance(journalFlushDelayMs);
     expect(await store.write(commitsOf(2, [10]), undefined)).toBe(true);
     await expect(store.backup('/backup')).rejects.toThrow(LogUnavailable);
-    table.refuse(undefined);
+    table.failWith(undefined);
     await clock.advance(journalRetryMs + journalFlushDelayMs);
     expect(table.commits).toHaveLength(2);
     await store.close();
   });
 
-  it('does not say what a journal could not write', async () => {
+  it('does not expose a commit that the journal failed to write', async () => {
     const failing: Journal = {
       fitsInArea: () => true,
       hasRoom: () => true,
@@ -301,15 +301,15 @@ describe('a journaled store', () => {
     expect(store.last()).toBe(0);
   });
 
-  it('makes a backup of what was answered before, while others go on writing', async () => {
+  it('backs up all acknowledged commits while writes continue', async () => {
     const table = createTable();
-    // Each write of the table takes until one more commit is answered, so that there is always something that waits.
-    let answeredOne = () => {};
+    // Each table write waits for another commit to be acknowledged, so the journal is never empty.
+    let onAcknowledged = () => {};
     const busy: LmdbStore = {
       ...table.store,
-      write: async (...what) => {
-        await new Promise<void>((resolve) => (answeredOne = resolve));
-        return table.store.write(...what);
+      write: async (...args) => {
+        await new Promise<void>((resolve) => (onAcknowledged = resolve));
+        return table.store.write(...args);
       },
     };
     let copied = 0;
@@ -319,17 +319,17 @@ describe('a journaled store', () => {
     const backup = store.backup('/backup');
     for (let number = 3; copied === 0; number += 1) {
       await store.write(commitsOf(number, [10]), undefined);
-      answeredOne();
+      onAcknowledged();
       expect(number).toBeLessThan(50);
     }
     await backup;
     expect(copied).toBeGreaterThanOrEqual(2);
     const closed = store.close();
-    await eventually(() => (answeredOne(), table.commits.length === store.last()), 'all is in its place');
+    await eventually(() => (onAcknowledged(), table.commits.length === store.last()), 'the journal is flushed');
     await closed;
   });
 
-  it('puts all in its place before a backup, and at its end', async () => {
+  it('flushes the journal before a backup and on close', async () => {
     const table = createTable();
     const { store } = await start(table, join(await tempDir('journal'), 'journal'));
     await store.write(commitsOf(1, [10]), undefined);
@@ -341,8 +341,8 @@ describe('a journaled store', () => {
   });
 });
 
-describe('a write of the journal that a power cut ends', () => {
-  it('is there whole or not at all, whichever of its pages are on disk', async () => {
+describe('a journal write interrupted by a power failure', () => {
+  it('is atomic, whichever of its pages reached the disk', async () => {
     const page = frameAlignment;
     const path = join(await tempDir('journal'), 'journal');
     const group = fc.array(fc.integer({ min: 0, max: 9_000 }), { minLength: 1, maxLength: 4 });
@@ -355,14 +355,14 @@ describe('a write of the journal that a power cut ends', () => {
           const journal = await openJournal(path, { logId, clock: createManualClock() });
           const append = (commits: readonly EncodedCommit[]) =>
             journal.append({ first: commits[0]!.recorded.commit, stored: bytesOf(commits) });
-          const answered: EncodedCommit[] = [];
+          const acknowledged: EncodedCommit[] = [];
           for (const sizes of before) {
-            const commits = commitsOf(answered.length + 1, sizes);
+            const commits = commitsOf(acknowledged.length + 1, sizes);
             await append(commits);
-            answered.push(...commits);
+            acknowledged.push(...commits);
           }
           const then = await readFile(path);
-          const commits = commitsOf(answered.length + 1, last);
+          const commits = commitsOf(acknowledged.length + 1, last);
           await append(commits);
           const after = await readFile(path);
           await journal.close();
@@ -375,7 +375,7 @@ describe('a write of the journal that a power cut ends', () => {
           }
           await writeFile(path, after);
           const found = await recovered(createTable(), path);
-          expect(digestsOf(found)).toEqual(digestsOf(bytesOf(whole ? [...answered, ...commits] : answered)));
+          expect(digestsOf(found)).toEqual(digestsOf(bytesOf(whole ? [...acknowledged, ...commits] : acknowledged)));
         },
       ),
       { numRuns: 50 },
@@ -383,8 +383,8 @@ describe('a write of the journal that a power cut ends', () => {
   });
 });
 
-describe('a journal that is found', () => {
-  it('needs no room any more once it is open, whatever holes a copy of it has', async () => {
+describe('an existing journal', () => {
+  it('is fully allocated on opening, even if the file was sparse', async () => {
     const path = join(await tempDir('journal'), 'journal');
     await writeFile(path, '');
     await truncate(path, 2 * journalAreaBytes);
@@ -403,20 +403,20 @@ describe('a journal that is found', () => {
   const append = (journal: Journal, commits: readonly EncodedCommit[]) =>
     journal.append({ first: commits[0]!.recorded.commit, stored: bytesOf(commits) });
 
-  it('beside a file that ends before it begins says that commits are missing', async () => {
+  it('reports missing commits if the table ends before the journal begins', async () => {
     const path = await found((journal) => append(journal, commitsOf(4, [10])));
     const table = createTable(bytesOf(commitsOf(1, [10, 10])));
     await expect(recovered(table, path)).rejects.toThrow(LogCorrupt);
     await expect(recovered(table, path)).rejects.toThrow('continues with commit 4, but commit 3 is missing');
   });
 
-  it('adds nothing to a file that has it all', async () => {
+  it('adds nothing to a table that already has its commits', async () => {
     const path = await found((journal) => append(journal, commitsOf(1, [10, 10])));
     const table = createTable(bytesOf(commitsOf(1, [10, 10, 10])));
     expect(await recovered(table, path)).toHaveLength(3);
   });
 
-  it('is read again when a write came between its two parts, and believed in the end', () => {
+  it('is read again after a concurrent write, and reports a gap only if it persists', () => {
     const table = createTable(bytesOf(commitsOf(1, [10])));
     const [first, second] = commitsOf(2, [10, 10]).map(({ recorded, encoded }) => ({ first: recorded.commit, stored: [encoded] }));
     let reads = 0;
@@ -425,7 +425,7 @@ describe('a journal that is found', () => {
     expect(() => createReadOnlyStore(table.store, () => [second!])).toThrow('commit 2 is missing');
   });
 
-  it('is read in both its areas, by who only reads as well', async () => {
+  it('is read from both areas, by recovery and by read-only stores', async () => {
     const path = await found(async (journal) => {
       await append(journal, commitsOf(1, [10]));
       journal.switchArea();
@@ -434,8 +434,8 @@ describe('a journal that is found', () => {
     const copy = `${path}.copy`;
     await copyFile(path, copy);
     const all = bytesOf(commitsOf(1, [10, 10, 10]));
-    for (const standing of [0, 1, 2, 3]) {
-      const table = createTable(all.slice(0, standing));
+    for (const flushed of [0, 1, 2, 3]) {
+      const table = createTable(all.slice(0, flushed));
       expect(await recovered(table, copy)).toEqual(all);
       const reading = createReadOnlyStore(table.store, () => readJournal(copy, logId));
       expect(reading.last()).toBe(3);

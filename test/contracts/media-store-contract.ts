@@ -6,7 +6,7 @@ import type { MediaKey, MediaStore } from '../../src/media/store/media-store.ts'
 
 export interface MediaStoreHarness {
   readonly store: MediaStore;
-  /** Where files stand before they are put. */
+  /** A folder for temporary files to upload. */
   readonly folder: string;
   close(): Promise<void>;
 }
@@ -15,9 +15,9 @@ const key: MediaKey = 'x7_-Kq.original';
 const jpeg = Buffer.from('\xff\xd8\xff\xe0 as good as a photo', 'latin1');
 const webp = Buffer.from('RIFF\0\0\0\0WEBP and a flock at dusk', 'latin1');
 
-/** What every store of media promises. */
+/** The contract tests that every `MediaStore` must pass. */
 export function mediaStoreContract(name: string, create: () => Promise<MediaStoreHarness>): void {
-  describe(`${name} keeps the promises of a media store`, () => {
+  describe(`${name} satisfies the media store contract`, () => {
     let harness: MediaStoreHarness;
     let store: MediaStore;
     beforeEach(async () => {
@@ -39,7 +39,7 @@ export function mediaStoreContract(name: string, create: () => Promise<MediaStor
       return found.toSorted();
     }
 
-    it('gives back what was put, and takes the draft away', async () => {
+    it('returns a stored file, and removes the temporary file', async () => {
       const draft = await put(key, jpeg);
       const found = await store.get(key);
       expect(found).toMatchObject({ bytes: jpeg.length, type: 'image/jpeg' });
@@ -54,14 +54,14 @@ export function mediaStoreContract(name: string, create: () => Promise<MediaStor
       expect([facts, await buffer(body)]).toEqual([{ bytes: webp.length, type: 'image/webp' }, webp]);
     });
 
-    it('reads a part, with its first and its last byte', async () => {
+    it('reads an inclusive byte range', async () => {
       await put(key, webp);
       const found = await store.get(key);
       expect(found!.type).toBe('image/webp');
       expect((await buffer(found!.read({ start: 8, end: 11 }))).toString()).toBe('WEBP');
     });
 
-    it('says that a file is missing, and deletes it without complaint', async () => {
+    it('returns undefined for a missing file, and deletes it without an error', async () => {
       expect(await store.get(key)).toBeUndefined();
       await store.delete(key);
       await put(key, jpeg);
@@ -77,7 +77,7 @@ export function mediaStoreContract(name: string, create: () => Promise<MediaStor
       expect(await list()).toEqual([`aa1.original ${jpeg.length}`, `aa1.small ${webp.length}`, `bb2.small ${webp.length}`]);
     });
 
-    it('takes no path for a key', async () => {
+    it('rejects a key that contains a path', async () => {
       await expect(store.get('../secret.small')).rejects.toThrow(TypeError);
     });
   });

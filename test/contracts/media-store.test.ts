@@ -6,14 +6,14 @@ import { MediaStoreUnavailable } from '../../src/media/store/media-store.ts';
 import { createTempDir, tempDir } from '../support/temp-dir.ts';
 import { mediaStoreContract } from './media-store-contract.ts';
 
-mediaStoreContract('a folder of files', async () => {
+mediaStoreContract('the file store', async () => {
   const folder = await createTempDir('media');
   const drafts = join(folder.path, 'drafts');
   await mkdir(drafts);
   return { store: await openFileStore(join(folder.path, 'files')), folder: drafts, close: () => folder.remove() };
 });
 
-test('a folder that has gone, such as one of a disk that is not mounted, is away and not empty', async () => {
+test('treats a missing folder, such as an unmounted disk, as unavailable rather than empty', async () => {
   const folder = await tempDir();
   const store = await openFileStore(join(folder, 'files'));
   await rm(join(folder, 'files'), { recursive: true });

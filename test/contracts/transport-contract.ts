@@ -9,14 +9,14 @@ const echo = (received: Message) => Promise.resolve(message('echo', received.bod
 const inTime = { timeoutMs: 5_000 };
 
 export interface TransportHarness {
-  /** Two nodes of one system; the local transport has but one, which is both. */
+  /** The transports of two nodes. For the local transport, both are the same object. */
   readonly transports: readonly [Transport, Transport];
   close(): Promise<void>;
 }
 
-/** What every transport promises. */
+/** The contract tests that every `Transport` must pass. */
 export function transportContract(name: string, create: () => Promise<TransportHarness>): void {
-  describe(`${name} keeps the promises of a transport`, () => {
+  describe(`${name} satisfies the transport contract`, () => {
     let harness: TransportHarness;
     let here: Transport;
     let there: Transport;
@@ -26,25 +26,25 @@ export function transportContract(name: string, create: () => Promise<TransportH
     });
     afterEach(() => harness.close());
 
-    it('brings a request to a responder and its reply back', async () => {
+    it('delivers a request to a responder and returns its reply', async () => {
       await there.respond('t.echo', 'q', echo);
       const body = { text: 'grüße 👋', numbers: [1, 2.5, 9007199254740991], nothing: null };
       expect(await here.request('t.echo', message('ask', body), inTime)).toEqual({ type: 'echo', format: 1, body });
       expect(here.connected()).toBe(true);
     });
 
-    it('says at once when nobody serves a subject', async () => {
+    it('fails immediately if a subject has no responder', async () => {
       const began = performance.now();
       await expect(here.request('t.nobody', message('ask'), inTime)).rejects.toThrow(NoResponders);
       expectTiming(performance.now() - began).toBeLessThan(2_000);
     });
 
-    it('does not count a subscriber of the subject as somebody who serves it elsewhere', async () => {
+    it('does not treat a subscriber to another subject as a responder', async () => {
       await there.subscribe('t.other', () => {});
       await expect(here.request('t.served', message('ask'), inTime)).rejects.toThrow(NoResponders);
     });
 
-    it('times out when no reply comes, and not before', async () => {
+    it('waits for the full timeout if there is no reply', async () => {
       let finish = () => {};
       await there.respond('t.silent', 'q', (received) => new Promise((resolve) => (finish = () => resolve(received))));
       const began = performance.now();
@@ -53,7 +53,7 @@ export function transportContract(name: string, create: () => Promise<TransportH
       finish();
     });
 
-    it('leaves the caller to its time-out when the handler throws, and serves the next request', async () => {
+    it('times out if the handler throws, and still serves the next request', async () => {
       await there.respond('t.faulty', 'q', (received) => (received.type === 'bad' ? Promise.reject(new Error('a bug')) : echo(received)));
       await expect(here.request('t.faulty', message('bad'), { timeoutMs: 100 })).rejects.toThrow(RequestTimeout);
       expect(await here.request('t.faulty', message('good', 1), inTime)).toMatchObject({ body: 1 });
@@ -66,7 +66,7 @@ export function transportContract(name: string, create: () => Promise<TransportH
       await expect(here.request('t.rash', message('ask'), { timeoutMs: 100 })).rejects.toThrow(RequestTimeout);
     });
 
-    it('gives each request to one responder of a queue, and every responder its part', async () => {
+    it('distributes requests across a queue group, delivering each exactly once', async () => {
       const served = [0, 0, 0];
       for (const index of [0, 1, 2]) {
         await (index === 0 ? here : there).respond('t.shared', 'q', (received) => {
@@ -79,14 +79,14 @@ export function transportContract(name: string, create: () => Promise<TransportH
       expect(Math.min(...served)).toBeGreaterThan(0);
     });
 
-    it('is answered where a responder without a queue is dead, such as an earlier connection of the same node', async () => {
+    it('gets a reply even if one responder without a queue is dead', async () => {
       await there.respond('t.node', undefined, () => Promise.reject(new Error('dead')));
       await there.respond('t.node', undefined, (received) => Promise.resolve(received));
       for (let count = 0; count < 10; count++)
         expect(await here.request('t.node', message('ask', count), inTime)).toEqual(message('ask', count));
     });
 
-    it('gives a request to one responder of each queue', async () => {
+    it('delivers a request to one responder in each queue group', async () => {
       const served: string[] = [];
       for (const queue of ['one', 'two']) {
         await there.respond('t.queues', queue, (received) => {
@@ -99,7 +99,7 @@ export function transportContract(name: string, create: () => Promise<TransportH
       expect(served.toSorted()).toEqual(['one', 'two']);
     });
 
-    it('lets * stand for exactly one token, and tells the handler the subject', async () => {
+    it('matches exactly one token with *, and passes the subject to the handler', async () => {
       await there.respond('t.*.commands', 'q', (_, subject) => Promise.resolve(message('served', subject)));
       expect(await here.request('t.17.commands', message('ask'), inTime)).toMatchObject({ body: 't.17.commands' });
       for (const subject of ['t.commands', 't.1.2.commands', 't.17.commands.more', 'u.17.commands']) {
@@ -107,7 +107,7 @@ export function transportContract(name: string, create: () => Promise<TransportH
       }
     });
 
-    it('answers each of many requests in flight with its own reply', async () => {
+    it('matches replies to many concurrent requests', async () => {
       await there.respond('t.many', 'q', async (received) => {
         if (Number(received.body) % 3 === 0) await new Promise(setImmediate);
         return echo(received);
@@ -116,50 +116,50 @@ export function transportContract(name: string, create: () => Promise<TransportH
       expect(replies.map((reply) => reply.body)).toEqual(Array.from({ length: 1_000 }, (_, index) => index));
     });
 
-    it('delivers asynchronously: a sender never runs inside a receiver', async () => {
+    it("never runs a handler on the sender's call stack", async () => {
       let handled = false;
       await there.respond('t.later', 'q', (received) => {
         handled = true;
         return echo(received);
       });
-      const asked = here.request('t.later', message('ask'), inTime);
+      const pending = here.request('t.later', message('ask'), inTime);
       expect(handled).toBe(false);
-      await asked;
+      await pending;
       expect(handled).toBe(true);
     });
 
-    it('publishes to every subscriber there is, in order, and to nobody without complaint', async () => {
-      const heard: unknown[][] = [[], []];
-      await here.subscribe('t.news', (received) => void heard[0]!.push(received.body));
-      await there.subscribe('t.*', (received) => void heard[1]!.push(received.body));
+    it('publishes to all subscribers in order, and allows a subject without subscribers', async () => {
+      const bodiesReceived: unknown[][] = [[], []];
+      await here.subscribe('t.news', (received) => void bodiesReceived[0]!.push(received.body));
+      await there.subscribe('t.*', (received) => void bodiesReceived[1]!.push(received.body));
       for (const index of [1, 2, 3]) here.publish('t.news', message('news', index));
       here.publish('t.nothing.here', message('news'));
-      await eventually(() => heard.every((bodies) => bodies.length === 3), 'both subscribers heard all');
-      expect(heard).toEqual([
+      await eventually(() => bodiesReceived.every((bodies) => bodies.length === 3), 'both subscribers have received all messages');
+      expect(bodiesReceived).toEqual([
         [1, 2, 3],
         [1, 2, 3],
       ]);
     });
 
     it('survives a subscriber that throws', async () => {
-      const heard: unknown[] = [];
+      const bodiesReceived: unknown[] = [];
       await there.subscribe('t.news', (received) => {
-        heard.push(received.body);
+        bodiesReceived.push(received.body);
         throw new Error('a bug');
       });
       here.publish('t.news', message('news', 1));
       here.publish('t.news', message('news', 2));
-      await eventually(() => heard.length === 2, 'the second message is heard');
+      await eventually(() => bodiesReceived.length === 2, 'the second message is received');
     });
 
-    it('stops serving when told, after what runs has finished', async () => {
-      // A probe may still be served while the responder is leaving: so each has its own end.
+    it('stops a responder after its running handlers have finished', async () => {
+      // A probe may still reach the responder while it is stopping, so track every running handler.
       const finishes: (() => void)[] = [];
       const stop = await there.respond('t.stop', 'q', async (received) => {
         await new Promise<void>((resolve) => finishes.push(resolve));
         return echo(received);
       });
-      const asked = here.request('t.stop', message('ask', 'last'), inTime);
+      const pending = here.request('t.stop', message('ask', 'last'), inTime);
       await eventually(() => finishes.length > 0, 'the handler has begun');
       let stopped = false;
       const stopping = stop().then(() => (stopped = true));
@@ -169,29 +169,29 @@ export function transportContract(name: string, create: () => Promise<TransportH
             () => false,
             (error: unknown) => error instanceof NoResponders,
           ),
-        'nobody serves it any more',
+        'the subject has no responder',
       );
       expect(stopped).toBe(false);
       for (const finish of finishes) finish();
-      expect(await asked).toMatchObject({ body: 'last' });
+      expect(await pending).toMatchObject({ body: 'last' });
       await stopping;
     });
 
-    it('stops telling a subscriber that has gone', async () => {
-      const heard: unknown[] = [];
+    it('delivers nothing after a subscriber has stopped', async () => {
+      const bodiesReceived: unknown[] = [];
       const all: unknown[] = [];
-      const stop = await there.subscribe('t.news', (received) => void heard.push(received.body));
+      const stop = await there.subscribe('t.news', (received) => void bodiesReceived.push(received.body));
       await there.subscribe('t.news', (received) => void all.push(received.body));
       here.publish('t.news', message('news', 1));
-      await eventually(() => heard.length === 1, 'the first message is heard');
+      await eventually(() => bodiesReceived.length === 1, 'the first message is received');
       await stop();
       await stop();
       here.publish('t.news', message('news', 2));
-      await eventually(() => all.length === 2, 'the other one hears the second');
-      expect(heard).toEqual([1]);
+      await eventually(() => all.length === 2, 'the other subscriber receives the second message');
+      expect(bodiesReceived).toEqual([1]);
     });
 
-    it('lets replies out that are on their way when it is closed', async () => {
+    it('sends in-flight replies before closing', async () => {
       let finish = () => {};
       let began = false;
       await there.respond('t.drain', 'q', async (received) => {
@@ -199,16 +199,16 @@ export function transportContract(name: string, create: () => Promise<TransportH
         await new Promise<void>((resolve) => (finish = resolve));
         return echo(received);
       });
-      const asked = here.request('t.drain', message('ask', 'last'), inTime);
+      const pending = here.request('t.drain', message('ask', 'last'), inTime);
       await eventually(() => began, 'the handler has begun');
       const closing = there.close();
       finish();
-      expect(await asked).toMatchObject({ body: 'last' });
+      expect(await pending).toMatchObject({ body: 'last' });
       await closing;
       expect(there.connected()).toBe(false);
     });
 
-    it('refuses everything once closed, and closes twice', async () => {
+    it('rejects all calls after closing, and can be closed twice', async () => {
       await here.close();
       await here.close();
       await expect(here.request('t.echo', message('ask'), inTime)).rejects.toThrow(TransportClosed);
@@ -218,7 +218,7 @@ export function transportContract(name: string, create: () => Promise<TransportH
       expect(here.connected()).toBe(false);
     });
 
-    it('takes no subject that NATS would understand otherwise', async () => {
+    it('rejects subjects that have a special meaning to NATS', async () => {
       for (const subject of ['', 'a b', 'a..b', 'a.>', '.a', 'a.\r\nPUB x']) {
         expect(() => here.publish(subject, message('news'))).toThrow(/not a subject/);
       }

@@ -31,8 +31,8 @@ test
     'skips-the-version-check',
     'forgets-commands',
     'skips-the-head-check',
-    'takes-the-past-for-the-present',
-    'answers-before-it-is-written',
+    'trusts-stale-heads',
+    'acknowledges-before-writing',
   ])('detects a system that %s', async (mutant) => {
   expect(await firstFailure(fixedSeeds(400), (seed) => simulate(seed, mutant))).toBeDefined();
 });

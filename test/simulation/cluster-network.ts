@@ -26,7 +26,7 @@ export interface FaultProfile {
 }
 
 /** A deliberate bug: command deadlines use the sender's clock. */
-export type DeadlineMutant = 'deadlines-of-the-sender';
+export type DeadlineMutant = 'uses-the-sender-clock';
 
 /**
  * Simulates a star network around a message broker. Messages can be delayed, lost, duplicated and reordered. A machine's link can be cut in
@@ -36,16 +36,16 @@ export function createClusterNetwork(ports: {
   clock: Clock;
   random: Random;
   faults: Faults;
-  temper: FaultProfile;
+  profile: FaultProfile;
   mutant?: DeadlineMutant;
 }) {
-  const { clock, random, faults, temper } = ports;
+  const { clock, random, faults, profile } = ports;
   const responders = new Set<Receiver>();
   const subscribers = new Set<Receiver>();
   /** The deliveries that are held back on each cut link, by direction and machine. */
   const cuts = { out: new Map<Machine, (() => void)[]>(), in: new Map<Machine, (() => void)[]>() };
   /** Commands with an attempt that was delivered twice, which goes beyond the transport's at-most-once contract. */
-  const doubled = new Set<CommandId>();
+  const duplicated = new Set<CommandId>();
   /** The machines on one side of a broker partition, and the deliveries that it holds back. */
   let split: { readonly side: ReadonlySet<Machine>; readonly held: (() => void)[] } | undefined;
 
@@ -96,12 +96,12 @@ export function createClusterNetwork(ports: {
           if (!responders.has(found)) return;
           const turn = Promise.resolve(found.handler(structuredClone(sent), subject)).then((reply) => {
             found.running.delete(turn);
-            if (!found.machine.crashed) carry(found.machine, from, temper.lateCommands, () => resolve(structuredClone(reply as Message)));
+            if (!found.machine.crashed) carry(found.machine, from, profile.lateCommands, () => resolve(structuredClone(reply as Message)));
           });
           found.running.add(turn);
         };
-        carry(from, found.machine, temper.lateCommands, serve, () => {
-          for (const id of commandsOf(sent)) doubled.add(id);
+        carry(from, found.machine, profile.lateCommands, serve, () => {
+          for (const id of commandsOf(sent)) duplicated.add(id);
         });
       });
     });
@@ -123,7 +123,7 @@ export function createClusterNetwork(ports: {
       const sent = structuredClone(message);
       for (const each of subscribers) {
         if (each.subject !== subject) continue;
-        carry(machine, each.machine, temper.lateHeartbeats, () => subscribers.has(each) && each.handler(sent, subject));
+        carry(machine, each.machine, profile.lateHeartbeats, () => subscribers.has(each) && each.handler(sent, subject));
       }
     },
     subscribe: (subject, handler) => receive(subscribers, { machine, subject, handler, running: new Set() }),
@@ -140,7 +140,7 @@ export function createClusterNetwork(ports: {
 
   return {
     transportOf,
-    doubled,
+    duplicated,
     cut(machine: Machine, directions: readonly ('in' | 'out')[]) {
       for (const direction of directions) cuts[direction].set(machine, []);
     },

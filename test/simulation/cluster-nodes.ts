@@ -64,17 +64,17 @@ export function createNodes(ports: {
     async function* read(...args: Parameters<EventLog['read']>) {
       const batches = log.read(...args)[Symbol.asyncIterator]();
       for (;;) {
-        const next = await machine.sees(batches.next());
+        const next = await machine.observe(batches.next());
         if (next.done) return;
         yield next.value;
       }
     }
     const seen: EventLog = {
       ...log,
-      append: (...args) => machine.sees(log.append(...args)),
-      head: (...args) => machine.sees(log.head(...args)),
-      commitAt: (position) => machine.sees(log.commitAt(position)),
-      tail: () => machine.sees(log.tail()),
+      append: (...args) => machine.observe(log.append(...args)),
+      head: (...args) => machine.observe(log.head(...args)),
+      commitAt: (position) => machine.observe(log.commitAt(position)),
+      tail: () => machine.observe(log.tail()),
       read,
     };
     return { log: seen, crash: faulty.crash };

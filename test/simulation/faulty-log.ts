@@ -6,20 +6,23 @@ import type { StreamName } from '../../src/events/ids.ts';
 import type { Position } from '../../src/events/position.ts';
 import type { Random } from '../../src/platform/random.ts';
 
-/** What is broken on purpose, to see that the simulation notices. */
+/** Deliberate bugs that the simulation must detect. */
 export type LogMutant =
   | 'skips-the-version-check'
   | 'forgets-commands'
   | 'skips-the-head-check'
-  | 'takes-the-past-for-the-present'
-  | 'answers-before-it-is-written';
+  | 'trusts-stale-heads'
+  | 'acknowledges-before-writing';
 
 export interface Faults {
-  /** Off: everything arrives, in time. */
+  /** If false, everything is delivered promptly. */
   on: boolean;
 }
 
-/** One node's way to the log, which is slow, loses appends and their answers, writes late, and hangs for ever once the node has crashed. */
+/**
+ * Simulates one node's connection to the log. It adds latency, loses appends and replies, applies appends late, and hangs once the node has
+ * crashed.
+ */
 export function createFaultyLog(options: { inner: EventLog; clock: Clock; random: Random; faults: Faults; mutant?: LogMutant }) {
   const { clock, random, faults, mutant } = options;
   let crashed = false;
@@ -27,11 +30,11 @@ export function createFaultyLog(options: { inner: EventLog; clock: Clock; random
 
   const happens = (chance: number) => faults.on && random.float() < chance;
   const travel = () => clock.sleep(faults.on ? random.float() * 30 : 1);
-  /** A crashed node never hears the answer. */
+  /** A crashed node never receives the result. */
   const alive = <T>(value: T): Promise<T> => (crashed ? new Promise(() => {}) : Promise.resolve(value));
   const fail = (error: Error): Promise<never> => (crashed ? new Promise(() => {}) : Promise.reject(error));
 
-  async function perhaps<Written>(write: () => Promise<Written>): Promise<Written> {
+  async function withFaults<Written>(write: () => Promise<Written>): Promise<Written> {
     await travel();
     if (happens(0.03)) return fail(new LogUnavailable('simulated: no space left'));
     if (happens(0.03)) return fail(new AppendOutcomeUnknown('simulated: not written'));
@@ -44,35 +47,35 @@ export function createFaultyLog(options: { inner: EventLog; clock: Clock; random
     }
     const outcome = await write().catch((error: unknown) => error as Error);
     await travel();
-    if (happens(0.05)) return fail(new AppendOutcomeUnknown('simulated: the answer was lost'));
+    if (happens(0.05)) return fail(new AppendOutcomeUnknown('simulated: the reply was lost'));
     return outcome instanceof Error ? fail(outcome) : alive(outcome);
   }
 
-  /** Where streams end for those who read them, until somebody asks again: in the past. */
-  const pastEnds = new Map<StreamName, number>();
+  /** The stale head of each stream, which limits reads until the next stale-tolerant head lookup. */
+  const staleHeads = new Map<StreamName, number>();
 
   async function* read(stream: StreamName, fromVersion?: number): AsyncGenerator<readonly RecordedCommit[]> {
     await travel();
     if (happens(0.03)) throw new LogUnavailable('simulated: cannot read');
     for await (const batch of inner.read(stream, fromVersion)) {
-      const there = batch.filter(({ commit }) => commit <= (pastEnds.get(stream) ?? Infinity));
-      if (there.length > 0) yield await alive(there);
+      const visible = batch.filter(({ commit }) => commit <= (staleHeads.get(stream) ?? Infinity));
+      if (visible.length > 0) yield await alive(visible);
       await travel();
     }
   }
 
   async function head(stream: StreamName, how?: { readonly allowStale: boolean }): Promise<ExpectedVersion> {
     await travel();
-    if (happens(0.03)) throw new LogUnavailable('simulated: cannot tell the head');
-    if (!how?.allowStale && mutant !== 'takes-the-past-for-the-present') return alive(await inner.head(stream));
-    const past = happens(0.2) ? await pastEnd(stream) : undefined;
-    if (past === undefined) pastEnds.delete(stream);
-    else pastEnds.set(stream, past.position.commit);
+    if (happens(0.03)) throw new LogUnavailable('simulated: cannot read the head');
+    if (!how?.allowStale && mutant !== 'trusts-stale-heads') return alive(await inner.head(stream));
+    const past = happens(0.2) ? await staleHead(stream) : undefined;
+    if (past === undefined) staleHeads.delete(stream);
+    else staleHeads.set(stream, past.position.commit);
     return alive(past ?? (await inner.head(stream)));
   }
 
-  /** As a leader tells it that was deposed some commits ago and does not know. */
-  async function pastEnd(stream: StreamName): Promise<StreamHead | undefined> {
+  /** Returns an earlier head, as a former leader would before noticing that it was replaced. */
+  async function staleHead(stream: StreamName): Promise<StreamHead | undefined> {
     const heads: StreamHead[] = [];
     for await (const batch of inner.read(stream)) heads.push(...batch.map((commit) => headAfter(inner.id, commit)));
     return heads[Math.floor(random.float() * heads.length)];
@@ -81,7 +84,7 @@ export function createFaultyLog(options: { inner: EventLog; clock: Clock; random
   async function commitAt(position: Position): Promise<RecordedCommit | undefined> {
     await travel();
     if (happens(0.03)) throw new LogUnavailable('simulated: cannot read');
-    // Whoever is asked may not have it yet.
+    // A stale replica may not have the commit yet.
     if (happens(0.05)) return alive(undefined);
     return alive(await inner.commitAt(position));
   }
@@ -89,8 +92,8 @@ export function createFaultyLog(options: { inner: EventLog; clock: Clock; random
   const { appendAll } = inner;
   const log: EventLog = {
     ...inner,
-    append: (stream, expected, commit) => perhaps(() => inner.append(stream, expected, commit)),
-    ...(appendAll && { appendAll: (stream, expected, commits) => perhaps(() => appendAll(stream, expected, commits)) }),
+    append: (stream, expected, commit) => withFaults(() => inner.append(stream, expected, commit)),
+    ...(appendAll && { appendAll: (stream, expected, commits) => withFaults(() => appendAll(stream, expected, commits)) }),
     read,
     commitAt,
     head,
@@ -103,15 +106,15 @@ export function createFaultyLog(options: { inner: EventLog; clock: Clock; random
   };
 }
 
-/** As an engine that cannot append several commits at once. */
-export function oneByOne(log: EventLog): EventLog {
+/** Removes `appendAll`, to imitate an adapter that lacks it. */
+export function withoutAppendAll(log: EventLog): EventLog {
   const without: { -readonly [Key in keyof EventLog]: EventLog[Key] } = { ...log };
   delete without.appendAll;
   return without;
 }
 
-/** The same log with another way to append, one commit or several. */
-export function appending(log: EventLog, append: (...args: Parameters<AppendAll>) => ReturnType<AppendAll>): EventLog {
+/** Replaces both `append` and `appendAll` with one function. */
+export function withAppend(log: EventLog, append: (...args: Parameters<AppendAll>) => ReturnType<AppendAll>): EventLog {
   return {
     ...log,
     async append(stream, expected, commit) {
@@ -124,7 +127,7 @@ export function appending(log: EventLog, append: (...args: Parameters<AppendAll>
 
 type AppendAll = NonNullable<EventLog['appendAll']>;
 
-/** Through whichever of its two ways the log has. */
+/** Calls `append` or `appendAll`, as appropriate. */
 export async function appendTo(log: EventLog, ...[stream, expected, commits]: Parameters<AppendAll>): Promise<NonEmpty<StreamHead>> {
   return commits.length === 1 || log.appendAll === undefined
     ? [await log.append(stream, expected, commits[0])]
@@ -134,7 +137,7 @@ export async function appendTo(log: EventLog, ...[stream, expected, commits]: Pa
 function mutated(inner: EventLog, mutant: LogMutant, clock: Clock, crashed: () => boolean): EventLog {
   switch (mutant) {
     case 'skips-the-version-check':
-      return appending(inner, async (stream, expected, commits) => {
+      return withAppend(inner, async (stream, expected, commits) => {
         try {
           return await appendTo(inner, stream, expected, commits);
         } catch (error) {
@@ -143,9 +146,9 @@ function mutated(inner: EventLog, mutant: LogMutant, clock: Clock, crashed: () =
           return headsAfter(expected, commits, (index) => written[index]!.position.commit, inner);
         }
       });
-    case 'answers-before-it-is-written':
-      // As if a sync were not waited for: what a crash then takes away was answered already.
-      return appending(inner, async (stream, expected, commits) => {
+    case 'acknowledges-before-writing':
+      // Acknowledge before the sync, so that a crash loses acknowledged commits.
+      return withAppend(inner, async (stream, expected, commits) => {
         const last = (await inner.tail())?.position.commit ?? 0;
         void clock.sleep(5).then(() => (crashed() ? undefined : appendTo(inner, stream, expected, commits).catch(() => {})));
         return headsAfter(expected, commits, (index) => last + 1 + index, inner);
@@ -161,14 +164,14 @@ function mutated(inner: EventLog, mutant: LogMutant, clock: Clock, crashed: () =
           return commit && withoutMetadata(commit);
         },
       };
-    case 'takes-the-past-for-the-present':
-      // Of those who ask, not of the log itself.
+    case 'trusts-stale-heads':
+      // This mutant is implemented in `head` above.
       return inner;
     case 'skips-the-head-check': {
-      // Answers what this node saw last, as an actor that trusts itself would.
+      // Return the last head that this node saw, which is equivalent to not checking at all.
       const seen = new Map<StreamName, ExpectedVersion>();
       return {
-        ...appending(inner, async (stream, expected, commits) => {
+        ...withAppend(inner, async (stream, expected, commits) => {
           const heads = await appendTo(inner, stream, expected, commits);
           seen.set(stream, heads.at(-1)!);
           return heads;
@@ -185,7 +188,7 @@ function mutated(inner: EventLog, mutant: LogMutant, clock: Clock, crashed: () =
   }
 }
 
-/** Ends of a stream as the writer would compute them who believes in `expected`. */
+/** Returns the heads that the commits would have if `expected` were the current head. */
 function headsAfter(
   expected: ExpectedVersion,
   commits: NonEmpty<NewCommit>,

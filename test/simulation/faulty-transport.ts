@@ -9,14 +9,14 @@ interface Responder {
   readonly handler: (message: Message, subject: string) => Promise<Message>;
 }
 
-/** A network between nodes that delays, loses and delivers after the time-out, requests and replies alike. Only requests are simulated. */
+/** Simulates a network that delays and loses requests and replies, or delivers them after their timeout. Publishing is not simulated. */
 export function createFaultyNetwork(ports: { clock: Clock; random: Random; faults: Faults }) {
   const { clock, random, faults } = ports;
   let responders: Responder[] = [];
   let only: string | undefined;
 
   const happens = (chance: number) => faults.on && random.float() < chance;
-  /** Mostly quick; now and then later than any time-out. */
+  /** Usually fast, but occasionally slower than any timeout. */
   const travel = () => clock.sleep(happens(0.03) ? random.float() * 12_000 : faults.on ? random.float() * 20 : 1);
 
   function request(subject: string, message: Message, { timeoutMs }: { timeoutMs: number }): Promise<Message> {
@@ -31,14 +31,14 @@ export function createFaultyNetwork(ports: { clock: Clock; random: Random; fault
     });
   }
 
-  /** Undefined: lost. */
+  /** Returns undefined if the request or its reply is lost. */
   async function deliver(subject: string, message: Message): Promise<Message | undefined> {
     await travel();
     if (happens(0.04)) return undefined;
     const reachable = only === undefined ? responders : responders.filter(({ node }) => node === only);
     const responder = reachable[Math.floor(random.float() * reachable.length)];
     if (responder === undefined) throw new NoResponders('simulated');
-    // As over a wire: nobody shares an object with the sender.
+    // Clone the message, as serialization would.
     const reply = await responder.handler(structuredClone(message), subject);
     // The node crashed before its reply left, or the reply is lost.
     if (!responders.includes(responder) || happens(0.04)) return undefined;

@@ -8,7 +8,7 @@ import { written } from './graphql/written-operations.ts';
 import { allPass } from './seeds.ts';
 import { seedsToRun } from '../support/seeds.ts';
 
-// The gateway compiles what comes often. Its answers have to stay those of GraphQL itself.
+// The gateway compiles frequent operations. Its responses must match those of the reference implementation, graphql-js.
 
 let comparison: Awaited<ReturnType<typeof startComparison>>;
 beforeAll(async () => {
@@ -16,28 +16,28 @@ beforeAll(async () => {
 });
 afterAll(() => comparison?.stop());
 
-/** False where the gateway refuses one as too complex: GraphQL itself has no limits, so there is nothing to compare. */
+/** Returns false if the gateway rejects an operation as too complex. graphql-js has no such limit, so there is nothing to compare. */
 async function compare(operations: readonly Operation[]): Promise<boolean> {
   let isCompared = true;
-  // Only the gateway can answer differently the next time.
+  // Cache the reference results. Only the gateway can behave differently when an operation is repeated.
   const expected = new Map<string, object>();
-  const unheard = await unhandledRejections(async () => {
+  const rejections = await unhandledRejections(async () => {
     for (const operation of operations) {
-      const answer = await comparison.answered(operation);
-      if (answer.errors?.[0]?.extensions?.['code'] === 'QUERY_TOO_COMPLEX') {
+      const response = await comparison.actual(operation);
+      if (response.errors?.[0]?.extensions?.['code'] === 'QUERY_TOO_COMPLEX') {
         isCompared = false;
         continue;
       }
       const text = JSON.stringify(operation);
       if (!expected.has(text)) expected.set(text, comparable(await comparison.expected(operation)));
-      expect(comparable(answer), text).toEqual(expected.get(text));
+      expect(comparable(response), text).toEqual(expected.get(text));
     }
   });
-  expect(unheard, JSON.stringify(operations)).toEqual([]);
+  expect(rejections, JSON.stringify(operations)).toEqual([]);
   return isCompared;
 }
 
-test(`${written.length} operations are answered as by GraphQL itself`, async () => {
+test(`returns the same responses as graphql-js for ${written.length} fixed operations`, async () => {
   const tooComplex: string[] = [];
   for (const [query, variables = [{}], operationName] of written) {
     const [first] = variables;
@@ -50,7 +50,7 @@ test(`${written.length} operations are answered as by GraphQL itself`, async () 
 
 const seeds = seedsToRun(200);
 test(
-  `random operations are answered as by GraphQL itself: seeds from ${seeds[0]}`,
+  `returns the same responses as graphql-js for random operations: seeds from ${seeds[0]}`,
   { timeout: 120_000 + 1_000 * seeds.length },
   async () => {
     let tried = 0;
@@ -63,7 +63,7 @@ test(
       tried += 1;
       if (!(await compare(operations))) tooComplex.push(seed);
     });
-    // Some 2 in 100 are. The rest is room for chance.
+    // About 2% are too complex. The limit leaves a margin for chance.
     expect(tooComplex.length, `too complex: seeds ${tooComplex.join(', ')}`).toBeLessThanOrEqual(5 + tried / 20);
   },
 );

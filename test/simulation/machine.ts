@@ -3,26 +3,26 @@ import { timersOf } from '../support/timers.ts';
 import type { Random } from '../../src/platform/random.ts';
 
 /**
- * What one process runs on: its own clocks, which are wrong, and a life that others end or interrupt. While it is stopped nothing of it runs; what fell due and
- * what arrived meanwhile happens when it goes on. A crashed one never does anything again.
+ * A simulated host with skewed clocks, which can be suspended or crashed. While it is suspended, timers and incoming messages are queued
+ * until it resumes. After a crash, it never runs again.
  */
 export interface Machine {
   readonly clock: Clock;
   readonly stopped: boolean;
   readonly crashed: boolean;
-  /** Something comes in from outside: a message, an answer of the log. */
+  /** Delivers external input, such as a message or a reply from the log. */
   arrive(work: () => void): void;
-  /** What the outside promises, as this machine gets to see it. */
-  sees<T>(outside: Promise<T>): Promise<T>;
+  /** Wraps an external promise, so that it settles only while this machine is running. */
+  observe<T>(outside: Promise<T>): Promise<T>;
   stop(): void;
-  goOn(): void;
+  resume(): void;
   crash(): void;
-  /** Its clock on the wall is put forward or back. */
+  /** Steps the wall clock forwards or backwards. */
   setWall(byMs: number): void;
 }
 
 export function createMachine(world: Clock, random: Random): Machine {
-  // Minutes apart, on monotonic clocks that began whenever, and run up to one in two thousand too fast or too slow.
+  // Wall clocks are off by minutes. Monotonic clocks have an arbitrary origin, and drift by up to 0.05%.
   let wallAhead = (random.float() - 0.5) * 600_000;
   const began = random.float() * 1e9;
   const speed = 1 + (random.float() - 0.5) / 1_000;
@@ -31,18 +31,18 @@ export function createMachine(world: Clock, random: Random): Machine {
   let due: (() => void)[] = [];
   let arrived: (() => void)[] = [];
 
-  function happen(held: (() => void)[], work: () => void): void {
+  function runOrQueue(held: (() => void)[], work: () => void): void {
     if (crashed) return;
     if (stopped) held.push(work);
     else work();
   }
 
-  const arrive = (work: () => void) => happen(arrived, work);
+  const arrive = (work: () => void) => runOrQueue(arrived, work);
   const monotonicMs = () => began + (world.monotonicMs() - startMs) * speed;
   const startMs = world.monotonicMs();
   const sleep: Clock['sleep'] = (ms, signal) =>
     new Promise((resolve) => {
-      void world.sleep(ms / speed, signal).then(() => happen(due, resolve));
+      void world.sleep(ms / speed, signal).then(() => runOrQueue(due, resolve));
     });
   return {
     clock: { now: () => Math.floor(world.now() + wallAhead), monotonicMs, sleep, after: timersOf(sleep) },
@@ -53,7 +53,7 @@ export function createMachine(world: Clock, random: Random): Machine {
       return crashed;
     },
     arrive,
-    sees: (outside) =>
+    observe: (outside) =>
       new Promise((resolve, reject) => {
         outside.then(
           (value) => arrive(() => resolve(value)),
@@ -63,13 +63,13 @@ export function createMachine(world: Clock, random: Random): Machine {
     stop() {
       stopped = true;
     },
-    goOn() {
+    resume() {
       stopped = false;
-      // Timers first, or the socket first: a process that was stopped while it waited for either does either.
+      // A real process may handle either its timers or its sockets first after resuming.
       const held = random.float() < 0.5 ? [...due, ...arrived] : [...arrived, ...due];
       due = [];
       arrived = [];
-      for (const work of held) happen(due, work);
+      for (const work of held) runOrQueue(due, work);
     },
     crash() {
       crashed = true;

@@ -5,7 +5,7 @@ import type { Mutant } from './cluster-world.ts';
 import { allPass, firstFailure } from './seeds.ts';
 import { fixedSeeds, isOneSeed, seedsToRun } from '../support/seeds.ts';
 
-// Whole nodes, one seed for the whole behaviour; see support/seeds.ts for how to run one alone, or thousands.
+// Each seed determines a whole cluster run. See support/seeds.ts for how to run a single seed, or thousands.
 const seeds = seedsToRun(25);
 
 afterEach(() => {
@@ -13,7 +13,7 @@ afterEach(() => {
 });
 
 test(
-  `whatever happens to nodes, lines and clocks, acknowledged commands have exactly one effect, the nodes agree again, and one that dies is replaced: seeds from ${seeds[0]}`,
+  `acknowledged commands take effect exactly once under node, network and clock faults, views converge, and a dead node is replaced: seeds from ${seeds[0]}`,
   { timeout: 120_000 + 1_000 * seeds.length },
   async () => {
     await allPass('test/simulation/nodes.test.ts', seeds, (seed) => simulateCluster(seed));
@@ -24,20 +24,20 @@ test('a seed reproduces its run', async () => {
   expect(await simulateCluster(seeds[0]!)).toEqual(await simulateCluster(seeds[0]!));
 });
 
-// A simulation that notices nothing proves nothing: each of these breaks one rule.
+// Mutation tests: each mutant breaks one rule, and the simulation must detect it.
 test
   .skipIf(isOneSeed)
   .each<Mutant>([
     'skips-the-version-check',
     'forgets-commands',
     'skips-the-head-check',
-    'deadlines-of-the-sender',
-    'answers-before-it-is-written',
-  ])('is noticed: a cluster that %s', async (mutant) => {
+    'uses-the-sender-clock',
+    'acknowledges-before-writing',
+  ])('detects a cluster that %s', async (mutant) => {
   expect(await firstFailure(fixedSeeds(300), (seed) => simulateCluster(seed, mutant))).toBeDefined();
 });
 
-test.skipIf(isOneSeed)('is noticed: an actor that runs on when it is unsure', async () => {
+test.skipIf(isOneSeed)('detects an actor that keeps using stale state after a log error', async () => {
   vi.spyOn(ActorStream.prototype, 'invalidate').mockImplementation(() => {});
   const failure = await firstFailure(fixedSeeds(300), (seed) => simulateCluster(seed));
   expect(String(failure?.error)).toMatch(/without faults/);

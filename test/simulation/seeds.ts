@@ -1,4 +1,4 @@
-/** The first seed that fails, and how. */
+/** Returns the first failing seed and its error. */
 export async function firstFailure(
   seeds: Iterable<number>,
   simulate: (seed: number) => Promise<unknown>,
@@ -13,7 +13,7 @@ export async function firstFailure(
   return undefined;
 }
 
-/** @throws naming the seed that fails, and how to see it again. */
+/** @throws with the failing seed and the command that reproduces it. */
 export async function allPass(file: string, seeds: readonly number[], simulate: (seed: number) => Promise<unknown>): Promise<void> {
   const failure = await firstFailure(seeds, simulate);
   if (failure === undefined) return;

@@ -1,11 +1,11 @@
 import type { Clock } from '../../src/platform/clock.ts';
 import { timersOf } from '../support/timers.ts';
 
-/** A clock that stands still until the simulation moves it; between two moves everything that can run runs. */
+/** A virtual clock. All pending promises run before it advances to the next timer. */
 export interface SimulatedClock extends Clock {
-  /** Moves from one sleeper to the next until `done`, for at most `ms`; false when the time was over first, or nobody sleeps any more. */
+  /** Fires timers in order until `done` returns true. Returns false if `ms` elapses first, or no timers remain. */
   runUntil(done: () => boolean, ms: number): Promise<boolean>;
-  /** Moves on by `ms`, waking sleepers on the way. */
+  /** Advances by `ms`, firing the timers that become due. */
   advance(ms: number): Promise<void>;
 }
 
@@ -20,7 +20,7 @@ export function createSimulatedClock(startMs = Date.UTC(2030, 0, 1)): SimulatedC
   let order = 0;
   let sleepers: Sleeper[] = [];
 
-  // All promises that are settled run their course before the next macrotask.
+  // The microtask queue is drained before the next macrotask.
   const settle = () => new Promise<void>((resolve) => setImmediate(resolve));
 
   function takeNext(before: number): Sleeper | undefined {
@@ -66,7 +66,7 @@ export function createSimulatedClock(startMs = Date.UTC(2030, 0, 1)): SimulatedC
     });
 
   return {
-    // Whole milliseconds, as the clock on the wall has them.
+    // Whole milliseconds, like `Date.now`.
     now: () => Math.floor(now),
     monotonicMs: () => now,
     sleep,

@@ -16,12 +16,12 @@ export interface Operation {
   readonly variables: Variables;
 }
 
-interface Answer {
+interface Result {
   readonly data?: unknown;
   readonly errors?: readonly GraphQLFormattedError[];
 }
 
-/** What GraphQL itself answers to an operation, and what the gateway does. */
+/** Executes operations both with graphql-js (`expected`) and through the gateway (`actual`). */
 export async function startComparison() {
   const world = createWorld();
   const { schema } = world;
@@ -37,34 +37,34 @@ export async function startComparison() {
     return errors.length > 0 ? { errors } : execute({ schema, document, operationName, variableValues: variables });
   }
 
-  async function expected(operation: Operation): Promise<Answer> {
+  async function expected(operation: Operation): Promise<Result> {
     const { data, errors } = await executed(operation).catch((error: GraphQLError): ExecutionResult => ({ errors: [error] }));
-    return JSON.parse(JSON.stringify({ data, errors: errors?.map(maskError) })) as Answer;
+    return JSON.parse(JSON.stringify({ data, errors: errors?.map(maskError) })) as Result;
   }
 
-  async function answered(operation: Operation): Promise<Answer> {
+  async function actual(operation: Operation): Promise<Result> {
     const headers = { 'content-type': 'application/json' };
     const response = await fetch(`${url}/graphql`, { method: 'POST', headers, body: JSON.stringify(operation) });
-    return (await response.json()) as Answer;
+    return (await response.json()) as Result;
   }
 
-  return { world, expected, answered, stop: () => gateway.close() };
+  return { world, expected, actual, stop: () => gateway.close() };
 }
 
-/** An answer as texts that are the same for equal answers. The order of fields counts, that of errors does not. */
-export function comparable({ data, errors = [] }: Answer): object {
-  const told = errors.map((error) => {
+/** Normalizes a response for comparison. The order of fields matters, but the order of errors does not. */
+export function comparable({ data, errors = [] }: Result): object {
+  const normalized = errors.map((error) => {
     const { path, extensions: { errorId: _, ...extensions } = {}, ...rest } = error;
-    const lost = path && pathOfNull(data, path);
-    // Of several errors that lead to the same null any may be told (section 6.4.4 of the specification).
-    return lost && lost.length < path.length
-      ? `null because of an error: ${lost.join('.')}`
+    const nullPath = path && pathOfNull(data, path);
+    // If several errors propagate to the same null, any of them may be reported (section 6.4.4 of the specification).
+    return nullPath && nullPath.length < path.length
+      ? `null because of an error: ${nullPath.join('.')}`
       : JSON.stringify([path, extensions, rest.message, rest.locations]);
   });
-  return { data: JSON.stringify(data), errors: [...new Set(told)].toSorted() };
+  return { data: JSON.stringify(data), errors: [...new Set(normalized)].toSorted() };
 }
 
-/** Where on the way to an error the answer is null. */
+/** Returns the prefix of an error's path at which the response is null. */
 function pathOfNull(data: unknown, path: readonly (string | number)[]): readonly (string | number)[] {
   let value = data;
   const length = path.findIndex((key) => {

@@ -8,8 +8,8 @@ import { seededRandom } from '../../../src/platform/random.ts';
 import type { Random } from '../../../src/platform/random.ts';
 import { oneOf } from '../../api/graphql/generate-operation.ts';
 
-// Starling's schema over a made-up network. What a field gives follows from the seed, its place in the answer and its arguments alone, so that whoever
-// executes an operation gets the same. Much goes wrong there: fields fail, at once or later, and some give what they must not, as after a bug.
+// Starling's schema with synthetic resolvers. A field's value depends only on the seed, its path and its arguments, so every executor gets
+// the same data. Failures are frequent: resolvers throw, reject, and return invalid values, as buggy code would.
 
 export interface World {
   readonly schema: GraphQLSchema;
@@ -18,7 +18,7 @@ export interface World {
 
 const place = Symbol('place');
 const type = Symbol('type');
-interface Made {
+interface FakeObject {
   readonly [place]: string;
   readonly [type]: string;
 }
@@ -55,11 +55,11 @@ export function createWorld(): World {
 
   function objectOf(made: GraphQLObjectType, at: string): object {
     const fields = made.getFields();
-    const get = (own: Made, key: string | symbol) => {
+    const get = (own: FakeObject, key: string | symbol) => {
       const field = typeof key === 'string' ? fields[key] : undefined;
       return field === undefined ? Reflect.get(own, key) : valueOf(field.type, `${at}.${field.name}`);
     };
-    return new Proxy<Made>({ [place]: at, [type]: made.name }, { get });
+    return new Proxy<FakeObject>({ [place]: at, [type]: made.name }, { get });
   }
 
   function resolve(wanted: GraphQLOutputType, at: string): unknown {
@@ -76,17 +76,17 @@ export function createWorld(): World {
     if (parent === 'Subscription') continue;
     for (const name of Object.keys(fields)) {
       const { type: given } = (schema.getType(parent) as GraphQLObjectType).getFields()[name]!;
-      const resolver = (source: Made | undefined, args: object) =>
-        resolve(given, `${source?.[place] ?? ''}.${name}(${JSON.stringify(args, inOrder)})`);
+      const resolver = (source: FakeObject | undefined, args: object) =>
+        resolve(given, `${source?.[place] ?? ''}.${name}(${JSON.stringify(args, sortKeys)})`);
       attachResolvers(schema, { [parent]: { [name]: resolver } });
     }
   }
-  for (const each of Object.values(schema.getTypeMap())) if (isAbstractType(each)) each.resolveType = (made: Made) => made[type];
+  for (const each of Object.values(schema.getTypeMap())) if (isAbstractType(each)) each.resolveType = (made: FakeObject) => made[type];
   return world;
 }
 
-/** For `JSON.stringify`: members of objects by their names. */
-function inOrder(_: string, value: unknown): unknown {
+/** A `JSON.stringify` replacer that sorts object keys. */
+function sortKeys(_: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   return Object.fromEntries(Object.entries(value).toSorted(([one], [other]) => (one < other ? -1 : 1)));
 }

@@ -15,7 +15,7 @@ const conditions: readonly Written[] = [
   ['query ($on: Boolean!) { cluster @include(if: $on) { eventLog } }', either],
   ['query ($on: Boolean!) { __typename @include(if: $on) cluster { __typename @skip(if: $on) } }', either],
   ['{ cluster { transport @include(if: false) eventLog @skip(if: false) shardCount @include(if: true) } }'],
-  // A field that is there twice comes if either is wanted, and stands where the first wanted one does.
+  // A duplicated field appears if either occurrence is included, at the position of the first included one.
   ['query ($a: Boolean!, $b: Boolean!) { cluster { eventLog @include(if: $a) shardCount eventLog @include(if: $b) transport } }', both],
   ['query ($on: Boolean!) { cluster { eventLog @include(if: $on) shardCount eventLog } }', either],
   ['query ($on: Boolean!) { cluster { eventLog } cluster @include(if: $on) { transport } }', either],
@@ -26,7 +26,7 @@ const conditions: readonly Written[] = [
     both,
   ],
   ['query ($on: Boolean!) { cluster { nodes { id roles @skip(if: $on) } nodes @include(if: $on) { shards } } }', either],
-  // So does a fragment.
+  // The same applies to fragments.
   ['query ($on: Boolean!) { cluster { ... @include(if: $on) { eventLog } ... on Cluster @skip(if: $on) { transport } } }', either],
   ['query ($on: Boolean!) { cluster { ...F @include(if: $on) shardCount } } fragment F on Cluster { eventLog nodes { id } }', either],
   ['query ($on: Boolean!) { cluster { ...F @include(if: $on) ...F } } fragment F on Cluster { eventLog nodes { id } }', either],
@@ -50,7 +50,7 @@ const conditions: readonly Written[] = [
        ... on User @skip(if: $on) { handle } ... on Post @include(if: $on) { text } ... on Hashtag { tag @skip(if: $on) } } } } }`,
     either,
   ],
-  // A condition with a default may be null, which is an error of each field below.
+  // A condition variable with a default can still be null, which is an error wherever it is evaluated.
   ['query ($on: Boolean = true) { cluster { eventLog transport @include(if: $on) } }', [{}, { on: false }, { on: null }]],
   [
     'query ($on: Boolean = true) { publicTimeline { edges { node { inReplyTo { id } author { id @skip(if: $on) } } } } }',
@@ -96,7 +96,7 @@ const selections: readonly Written[] = [
   ],
 ];
 
-const handed: readonly Written[] = [
+const inputs: readonly Written[] = [
   ['query ($id: ID!) { post(id: $id) { id url } }', [{ id: 'a' }, { id: 7 }, { id: '7' }, { id: 7.5 }, { id: true }, { id: null }, {}]],
   ['{ a: post(id: 7) { url } b: post(id: "7") { url } }'],
   [
@@ -182,7 +182,7 @@ const handed: readonly Written[] = [
   ],
 ];
 
-/** The same fields of other users and posts: there is always some that fail, at once or later. */
+/** The same fields with many different arguments, so that some of them fail synchronously and some asynchronously. */
 const failures = Array.from({ length: 20 }, (_, at): readonly Written[] => [
   [
     `{ publicTimeline(first: ${at}) { edges { cursor node { inReplyTo { id } author { handle posts { edges { cursor } } } mentions { name } ancestors { id } } } } }`,
@@ -214,7 +214,7 @@ const others: readonly Written[] = [
     'query ($n: String!) { __type(name: $n) { name inputFields { name defaultValue } enumValues { name } possibleTypes { name } } }',
     [{ n: 'Node' }, { n: 'LaunchTrackerInput' }, { n: 'SearchType' }, { n: 'toString' }],
   ],
-  // Refused.
+  // Invalid documents.
   ['{ nothing }'],
   ['{ cluster }'],
   ['{ cluster { eventLog { id } } }'],
@@ -232,4 +232,4 @@ const others: readonly Written[] = [
   ['{ cluster { '],
 ];
 
-export const written: readonly Written[] = [...conditions, ...selections, ...handed, ...failures, ...others];
+export const written: readonly Written[] = [...conditions, ...selections, ...inputs, ...failures, ...others];

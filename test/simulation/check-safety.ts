@@ -10,7 +10,10 @@ import type { CommandId, UserId } from '../../src/events/ids.ts';
 import { lastPositionOf } from '../../src/events/position.ts';
 import { decider } from '../../src/network/commands.ts';
 
-/** What a client saw: it sent a command when the stream had `commitsBefore` commits, and was answered when it had `commitsAfter`. */
+/**
+ * One entry of the client history. The stream had `commitsBefore` commits when the command was sent, and `commitsAfter` when the reply
+ * arrived.
+ */
 export interface Sent {
   readonly userId: UserId;
   readonly commandId: CommandId;
@@ -18,18 +21,19 @@ export interface Sent {
   readonly command: Command;
   readonly commitsBefore: number;
   readonly commitsAfter: number;
-  readonly answer: CommandReply;
+  readonly reply: CommandReply;
 }
 
 /**
- * Checks what clients were told against what stands in the log. `doubled`: commands that arrived more often than they were sent, each of which may be
- * decided anew. @throws at the first thing that cannot be.
+ * Checks that the replies are linearizable with respect to the log, and that no command took effect twice.
+ * `duplicated` lists the commands that the network duplicated, since each copy may be decided separately.
+ * @throws on the first violation.
  */
 export async function checkSafety(
   log: EventLog,
   users: readonly UserId[],
   sent: readonly Sent[],
-  doubled: ReadonlySet<CommandId> = new Set(),
+  duplicated: ReadonlySet<CommandId> = new Set(),
 ): Promise<void> {
   for (const userId of users) {
     const commits: RecordedCommit[] = [];
@@ -39,7 +43,7 @@ export async function checkSafety(
       userId,
       commits,
       sent.filter((each) => each.userId === userId),
-      doubled,
+      duplicated,
     );
   }
 }
@@ -49,7 +53,7 @@ function checkStream(
   userId: UserId,
   commits: readonly RecordedCommit[],
   sent: readonly Sent[],
-  doubled: ReadonlySet<CommandId>,
+  duplicated: ReadonlySet<CommandId>,
 ): void {
   const explained = new Set<Sent>();
   const byId = new Map<CommandId, RecordedCommit>();
@@ -57,27 +61,27 @@ function checkStream(
   let version = -1;
 
   for (let length = 0; length <= commits.length; length++) {
-    // Every answer must fit one of the states that there were while the client waited.
+    // Every reply must be consistent with some state of the stream between the request and the reply.
     for (const each of sent) {
       if (
         each.commitsBefore <= length &&
         length <= each.commitsAfter &&
-        fits(log, each, state, byId.get(each.commandId), commits[length - 1])
+        isConsistent(log, each, state, byId.get(each.commandId), commits[length - 1])
       ) {
         explained.add(each);
       }
     }
     const commit = commits[length];
     if (commit === undefined) break;
-    assert.equal(commit.firstVersion, version + 1, 'versions are dense');
-    assert(commit.metadata, 'a command caused it');
+    assert.equal(commit.firstVersion, version + 1, 'versions must be consecutive');
+    assert(commit.metadata, 'every commit must have a command id');
     const { commandId, fingerprint } = commit.metadata;
     assert(!byId.has(commandId), `${commandId} has two effects`);
-    const wishes = sent.filter((each) => each.commandId === commandId && fingerprintOf(each.command, decider) === fingerprint);
-    assert(wishes.length > 0, `nobody wished for what ${commandId} did`);
+    const requests = sent.filter((each) => each.commandId === commandId && fingerprintOf(each.command, decider) === fingerprint);
+    assert(requests.length > 0, `no client sent the command that is recorded as ${commandId}`);
     assert(
-      wishes.some((fingerprintFields) => isDecision(fingerprintFields, state, commit.events as readonly UserEvent[])),
-      `${commandId} was not decided on the state that its stream has`,
+      requests.some((request) => isDecision(request, state, commit.events as readonly UserEvent[])),
+      `${commandId} was not decided on the current state of its stream`,
     );
     byId.set(commandId, commit);
     state = (commit.events as readonly UserEvent[]).reduce(decider.evolve, state);
@@ -85,12 +89,15 @@ function checkStream(
   }
 
   for (const each of sent) {
-    if (each.answer.outcome !== 'accepted' && each.answer.outcome !== 'rejected') continue;
-    assert(explained.has(each), `${each.commandId} was told ${JSON.stringify(each.answer)}, which no state at that time explains`);
-    if (each.answer.outcome !== 'rejected' || each.answer.rejection === 'command-id-reused') continue;
-    const carriedOut = byId.get(each.commandId);
-    const others = doubled.has(each.commandId) || sent.some((other) => other !== each && other.commandId === each.commandId);
-    assert(carriedOut === undefined || others, `${each.commandId} was rejected and has an effect`);
+    if (each.reply.outcome !== 'accepted' && each.reply.outcome !== 'rejected') continue;
+    assert(
+      explained.has(each),
+      `${each.commandId} got the reply ${JSON.stringify(each.reply)}, which is inconsistent with every state at that time`,
+    );
+    if (each.reply.outcome !== 'rejected' || each.reply.rejection === 'command-id-reused') continue;
+    const executed = byId.get(each.commandId);
+    const others = duplicated.has(each.commandId) || sent.some((other) => other !== each && other.commandId === each.commandId);
+    assert(executed === undefined || others, `${each.commandId} was rejected and has an effect`);
   }
 }
 
@@ -98,28 +105,37 @@ function isDecision({ command, clientChose }: Sent, state: UserState, events: re
   const decision = decider.decide(command, state);
   if (!decision.accepted) return false;
   const wanted: readonly UserEvent[] = decision.events.length === 0 && clientChose ? [{ type: 'CommandNoted' }] : decision.events;
-  // The id of a post is made up for each try.
+  // Ignore post ids, which are generated for each attempt.
   const plain = (each: readonly UserEvent[]) =>
     JSON.stringify(each.map((event) => (event.type === 'PostCreated' ? { ...event, postId: '' } : event)));
   return plain(wanted) === plain(events);
 }
 
-/** Could the answer be given at this state, in which `outcome` is the commit of the same command id, and `last` the stream's last commit? */
-function fits(log: EventLog, sent: Sent, state: UserState, outcome: RecordedCommit | undefined, last: RecordedCommit | undefined): boolean {
-  const { answer, command } = sent;
+/**
+ * Returns whether the reply is valid in this state. `outcome` is the commit with the same command id, and `last` is the stream's last
+ * commit.
+ */
+function isConsistent(
+  log: EventLog,
+  sent: Sent,
+  state: UserState,
+  outcome: RecordedCommit | undefined,
+  last: RecordedCommit | undefined,
+): boolean {
+  const { reply, command } = sent;
   const same = outcome?.metadata?.fingerprint === fingerprintOf(command, decider);
-  if (answer.outcome === 'rejected') {
-    if (outcome !== undefined) return answer.rejection === 'command-id-reused' && !same;
+  if (reply.outcome === 'rejected') {
+    if (outcome !== undefined) return reply.rejection === 'command-id-reused' && !same;
     const decision = decider.decide(command, state);
-    return !decision.accepted && decision.rejection === answer.rejection;
+    return !decision.accepted && decision.rejection === reply.rejection;
   }
-  if (answer.outcome !== 'accepted') return false;
-  const stands = outcome ?? last;
-  if (stands === undefined || JSON.stringify(answer.position) !== JSON.stringify(lastPositionOf(log.id, stands))) return false;
+  if (reply.outcome !== 'accepted') return false;
+  const reference = outcome ?? last;
+  if (reference === undefined || JSON.stringify(reply.position) !== JSON.stringify(lastPositionOf(log.id, reference))) return false;
   if (outcome === undefined) {
     const decision = decider.decide(command, state);
     return !sent.clientChose && decision.accepted && decision.events.length === 0;
   }
   const created = outcome.events.find((event) => event.type === 'PostCreated');
-  return same && (created === undefined || created.postId === answer.postId);
+  return same && (created === undefined || created.postId === reply.postId);
 }
