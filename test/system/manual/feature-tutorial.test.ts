@@ -19,6 +19,8 @@ test('the feature tutorial works when followed step by step in a copy of the che
     }
   }
   expect(output).toContain('Test Files  3 passed (3)');
+  // These tests enforce the conventions that every feature must follow.
+  await runShell('npx vitest run network/features.test schema-descriptions unit/architecture', { cwd });
 }, 400_000);
 
 async function copyCheckout(): Promise<string> {

@@ -24,5 +24,5 @@ test('frames are placed, blended and disposed of according to their control chun
 test('rejects a frame that exceeds the validated image size', () => {
   const file = Buffer.from(sample('animated.png'));
   file.writeUInt32BE(100_000, file.lastIndexOf('fcTL') + 8);
-  expect(() => parseApng(file, 500)).toThrow('outside the picture');
+  expect(() => parseApng(file, 500)).toThrow('outside the image');
 });
