@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { cpus, loadavg, platform, release, totalmem } from 'node:os';
 import type { Percentiles } from './load.ts';
 
-/** One measurement: a row in the table and a bar in the chart. `subject` is Starling's figure, and `baseline` is the baseline's. */
+/** One measurement: a row in the table and a bar in the chart. `subject` is Starling's figure. */
 export interface Result {
   readonly scenario: string;
   readonly title: string;

@@ -69,7 +69,7 @@ test('the report separates read and write latencies, and nests the stages', () =
   const result = labResult({ latencies: [{ home: [5], post: [40] }, { home: [5] }], stages });
   const [, middle] = chartsOfRun(result);
   expect(middle).toMatchObject({
-    title: 'Latency, half within',
+    title: 'Latency, p50',
     lines: [
       { name: 'reading', values: [expect.closeTo(5, 0), expect.closeTo(5, 0)] },
       { name: 'writing', values: [expect.closeTo(40, 0), undefined] },

@@ -57,7 +57,7 @@ describe('Decide', () => {
       .isAcceptedWith(decided(['SUSPEND']));
   });
 
-  test('deletes a post, unless it is deleted already', () => {
+  test('deletes a post, unless it is already deleted', () => {
     const posted = { type: 'PostCreated', postId: post1, text: 'Buy now' } as const;
     given(annRegistered, posted)
       .when(decide(['DELETE'], { postId: post1 }))

@@ -117,7 +117,7 @@ describe('an operator', () => {
     await expect(createUserJob.run(node, { handle: 'new_one', password: 'correct horse' }, job)).rejects.toThrow('taken');
     await expect(createUserJob.run(node, { handle: 'no-handle', password: 'correct horse' }, job)).rejects.toThrow('is not a valid handle');
     await expect(createUserJob.run(node, { handle: 'x', name: 'a\nb', password: 'correct horse' }, job)).rejects.toThrow('line breaks');
-    await expect(createUserJob.run(node, { handle: 'x' }, job)).rejects.toThrow('argument "password" is needed');
+    await expect(createUserJob.run(node, { handle: 'x' }, job)).rejects.toThrow('argument "password" is required');
     await expect(createUserJob.run(node, { bio: 'x' }, job)).rejects.toThrow('argument "bio" is not known: handle, name, password are');
   });
 
@@ -147,7 +147,7 @@ describe('an operator', () => {
     expect(await suspended()).toEqual(['loud']);
     expect((await listUsersJob.run(node, { prefix: 'loud' }, job)).users).toMatchObject([{ handle: 'loud', suspended: true }]);
     expect((await system.request('{ viewer { id } }', {}, token)).errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
-    await expect(suspendJob.run(node, { handle: 'loud' }, job)).rejects.toThrow('loud is suspended already');
+    await expect(suspendJob.run(node, { handle: 'loud' }, job)).rejects.toThrow('loud is already suspended');
     await restoreJob.run(node, { handle: 'loud' }, job);
     expect(await seen()).toEqual(['loud', 'LOUD']);
     expect(await suspended()).toEqual([]);
