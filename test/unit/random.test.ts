@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { seededRandom, systemRandom } from '../../src/platform/random.ts';
 
-test('the system hands out as many bytes as asked for, and none of them twice', () => {
+test('systemRandom returns the requested number of bytes, and never reuses them', () => {
   const seen = new Set<string>();
   for (let n = 0; n < 2_000; n++) {
     const bytes = systemRandom.bytes(16);
@@ -13,14 +13,14 @@ test('the system hands out as many bytes as asked for, and none of them twice', 
   expect(systemRandom.bytes(0)).toHaveLength(0);
 });
 
-test('what was handed out does not change when more is asked for', () => {
+test('later calls do not overwrite bytes that were already returned', () => {
   const first = systemRandom.bytes(32);
   const copy = Uint8Array.from(first);
   for (let n = 0; n < 500; n++) systemRandom.bytes(32);
   expect(first).toEqual(copy);
 });
 
-test('a seed reproduces', () => {
+test('the same seed produces the same bytes', () => {
   expect(seededRandom(7).bytes(8)).toEqual(seededRandom(7).bytes(8));
   expect(seededRandom(7).bytes(8)).not.toEqual(seededRandom(8).bytes(8));
 });

@@ -3,7 +3,7 @@ import { systemClock } from '../../src/platform/clock.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { repeat } from '../../src/platform/repeat.ts';
 
-test('rounds come when they are due, each outage is logged once, and stopping is no failure', async () => {
+test('runs a task on schedule, logs each outage once, and does not log a failure while stopping', async () => {
   const pauses: number[] = [];
   const warn = vi.fn<() => void>();
   const ports = { clock: { ...systemClock, sleep: async (ms: number) => void pauses.push(ms) }, logger: { ...silentLogger, warn } };

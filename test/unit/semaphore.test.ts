@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Semaphore } from '../../src/platform/semaphore.ts';
 
-test('a semaphore runs so much work at a time, in order, and work that fails makes room too', async () => {
+test('a semaphore limits concurrency, starts tasks in order, and releases the permits of failed tasks', async () => {
   const semaphore = new Semaphore(2);
   let running = 0;
   let runningMax = 0;
@@ -23,7 +23,7 @@ test('a semaphore runs so much work at a time, in order, and work that fails mak
   expect(semaphore.size).toBe(0);
 });
 
-test('a semaphore runs as much again when all work has ended', async () => {
+test('a semaphore is reusable after all tasks have finished', async () => {
   const semaphore = new Semaphore(2);
   const run = (text: string) => semaphore.run(async () => text);
   await run('first');

@@ -11,13 +11,13 @@ const random = seededRandom(1);
 const hex = 'ab'.repeat(32);
 const key = createSiteKey(hex, random);
 
-it.each(['', 'token', 'طيور 🐦'])('opens what it sealed: "%s"', (secret) => {
+it.each(['', 'token', 'طيور 🐦'])('decrypts what it encrypted: "%s"', (secret) => {
   const sealed = key.seal('test', secret);
   expect(createSiteKey(hex, random).open('test', sealed)).toBe(secret);
   expect(key.seal('test', secret)).not.toBe(sealed);
 });
 
-it('opens nothing with another key or purpose, or after any change', () => {
+it('fails to decrypt with another key or purpose, or if the ciphertext was modified', () => {
   const sealed = key.seal('test', 'token');
   expect(key.open('other', sealed)).toBeUndefined();
   expect(createSiteKey(generateSiteKey(random), random).open('test', sealed)).toBeUndefined();

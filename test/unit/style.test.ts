@@ -3,20 +3,20 @@ import { rules, violations } from '../support/style-rules.ts';
 import type { SourceFile } from '../support/source-files.ts';
 import { sourceFiles } from '../support/source-files.ts';
 
-// The rules themselves quote what they forbid.
+// The rules file contains examples of what it forbids.
 const files = sourceFiles('src', 'test', 'web').filter(({ path }) => path !== 'test/support/style-rules.ts');
 
-describe('the style of the code', () => {
+describe('code style', () => {
   it.for(rules.map((rule) => [rule.name, rule] as const))('%s', ([, rule]) => {
     const found = violations([rule], files).map(({ place, what }) => `${place} ${what}`);
     expect(found, `${rule.name}. Instead: ${rule.instead}`).toEqual([]);
   });
 
-  it.for(rules.map((rule) => [rule.name, rule] as const))('is seen when broken: %s', ([, rule]) => {
+  it.for(rules.map((rule) => [rule.name, rule] as const))('detects a violation of: %s', ([, rule]) => {
     expect(rule.find(rule.bad)).not.toEqual([]);
   });
 
-  it('lets through what is allowed', () => {
+  it('accepts code that follows the rules', () => {
     const good: SourceFile[] = [
       { path: 'src/gateway/x.ts', text: "import { y } from '../actors/y.ts';\nimport type { Clock } from '../clock.ts';" },
       { path: 'src/actors/runtime/x.ts', text: "import { y } from '../../transport/y.ts';\n// Date.now() would not be testable.\n" },

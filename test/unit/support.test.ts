@@ -9,7 +9,7 @@ import { eventually } from '../support/wait-for.ts';
 import { chmod, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
-it('waits for a condition and names it when it does not come', async () => {
+it('eventually waits for a condition, and names it on timeout', async () => {
   let calls = 0;
   expect(await eventually(() => (calls += 1) > 2 && 'there', 'third call')).toBe('there');
   await expect(eventually(() => Promise.reject(new Error('not up')), 'the server is up', 30)).rejects.toThrow(
@@ -17,7 +17,7 @@ it('waits for a condition and names it when it does not come', async () => {
   );
 });
 
-it('sees a server that was left open', async () => {
+it('watchLeaks detects a server that was left open', async () => {
   const leaks = watchLeaks();
   await leaks.expectNone();
   const server = createServer();
@@ -27,7 +27,7 @@ it('sees a server that was left open', async () => {
   await leaks.expectNone();
 });
 
-it('moves a clock by hand: sleepers wake in order, also those who sleep again', async () => {
+it('the manual clock fires timers in order, including those created while it advances', async () => {
   const clock = createManualClock(1_000);
   const woken: string[] = [];
   const sleep = async (name: string, ms: number) => {
@@ -45,23 +45,23 @@ it('moves a clock by hand: sleepers wake in order, also those who sleep again', 
   expect(clock.sleepers()).toBe(0);
 });
 
-it('refuses a nats-server that is too old, is none, or is not the chosen one', async () => {
+it('findNatsServer rejects an old or missing binary, and does not fall back from the configured one', async () => {
   expect(isOlder('2.9.10', '2.11.0')).toBe(true);
   expect(isOlder('2.10.99', '2.11.0')).toBe(true);
   expect(isOlder('2.11.0', '2.11.0')).toBe(false);
   expect(isOlder('3.0.0', '2.11.0')).toBe(false);
   const folder = await tempDir('bin');
-  const pretend = async (version: string) => {
+  const installFake = async (version: string) => {
     await writeFile(join(folder, 'nats-server'), `#!/bin/sh\necho "nats-server: v${version}"\n`);
     await chmod(join(folder, 'nats-server'), 0o755);
     return join(folder, 'nats-server');
   };
-  const path = await pretend('2.9.10');
+  const path = await installFake('2.9.10');
   expect(findNatsServer({ STARLING_NATS_SERVER: path })).toEqual({
     problem: `STARLING_NATS_SERVER=${path} is version 2.9.10, but 2.11.0 or later is needed`,
   });
   expect(findNatsServer({ PATH: folder }, '2.9.0')).toEqual({ path });
-  await pretend('2.11.0');
+  await installFake('2.11.0');
   expect(findNatsServer({ PATH: folder })).toEqual({ path });
   expect(findNatsServer({ PATH: folder, STARLING_NATS_SERVER: '/nowhere' })).toEqual({
     problem: 'STARLING_NATS_SERVER=/nowhere is not a working nats-server',

@@ -12,9 +12,9 @@ import {
 import type { GraphQLArgument, GraphQLField, GraphQLInputField, GraphQLInputType, GraphQLObjectType, GraphQLSchema } from 'graphql';
 import type { Random } from '../../../src/platform/random.ts';
 
-// Operations drawn from the schema, so that what is added to it is asked for as well: any field, any arguments, few fields of each object.
+// Generates random operations from the schema, so that new fields are covered automatically.
 
-export interface Generated {
+export interface GeneratedOperation {
   readonly kind: OperationKind;
   readonly field: string;
   readonly query: string;
@@ -22,8 +22,8 @@ export interface Generated {
 }
 export type OperationKind = 'query' | 'mutation' | 'subscription';
 
-/** What arguments are filled with: ids, cursors and positions that somebody was given, by the name of their scalar or argument. */
-export interface Known {
+/** Real values for arguments, which are chosen by the argument's name or type. */
+export interface KnownValues {
   readonly handles: readonly string[];
   readonly ids: readonly string[];
   readonly cursors: readonly string[];
@@ -63,8 +63,14 @@ const hostile = [
 const words = ['Good morning', '#sky over @somebody', 'a b c', 'en', 'de-CH', 'sky'];
 const numbers = [0, 1, 2, 5, 20, 100, 101, -1, 2 ** 31 - 1, -(2 ** 31)];
 
-/** `wanted`: the name of a field; without it, any. */
-export function generateOperation(schema: GraphQLSchema, kind: OperationKind, known: Known, random: Random, wanted?: string): Generated {
+/** Selects the root field `wanted`, or a random one if it is omitted. */
+export function generateOperation(
+  schema: GraphQLSchema,
+  kind: OperationKind,
+  known: KnownValues,
+  random: Random,
+  wanted?: string,
+): GeneratedOperation {
   const fields = schema.getRootType(kind as never)!.getFields();
   const field = wanted === undefined ? oneOf(Object.values(fields), random) : fields[wanted]!;
   const generator = new Generator(schema, known, random);
@@ -79,16 +85,16 @@ class Generator {
   readonly values: Record<string, unknown> = {};
 
   readonly schema: GraphQLSchema;
-  readonly known: Known;
+  readonly known: KnownValues;
   readonly random: Random;
 
-  constructor(schema: GraphQLSchema, known: Known, random: Random) {
+  constructor(schema: GraphQLSchema, known: KnownValues, random: Random) {
     this.schema = schema;
     this.known = known;
     this.random = random;
   }
 
-  /** A field with its arguments as variables, and some fields of what it gives. */
+  /** Returns a field with variables for its arguments, and a random selection of subfields. */
   select(field: GraphQLField<unknown, unknown>, depth: number): string {
     const given = field.args.filter((argument) => isNonNullType(argument.type) || this.random.float() < (depth === 0 ? 0.25 : 0.1));
     const texts = given.map((argument) => {
@@ -102,25 +108,27 @@ class Generator {
 
   private fieldsOf({ type }: GraphQLField<unknown, unknown>, depth: number): string {
     const named = getNamedType(type);
-    if (isObjectType(named)) return ` { ${this.someOf(named, depth)} }`;
+    if (isObjectType(named)) return ` { ${this.randomSelection(named, depth)} }`;
     if (!isAbstractType(named)) return '';
-    const each = this.schema.getPossibleTypes(named).map((possible) => `... on ${possible.name} { ${this.someOf(possible, depth)} }`);
+    const each = this.schema
+      .getPossibleTypes(named)
+      .map((possible) => `... on ${possible.name} { ${this.randomSelection(possible, depth)} }`);
     return ` { __typename ${each.join(' ')} }`;
   }
 
-  /** The name of the type and the id are always asked for: by them the test sees whose it is. */
-  private someOf(type: GraphQLObjectType, depth: number): string {
+  /** Always selects `__typename` and `id`, which the test needs to identify the object. */
+  private randomSelection(type: GraphQLObjectType, depth: number): string {
     const fields = Object.values(type.getFields());
     const isLeaf = (field: GraphQLField<unknown, unknown>) =>
       !isObjectType(getNamedType(field.type)) && !isAbstractType(getNamedType(field.type));
     const possible = fields.filter((field) => field.name !== 'id' && (depth < depthMax || isLeaf(field)));
-    // The way to the entries of a page is always taken.
+    // Always select the entries of a connection, and user errors.
     const wanted = possible.filter(({ name }) => name === 'edges' || name === 'node' || name === 'userErrors');
     while (wanted.length < Math.min(fieldsPerObjectMax, possible.length) && this.random.float() < 0.8) {
       const next = oneOf(possible, this.random);
       if (!wanted.includes(next)) wanted.push(next);
     }
-    // In another fragment the same field could have another type or other arguments: so each has a name of its own there.
+    // Aliases prevent conflicts with fields of the same name in other fragments.
     const named = wanted.map(
       (field) => `${isAmbiguous(type, field) ? `${type.name}_${field.name}: ` : ''}${this.select(field, depth + 1)}`,
     );

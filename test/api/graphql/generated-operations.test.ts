@@ -11,7 +11,7 @@ import { eventually } from '../../support/wait-for.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
 import { generateOperation, oneOf } from './generate-operation.ts';
-import type { Generated, OperationKind } from './generate-operation.ts';
+import type { GeneratedOperation, OperationKind } from './generate-operation.ts';
 import { networkApi } from '../../support/network-api.ts';
 import { seed } from '../../support/seeds.ts';
 import { sized } from '../../support/soak.ts';
@@ -77,7 +77,7 @@ const post = async (token: string, text: string, more = ''): Promise<string> =>
 const block = (handle: string) => act(keeper, `block(input: { handle: "${handle}" }) { user { viewerBlocks } }`);
 
 /** What an answer may never have. Keeps its ids, cursors and positions for later arguments. */
-function check(clientInfo: ClientInfo, operation: Generated, answer: object): void {
+function check(clientInfo: ClientInfo, operation: GeneratedOperation, answer: object): void {
   const text = JSON.stringify(answer);
   const what = `${clientInfo.handle || 'nobody'} asks ${operation.query} with ${JSON.stringify(operation.variables).slice(0, 2_000)}: ${text.slice(0, 5_000)}`;
   expect(text, what).not.toContain('$argon2');

@@ -7,7 +7,7 @@ describe('array literals', () => {
     expect(plainArray([])).toBe('{}');
   });
 
-  it('quote texts, whatever is in them', () => {
+  it('quote and escape strings', () => {
     expect(textArray(['a', '', 'null', 'x,y}', '"', '\\', '\n', null])).toBe('{"a","","null","x,y}","\\"","\\\\","\n",null}');
   });
 });

@@ -12,8 +12,8 @@ const commit = (number: number, stream: string, predecessor: number | null): Rec
   events: [{ type: 'CommandNoted' }],
 });
 
-describe('the check of predecessors', () => {
-  it('accepts whole streams, from the start and from the middle', () => {
+describe('the predecessor check', () => {
+  it('accepts streams without gaps, from any starting position', () => {
     const fromStart = createPredecessorCheck(0);
     fromStart(commit(1, 'a', null));
     fromStart(commit(2, 'b', null));
@@ -23,7 +23,7 @@ describe('the check of predecessors', () => {
     fromMiddle(commit(4, 'a', 3));
   });
 
-  it('notices a commit that is missing, also before the first one seen of a stream', () => {
+  it('detects a missing commit, even before the first commit that it sees in a stream', () => {
     const check = createPredecessorCheck(2);
     check(commit(3, 'a', 1));
     expect(() => check(commit(5, 'a', 4))).toThrow('commit 5 of a follows 4, but the last one seen there is 3');
@@ -31,11 +31,11 @@ describe('the check of predecessors', () => {
     expect(() => check(commit(7, 'a', null))).toThrow('follows none');
   });
 
-  it('takes up streams again that it has forgotten', () => {
+  it('resumes checking a stream that was evicted', () => {
     const check = createPredecessorCheck(0);
     for (let number = 1; number <= chainCheckStreamsMax + 1; number += 1) check(commit(number, `stream-${number}`, null));
     check(commit(chainCheckStreamsMax + 2, 'stream-1', 1));
-    // By now the second one is forgotten, and the first is not any more.
+    // Adding stream-1 again has evicted stream-2.
     check(commit(chainCheckStreamsMax + 3, 'stream-2', null));
     expect(() => check(commit(chainCheckStreamsMax + 4, 'stream-1', null))).toThrow('follows none');
   });

@@ -18,7 +18,7 @@ it.each([
     },
   ],
   ['postgresql:///', { user: undefined, database: undefined, hosts: [{ host: undefined, port: undefined }] }],
-])('reads %s as psql does', (address, parts) => {
+])('parses %s as psql does', (address, parts) => {
   expect(parseDatabaseAddress(address)).toMatchObject(parts);
 });
 
@@ -28,11 +28,11 @@ it.each([
   ['?ssl=true', 'verify-full'],
   ['?sslmode=no-verify', 'require'],
   ['?sslrootcert=/ca.pem', 'verify-full'],
-])('takes %s for sslmode %s', (query, mode) => {
+])('interprets "%s" as sslmode %s', (query, mode) => {
   expect(parseDatabaseAddress(`postgresql://h/db${query}`).tls.mode).toBe(mode);
 });
 
-it('fills in from the variables of PostgreSQL what an address leaves out', () => {
+it('fills missing parts of the URL from the PG environment variables', () => {
   const variables = { PGHOST: '/run', PGPORT: '5433', PGSSLMODE: 'require', PGSSLROOTCERT: '/ca.pem' };
   expect(completeDatabaseAddress('postgresql:///x', variables)).toBe(
     'postgresql:///x?host=%2Frun&port=5433&sslmode=require&sslrootcert=%2Fca.pem',

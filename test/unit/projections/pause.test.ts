@@ -4,7 +4,7 @@ import { createManualClock } from '../../support/manual-clock.ts';
 import { statisticsProjection } from '../../../src/projections/statistics/projection.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 
-test('a projection rests briefly after what people do, longer in a flood, and never longer than its bound', () => {
+test('a projection pauses longer after larger batches, up to a maximum', () => {
   expect([1, 40].map((events) => pauseMsAfter(networkProjection, events, true))).toEqual([3, 3]);
   expect(pauseMsAfter(networkProjection, 160, true)).toBe(10);
   expect(pauseMsAfter(networkProjection, 4_096, true)).toBe(25);
@@ -12,17 +12,17 @@ test('a projection rests briefly after what people do, longer in a flood, and ne
   expect(pauseMsAfter(statisticsProjection, 1, false)).toBe(250);
 });
 
-test('while nobody waits, a projection lets more events gather, and goes on soon after somebody comes', async () => {
+test('a projection pauses longer while no request is waiting, and resumes soon after one arrives', async () => {
   const clock = createManualClock();
   let isAwaited = false;
-  let rested = false;
-  const resting = pause(networkProjection, clock, () => pauseMsAfter(networkProjection, 40, isAwaited), new AbortController().signal).then(
-    () => (rested = true),
+  let resumed = false;
+  const pausing = pause(networkProjection, clock, () => pauseMsAfter(networkProjection, 40, isAwaited), new AbortController().signal).then(
+    () => (resumed = true),
   );
   await clock.advance(10);
-  expect(rested).toBe(false);
+  expect(resumed).toBe(false);
   isAwaited = true;
   await clock.advance(3);
-  expect(rested).toBe(true);
-  await resting;
+  expect(resumed).toBe(true);
+  await pausing;
 });

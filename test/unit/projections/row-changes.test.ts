@@ -13,7 +13,7 @@ const bob = '00000000-0000-5000-8000-00000000000b' as UserId;
 const post = '01900000-0000-7000-8000-000000000001' as PostId;
 const other = '01900000-0000-7000-8000-000000000002' as PostId;
 
-/** Events of Ann at the places 1, 2, 3 … */
+/** Folds Ann's events, at the positions 1, 2, 3 and so on. */
 const changesOf = (of: Table, ...events: DomainEvent[]) => {
   const fold = createRowFold(of);
   for (const [index, event] of events.entries()) fold.add(event, { user: ann, time: 1_000 + index, place: index + 1 });
@@ -23,15 +23,15 @@ const follow: DomainEvent = { type: 'UserFollowed', followeeId: bob };
 const unfollow: DomainEvent = { type: 'UserUnfollowed', followeeId: bob };
 const create = (postId: PostId): DomainEvent => ({ type: 'PostCreated', postId, text: 'x' });
 
-describe('folding a batch to the changes of a table', () => {
-  it('keeps the last of adding and removing a row, with the place of the last adding', () => {
+describe('folding a batch of events into row changes', () => {
+  it('reduces additions and removals of a row to their net effect', () => {
     expect(changesOf(follows, follow).added).toEqual([{ follower: ann, followee: bob, place: 1, followed_at: 1_000 }]);
     expect(changesOf(follows, follow, unfollow)).toEqual({ added: [], removed: [{ follower: ann, followee: bob, place: 2 }], changed: [] });
     expect(changesOf(follows, follow, unfollow, follow)).toMatchObject({ added: [{ place: 3 }], removed: [{ place: 2 }] });
     expect(changesOf(follows, follow, follow).added).toMatchObject([{ place: 1 }]);
   });
 
-  it('removes a row that it added, in case it was there before', () => {
+  it('still removes a row that the same batch added, in case it existed before', () => {
     const changes = changesOf(posts, create(post), { type: 'PostDeleted', postId: post });
     expect(changes).toEqual({ added: [], removed: [{ id: post, author_id: ann, place: 2 }], changed: [] });
   });
@@ -54,7 +54,7 @@ describe('folding a batch to the changes of a table', () => {
     expect(changed).toEqual([{ id: post, text: 'gone', seen: 1_001, place: 2 }]);
   });
 
-  it('has nothing to do with events of other tables', () => {
+  it('ignores events that the table does not handle', () => {
     expect(changesOf(follows, { type: 'CommandNoted' }, create(post))).toEqual({ added: [], removed: [], changed: [] });
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { entitiesOf, parseHashtag } from '../../../src/text/entities.ts';
 
-describe('hashtags of a text', () => {
+describe('hashtags', () => {
   it.for([
     ['Fun at the #zoo, #Zoo! #fun', ['zoo', 'fun']],
     ['#猫 と #コーヒー・紅茶', ['猫', 'コーヒー・紅茶']],
@@ -17,22 +17,22 @@ describe('hashtags of a text', () => {
     expect(entitiesOf(text).hashtags.map(({ name }) => name)).toEqual(tags);
   });
 
-  it('count up to 50', () => {
+  it('are limited to 50 per text', () => {
     const text = Array.from({ length: 100 }, (_, at) => `#t${at}`).join(' ');
     expect(entitiesOf(text).hashtags).toHaveLength(50);
   });
 
-  it('stay short when they are normalised: one character can become eighteen', () => {
+  it('are checked for length after normalization, which can expand one character to eighteen', () => {
     expect(entitiesOf(`#${'\ufdfa'.repeat(50)}`).hashtags).toEqual([]);
   });
 
-  it('are typed with and without the sign', () => {
+  it('are parsed with or without the leading #', () => {
     const typed = ['#Zoo', 'zoo', 'two words', '', '#', '2026'];
     expect(typed.map((text) => parseHashtag(text)?.key)).toEqual(['zoo', 'zoo', undefined, undefined, undefined, undefined]);
   });
 });
 
-describe('one hashtag, however it is written:', () => {
+describe('hashtag normalization', () => {
   it.for([
     '#Straße #STRASSE #strasse',
     '#ışık #IŞIK #Işık #İŞİK',
@@ -48,31 +48,31 @@ describe('one hashtag, however it is written:', () => {
     '#سال۱۴۰۵ #سال1405',
     '#ｺｰﾋｰ #コーヒー #こーひー',
     `#한국 #${'한국'.normalize('NFD')}`,
-  ])('%s', (text) => {
+  ])('treats %s as one hashtag', (text) => {
     expect(entitiesOf(text).hashtags).toHaveLength(1);
   });
 
-  it('but not another word', () => {
+  it('keeps different words distinct', () => {
     expect(entitiesOf('#герой #герои #か #が #कल #काल #มา #ม้า').hashtags).toHaveLength(8);
   });
 });
 
-describe('mentions of a text', () => {
+describe('mentions', () => {
   it.for([
     ['@Ada and @bob_2, .@ada!', ['ada', 'bob_2']],
     ['こんにちは@adaさん、@bob님 ל@eve', ['ada', 'bob', 'eve']],
     ['＠ada @ｂｏｂ', ['ada', 'bob']],
     ['@ada/@bob (@eve)', ['ada', 'bob', 'eve']],
-    // Another name.
+    // These are longer names that only start with a valid handle.
     ['@josé @adaшка @ada\u00adm', []],
-    // Names on other servers, and addresses.
+    // Accounts on other servers, email addresses and URLs.
     ['ada@example.org, @ada@example.org, @ada@例え.jp, @ada.bsky.social, example.org/@ada', []],
     ['josé@example.org, иван@example.org, 山田@example.jp', []],
     ['a+@b.org, a-@b.org, c++@b.org, a_=@b.org', []],
     ['@ada+@bob, thanks-@eve.', ['ada', 'bob', 'eve']],
     ['https://example.org/@ada', []],
     [`@${'a'.repeat(31)}`, []],
-    // A face.
+    // An emoticon.
     ['@_@', []],
   ] as const)('%s', ([text, handles]) => {
     expect(entitiesOf(text).handles).toEqual(handles);

@@ -8,12 +8,12 @@ it.for([
   ['＠ａｄａ＿１', 'ada_1'],
   ['a'.repeat(limits.handleLengthMax), 'a'.repeat(limits.handleLengthMax)],
   ['a'.repeat(limits.handleLengthMax + 1), undefined],
-  // The Kelvin sign is no k.
+  // The Kelvin sign must not be treated as a k.
   ['\u212aate', undefined],
   ['josé', undefined],
   ['ada lovelace', undefined],
   ['', undefined],
   [`${' '.repeat(100_000)}ada`, undefined],
-] as const)('%j means %s', ([typed, handle]) => {
+] as const)('normalizes %j to %s', ([typed, handle]) => {
   expect(normalizeHandle(typed)).toBe(handle);
 });

@@ -7,13 +7,13 @@ import { expectTiming } from '../../support/timing.ts';
 
 /** A quadratic rule takes minutes at this length, so the test times out even where its timing is not checked. */
 const length = 10 * limits.postBytesMax;
-const mostMs = 3_000;
+const elapsedMsMax = 3_000;
 
 function expectQuick(text: string): void {
-  const begun = performance.now();
+  const startedAt = performance.now();
   textParts(text);
   wordsOf(text);
-  expectTiming(performance.now() - begun, JSON.stringify(text.slice(0, 100))).toBeLessThan(mostMs);
+  expectTiming(performance.now() - startedAt, JSON.stringify(text.slice(0, 100))).toBeLessThan(elapsedMsMax);
 }
 
 test.for([
@@ -34,14 +34,14 @@ test.for([
   '.',
   '\u0301',
   '\u200c',
-])('a text of nothing but %j is read quickly', (bit) => {
-  for (const end of ['', '-', '@']) expectQuick(bit.repeat(length / bit.length) + end);
-  expectQuick(`https://example.org/${bit.repeat(length / bit.length)}`);
+])('parses a long repetition of %j quickly', (fragment) => {
+  for (const end of ['', '-', '@']) expectQuick(fragment.repeat(length / fragment.length) + end);
+  expectQuick(`https://example.org/${fragment.repeat(length / fragment.length)}`);
 });
 
-test('and so is any mixture', () => {
+test('parses long repetitions of random fragments quickly', () => {
   const random = seededRandom(1);
-  const bits = [
+  const fragments = [
     'https://',
     'www.',
     'a',
@@ -66,10 +66,13 @@ test('and so is any mixture', () => {
     ' ',
     'ا',
   ];
-  const some = (most: number) =>
-    Array.from({ length: 1 + Math.floor(most * random.float()) }, () => bits[Math.floor(bits.length * random.float())]).join('');
+  const randomText = (fragmentsMax: number) =>
+    Array.from(
+      { length: 1 + Math.floor(fragmentsMax * random.float()) },
+      () => fragments[Math.floor(fragments.length * random.float())],
+    ).join('');
   for (let round = 0; round < 40; round += 1) {
-    const bit = some(4);
-    expectQuick(some(3) + bit.repeat(length / bit.length) + some(3));
+    const fragment = randomText(4);
+    expectQuick(randomText(3) + fragment.repeat(length / fragment.length) + randomText(3));
   }
 });

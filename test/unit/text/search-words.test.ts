@@ -10,7 +10,7 @@ it.for([
   ['서울에서', ['서', '울', '에', '서울', '울에', '에서']],
   ['I ❤️love️ 1️⃣ % \' " 👍 ️', ['i', 'love', '1']],
   ['𞤀'.repeat(70), ['𞤢'.repeat(64)]],
-] as const)('the words of "%s"', ([text, words]) => {
+] as const)('tokenizes "%s"', ([text, words]) => {
   expect(wordsOf(text)).toEqual(words);
 });
 
@@ -47,7 +47,7 @@ it.for([
 const finds = (typed: string, text: string) => searchWordsOf(typed).every((word) => wordsOf(text).includes(word));
 
 it.for(["dont don't don’t don´t", "ozbek o'zbek oʻzbek o‘zbek o’zbek o`zbek", "togri to'g'ri toʻgʻri", "ג'ירפה ג׳ירפה"])(
-  'each finds the others: %s',
+  'these spellings match each other: %s',
   (spellings) => {
     const all = spellings.split(' ');
     for (const typed of all)
@@ -65,25 +65,25 @@ it.for([
   ['moth', '‘moth’', true],
   ['dogsbowl', 'the dogs’ bowl', false],
   ['don’t', 'Don has a T-shirt', false],
-] as const)('beside an apostrophe, "%s" finds %s: %s', ([typed, text, isFound]) => {
+] as const)('with apostrophes, "%s" matches %s: %s', ([typed, text, isFound]) => {
   expect(finds(typed, text)).toBe(isFound);
 });
 
-it('no letter is another word in capitals, or taken apart', () => {
+it('every letter normalizes to the same word regardless of case and decomposition', () => {
   const all = Array.from({ length: 0x1f000 }, (_, code) => String.fromCodePoint(code)).filter((letter) =>
     /(?=\p{L})\p{Cased}/u.test(letter),
   );
   expect(all.length).toBeGreaterThan(2_000);
   const wordOf = (text: string) => searchWordsOf(text).join(' ');
   const differ = all.filter((letter) => {
-    // An iota that stands below a letter in old Greek stands behind its capital.
+    // Uppercasing turns the Greek iota subscript into a separate letter.
     const upper = letter.normalize('NFD').includes('\u0345') ? letter : letter.toUpperCase();
     return [upper, letter.toLowerCase(), letter.normalize('NFD'), wordOf(letter)].some((same) => wordOf(same) !== wordOf(letter));
   });
   expect(differ).toEqual([]);
 });
 
-it('letters are as plain as Unicode sorts them', () => {
+it('Latin letters fold to their base letters in Unicode collation', () => {
   const { compare } = new Intl.Collator('und', { sensitivity: 'base' });
   const latin = Array.from({ length: 0x250 - 0xc0 }, (_, at) => String.fromCodePoint(0xc0 + at)).filter((letter) => /\p{L}/u.test(letter));
   const plain = [...'abcdefghijklmnopqrstuvwxyz', 'ae', 'oe', 'ss'];
@@ -91,12 +91,12 @@ it('letters are as plain as Unicode sorts them', () => {
     for (const typed of plain) if (compare(letter, typed) === 0) expect(searchWordsOf(letter), letter).toEqual([typed]);
 });
 
-it('a text without spaces is looked for by its pairs', () => {
+it('scripts without spaces are searched by bigrams', () => {
   expect(searchWordsOf('東京都 tower')).toEqual(['東京', '京都', 'tower']);
   expect(searchWordsOf('猫')).toEqual(['猫']);
 });
 
-it('every text is found by any part of it that stands between spaces', () => {
+it('a text matches each of its space-separated parts', () => {
   for (const text of ['ร้านกาแฟ ในกรุงเทพ', '私は猫が好きです', 'Good morning, Vienna']) {
     const words = new Set(wordsOf(text));
     for (const part of text.split(/[ ,]+/)) expect(searchWordsOf(part).every((word) => words.has(word))).toBe(true);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { textParts } from '../../../src/text/text-parts.ts';
 import { shortLink } from '../../../web/site/components/short-link.ts';
 
-test('links, mentions and hashtags are found, and the rest stays text', () => {
+test('splits a text into links, mentions, hashtags and plain text', () => {
   expect(textParts('Hi @Ada, see https://example.org/a_(b). #Birds!')).toEqual([
     { type: 'text', text: 'Hi ' },
     { type: 'mention', text: '@Ada', handle: 'ada' },
@@ -17,13 +17,13 @@ test('links, mentions and hashtags are found, and the rest stays text', () => {
 
 const linksOf = (text: string) => textParts(text).flatMap((part) => (part.type === 'link' ? part.text : []));
 
-test('an address with a letter such as ü is a link, however often it is looked at', () => {
-  const address = 'https://müller.example';
-  const looks = Array.from({ length: 10_000 }, () => linksOf(address)[0]);
-  expect(looks.every((found) => found === address)).toBe(true);
+test('recognizes a URL with a non-ASCII host consistently over many calls', () => {
+  const url = 'https://müller.example';
+  const results = Array.from({ length: 10_000 }, () => linksOf(url)[0]);
+  expect(results.every((found) => found === url)).toBe(true);
 });
 
-describe('an address ends where it ends', () => {
+describe('a link excludes surrounding punctuation and text', () => {
   test.for([
     ['"https://example.org/a"', 'https://example.org/a'],
     ['<https://example.org/a>', 'https://example.org/a'],
@@ -57,7 +57,7 @@ test.for([
     'https://example.org/?q=東京 http://localhost:8080/x http://[::1]:80/',
   ],
   ['https://bank.example@evil.example/ leads elsewhere than it reads', ''],
-] as const)('the links of %s', ([text, links]) => {
+] as const)('finds the links in %s', ([text, links]) => {
   expect(linksOf(text).join(' ')).toBe(links);
 });
 
@@ -69,12 +69,12 @@ test.for([
   'file:///etc/passwd',
   'https://',
   'httpſ://example.org',
-])('is no link: %s', (text) => {
+])('does not treat %s as a link', (text) => {
   expect(textParts(text)).toEqual([{ type: 'text', text }]);
 });
 
-test('no text is lost, and every link leads to http or https', () => {
-  const bit = fc.constantFrom(
+test('preserves all text, and creates only HTTP and HTTPS links', () => {
+  const fragment = fc.constantFrom(
     ...[
       'https://',
       'http://',
@@ -100,8 +100,8 @@ test('no text is lost, and every link leads to http or https', () => {
     ],
   );
   fc.assert(
-    fc.property(fc.array(bit, { maxLength: 12 }), (bits) => {
-      const text = bits.join('');
+    fc.property(fc.array(fragment, { maxLength: 12 }), (fragments) => {
+      const text = fragments.join('');
       const parts = textParts(text);
       expect(parts.map((part) => part.text).join('')).toBe(text);
       for (const part of parts) if (part.type === 'link') expect(new URL(part.href).protocol).toMatch(/^https?:$/);
@@ -110,7 +110,7 @@ test('no text is lost, and every link leads to http or https', () => {
   );
 });
 
-test('a long link is shown short', () => {
+test('shortens a link for display', () => {
   expect(shortLink('https://www.example.org/')).toBe('example.org');
   expect(shortLink(`https://example.org/${'a'.repeat(80)}`)).toHaveLength(39);
 });

@@ -6,7 +6,7 @@ import { createManualClock } from '../../support/manual-clock.ts';
 
 const message = (body: unknown): Message => ({ type: 'ask', format: 1, body });
 
-it('hands over the very object: nothing is copied on the way', async () => {
+it('passes message bodies by reference', async () => {
   const transport = createLocalTransport({ clock: createManualClock() });
   const body = { large: 'thing' };
   await transport.respond('t.echo', 'q', (received) => Promise.resolve(received));
@@ -14,16 +14,16 @@ it('hands over the very object: nothing is copied on the way', async () => {
   await transport.close();
 });
 
-it('measures time-outs on the clock it is given', async () => {
+it('measures timeouts with the injected clock', async () => {
   const clock = createManualClock();
   const transport = createLocalTransport({ clock });
   await transport.respond('t.silent', 'q', () => new Promise(() => {}));
-  const asked = expect(transport.request('t.silent', message(1), { timeoutMs: 5_000 })).rejects.toThrow(RequestTimeout);
+  const pending = expect(transport.request('t.silent', message(1), { timeoutMs: 5_000 })).rejects.toThrow(RequestTimeout);
   await clock.advance(5_000);
-  await asked;
+  await pending;
 });
 
-it('takes turns among the responders of a queue', async () => {
+it('distributes requests round-robin within a queue group', async () => {
   const transport = createLocalTransport({ clock: createManualClock() });
   for (const name of ['a', 'b', 'c']) await transport.respond('t.turns', 'q', () => Promise.resolve(message(name)));
   const served: unknown[] = [];
@@ -33,7 +33,7 @@ it('takes turns among the responders of a queue', async () => {
   await transport.close();
 });
 
-it('says at once that a responder is busy with as many requests as it may have', async () => {
+it('rejects a request immediately if the responder is at its concurrency limit', async () => {
   const transport = createLocalTransport({ clock: createManualClock() });
   let finish = () => {};
   const held = new Promise<void>((resolve) => (finish = resolve));
@@ -41,23 +41,23 @@ it('says at once that a responder is busy with as many requests as it may have',
     await held;
     return received;
   });
-  const asked = Array.from({ length: requestsRunningMax }, (_, index) =>
+  const pending = Array.from({ length: requestsRunningMax }, (_, index) =>
     transport.request('t.busy', message(index), { timeoutMs: 60_000 }),
   );
   await expect(transport.request('t.busy', message('one more'), { timeoutMs: 60_000 })).rejects.toThrow(NoResponders);
   finish();
-  expect(await Promise.all(asked)).toHaveLength(requestsRunningMax);
+  expect(await Promise.all(pending)).toHaveLength(requestsRunningMax);
   await transport.close();
 });
 
-it('closes in bounded time although a handler never ends, and its caller hears of it', async () => {
+it('closes after the drain timeout if a handler hangs, and rejects the pending request', async () => {
   const clock = createManualClock();
   const transport = createLocalTransport({ clock });
   await transport.respond('t.silent', 'q', () => new Promise(() => {}));
-  const asked = expect(transport.request('t.silent', message(1), { timeoutMs: 60_000 })).rejects.toThrow(TransportClosed);
+  const pending = expect(transport.request('t.silent', message(1), { timeoutMs: 60_000 })).rejects.toThrow(TransportClosed);
   const closing = transport.close();
   await clock.advance(transportDrainMs);
   await closing;
-  await asked;
+  await pending;
   expect(clock.sleepers()).toBe(0);
 });

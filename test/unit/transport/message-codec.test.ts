@@ -2,8 +2,8 @@ import { fc } from '../../support/fast-check.ts';
 import { expect, it } from 'vitest';
 import { decodeMessage, encodeMessage } from '../../../src/transport/message-codec.ts';
 
-it('brings every message through its bytes', () => {
-  // A minus zero is the one JSON value that JSON does not keep.
+it('round-trips any message', () => {
+  // Normalize negative zero, which JSON does not preserve.
   const body = fc.jsonValue().map((value) => JSON.parse(JSON.stringify(value)) as unknown);
   fc.assert(
     fc.property(fc.string(), fc.integer({ min: 1 }), body, (type, format, value) => {
@@ -12,7 +12,7 @@ it('brings every message through its bytes', () => {
   );
 });
 
-it('makes a message of bytes only where they hold one', () => {
+it('decodes arbitrary bytes to either a valid message or undefined', () => {
   fc.assert(
     fc.property(
       fc.oneof(

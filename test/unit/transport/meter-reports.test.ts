@@ -13,7 +13,7 @@ async function system() {
   return { clock, transport, reports, node: (nodeId: string, space = 's') => startMeters({ transport, space, nodeId, clock }) };
 }
 
-it('reports every 100 ms what a node counted, and nothing while there is nothing to tell', async () => {
+it("reports a node's counts every 100 ms, and sends nothing while idle", async () => {
   const { clock, reports, node } = await system();
   const meters = node('n1');
   await clock.advance(1_000);
@@ -33,7 +33,7 @@ it('reports every 100 ms what a node counted, and nothing while there is nothing
   await meters.stop();
 });
 
-it('loses no count however the counting falls, and sends the rest when it stops', async () => {
+it('loses no counts regardless of timing, and flushes the remainder when it stops', async () => {
   const { clock, reports, node } = await system();
   const meters = [node('n1'), node('n2')];
   for (let step = 1; step <= 100; step += 1) {
@@ -52,7 +52,7 @@ it('loses no count however the counting falls, and sends the rest when it stops'
   expect(clock.sleepers()).toBe(0);
 });
 
-it('leaves out what is no report, and the reports of another system', async () => {
+it('ignores malformed reports and reports from another space', async () => {
   const { clock, transport, reports, node } = await system();
   const good = { nodeId: 'n', at: 1, commandsAnswered: 1, eventsProjected: 1, entriesPushed: 1 };
   const bad = [

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { assertPattern, assertSubject, matches } from '../../../src/transport/subject-pattern.ts';
 import { commandSubject, metersSubject, shardCount, shardOf } from '../../../src/transport/subjects.ts';
 
-it('spreads users evenly over the shards, the same way everywhere', () => {
+it('assigns users to shards evenly and deterministically', () => {
   expect(shardOf('3f0d6b0e-8f0c-5d8c-9d0a-0d5c7a3f6a11')).toBe(shardOf('3f0d6b0e-8f0c-5d8c-9d0a-0d5c7a3f6a11'));
   expect(shardOf('')).toBe(0xe3);
   const counts = Array.from({ length: shardCount }, () => 0);
@@ -11,7 +11,7 @@ it('spreads users evenly over the shards, the same way everywhere', () => {
   expect(Math.max(...counts)).toBeLessThan(160);
 });
 
-it('makes subjects that both transports take, the name space included', () => {
+it('creates valid subjects that are scoped to the space', () => {
   assertSubject(commandSubject('3f0d6b0e-8f0c-5d8c-9d0a-0d5c7a3f6a11', 'a1', 255));
   assertSubject(metersSubject('default'));
   assertPattern(commandSubject('default', 'a1', '*'));

@@ -17,47 +17,47 @@ import { seededRandom } from '../../src/platform/random.ts';
 import { createLocalTransport } from '../../src/transport/local-transport.ts';
 import { createManualClock } from '../support/manual-clock.ts';
 
-it('is gentle for a while after any gateway has served somebody, and not for probes', async () => {
+it('throttles for a while after any gateway serves a user, but not after health checks', async () => {
   const [clock, metrics] = [createManualClock(), createMetrics()];
   const ports = { clock, metrics, random: seededRandom(1), logger: silentLogger, space: 'test', nodeId: 'other' };
   const transport = createLocalTransport(ports);
   const throttle = await watchThrottle({ ...ports, transport });
   const reports = startActivityReports({ ...ports, transport });
-  const isGentleAfter = async (route: string, ms: number) => {
+  const isThrottlingAfter = async (route: string, ms: number) => {
     metrics.httpSeconds.observe({ route, status: 200 }, 0.01);
     await clock.advance(ms);
     return throttle.isThrottling();
   };
   await clock.advance(2_000);
-  expect(await isGentleAfter('/readyz', 2_000)).toBe(false);
-  expect(await isGentleAfter('/api/v1/timelines/home', 2_000)).toBe(true);
-  expect(await isGentleAfter('/metrics', 30_000)).toBe(false);
+  expect(await isThrottlingAfter('/readyz', 2_000)).toBe(false);
+  expect(await isThrottlingAfter('/api/v1/timelines/home', 2_000)).toBe(true);
+  expect(await isThrottlingAfter('/metrics', 30_000)).toBe(false);
   await Promise.all([reports.stop(), throttle.stop(), transport.close()]);
 });
 
-it('lets a job rest the longer the more people wait, but never for good, and not at all without them', async () => {
+it('pauses a job longer as request load grows, up to a maximum, and not at all without requests', async () => {
   const clock = createManualClock();
   const throttle = createThrottle(clock);
   const pauseIfDue = createPauser(throttle, clock);
-  const rests = async () => {
+  const pauses = async () => {
     await pauseIfDue();
     await clock.advance(10);
     return pauseIfDue() !== undefined;
   };
-  expect(await rests()).toBe(false);
+  expect(await pauses()).toBe(false);
   const [few, many, crowd] = [10, 4_000, 1e9].map((ms) => (throttle.served(ms), throttle.pauseMsAfter(10)));
   expect(few).toBeLessThan(0.1);
-  // Two requests in progress leave a job a quarter of the time.
+  // With two requests in flight, a job gets a quarter of the time.
   expect(many).toBeCloseTo(30, 0);
   expect(crowd).toBe(50);
-  expect(await rests()).toBe(true);
+  expect(await pauses()).toBe(true);
 });
 
-it('lets a job rest at once when its own thread is full, before requests are late', async () => {
+it('pauses a job as soon as its thread is saturated, before requests slow down', async () => {
   const clock = createManualClock();
   let busyMs = 0;
   const throttle = createThrottle(clock, () => busyMs);
-  const restAfter = async (tenths: number, share: number) => {
+  const pauseAfter = async (tenths: number, share: number) => {
     for (let tenth = 0; tenth < tenths; tenth++) {
       await clock.advance(100);
       busyMs += 100 * share;
@@ -66,17 +66,17 @@ it('lets a job rest at once when its own thread is full, before requests are lat
     }
     return throttle.pauseMsAfter(1);
   };
-  expect(await restAfter(10, 0.6)).toBeLessThan(0.1);
-  expect(await restAfter(8, 0.75)).toBeGreaterThan(3);
-  expect(await restAfter(50, 1)).toBe(15);
-  expect(await restAfter(50, 0.5)).toBeLessThan(0.1);
+  expect(await pauseAfter(10, 0.6)).toBeLessThan(0.1);
+  expect(await pauseAfter(8, 0.75)).toBeGreaterThan(3);
+  expect(await pauseAfter(50, 1)).toBe(15);
+  expect(await pauseAfter(50, 0.5)).toBeLessThan(0.1);
 });
 
-it('lets a job in a process of its own rest while others fill the machine, and not while it fills the machine itself', async () => {
+it('pauses a job in a separate process only if other processes saturate the machine', async () => {
   const clock = createManualClock();
   const times = { idle: 0, usual: 0 };
   const throttle = createMachineThrottle(clock, { idleMs: () => times.idle, usualMs: () => times.usual });
-  const restWith = async (cores: typeof times) => {
+  const pauseWith = async (cores: typeof times) => {
     for (let tenth = 0; tenth < 50; tenth++) {
       await clock.advance(100);
       times.idle += 100 * cores.idle;
@@ -85,12 +85,12 @@ it('lets a job in a process of its own rest while others fill the machine, and n
     }
     return throttle.isThrottling() ? throttle.pauseMsAfter(1) : 0;
   };
-  expect(await restWith({ idle: 0, usual: 0.1 })).toBe(0);
-  expect(await restWith({ idle: 0.2, usual: 1.2 })).toBe(5);
-  expect(await restWith({ idle: 4, usual: 3 })).toBe(0);
+  expect(await pauseWith({ idle: 0, usual: 0.1 })).toBe(0);
+  expect(await pauseWith({ idle: 0.2, usual: 1.2 })).toBe(5);
+  expect(await pauseWith({ idle: 4, usual: 3 })).toBe(0);
 });
 
-it('keeps an import in step with the read model while people are served, and only then', async () => {
+it('limits the read model lag of an import only while users are being served', async () => {
   const clock = createManualClock();
   const throttle = createThrottle(clock);
   const caughtUp = createCaughtUp({ readModel: { position: async () => null }, clock });
@@ -113,9 +113,9 @@ it('keeps an import in step with the read model while people are served, and onl
   caughtUp.close();
 });
 
-it('lets an import rest less after a single command than after several, and also if the answer came at once', async () => {
+it('pauses an import longer after a batch than after one command, even if the reply was immediate', async () => {
   const sleep = vi.fn<(ms: number) => Promise<void>>(async () => undefined);
-  const sendAll: CommandClient['sendAll'] = async (_, wanted) => wanted.map(() => ({ outcome: 'accepted' }) as CommandReply);
+  const sendAll: CommandClient['sendAll'] = async (_, requests) => requests.map(() => ({ outcome: 'accepted' }) as CommandReply);
   const commands = throttledCommands({
     commands: { sendAll } as CommandClient,
     readSide: undefined,
@@ -127,20 +127,20 @@ it('lets an import rest less after a single command than after several, and also
   expect(sleep.mock.calls.map(([ms]) => ms)).toEqual([80, 240, 240]);
 });
 
-it('lets an import send few commands of one user together from when people come', async () => {
+it("reduces an import's batch size once users are being served", async () => {
   const clock = createManualClock();
   const throttle = createThrottle(clock);
   const sizes: number[] = [];
-  const sendAll: CommandClient['sendAll'] = async (_, wanted) => {
-    sizes.push(wanted.length);
+  const sendAll: CommandClient['sendAll'] = async (_, requests) => {
+    sizes.push(requests.length);
     throttle.served(1);
-    return wanted.map(() => ({ outcome: 'accepted' }) as CommandReply);
+    return requests.map(() => ({ outcome: 'accepted' }) as CommandReply);
   };
   async function* items() {
     yield Array<CommandRequest>(73).fill({} as CommandRequest);
   }
   await runPhase(
-    { name: 'posts', total: 73, items: items(), userOf: () => 1, commandOf: (wanted) => wanted },
+    { name: 'posts', total: 73, items: items(), userOf: () => 1, commandOf: (request) => request },
     {
       commands: { sendAll } as CommandClient,
       clock,
@@ -155,7 +155,7 @@ it('lets an import send few commands of one user together from when people come'
   expect(sizes).toEqual([64, 4, 4, 1]);
 });
 
-it('syncs a backup while it grows, and fails if one of those syncs did', async () => {
+it('syncs a backup while writing it, and fails if a sync fails', async () => {
   const clock = createManualClock();
   const sync = vi.fn<() => Promise<void>>(async () => undefined);
   const written = syncWhileWriting(clock.sleep(1_000), sync, clock).catch(String);

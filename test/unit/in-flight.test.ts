@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
 import { createInFlight } from '../../src/platform/in-flight.ts';
 
-function endedByHand() {
+function deferred() {
   let succeed!: () => void;
   let fail!: (error: Error) => void;
   const promise = new Promise<void>((resolve, reject) => ([succeed, fail] = [resolve, reject]));
   return { promise, succeed, fail };
 }
 
-it('ends when all of it has ended, however, and what began meanwhile', async () => {
+it('drained() waits for all tasks to settle, including those added while waiting', async () => {
   const work = createInFlight();
   await work.drained();
-  const [first, second, third] = [endedByHand(), endedByHand(), endedByHand()];
+  const [first, second, third] = [deferred(), deferred(), deferred()];
   const seen: string[] = [];
   const failing = work.add(second.promise);
   expect(work.add(first.promise)).toBe(first.promise);
