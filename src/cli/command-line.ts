@@ -67,7 +67,7 @@ export async function runCommandLine(argv: readonly string[]): Promise<number> {
       terminal.print(helpText(module.spec));
       return 0;
     }
-    for (const name of unknownVariables()) terminal.say(`${terminal.red('starling:')} ${unknownVariableText(name)}`);
+    for (const name of unknownVariables()) terminal.notice(`${terminal.red('starling:')} ${unknownVariableText(name)}`);
     const interrupts = watchInterrupts(terminal, systemClock);
     const context: CommandContext = {
       terminal,
@@ -80,15 +80,15 @@ export async function runCommandLine(argv: readonly string[]): Promise<number> {
       return await module.run(given, context);
     } catch (error) {
       if (!interrupts.signal.aborted) throw error;
-      terminal.say('cancelled');
+      terminal.notice('cancelled');
       return 130;
     } finally {
       interrupts.dispose();
     }
   } catch (error) {
     const usage = error instanceof UsageError || error instanceof ConfigError;
-    terminal.say(`${terminal.red('starling:')} ${sanitizeLines(describeError(error))}`);
-    if (usage) terminal.say(`See: starling ${first !== undefined && first in commands ? `${first} ` : ''}--help`);
+    terminal.notice(`${terminal.red('starling:')} ${sanitizeLines(describeError(error))}`);
+    if (usage) terminal.notice(`See: starling ${first !== undefined && first in commands ? `${first} ` : ''}--help`);
     return usage ? 2 : 1;
   }
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { lowerPriority } from '../platform/disk/process-priority.ts';
 import type { Job, Outcome } from './decoder.ts';
 import { encode } from './encode.ts';
-import { MediaRefused } from './image.ts';
+import { MediaError } from './image.ts';
 
 // The child process started by `decoder.ts`. It sends one result for each job.
 
@@ -16,7 +16,7 @@ process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'));
 process.on('message', (job: Job) => {
   void runJob(job)
     .catch((error: unknown): Outcome =>
-      error instanceof MediaRefused ? { refused: error.code, message: error.reason } : { failed: String(error) },
+      error instanceof MediaError ? { rejected: error.code, message: error.reason } : { failed: String(error) },
     )
     .then((outcome) => process.send!(outcome));
 });

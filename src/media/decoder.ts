@@ -5,8 +5,8 @@ import { limits } from '../config/limits.ts';
 import { serverMessage } from '../i18n/server-message.ts';
 import type { ServerMessage } from '../i18n/server-message.ts';
 import { Semaphore } from '../platform/semaphore.ts';
-import { MediaRefused } from './image.ts';
-import type { Encoded, RefusalCode, Size } from './image.ts';
+import { MediaError } from './image.ts';
+import type { Encoded, MediaErrorCode, Size } from './image.ts';
 
 /** The build output of `decoder-process.ts`. */
 const program = new URL('../../dist/bundle/decoder.js', import.meta.url);
@@ -24,7 +24,7 @@ export interface Job {
 }
 export type Outcome =
   | { readonly encoded: Encoded }
-  | { readonly refused: RefusalCode; readonly message?: ServerMessage }
+  | { readonly rejected: MediaErrorCode; readonly message?: ServerMessage }
   | { readonly failed: string };
 
 /** Decodes untrusted files one at a time in a child process, so that a crash fails only one upload. */
@@ -45,15 +45,15 @@ export class Decoder {
     return this.#semaphore.size;
   }
 
-  /** `isWanted` is checked just before the job starts. @throws {MediaRefused} */
+  /** `isWanted` is checked just before the job starts. @throws {MediaError} */
   async encode(job: Job, isWanted = () => true): Promise<Encoded> {
-    if (this.waiting >= limits.mediaWaitingMax) throw new MediaRefused('media-unavailable', serverMessage( 'error.mediaOverloaded'));
+    if (this.waiting >= limits.mediaWaitingMax) throw new MediaError('media-unavailable', serverMessage('error.mediaOverloaded'));
     const outcome = await this.#semaphore.run<Outcome>(async () =>
-      isWanted() && !this.#closed ? this.#runJob(job) : { refused: 'media-unavailable' },
+      isWanted() && !this.#closed ? this.#runJob(job) : { rejected: 'media-unavailable' },
     );
     if ('encoded' in outcome) return outcome.encoded;
-    if ('refused' in outcome) throw new MediaRefused(outcome.refused, outcome.message);
-    throw new MediaRefused('media-unavailable', serverMessage('error.imageProcessingFailed'), { cause: outcome.failed });
+    if ('rejected' in outcome) throw new MediaError(outcome.rejected, outcome.message);
+    throw new MediaError('media-unavailable', serverMessage('error.imageProcessingFailed'), { cause: outcome.failed });
   }
 
   async close(): Promise<void> {

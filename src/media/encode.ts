@@ -5,9 +5,9 @@ import type { Metadata, Sharp, WebpOptions } from 'sharp';
 import { limits } from '../config/limits.ts';
 import { composeApng, parseApng } from './apng.ts';
 import type { Apng } from './apng.ts';
-import { MediaRefused } from './image.ts';
+import { MediaError } from './image.ts';
 import type { Encoded, Size } from './image.ts';
-import { refusalOfUnreadable } from './unreadable.ts';
+import { unreadableFileError } from './unreadable.ts';
 
 /** The longer side in pixels: for a preview, and WebP's maximum. */
 const smallSide = 640;
@@ -30,12 +30,12 @@ sharp.concurrency(1);
 
 /**
  * Re-encodes an image from its pixels: auto-rotated, in sRGB and without metadata. `crop` produces a still image of exactly that size.
- * @throws {MediaRefused}
+ * @throws {MediaError}
  */
 export async function encode(path: string, crop: Size | undefined): Promise<EncodedFiles> {
   const file = await readFile(path);
   return reencode(file, crop).catch((error: unknown) => {
-    throw error instanceof MediaRefused ? error : refusalOfUnreadable(file);
+    throw error instanceof MediaError ? error : unreadableFileError(file);
   });
 }
 
@@ -90,11 +90,11 @@ function timingOf({ plays, frames }: Apng): WebpOptions {
 /** Guards against decompression bombs: a file of a few kilobytes can decode to gigabytes. */
 function checkHeader({ format, compression, width, height, isProgressive }: Metadata, frames: number): void {
   // libvips can read a HEIC header, but not the pixels.
-  if (format === 'heif' && compression !== 'av1') throw new MediaRefused('media-type-unsupported');
+  if (format === 'heif' && compression !== 'av1') throw new MediaError('media-type-unsupported');
   const pixelsMax = isProgressive ? limits.mediaProgressivePixelsMax : limits.mediaPixelsMax;
-  if (width * height > (format === 'heif' ? limits.mediaAvifPixelsMax : pixelsMax)) throw new MediaRefused('media-too-large');
+  if (width * height > (format === 'heif' ? limits.mediaAvifPixelsMax : pixelsMax)) throw new MediaError('media-too-large');
   if (frames > 1 && (frames > limits.mediaFramesMax || frames * width * height > limits.mediaFramePixelsMax))
-    throw new MediaRefused('media-too-long');
+    throw new MediaError('media-too-long');
 }
 
 function sizeWithinLimits({ width, height }: Size): Size {

@@ -18,10 +18,8 @@ export interface Encoded extends Size {
 export const variants = ['original', 'small'] as const;
 export type Variant = (typeof variants)[number];
 
-
-
 /** The HTTP status and message for each upload or download error. */
-const refusals = {
+const mediaErrors = {
   'media-form-invalid': [400, 'Send a complete multipart/form-data body, with the image in the "file" field.'],
   'media-not-found': [404, serverMessage('error.imageNotFound')],
   'media-file-too-large': [413, serverMessage('error.imageFileTooLarge', { max: limits.mediaBytesMax / 2 ** 20 })],
@@ -45,20 +43,20 @@ const refusals = {
   'media-too-many-uploads': [429, serverMessage('error.tooManyUnusedUploads', { max: limits.uploadsUnusedMax })],
   'media-unavailable': [503, serverMessage('error.mediaUnavailable')],
 } as const;
-export type RefusalCode = keyof typeof refusals;
+export type MediaErrorCode = keyof typeof mediaErrors;
 
 /** The message is sent to the client. The cause is only logged. */
-export class MediaRefused extends Error {
-  override readonly name = 'MediaRefused';
-  readonly code: RefusalCode;
+export class MediaError extends Error {
+  override readonly name = 'MediaError';
+  readonly code: MediaErrorCode;
   readonly status: number;
   readonly reason: ServerMessage;
 
-  constructor(code: RefusalCode, message: string | ServerMessage = refusals[code][1], options?: ErrorOptions) {
+  constructor(code: MediaErrorCode, message: string | ServerMessage = mediaErrors[code][1], options?: ErrorOptions) {
     const reason = toServerMessage(message);
     super(reason.message, options);
     this.reason = reason;
     this.code = code;
-    this.status = refusals[code][0];
+    this.status = mediaErrors[code][0];
   }
 }

@@ -5,8 +5,8 @@ import { finished } from 'node:stream/promises';
 import { Busboy } from '@fastify/busboy';
 import { normalizeNewlines } from '../text/newlines.ts';
 import { limits } from '../config/limits.ts';
-import { MediaRefused } from './image.ts';
-import type { RefusalCode } from './image.ts';
+import { MediaError } from './image.ts';
+import type { MediaErrorCode } from './image.ts';
 import { diskFailure } from './store/file-store.ts';
 
 const formBytesMax = limits.mediaBytesMax + limits.bodyBytesMax;
@@ -14,16 +14,16 @@ const formBytesMax = limits.mediaBytesMax + limits.bodyBytesMax;
 /**
  * Reads a multipart form, writes its `file` part to `path`, and returns the other fields. The declared file name and content type are
  * ignored.
- * @throws {MediaRefused} @throws {MediaStoreUnavailable}
+ * @throws {MediaError} @throws {MediaStoreUnavailable}
  */
 export async function receiveForm(request: IncomingMessage, path: string): Promise<ReadonlyMap<string, string>> {
-  if (Number(request.headers['content-length']) > formBytesMax) throw new MediaRefused('media-file-too-large');
+  if (Number(request.headers['content-length']) > formBytesMax) throw new MediaError('media-file-too-large');
   const form = parserOf(request.headers['content-type'] ?? '');
   const fields = new Map<string, string>();
   let file: WriteStream | undefined;
   try {
     await new Promise<void>((resolve, reject) => {
-      const rejectWith = (code: RefusalCode) => () => reject(new MediaRefused(code));
+      const rejectWith = (code: MediaErrorCode) => () => reject(new MediaError(code));
       const [invalid, tooLarge] = [rejectWith('media-form-invalid'), rejectWith('media-file-too-large')];
       form.on('field', (name, value, _, isTruncated) =>
         isTruncated ? rejectWith('media-field-invalid')() : fields.set(name, normalizeNewlines(value)),
@@ -56,5 +56,5 @@ function parserOf(type: string) {
   } catch {
     // The content type has no boundary.
   }
-  throw new MediaRefused('media-form-invalid');
+  throw new MediaError('media-form-invalid');
 }

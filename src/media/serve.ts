@@ -3,7 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { LRUCache } from 'lru-cache';
-import { MediaRefused } from './image.ts';
+import { MediaError } from './image.ts';
 import { diskFailure } from './store/file-store.ts';
 import type { MediaKey, MediaStore, OpenedFile, StoredFile } from './store/media-store.ts';
 
@@ -19,7 +19,7 @@ interface FileResponse {
 type CachedFile = Omit<StoredFile, 'read'> & { readonly content: Buffer };
 
 /**
- * Serves GET and HEAD requests for a file. The caller must check access first. The handler throws `MediaRefused` and
+ * Serves GET and HEAD requests for a file. The caller must check access first. The handler throws `MediaError` and
  * `MediaStoreUnavailable`.
  */
 export function createFileServer(store: () => MediaStore) {
@@ -27,7 +27,7 @@ export function createFileServer(store: () => MediaStore) {
 
   async function find(key: MediaKey, wantsWholeFile: boolean): Promise<CachedFile | OpenedFile | StoredFile> {
     const file = await (wantsWholeFile ? store().open(key) : store().get(key));
-    if (file === undefined) throw new MediaRefused('media-not-found');
+    if (file === undefined) throw new MediaError('media-not-found');
     if (!('body' in file) || file.bytes > cachedFileBytesMax) return file;
     const cached = { bytes: file.bytes, type: file.type, content: await buffer(file.body).catch(unreadable) };
     cache.set(key, cached);

@@ -1,4 +1,5 @@
-import { serverMessage } from '../i18n/server-message.ts';import { MediaRefused } from './image.ts';
+import { serverMessage } from '../i18n/server-message.ts';
+import { MediaError } from './image.ts';
 
 /** Formats that people try to post, by their first bytes read as Latin-1. */
 const signatures: Readonly<Record<string, RegExp>> = {
@@ -13,10 +14,10 @@ const signatures: Readonly<Record<string, RegExp>> = {
 };
 
 /** Explains why a file could not be decoded. */
-export function refusalOfUnreadable(file: Buffer): MediaRefused {
+export function unreadableFileError(file: Buffer): MediaError {
   const start = file.toString('latin1', 0, 512);
-  if (start.startsWith('ftypavis', 4)) return new MediaRefused('media-type-unsupported', serverMessage('error.animatedAvifUnsupported'));
+  if (start.startsWith('ftypavis', 4)) return new MediaError('media-type-unsupported', serverMessage('error.animatedAvifUnsupported'));
   const format = Object.keys(signatures).find((name) => signatures[name]!.test(start));
-  if (format === undefined) return new MediaRefused('media-unreadable');
-  return new MediaRefused('media-type-unsupported', serverMessage('error.formatUnsupported', { format }));
+  if (format === undefined) return new MediaError('media-unreadable');
+  return new MediaError('media-type-unsupported', serverMessage('error.formatUnsupported', { format }));
 }

@@ -122,7 +122,7 @@ export async function startNode(application: Application, config: Config, option
   const throttle = await watchThrottle({ transport, space, clock });
   stack.push('job throttle', () => throttle.stop());
   let actors: ActorHost | undefined;
-  const describe = () => actors ?? { activeActors: 0, commandsAnswered: 0 };
+  const describe = () => actors ?? { activeActors: 0, commandsCompleted: 0 };
   const membership = await joinCluster(
     application,
     { node: { id, name: config.name, pid: process.pid, roles, startedAt }, transport, space, clock, logger, metrics, describe },
@@ -188,7 +188,7 @@ export async function startNode(application: Application, config: Config, option
       roles: ownRoles,
       ...(options.beforeServing && { beforeServing: options.beforeServing }),
       stateMigrations: application.stateMigrations ?? [],
-      isAlone: natsUrl === undefined,
+      isSingleNode: natsUrl === undefined,
       databaseConnections: workers?.plan.connections.main ?? databaseConnections,
       onApplied,
       isCutOff: () => membership.isCutOff(),

@@ -61,7 +61,7 @@ export interface ReadSidePorts {
   /** Called with the number of events in each applied batch. */
   readonly onApplied: (events: number) => void;
   /** True if no other node serves requests. */
-  readonly isAlone: boolean;
+  readonly isSingleNode: boolean;
   /** Reports whether requests in this node's other processes are waiting for a projection. */
   readonly isAwaited?: CaughtUp['isAwaited'];
   /** Returns whether this node is partitioned from the cluster. */
@@ -96,7 +96,7 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
   const caughtUp = createCaughtUp({ readModel: positions, clock });
   stack.push('read model waiters', () => caughtUp.close());
   // In a cluster, assume that a request on another node is always waiting.
-  const isAwaited = ports.isAlone ? (ports.isAwaited ?? caughtUp.isAwaited) : () => true;
+  const isAwaited = ports.isSingleNode ? (ports.isAwaited ?? caughtUp.isAwaited) : () => true;
   const running = roles.includes('projections')
     ? await startProjections(target, { ...ports, caughtUp, isAwaited, poolSize: share.projections }, stack)
     : [];

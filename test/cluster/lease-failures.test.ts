@@ -72,7 +72,7 @@ test('a node that only runs jobs accepts an outdated read model, so that it can 
     isCutOff: () => false,
     isClusterUpToDate: () => true,
     projections,
-    isAlone: true,
+    isSingleNode: true,
     databaseConnections: 16,
   };
   expect((await openReadSide(target, { ...ports, roles: [] }, stack)).running).toEqual([]);
@@ -94,7 +94,7 @@ test('a PostgreSQL connection error names DATABASE_URL and explains the fix', as
     isCutOff: () => false,
     isClusterUpToDate: () => true,
     projections,
-    isAlone: true,
+    isSingleNode: true,
     databaseConnections: 16,
   };
   const open = (user: string, name: string) =>
@@ -118,7 +118,7 @@ test('a node opens no more connections than configured', async () => {
     isCutOff: () => false,
     isClusterUpToDate: () => true,
     projections,
-    isAlone: true,
+    isSingleNode: true,
     databaseConnections: 10,
   };
   const readSide = await openReadSide(

@@ -67,7 +67,7 @@ async function startCluster() {
       transport,
       node: { id, roles: ['gateway', 'actors'], startedAt: systemClock.now() },
       understands,
-      describe: () => host ?? { activeActors: 0, commandsAnswered: 0 },
+      describe: () => host ?? { activeActors: 0, commandsCompleted: 0 },
     });
     const actors = await startActorHost({ ...ports, transport, membership, log, snapshots: createMemorySnapshots() });
     host = actors;
@@ -114,9 +114,9 @@ test('routes every command to its shard owner while nodes join and leave', { tim
     }),
   );
   const second = await start('b');
-  await eventually(() => second.host.commandsAnswered > 50, 'the second node executes commands');
+  await eventually(() => second.host.commandsCompleted > 50, 'the second node executes commands');
   const third = await start('c');
-  await eventually(() => third.host.commandsAnswered > 50, 'the third node executes commands');
+  await eventually(() => third.host.commandsCompleted > 50, 'the third node executes commands');
   await second.stop();
   expect(second.host.activeActors).toBe(0);
   const before = sent;

@@ -104,7 +104,7 @@ async function start(table: Table, path: string) {
   const watched: Journal = {
     ...journal,
     fitsInArea: (bytes) => releasing(journal.fitsInArea(bytes)),
-    hasRoom: (bytes) => releasing(journal.hasRoom(bytes)),
+    hasSpace: (bytes) => releasing(journal.hasSpace(bytes)),
   };
   return { clock, journal, store: createJournaledStore(table.store, watched, { clock, logger: silentLogger }) };
 }
@@ -291,7 +291,7 @@ describe('a journaled store', () => {
   it('does not expose a commit that the journal failed to write', async () => {
     const failing: Journal = {
       fitsInArea: () => true,
-      hasRoom: () => true,
+      hasSpace: () => true,
       append: () => Promise.reject(new AppendOutcomeUnknown('input/output error')),
       switchArea: () => {},
       close: () => Promise.resolve(),

@@ -63,5 +63,5 @@ export type MembersView = Pick<
 export interface Load {
   readonly activeActors: number;
   /** The total since the node started. */
-  readonly commandsAnswered: number;
+  readonly commandsCompleted: number;
 }

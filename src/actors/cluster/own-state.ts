@@ -35,13 +35,13 @@ export class OwnState {
   #seq = 0;
   /** The send time of the latest heartbeat that was echoed back. */
   #echoedAt: number;
-  #load: { readonly at: number; readonly answered: number; readonly perSecond: number };
+  #load: { readonly at: number; readonly completed: number; readonly perSecond: number };
 
   constructor(ports: OwnStatePorts) {
     this.#ports = ports;
     this.phase = ports.node.roles.length > 0 ? 'joining' : 'serving';
     this.#echoedAt = this.connectedSince = ports.clock.monotonicMs();
-    this.#load = { at: this.#echoedAt, answered: 0, perSecond: 0 };
+    this.#load = { at: this.#echoedAt, completed: 0, perSecond: 0 };
   }
 
   /** True if no echo has arrived for so long that this node's view of the cluster cannot be trusted. */
@@ -51,11 +51,11 @@ export class OwnState {
 
   heartbeat(): Heartbeat {
     const { node, clock, transport, understands } = this.#ports;
-    const { activeActors, commandsAnswered } = this.#ports.describe();
+    const { activeActors, commandsCompleted } = this.#ports.describe();
     const now = clock.monotonicMs();
     if (now - this.#load.at >= rateWindowMs) {
-      const perSecond = ((commandsAnswered - this.#load.answered) * 1000) / (now - this.#load.at);
-      this.#load = { perSecond, at: now, answered: commandsAnswered };
+      const perSecond = ((commandsCompleted - this.#load.completed) * 1000) / (now - this.#load.at);
+      this.#load = { perSecond, at: now, completed: commandsCompleted };
     }
     const load = { activeActors, commandsPerSecond: this.#load.perSecond };
     const { phase, run, isDeaf: deaf } = this;

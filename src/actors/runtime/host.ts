@@ -65,7 +65,7 @@ export interface ActorHost {
   /** Actors in memory now. */
   readonly activeActors: number;
   /** The number of commands completed since startup. */
-  readonly commandsAnswered: number;
+  readonly commandsCompleted: number;
   /** Announces that this node is leaving, drains the mailboxes for up to `leaveMs`, and evicts all actors. */
   stop(): Promise<void>;
 }
@@ -135,7 +135,7 @@ export async function startActorHost(ports: ActorHostPorts): Promise<ActorHost> 
     get activeActors() {
       return actors.size;
     },
-    get commandsAnswered() {
+    get commandsCompleted() {
       return service.completed;
     },
     stop: () => (stopping ??= stop()),

@@ -5,7 +5,7 @@ import type { Routes } from '../../gateway/http/server.ts';
 import { apiError, statusOf, serverMessageOf } from '../../gateway/errors.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
 import { findSession } from '../../gateway/sessions/find-session.ts';
-import { MediaRefused } from '../../media/image.ts';
+import { MediaError } from '../../media/image.ts';
 import type { Variant } from '../../media/image.ts';
 import { receiveForm } from '../../media/receive.ts';
 import { createFileServer } from '../../media/serve.ts';
@@ -51,14 +51,14 @@ function addUpload(app: FastifyInstance, services: NetworkServices, clientInfoOf
 
 function parseFields(fields: ReadonlyMap<string, string>) {
   const purpose = fields.get('purpose') || 'post';
-  if (!Object.hasOwn(crops, purpose)) throw new MediaRefused('media-field-invalid', '"purpose" must be "post", "avatar" or "header".');
+  if (!Object.hasOwn(crops, purpose)) throw new MediaError('media-field-invalid', '"purpose" must be "post", "avatar" or "header".');
   const rawFocus = fields.get('focus');
   const [, x, y] = /^([^,]+),([^,]+)$/.exec(rawFocus ?? '') ?? [];
   const focus = rawFocus ? { x: Number(x), y: Number(y) } : undefined;
   try {
     return { purpose: purpose as Purpose, ...parseCaption({ description: fields.get('description'), focus }) };
   } catch (error) {
-    throw new MediaRefused('media-field-invalid', serverMessageOf(error as Error));
+    throw new MediaError('media-field-invalid', serverMessageOf(error as Error));
   }
 }
 
@@ -73,9 +73,9 @@ function addDownload(app: FastifyInstance, services: NetworkServices): void {
     url: '/media/:id/:variant',
     async handler({ params: { id, variant }, query, raw }, reply) {
       const key = `${id}.${variant}`;
-      if (!isMediaKey(key)) throw new MediaRefused('media-not-found');
+      if (!isMediaKey(key)) throw new MediaError('media-not-found');
       const caching = await authorize(id, query.signature);
-      if (caching === undefined) throw new MediaRefused('media-not-found');
+      if (caching === undefined) throw new MediaError('media-not-found');
       const { status, headers, body } = await serve(key, raw, caching);
       return reply.code(status).headers(headers).send(body);
     },
@@ -83,7 +83,7 @@ function addDownload(app: FastifyInstance, services: NetworkServices): void {
 }
 
 function handleErrors(app: FastifyInstance, { clock, logger, metrics, maskError }: NetworkServices): void {
-  const rarely = createLogLimiter(clock);
+  const logRateLimited = createLogLimiter(clock);
 
   function describe(error: Error & { code?: string }): {
     status: number;
@@ -92,9 +92,9 @@ function handleErrors(app: FastifyInstance, { clock, logger, metrics, maskError 
     cause?: unknown;
     retryAfterMs?: unknown;
   } {
-    if (error instanceof MediaRefused) return error;
-    if (error instanceof MediaStoreUnavailable) return new MediaRefused('media-unavailable', undefined, { cause: error.message });
-    if (error.code === 'FST_ERR_CTP_INVALID_MEDIA_TYPE') return new MediaRefused('media-form-invalid');
+    if (error instanceof MediaError) return error;
+    if (error instanceof MediaStoreUnavailable) return new MediaError('media-unavailable', undefined, { cause: error.message });
+    if (error.code === 'FST_ERR_CTP_INVALID_MEDIA_TYPE') return new MediaError('media-form-invalid');
     const masked = maskError(error);
     const { extensions } = masked;
     const code = String(extensions?.['code']);
@@ -108,7 +108,7 @@ function handleErrors(app: FastifyInstance, { clock, logger, metrics, maskError 
 
   app.setErrorHandler((error: Error, { method }, reply): FastifyReply => {
     const { status, code, reason, cause, retryAfterMs = retryAfterMsDefault } = describe(error);
-    if (cause !== undefined) rarely((skipped) => logger.warn({ error: cause, skipped }, 'could not store or read an image'));
+    if (cause !== undefined) logRateLimited((skipped) => logger.warn({ error: cause, skipped }, 'could not store or read an image'));
     if (method === 'POST') metrics.mediaUploads.inc({ outcome: code });
     if (status === 503 || status === 429) reply.header('retry-after', Math.ceil(Number(retryAfterMs) / 1_000));
     if (status === 401) reply.header('www-authenticate', 'Bearer');

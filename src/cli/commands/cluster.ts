@@ -60,7 +60,7 @@ export const spec: CommandSpec = {
 export async function run(given: Arguments, { terminal, clock, interrupts }: CommandContext): Promise<number> {
   const { environment, unused } = narrowEnvironment([...settings, 'siteKey']);
   const config = readConfig(given.flags, environment, undefined, { data: './data-cluster' });
-  if (unused.length > 0) terminal.say(`ignoring settings that "starling cluster" does not use: ${unused.join(', ')}`);
+  if (unused.length > 0) terminal.notice(`ignoring settings that "starling cluster" does not use: ${unused.join(', ')}`);
   const count = (name: string, fallback: number): number => wholeNumber(given, name, fallback, 1, limits.clusterNodesMax);
   const counts = { gateway: count('gateways', 2), actors: count('actors', 3), projections: count('projections', 2) };
   const demo = given.switches.has('demo');

@@ -28,7 +28,8 @@ const create: CommandModule = {
       { uses, days, note: given.text['note'], publicUrl: target.config.publicUrl },
       target,
     );
-    if (isClosed) context.terminal.say('Registration is closed, so the link will not work until you run "starling registration invited".');
+    if (isClosed)
+      context.terminal.notice('Registration is closed, so the link will not work until you run "starling registration invited".');
     return printResult(given, context, invitation, invitation.url);
   },
 };

@@ -79,7 +79,7 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const waitForOthers = async (line: string) => {
     display.finish();
     if (given.text['part'] === undefined) return;
-    terminal.say(line);
+    terminal.notice(line);
     await waitForInputLine(signal);
   };
   const waitForSignUps = () => waitForOthers('Everybody has signed up. Press Enter to continue.');
@@ -87,14 +87,14 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const onSecond = (second: Second) => {
     records?.second(second);
     display.finish();
-    if (terminal.motion || second.at % 5 === 0) terminal.say(progressLine(second));
+    if (terminal.motion || second.at % 5 === 0) terminal.notice(progressLine(second));
   };
   let result: LoadResult;
   try {
     result = await runLoad(options, { clock, signal, onSignUp, waitForSignUps, waitForSetup, onSecond });
   } catch (error) {
     if (!(error instanceof ScenarioFailed)) throw error;
-    terminal.say(`${terminal.red('starling:')} ${name}: ${messageWithLocation(error.cause, name)}`);
+    terminal.notice(`${terminal.red('starling:')} ${name}: ${messageWithLocation(error.cause, name)}`);
     return 1;
   } finally {
     display.finish();

@@ -49,7 +49,7 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   );
   for (const each of report.projections) for (const line of describe(each, count)) terminal.print(line);
   const swapped = report.projections.every((each) => each.swapped);
-  if (!swapped) terminal.say(`${terminal.red('Nothing was swapped.')} The live tables are unchanged. Use --force to swap anyway.`);
+  if (!swapped) terminal.notice(`${terminal.red('Nothing was swapped.')} The live tables are unchanged. Use --force to swap anyway.`);
   return swapped ? 0 : 1;
 }
 

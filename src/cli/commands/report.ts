@@ -29,7 +29,7 @@ const list: CommandModule = {
       return 0;
     }
     for (const report of page.reports) for (const line of describe(report)) terminal.print(line);
-    terminal.say(`${page.open} open, ${page.closed} closed${page.next === null ? '' : `; next page: --after ${page.next}`}`);
+    terminal.notice(`${page.open} open, ${page.closed} closed${page.next === null ? '' : `; next page: --after ${page.next}`}`);
     return 0;
   },
 };

@@ -27,9 +27,9 @@ export async function runUntilStopped(
     import('../../node/launch.ts'),
     import('../../operations/run-node.ts'),
   ]);
-  terminal.say(`Starting Starling${needsPersistentDirectory(config, config.roles) ? ` on ${config.dataDirectory}` : ''} …`);
+  terminal.notice(`Starting Starling${needsPersistentDirectory(config, config.roles) ? ` on ${config.dataDirectory}` : ''} …`);
   const plan = config.roles.includes('gateway') ? describePlan(config) : undefined;
-  if (plan !== undefined) terminal.say(plan);
+  if (plan !== undefined) terminal.notice(plan);
   const running = await runNode(config, config.roles, logger);
   const crash = watchCrashes(terminal);
   // Exit so that a supervisor can restart the process. Otherwise the node would reject every command from now on.
@@ -45,13 +45,13 @@ export async function runUntilStopped(
     const extraLines = [...(demo?.welcome ?? []), ...(await missingOperators(running.node, config))];
     if (!interrupts.signal.aborted) printBanner(terminal, running.node, config, (clock.monotonicMs() - startedAt) / 1000, extraLines);
     await Promise.race([aborted(interrupts.signal), crash.happened]);
-    terminal.say('Stopping Starling …');
+    terminal.notice('Stopping Starling …');
     await demo?.stop();
   } finally {
     await stopWithTimeout(running, clock.sleep(config.stopDelayMs + limits.stopTimeoutMs));
     crash.dispose();
   }
-  terminal.say('stopped');
+  terminal.notice('stopped');
   return crash.exitCode();
 }
 
@@ -114,7 +114,7 @@ function watchCrashes(terminal: Terminal): CrashWatch {
   const happened = new Promise<void>((resolve) => (crashed = resolve));
   const report = (message: string): void => {
     exitCode = 1;
-    terminal.say(`${terminal.red('starling:')} ${message}`);
+    terminal.notice(`${terminal.red('starling:')} ${message}`);
     crashed();
   };
   const onError = (error: unknown): void =>

@@ -43,7 +43,7 @@ export async function run(given: Arguments, { terminal, clock, interrupts }: Com
   const finished = new AbortController();
   const showing = showRate(rate, terminal, { clock, signal: AbortSignal.any([signal, finished.signal]) });
   const onFailure = (message: string) =>
-    terminal.say(`${clearLine(terminal)}The stream was interrupted, reconnecting: ${sanitizeLine(message)}`);
+    terminal.notice(`${clearLine(terminal)}The stream was interrupted, reconnecting: ${sanitizeLine(message)}`);
   try {
     for await (const batch of followSource(source, onFailure, { clock, signal })) {
       const matches = batch.messages.filter((message) => matcher.match(message).size > 0);
@@ -56,7 +56,7 @@ export async function run(given: Arguments, { terminal, clock, interrupts }: Com
     await showing;
     await file?.close();
   }
-  terminal.say(`${rate.total()}.`);
+  terminal.notice(`${rate.total()}.`);
   return 0;
 }
 

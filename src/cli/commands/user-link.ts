@@ -14,7 +14,9 @@ export const link: CommandModule = {
   async run(given, context) {
     const target = await adminJobTarget(given);
     const reset = await context.doJob(linkJob, { handle: given.positionals[0], publicUrl: target.config.publicUrl }, target);
-    context.terminal.say(`Send this link only to ${reset.handle}: it gives access to the account. It works once and expires in 24 hours.`);
+    context.terminal.notice(
+      `Send this link only to ${reset.handle}: it gives access to the account. It works once and expires in 24 hours.`,
+    );
     return printResult(given, context, reset, reset.url);
   },
 };

@@ -52,7 +52,7 @@ const list: CommandModule = {
       terminal.print(
         row(handle, minuteOf(createdAt), `${posts}`, `${followers}`, `${suspended ? '(suspended) ' : ''}${sanitizeLine(name)}`),
       );
-    terminal.say(`${page.users.length} of ${page.total} users${page.next === null ? '' : `; next page: --after ${page.next}`}`);
+    terminal.notice(`${page.users.length} of ${page.total} users${page.next === null ? '' : `; next page: --after ${page.next}`}`);
     return 0;
   },
 };
@@ -70,8 +70,8 @@ const create: CommandModule = {
     const { password, generated } = await readNewPassword(given, context);
     const request = { handle: given.positionals[0], password, name: given.text['name'] };
     const user = await context.doJob(createUserJob, request, await adminJobTarget(given));
-    const sentence = `${user.handle} can log in${generated ? ` with the password ${password}` : ''}.`;
-    return printResult(given, context, { ...user, ...(generated && { password }) }, sentence);
+    const summary = `${user.handle} can log in${generated ? ` with the password ${password}` : ''}.`;
+    return printResult(given, context, { ...user, ...(generated && { password }) }, summary);
   },
 };
 
@@ -97,9 +97,9 @@ const setPassword: CommandModule = {
     // The argument is omitted unless it is set, because a running node of an older version would reject it.
     const request = { handle: given.positionals[0], password, ...(endOtherWays && { endOtherWays }) };
     const user = await context.doJob(passwordJob, request, await adminJobTarget(given));
-    if (endOtherWays) context.terminal.say('Removed the passkeys, recovery code, identity provider link and email address.');
-    const sentence = `${user.handle} has ${generated ? `the new password ${password}` : 'a new password'}, and is logged out everywhere.`;
-    return printResult(given, context, { ...user, ...(generated && { password }) }, sentence);
+    if (endOtherWays) context.terminal.notice('Removed the passkeys, recovery code, identity provider link and email address.');
+    const summary = `${user.handle} has ${generated ? `the new password ${password}` : 'a new password'}, and is logged out everywhere.`;
+    return printResult(given, context, { ...user, ...(generated && { password }) }, summary);
   },
 };
 
@@ -166,7 +166,7 @@ const remove: CommandModule = {
     if (isInteractive() && !given.switches.has('yes')) {
       const confirmation = await askOnTerminal(`This cannot be undone. Type ${handle} to delete the account: `, context.interrupts.signal);
       if (confirmation.trim() !== handle) {
-        context.terminal.say('Nothing was deleted.');
+        context.terminal.notice('Nothing was deleted.');
         return 1;
       }
     }

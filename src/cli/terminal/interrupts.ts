@@ -23,7 +23,7 @@ export function watchInterrupts(terminal: Terminal, clock: Clock): Interrupts {
       first = clock.monotonicMs();
       controller.abort(new Error(`stopped by ${name}`));
     } else if (clock.monotonicMs() - first >= secondSignalAfterMs) {
-      terminal.say('forced to stop');
+      terminal.notice('forced to stop');
       process.exit(130);
     }
   };

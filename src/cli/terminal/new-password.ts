@@ -43,7 +43,7 @@ async function askTwice(signal: AbortSignal): Promise<string> {
 async function readPassword({ terminal, clock, interrupts: { signal } }: CommandContext): Promise<string> {
   const received = new AbortController();
   void clock.sleep(hintDelayMs, received.signal).then(() => {
-    if (!received.signal.aborted) terminal.say('waiting for the password on standard input …');
+    if (!received.signal.aborted) terminal.notice('waiting for the password on standard input …');
   });
   return readFirstLine(signal).finally(() => received.abort());
 }

@@ -98,8 +98,8 @@ function createLines(terminal: Terminal, clock: Clock): Renderer {
     update(_progress, text) {
       if (clock.monotonicMs() - printedAt < progressLineEveryMs) return;
       printedAt = clock.monotonicMs();
-      terminal.say(text);
+      terminal.notice(text);
     },
-    finish: (text) => terminal.say(text),
+    finish: (text) => terminal.notice(text),
   };
 }

@@ -1,9 +1,9 @@
 import { readTerminalPreferences } from '../../config/config.ts';
 
-/** `print` writes results to standard output. `say` writes everything else to standard error. */
+/** `print` writes results to standard output. `notice` writes everything else to standard error. */
 export interface Terminal {
   print(line: string): void;
-  say(line: string): void;
+  notice(line: string): void;
   /** Whether standard error is a terminal that supports cursor movement. */
   readonly motion: boolean;
   bold(text: string): string;
@@ -17,7 +17,7 @@ export function openTerminal(): Terminal {
     preferences.color && stream.isTTY ? `\u001B[${code}m${text}\u001B[0m` : text;
   return {
     print: (line) => void process.stdout.write(`${line}\n`),
-    say: (line) => void process.stderr.write(`${line}\n`),
+    notice: (line) => void process.stderr.write(`${line}\n`),
     motion: preferences.motion && process.stderr.isTTY,
     bold: paint(1, process.stdout),
     dim: paint(2, process.stdout),

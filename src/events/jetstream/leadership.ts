@@ -74,28 +74,28 @@ export function createLeadership({ info, clock, logger, ...options }: Leadership
     return { sentAt, lastContacts };
   }
 
-  /** Returns the time until which the report proves leadership, for a call that started at `began`. */
-  function provenUntil({ sentAt, lastContacts }: ContactReport, began: number): number {
+  /** Returns the time until which the report proves leadership, for a call that started at `startedAt`. */
+  function provenUntil({ sentAt, lastContacts }: ContactReport, startedAt: number): number {
     // A single server is always the leader. If replicas are added, they also need an election timeout before they can replace it.
     if (replicas === 1) return sentAt + electionTimeoutMs - marginMs;
     if (lastContacts.length !== replicas - 1) return -Infinity;
     const leaseEnd = Math.min(...lastContacts) + electionTimeoutMs - marginMs;
     if (clock.monotonicMs() < leaseEnd) return leaseEnd;
-    const majority = lastContacts.filter((at) => at > began + messageDelayMaxMs).length + 1 > replicas / 2;
+    const majority = lastContacts.filter((at) => at > startedAt + messageDelayMaxMs).length + 1 > replicas / 2;
     return majority ? Infinity : -Infinity;
   }
 
   async function confirm(): Promise<number> {
-    const began = clock.monotonicMs();
+    const startedAt = clock.monotonicMs();
     for (;;) {
       if (clock.monotonicMs() < validUntil) return validUntil;
       pendingReport ??= fetchReport().finally(() => (pendingReport = undefined));
-      const until = provenUntil(await pendingReport, began);
+      const until = provenUntil(await pendingReport, startedAt);
       // Proof by a majority (case 2) is valid only for this call, so it is not cached.
       if (until === Infinity) return Infinity;
       validUntil = Math.max(validUntil, until);
       if (clock.monotonicMs() < validUntil) continue;
-      if (clock.monotonicMs() - began > leaderTimeoutMs)
+      if (clock.monotonicMs() - startedAt > leaderTimeoutMs)
         throw new LogUnavailable('no leader of the event log can confirm that it is in contact with a majority of the replicas');
       await clock.sleep(leaderPollMs);
     }

@@ -15,7 +15,7 @@ export interface LiveItem {
   /** False until its fields have been loaded. */
   readonly loaded: boolean;
   /** True if it was deleted before delivery. */
-  readonly gone: boolean;
+  readonly isRemoved: boolean;
 }
 
 /** The destination of a stream, such as a WebSocket. */
@@ -129,7 +129,7 @@ export class LiveStream<Item extends LiveItem> implements AsyncIterable<Item> {
 
   /** An error ends only this subscriber's stream. */
   #deliverNow(sink: Sink<Item>, item: Item): void {
-    if (item.gone || this.#hooks.hides?.(item)) return;
+    if (item.isRemoved || this.#hooks.hides?.(item)) return;
     try {
       this.#next = item;
       const delivering = sink.deliver(item, this.#isNextWanted);
@@ -176,7 +176,7 @@ export class LiveStream<Item extends LiveItem> implements AsyncIterable<Item> {
     await this.#hooks.load?.([...this.waiting()].filter(({ loaded }) => !loaded));
   }
 
-  readonly #isNextWanted = (): boolean => !this.#ended && this.#next !== undefined && !this.#next.gone;
+  readonly #isNextWanted = (): boolean => !this.#ended && this.#next !== undefined && !this.#next.isRemoved;
 
   async #waitUntilWritable(): Promise<void> {
     for (let writable = this.#sink?.whenWritable(); writable !== undefined && !this.#ended; writable = this.#sink?.whenWritable()) {

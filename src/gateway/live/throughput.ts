@@ -126,7 +126,7 @@ export class Throughput {
         if (signal.aborted) return;
         window.endSlice(this.#totals());
       }
-      const pushed: SampleItem = { loaded: true, gone: false, throughput: window.sample(clock.now()) };
+      const pushed: SampleItem = { loaded: true, isRemoved: false, throughput: window.sample(clock.now()) };
       for (const stream of streams) stream.push(pushed);
     }
   }

@@ -136,8 +136,8 @@ export class Operations {
       newContext: () => createContext(this.#services, session, clientInfo),
     });
     const field = rootFieldOf(args);
-    const onPushed = () => this.#services.pushCounts.add(field);
-    stream.attach(createSocketSink({ client, id, group, operation, onPushed, maskError: this.#maskError }));
+    const onDelivered = () => this.#services.pushCounts.add(field);
+    stream.attach(createSocketSink({ client, id, group, operation, onDelivered, maskError: this.#maskError }));
     return operation;
   }
 }

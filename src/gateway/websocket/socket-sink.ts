@@ -10,16 +10,16 @@ export interface SocketSinkOptions {
   readonly id: string;
   readonly group: ExecutionGroup;
   readonly operation: PendingOperation;
-  readonly onPushed: () => void;
+  readonly onDelivered: () => void;
   readonly maskError: ErrorMask;
 }
 
 /** Writes graphql-transport-ws `next` messages, each made of the client's operation id and a shared payload. */
-export function createSocketSink({ client, id, group, operation, onPushed, maskError }: SocketSinkOptions): Sink<LiveItem> {
+export function createSocketSink({ client, id, group, operation, onDelivered, maskError }: SocketSinkOptions): Sink<LiveItem> {
   const prefix = Buffer.from(`{"id":${JSON.stringify(id)},"type":"next","payload":`);
   const write = (message: NextMessage): void => {
     client.write(message.frameFor(prefix));
-    onPushed();
+    onDelivered();
   };
 
   return {

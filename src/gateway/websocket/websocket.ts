@@ -49,7 +49,7 @@ export function attachWebSocket(server: Server, options: WebSocketOptions): { cl
   const { services, timings, socketRoute } = options;
   const { clock, logger, metrics } = services;
   const sockets = createSocketServer();
-  const rarely = createLogLimiter(clock);
+  const logRateLimited = createLogLimiter(clock);
   const outbox = createOutbox(clock);
   const operations = new Operations(options);
   const protocol = createProtocol({ services, operations, connectionInitMs: timings?.connectionInitMs ?? limits.connectionInitMs });
@@ -76,7 +76,7 @@ export function attachWebSocket(server: Server, options: WebSocketOptions): { cl
 
   /** Browsers do not tell a page why its handshake failed, so the reason is logged. */
   function rejectOrigin({ headers: { origin } }: IncomingMessage, stream: Duplex): void {
-    rarely((skipped) => {
+    logRateLimited((skipped) => {
       const hint = 'add the origin to STARLING_ORIGINS, or set STARLING_PUBLIC_URL to the URL of this site';
       logger.warn({ origin, skipped }, `rejected a cross-origin WebSocket; ${hint}`);
     });

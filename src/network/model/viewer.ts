@@ -24,8 +24,8 @@ export async function loadViewer(context: SignedInContext): Promise<UserRow | nu
   return users.clear(viewerId).load(viewerId);
 }
 
-/** Whether the read model already shows that the viewer's account is gone. Does not wait for it to catch up. */
-export async function isViewerGone(context: SignedInContext): Promise<boolean> {
+/** Whether the read model already shows that the viewer's account is suspended or deleted. Does not wait for it to catch up. */
+export async function isViewerInactive(context: SignedInContext): Promise<boolean> {
   const { services, loaders, viewerId } = context;
   return (
     (await services.caughtUp.waitFor(['network'], sessionPosition(context), 0)) &&

@@ -119,7 +119,7 @@ async function openPorts(
       roles: [role],
       databaseConnections: connections,
       onApplied: (events) => meters.count('eventsProjected', events),
-      isAlone: true,
+      isSingleNode: true,
       ...(role === 'projections' && { isAwaited: await subscribeAwaited(ports) }),
       isCutOff: () => false,
       isClusterUpToDate: () => true,

@@ -50,7 +50,7 @@ function createCluster() {
       ...ports,
       node: { id, roles, startedAt: clock.now() },
       understands: { events: 1, messages: oldestFormat },
-      describe: () => host ?? { activeActors: 0, commandsAnswered: 0 },
+      describe: () => host ?? { activeActors: 0, commandsCompleted: 0 },
     });
     const shared = { ...ports, membership };
     const limits = overrides.leaveMs === undefined ? {} : { leaveMs: overrides.leaveMs };
@@ -183,8 +183,12 @@ describe('a command', () => {
       const ann = userOf('ann');
       const postId = newPostId(world, random);
       const send = async (command: Command, commandId?: string): Promise<CommandReply> =>
-        (await runUntilSettled(world, gateway.commands.send(ann, command, commandId === undefined ? {} : { commandId: commandId as CommandId }),))
-          .reply;
+        (
+          await runUntilSettled(
+            world,
+            gateway.commands.send(ann, command, commandId === undefined ? {} : { commandId: commandId as CommandId }),
+          )
+        ).reply;
       expect(await send(register('ann'))).toMatchObject({ outcome: 'accepted' });
       expect(await send({ type: 'DeletePost', postId, authorId: ann }, 'late')).toEqual({
         outcome: 'rejected',

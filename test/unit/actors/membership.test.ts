@@ -37,7 +37,7 @@ function createCluster() {
       subscribe: (subject, handler) => transport.subscribe(subject, (message, on) => void (cut.receives && handler(message, on))),
     };
     const metrics = createMetrics();
-    const load = { activeActors: 0, commandsAnswered: 0 };
+    const load = { activeActors: 0, commandsCompleted: 0 };
     const membership = await startMembership({
       transport: nodeTransport,
       space: 's',
@@ -324,7 +324,7 @@ test('heartbeats report active actors and the command rate since the last heartb
   const first = await join('a');
   const second = await join('b');
   await clock.advance(10 * heartbeatMs);
-  Object.assign(second.load, { activeActors: 5, commandsAnswered: 1_000 });
+  Object.assign(second.load, { activeActors: 5, commandsCompleted: 1_000 });
   await clock.advance(heartbeatMs);
   const seen = first.membership.members().find(({ id }) => id === 'b');
   expect(seen).toMatchObject({ activeActors: 5, roles: ['actors'], startedAt: 7 });

@@ -10,7 +10,7 @@ import { eventually } from '../../support/wait-for.ts';
 function listen(): { readonly terminal: Terminal; readonly lines: string[] } {
   const lines: string[] = [];
   const same = (text: string) => text;
-  return { terminal: { print: (line) => void lines.push(line), say: () => {}, motion: false, bold: same, dim: same, red: same }, lines };
+  return { terminal: { print: (line) => void lines.push(line), notice: () => {}, motion: false, bold: same, dim: same, red: same }, lines };
 }
 
 // Sleeps take no time in these tests.

@@ -1,7 +1,7 @@
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { limits } from '../../../config/limits.ts';
-import { MediaRefused } from '../../../media/image.ts';
+import { MediaError } from '../../../media/image.ts';
 import { diskFailure } from '../../../media/store/file-store.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { MediaInput } from '../../../network/instance/media/service/claim.ts';
@@ -61,7 +61,7 @@ export function resolveMedia(call: Call, attached: readonly Image[] = []): Promi
 
 async function upload(call: Call) {
   const id = call.params.text('file') ?? '';
-  if (!isImageId(id)) throw new MediaRefused('media-file-missing');
+  if (!isImageId(id)) throw new MediaError('media-file-missing');
   return describe(orNotFound(await uploadAt(numberOfHex(id), call.context)), call);
 }
 

@@ -5,7 +5,7 @@ import { Busboy } from '@fastify/busboy';
 import { readText } from '../../../gateway/http/bodies.ts';
 import { parseForm, tooManyFields } from '../../../gateway/http/forms.ts';
 import { limits } from '../../../config/limits.ts';
-import { MediaRefused } from '../../../media/image.ts';
+import { MediaError } from '../../../media/image.ts';
 import { parseJsonFields } from './json-fields.ts';
 import type { Field, NullableField } from './params.ts';
 import { MastodonError } from './errors.ts';
@@ -43,7 +43,7 @@ async function readMultipart(request: IncomingMessage, type: string, onFile: Fil
       const onError = () => reject(malformedForm());
       form.on('field', (name: string | undefined, value, _, isTruncated) => (isTruncated ? tooLarge() : fields.push([name ?? '', value])));
       form.on('file', (name, file, fileName) => {
-        files.push(file.on('error', onError).on('limit', () => reject(new MediaRefused('media-file-too-large'))));
+        files.push(file.on('error', onError).on('limit', () => reject(new MediaError('media-file-too-large'))));
         // Browsers send an empty file name if no file was chosen.
         if (fileName === '') file.resume();
         else if (onFile === undefined)

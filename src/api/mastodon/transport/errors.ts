@@ -1,7 +1,7 @@
 import type { ErrorMask } from '../../../gateway/error-mask.ts';
 import { statusOf } from '../../../gateway/errors.ts';
 import { describeRequestError } from '../../../gateway/http/request-errors.ts';
-import { MediaRefused } from '../../../media/image.ts';
+import { MediaError } from '../../../media/image.ts';
 import { MediaStoreUnavailable } from '../../../media/store/media-store.ts';
 
 /** An error response: `{"error": message}` plus the fields of `details`. Apps show the message to users. */
@@ -32,8 +32,8 @@ export function orNotFound<Row>(row: Row | null | undefined): Row {
 
 export function toMastodonError(thrown: unknown, maskError: ErrorMask): MastodonError {
   if (thrown instanceof MastodonError) return thrown;
-  if (thrown instanceof MediaStoreUnavailable) return new MastodonError(503, new MediaRefused('media-unavailable').message);
-  if (thrown instanceof MediaRefused) return new MastodonError(thrown.status < 429 ? 422 : thrown.status, thrown.message);
+  if (thrown instanceof MediaStoreUnavailable) return new MastodonError(503, new MediaError('media-unavailable').message);
+  if (thrown instanceof MediaError) return new MastodonError(thrown.status < 429 ? 422 : thrown.status, thrown.message);
   const { error, status } = describeRequestError(thrown);
   const { message, extensions: { code, retryAfterMs, errorId } = {} } = maskError(error);
   if (code === 'UNAUTHENTICATED') return invalidToken();

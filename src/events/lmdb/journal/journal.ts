@@ -19,7 +19,7 @@ export interface Journal {
   /** Returns whether a frame of this size fits into an empty area. */
   fitsInArea(bytes: number): boolean;
   /** Returns whether a frame of this size fits into the rest of the active area. */
-  hasRoom(bytes: number): boolean;
+  hasSpace(bytes: number): boolean;
   /** Resolves once the commits are on disk. @throws {AppendOutcomeUnknown} */
   append(commits: StoredCommits): Promise<void>;
   /** Switches to the other area. All its commits must already be synced to the table. */
@@ -77,7 +77,7 @@ export async function openJournal(path: string, options: { readonly logId: LogId
 
   return {
     fitsInArea: (bytes) => bytes <= journalAreaBytes,
-    hasRoom: (bytes) => used + bytes <= journalAreaBytes,
+    hasSpace: (bytes) => used + bytes <= journalAreaBytes,
     async append(commits) {
       const frame = encodeFrame(logId, commits);
       const at = area * journalAreaBytes + used;

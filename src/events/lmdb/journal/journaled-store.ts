@@ -70,7 +70,7 @@ export function createJournaledStore(
       const first = group[0]?.recorded.commit;
       if (first === undefined || !journal.fitsInArea(bytes)) return writeToTable(group, slice);
       if (table.last() > last) return false;
-      while (!journal.hasRoom(bytes)) {
+      while (!journal.hasSpace(bytes)) {
         // If the other area is free, starting a flush switches to it immediately. Otherwise wait until it is free.
         if (areas.isFlushing) await areas.flush();
         else areas.flush().catch(() => {});

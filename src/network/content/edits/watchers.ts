@@ -14,7 +14,7 @@ const recentMax = 10_000;
 export interface PostChange {
   readonly postId: PostId;
   loaded: boolean;
-  gone: boolean;
+  isRemoved: boolean;
   /** The value of the Subscription field with this name. */
   postChanges?: PostRow;
 }
@@ -56,7 +56,7 @@ export class PostWatchers {
       // Load only the next item. A post queued for a slow client may become hidden before it is sent.
       async load([next]) {
         const [row] = await reader.postsById([{ id: next!.postId, viewer }]);
-        Object.assign(next!, { loaded: true, gone: !row, postChanges: row });
+        Object.assign(next!, { loaded: true, isRemoved: !row, postChanges: row });
       },
       onEnd: () => {
         this.streams.delete(stream);
@@ -97,4 +97,4 @@ export class PostWatchers {
   }
 }
 
-const changeOf = (postId: PostId): PostChange => ({ postId, loaded: false, gone: false });
+const changeOf = (postId: PostId): PostChange => ({ postId, loaded: false, isRemoved: false });

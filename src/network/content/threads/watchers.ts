@@ -90,5 +90,5 @@ function changedPost({ event }: FeedEvent): PostId | null {
 }
 
 function itemOf(threadChanges: ThreadChange): FeedItem & { readonly threadChanges: ThreadChange } {
-  return { loaded: true, gone: false, position: threadChanges.position, threadChanges };
+  return { loaded: true, isRemoved: false, position: threadChanges.position, threadChanges };
 }

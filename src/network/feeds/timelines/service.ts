@@ -9,7 +9,7 @@ import type { CursorKind, ResumeArguments } from '../../../gateway/cursors.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { apiError, badUserInput } from '../../../gateway/errors.ts';
-import { isViewerGone, loadViewer } from '../../model/viewer.ts';
+import { isViewerInactive, loadViewer } from '../../model/viewer.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { withoutMutedWords } from '../../graph/filters/muted-words.ts';
 import { findUserId } from '../../model/lookups.ts';
@@ -54,7 +54,7 @@ export async function getHomeTimeline(
   );
   // A deleted user may still have a session. Checking can cost a statement, so it is only done for empty pages.
   const mayBeDeleted = page.edges.length === 0 && !(await loaders.cache?.user(viewerId));
-  if (mayBeDeleted && (await isViewerGone({ ...context, viewerId }))) throw apiError('UNAUTHENTICATED');
+  if (mayBeDeleted && (await isViewerInactive({ ...context, viewerId }))) throw apiError('UNAUTHENTICATED');
   return page;
 }
 

@@ -44,9 +44,9 @@ export function startDeliveryWorker<Payload>(
   let woken = new AbortController();
   let parkedAt = -Infinity;
   const wake = (): void => woken.abort();
-  const rarely = createLogLimiter(clock);
+  const logRateLimited = createLogLimiter(clock);
   const logError = (error: unknown): void =>
-    rarely(() => logger.warn({ queue: queue.name, error: String(error) }, 'could not process the delivery queue'));
+    logRateLimited(() => logger.warn({ queue: queue.name, error: String(error) }, 'could not process the delivery queue'));
 
   async function run(): Promise<void> {
     let isActive = false;

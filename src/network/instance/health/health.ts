@@ -28,7 +28,7 @@ export function startDependencyHealth(ports: Pick<GatewayServices, 'database' | 
   const { database, clock, logger, metrics } = ports;
   const pending = new Map<string, Observation & { readonly atMs: number }>();
   const closing = new AbortController();
-  const rarely = createLogLimiter(clock);
+  const logRateLimited = createLogLimiter(clock);
   let writing: Promise<void> | undefined;
 
   function observe(observation: Observation): void {
@@ -43,7 +43,7 @@ export function startDependencyHealth(ports: Pick<GatewayServices, 'database' | 
       try {
         for (const observation of batch) await saveObservation(database, observation, clock.monotonicMs() - observation.atMs);
       } catch (error) {
-        rarely(() => logger.warn({ error: String(error) }, 'could not record the health of a dependency'));
+        logRateLimited(() => logger.warn({ error: String(error) }, 'could not record the health of a dependency'));
       }
       await clock.sleep(writeIntervalMs, closing.signal);
     }

@@ -20,7 +20,7 @@ export function startSender(ports: SenderPorts, server: MailServer, publicUrl: s
   const { database, clock, logger, metrics } = ports;
   const health = ports.health.of('mail');
   const queue = createDeliveryQueue<QueuedMail>(database, mailQueueOf(server));
-  const rarely = createLogLimiter(clock);
+  const logRateLimited = createLogLimiter(clock);
   let hasStarted = false;
   for (const outcome of ['sent', 'deferred', 'refused', 'rejected', 'expired']) metrics.mails.inc({ outcome }, 0);
 
@@ -40,7 +40,7 @@ export function startSender(ports: SenderPorts, server: MailServer, publicUrl: s
     if (failure === undefined) return complete(mail, false);
 
     const { cause, reason } = failure;
-    rarely((skipped) =>
+    logRateLimited((skipped) =>
       logger.warn({ outcome: outcomeOf(failure), reason, skipped }, 'could not deliver an email to the mail server (STARLING_MAIL)'),
     );
     if (cause === 'recipient') return complete(mail, true);

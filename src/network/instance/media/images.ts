@@ -7,7 +7,7 @@ import type { Siblings } from '../../../gateway/siblings.ts';
 import { limits } from '../../../config/limits.ts';
 import { Decoder } from '../../../media/decoder.ts';
 import { createUrlSigner } from '../../../media/signed-urls.ts';
-import { MediaRefused, variants } from '../../../media/image.ts';
+import { MediaError, variants } from '../../../media/image.ts';
 import type { Variant } from '../../../media/image.ts';
 import { openStorage } from '../../../media/storage.ts';
 import type { StoreAddress } from '../../../config/addresses/media-store.ts';
@@ -59,7 +59,7 @@ export async function startImages(ports: ImagePorts, { media, mediaUrl }: ImageS
 
   function requireStorage() {
     if (storage) return storage;
-    throw new MediaRefused('media-unavailable', serverMessage('error.mediaDisabled'));
+    throw new MediaError('media-unavailable', serverMessage('error.mediaDisabled'));
   }
 
   async function encodeAndStore(folder: string, owner: UserId, source: UploadSource): Promise<Image> {
@@ -89,17 +89,17 @@ export async function startImages(ports: ImagePorts, { media, mediaUrl }: ImageS
     signatures: createUrlSigner(log.namespace, clock),
     urlOf: (id: string, variant: Variant, publicUrl: string) => `${mediaUrl ?? publicUrl}/media/${id}/${variant}`,
 
-    /** Resolves once the image's files are stored. @throws {MediaRefused} @throws {MediaStoreUnavailable} */
+    /** Resolves once the image's files are stored. @throws {MediaError} @throws {MediaStoreUnavailable} */
     async upload(owner: UserId, source: UploadSource): Promise<Image> {
       const slot = await uploadSlots.take(owner);
-      if (slot === 'all in use') throw new MediaRefused('media-unavailable');
+      if (slot === 'all in use') throw new MediaError('media-unavailable');
       if (slot === 'own in use')
-        throw new MediaRefused(
+        throw new MediaError(
           'media-too-many-uploads',
           serverMessage('error.tooManyConcurrentUploads', { max: limits.uploadsAtOncePerUserMax }),
         );
       try {
-        if ((await uploads.countUnused(owner)) >= limits.uploadsUnusedMax) throw new MediaRefused('media-too-many-uploads');
+        if ((await uploads.countUnused(owner)) >= limits.uploadsUnusedMax) throw new MediaError('media-too-many-uploads');
         return await requireStorage().withFolder((folder) => encodeAndStore(folder, owner, source));
       } finally {
         await uploadSlots.free(owner);

@@ -49,15 +49,15 @@ interface ChargeRequest {
   readonly allowances?: Allowances;
 }
 
-interface Refusal {
+interface ExceededLimit {
   readonly rate: RateName;
   readonly max: number;
   readonly retryAfterMs: number;
 }
 
-/** With a `refusal`, nothing was counted. Otherwise, all charges were counted except the `dropped` ones. */
+/** With a `exceededLimit`, nothing was counted. Otherwise, all charges were counted except the `dropped` ones. */
 interface Verdict {
-  readonly refusal?: Refusal;
+  readonly exceededLimit?: ExceededLimit;
   readonly dropped: readonly Charge[];
 }
 
@@ -92,7 +92,7 @@ export function startRateLimiter(ports: Ports, { rates, publicUrl }: Settings): 
 
   async function admit(context: Context, charges: readonly Charge[]): Promise<Verdict> {
     const verdict = await tryCharge({ charges });
-    return verdict.refusal
+    return verdict.exceededLimit
       ? tryCharge({ charges, allowances: await loadAllowances(context, charges, newDays, ports.clock.now()) })
       : verdict;
   }
@@ -117,12 +117,12 @@ export function startRateLimiter(ports: Ports, { rates, publicUrl }: Settings): 
     const policy = policyOf(command, ports.decider);
     if (policy === 'unlimited') return send(command);
     const charges = chargesOf(policy, command, viewerOf(context), context.services.namespace);
-    const { refusal, dropped } = await admit(context, charges);
-    if (refusal === undefined)
+    const { exceededLimit, dropped } = await admit(context, charges);
+    if (exceededLimit === undefined)
       return settle(except(dropped, charges), () => send(withoutDropped(policy, command, dropped)), isNewlyAccepted);
     const result = await send(Object.assign({ overRate: true }, command));
     if (result.accepted || result.rejection !== 'too-fast') return result;
-    throw errorOf(refusal);
+    throw errorOf(exceededLimit);
   }
 
   const appliesTo = ({ viewerId, clientInfo }: GatewayContext) =>
@@ -133,8 +133,8 @@ export function startRateLimiter(ports: Ports, { rates, publicUrl }: Settings): 
     async limitUpload(context, upload) {
       if (!appliesTo(context)) return upload();
       const charges = [chargeOf('uploads', viewerOf(context))];
-      const { refusal } = await admit(context, charges);
-      if (refusal) throw errorOf(refusal);
+      const { exceededLimit } = await admit(context, charges);
+      if (exceededLimit) throw errorOf(exceededLimit);
       return settle(charges, upload, () => true);
     },
     stop: async () => replication?.stop(),
@@ -150,7 +150,7 @@ function count(counters: SlidingWindowCounters, perHour: RateSettings['perHour']
   const exceeded = allowances?.exempt ? [] : charges.filter((charge, index) => waitMs(charge) > 0 && !isWaived(charge, index));
   const dropped = allowances ? exceeded.filter(({ isBystander }) => isBystander) : [];
   const [longest] = except(dropped, exceeded).toSorted((a, b) => waitMs(b) - waitMs(a));
-  if (longest) return { refusal: { rate:longest.rate, max:maxOf(longest), retryAfterMs: waitMs(longest) }, dropped };
+  if (longest) return { exceededLimit: { rate: longest.rate, max: maxOf(longest), retryAfterMs: waitMs(longest) }, dropped };
   for (const { key, amount } of except(dropped, charges)) counters.add(key, amount);
   return { dropped };
 }
@@ -172,6 +172,6 @@ function except(dropped: readonly Charge[], charges: readonly Charge[]): Charge[
 
 const isNewlyAccepted = (result: CommandResult): boolean => result.accepted && !result.repeated;
 
-function errorOf({ rate, max, retryAfterMs }: Refusal): Error {
+function errorOf({ rate, max, retryAfterMs }: ExceededLimit): Error {
   return apiError('RATE_LIMITED', serverMessage(messageIds[rate], { max, minutes: Math.ceil(retryAfterMs / 60_000) }), { retryAfterMs });
 }

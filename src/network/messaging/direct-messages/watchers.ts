@@ -98,6 +98,6 @@ export class MessageWatchers {
   }
 
   #itemOf(messageChanges: MessageChange): FeedItem & { readonly messageChanges: MessageChange } {
-    return { loaded: true, gone: false, position: this.#position!, messageChanges };
+    return { loaded: true, isRemoved: false, position: this.#position!, messageChanges };
   }
 }

@@ -48,5 +48,5 @@ export class AccountStatusWatchers {
 
 /** Its fields are resolved for each viewer when it is sent. */
 function itemAt(position: Position): FeedItem & { readonly standingChanges: object } {
-  return { loaded: true, gone: false, position, standingChanges: {} };
+  return { loaded: true, isRemoved: false, position, standingChanges: {} };
 }

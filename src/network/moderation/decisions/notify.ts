@@ -35,11 +35,11 @@ export function notifyReporters(services: NotificationServices, reporters: reado
 /** Leaves out names and texts, which must not appear on a lock screen. `except` lists the users who are involved. */
 export async function notifyStaff(
   services: NetworkServices,
-  sentence: 'reports.pending' | 'appeals.pending',
+  messageId: 'reports.pending' | 'appeals.pending',
   except: readonly UserId[],
 ): Promise<void> {
   const staff = (await staffOf(services)).filter((id) => !except.includes(id));
-  await notify(services, staff, 'moderation', (t) => [t(sentence)]);
+  await notify(services, staff, 'moderation', (t) => [t(messageId)]);
 }
 
 type Paragraphs = (t: Translate) => [headline: string, ...more: string[]];

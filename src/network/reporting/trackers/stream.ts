@@ -14,7 +14,7 @@ export class TrackedMessageItem implements LiveItem {
   readonly trackedMessages: Edge<TrackedMessage>;
   readonly #clock: Clock;
   #checkedAt: number;
-  gone = false;
+  isRemoved = false;
 
   constructor(message: TrackedMessage, edge: Edge<TrackedMessage>, clock: Clock) {
     this.message = message;
@@ -28,7 +28,7 @@ export class TrackedMessageItem implements LiveItem {
   }
 
   setVisible(isVisible: boolean): void {
-    this.gone = !isVisible;
+    this.isRemoved = !isVisible;
     this.#checkedAt = this.#clock.monotonicMs();
   }
 }

@@ -4,7 +4,7 @@ import { pipeline } from 'node:stream';
 import { crc32, createInflateRaw } from 'node:zlib';
 import { type Entry, getFileNameLowLevel, openPromise, validateFileName } from 'yauzl';
 import { limits } from '../../../config/limits.ts';
-import { MediaRefused } from '../../../media/image.ts';
+import { MediaError } from '../../../media/image.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import type { PackedFile } from '../text/input-file.ts';
 import { quote } from '../users.ts';
@@ -83,8 +83,8 @@ function zipFolder(zipPath: string, prefix: string, entries: Entries): Folder {
     async findImage(named) {
       const name = posix.normalize(named);
       const entry = entries.get(prefix + name);
-      if (entry === undefined) throw new MediaRefused('media-not-found');
-      if (entry.uncompressedSize > limits.mediaBytesMax) throw new MediaRefused('media-file-too-large');
+      if (entry === undefined) throw new MediaError('media-not-found');
+      if (entry.uncompressedSize > limits.mediaBytesMax) throw new MediaError('media-file-too-large');
       return file(name)!;
     },
   };

@@ -1,7 +1,7 @@
 import { access, constants, realpath, stat } from 'node:fs/promises';
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import { limits } from '../../../config/limits.ts';
-import { MediaRefused } from '../../../media/image.ts';
+import { MediaError } from '../../../media/image.ts';
 import type { Caption } from '../../../network/model/image.ts';
 import type { Folder } from '../folders/folder.ts';
 
@@ -15,14 +15,14 @@ export interface ImageReference extends Caption {
 
 /**
  * Resolves the real path of an image. Tables are untrusted and the images get published, so the file must be inside the table's folder.
- * @throws {MediaRefused}
+ * @throws {MediaError}
  */
 export async function findImage(folder: string, name: string): Promise<string> {
   const named = requireInside(folder, resolve(folder, name.replaceAll('\\', '/')));
   const real = await realpath(named).catch(() => refuse('There is no such file next to the table. Separate several file names with "|".'));
   const found = await stat(requireInside(await realpath(folder), real));
   if (!found.isFile()) refuse('This is not a regular file. Give the path of the image itself.');
-  if (found.size > limits.mediaBytesMax) throw new MediaRefused('media-file-too-large');
+  if (found.size > limits.mediaBytesMax) throw new MediaError('media-file-too-large');
   await access(real, constants.R_OK).catch(() => refuse('Starling has no permission to read this file. Change its permissions.'));
   return real;
 }
@@ -35,5 +35,5 @@ function requireInside(folder: string, path: string): string {
 }
 
 function refuse(reason: string): never {
-  throw new MediaRefused('media-not-found', reason);
+  throw new MediaError('media-not-found', reason);
 }

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import type { UserId } from '../../../events/ids.ts';
-import { MediaRefused } from '../../../media/image.ts';
+import { MediaError } from '../../../media/image.ts';
 import type { Image } from '../../../network/model/image.ts';
 import type { PostId } from '../../../network/model/post-id.ts';
 import { isVisible } from '../../../text/visible-text.ts';
@@ -64,7 +64,7 @@ export class ImageImport {
     const rejected = new Set<string>();
     const attempt = (image: LocatedImage, work: Promise<unknown>) =>
       work.catch((error: unknown) => {
-        const isFileError = error instanceof MediaRefused && error.code !== 'media-unavailable';
+        const isFileError = error instanceof MediaError && error.code !== 'media-unavailable';
         if (!isFileError || file.format !== 'archive') throw this.#failure(error, image.name, image.line);
         rejected.add(keyOf(image));
       });
@@ -144,7 +144,7 @@ export class ImageImport {
   }
 
   #failure(cause: unknown, name: string, line: number | undefined): unknown {
-    if (!(cause instanceof MediaRefused)) return cause;
+    if (!(cause instanceof MediaError)) return cause;
     return new ImportFileError(this.#file.path, line, `${JSON.stringify(name)}: ${cause.message}`, { cause });
   }
 }

@@ -1,5 +1,5 @@
 import { type UserId, userIdOf } from '../../../events/ids.ts';
-import { MediaRefused } from '../../../media/image.ts';
+import { MediaError } from '../../../media/image.ts';
 import { isInactive } from '../../../network/visibility/accounts-sql.ts';
 import { live } from '../../../network/model/live-schema.ts';
 import type { Image } from '../../../network/model/image.ts';
@@ -57,7 +57,7 @@ async function storeImages({ folder, images }: ArchivedMessage, owner: UserId, i
       if (intake) media.push(await intake.take(owner, await folder.findImage(name), caption));
       else tally.leaveOut('images in messages, because this node has no STARLING_MEDIA');
     } catch (error) {
-      if (!(error instanceof MediaRefused) || error.code === 'media-unavailable') throw error;
+      if (!(error instanceof MediaError) || error.code === 'media-unavailable') throw error;
       tally.leaveOut('images in messages that are missing, damaged or too large');
     }
   }

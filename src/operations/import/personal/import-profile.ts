@@ -1,5 +1,5 @@
 import { type UserId, userIdOf } from '../../../events/ids.ts';
-import { MediaRefused } from '../../../media/image.ts';
+import { MediaError } from '../../../media/image.ts';
 import { profileImageKinds } from '../../../network/identity/accounts/events.ts';
 import { parseBio, parseName } from '../../../network/identity/accounts/names.ts';
 import { live } from '../../../network/model/live-schema.ts';
@@ -55,7 +55,7 @@ async function storeImages(
       if (intake) images[purpose] = await intake.take(owner, await folder.findImage(name), {}, purpose);
       else tally.leaveOutItem('avatars and header images, because this node has no STARLING_MEDIA', name);
     } catch (error) {
-      if (!(error instanceof MediaRefused) || error.code === 'media-unavailable') throw error;
+      if (!(error instanceof MediaError) || error.code === 'media-unavailable') throw error;
       tally.leaveOutItem('avatars and header images that are missing, damaged or too large', name);
     }
   }

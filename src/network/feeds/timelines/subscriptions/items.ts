@@ -40,7 +40,7 @@ export class NotificationItem implements FeedItem {
     return this.#row !== undefined;
   }
 
-  get gone(): boolean {
+  get isRemoved(): boolean {
     return this.#row === null;
   }
 
@@ -78,7 +78,7 @@ export class NotificationItem implements FeedItem {
 /** An entry was removed from the timeline. */
 export class Removal implements FeedItem {
   readonly loaded = true;
-  readonly gone = false;
+  readonly isRemoved = false;
   readonly position: Position;
   readonly entry: RemovedEntry;
   readonly #resumeSince: Position;
@@ -112,7 +112,7 @@ export function removalsOf(entries: readonly RemovedEntry[]): Removal[] {
 /** Tells the client to reload the timeline, because more than single entries changed. */
 export class Reset implements FeedItem {
   readonly loaded = true;
-  readonly gone = false;
+  readonly isRemoved = false;
   readonly position: Position;
   readonly homeTimelineChanges: { readonly __typename: 'TimelineReset'; readonly position: Position };
 

@@ -33,7 +33,7 @@ export class PostItem implements FeedItem {
     return this.entry !== undefined;
   }
 
-  get gone(): boolean {
+  get isRemoved(): boolean {
     return this.entry === null;
   }
 

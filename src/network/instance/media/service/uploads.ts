@@ -8,7 +8,7 @@ import { parseCaption } from '../caption.ts';
 import type { CaptionInput } from '../caption.ts';
 import type { Upload } from '../uploads.ts';
 
-/** Stores an image that the viewer uploads through any API. @throws RATE_LIMITED @throws {MediaRefused} @throws {MediaStoreUnavailable} */
+/** Stores an image that the viewer uploads through any API. @throws RATE_LIMITED @throws {MediaError} @throws {MediaStoreUnavailable} */
 export async function uploadImage(context: Context, source: UploadSource): Promise<Image> {
   const { images, limitUpload, metrics } = context.services;
   const image = await limitUpload(context, () => images.upload(viewerOf(context), source));

@@ -17,7 +17,7 @@ test('a post queued for a slow subscriber is reloaded after an edit', () => {
   const queued = new PostItem(entry, entry);
   const event = { type: 'PostEdited', postId: entry.postId, number: 1, text: 'new' } as const;
   queued.invalidate(invalidationsOf([{ event, user, position: { ...entry.position, commit: 2 }, items: [] }])!);
-  expect([queued.loaded, queued.gone]).toEqual([false, false]);
+  expect([queued.loaded, queued.isRemoved]).toEqual([false, false]);
 });
 
 test('a queued change is dropped if its post becomes hidden before it is sent', async () => {

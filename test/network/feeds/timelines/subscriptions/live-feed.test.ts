@@ -256,7 +256,7 @@ test('a queue overflow fails with CONSUMER_TOO_SLOW and releases the queued item
 });
 
 test('a subscriber with slow resolvers receives a whole burst, but its queue is still bounded', async () => {
-  const item = { loaded: true, gone: false };
+  const item = { loaded: true, isRemoved: false };
   let error: Error | undefined;
   let delivered = 0;
   let read = () => {};
@@ -287,8 +287,8 @@ test('closing the feed ends a stream exactly once', async () => {
 });
 
 test('buffers items until a sink is attached', async () => {
-  const stream = new LiveStream<{ loaded: boolean; gone: boolean }>({ onEnd: () => undefined });
-  const items = Array.from({ length: 3 }, () => ({ loaded: true, gone: false }));
+  const stream = new LiveStream<{ loaded: boolean; isRemoved: boolean }>({ onEnd: () => undefined });
+  const items = Array.from({ length: 3 }, () => ({ loaded: true, isRemoved: false }));
   stream.begin(items.slice(0, 2));
   stream.push(items[2]!);
   await flushTasks();
@@ -303,7 +303,7 @@ test('applies backpressure to catch-up items too', async () => {
   let delivered = 0;
   const receiver = slowReceiver();
   stream.attach({ deliver: () => receiver.take(() => (delivered += 1)), whenWritable: receiver.room, ended: () => undefined });
-  stream.begin(Array.from({ length: 3 }, () => ({ loaded: true, gone: false })));
+  stream.begin(Array.from({ length: 3 }, () => ({ loaded: true, isRemoved: false })));
   for (const expected of [0, 1, 2, 3]) {
     await flushTasks();
     expect(delivered).toBe(expected);
