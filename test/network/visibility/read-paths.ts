@@ -72,7 +72,7 @@ function joined(stream: PostStream): Promise<PostStream> {
 /** Returns the ids of the queued posts that the stream delivers, and ends it. */
 function drain(stream: PostStream): Promise<string[]> {
   const delivered: string[] = [];
-  const endMarker = { loaded: true, gone: false } as never;
+  const endMarker = { loaded: true, isRemoved: false } as never;
   stream.push(endMarker);
   return new Promise((resolve, reject) => {
     stream.attach({

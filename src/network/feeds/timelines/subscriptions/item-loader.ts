@@ -63,7 +63,7 @@ export class ItemLoader {
     }
   }
 
-  /** Loads the items that are not loaded yet. An item that was deleted or hidden becomes `gone`. */
+  /** Loads the items that are not loaded yet. An item that was deleted or hidden is marked `isRemoved`. */
   async load(items: readonly FeedItem[]): Promise<void> {
     const posts = items.filter((item) => item instanceof PostItem).filter(({ loaded }) => !loaded);
     const rows = await this.#reader.readRows(posts, 'postsToDeliver');
