@@ -19,7 +19,8 @@ export const textsByLanguage = {
   enforce: 'pre',
   resolveId: (id) => (id.startsWith(prefix) ? `\0${id}` : undefined),
   load(id) {
-    if (id.includes('/src/i18n/catalogue')) this.error('A page imports the catalogue in all languages. Use `t` of base/texts.ts.');
+    if (id.includes('/src/i18n/catalogue'))
+      this.error('Importing the catalogue would bundle every language. Use `t` from base/texts.ts instead.');
     if (!id.startsWith(`\0${prefix}`)) return undefined;
     const [, language, part] = id.split(/[/-]/);
     if (!language)

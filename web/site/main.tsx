@@ -13,7 +13,7 @@ import './moderation/account-status/live.ts';
 
 theme.subscribe((chosen) => void (document.documentElement.dataset['theme'] = chosen));
 
-// What was shown as long as the scripts were on their way.
+// Remove the server-rendered content that was shown while the scripts loaded.
 document.querySelector('.plain')?.remove();
 const root = document.getElementById('app')!;
 render(<App />, root);

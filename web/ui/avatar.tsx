@@ -2,7 +2,7 @@ import { memo } from 'preact/compat';
 import { plumageOf } from './plumage.ts';
 import './avatar.css';
 
-/** Everybody is a starling: the handle decides plumage, speckles and where it looks. */
+/** The default avatar: a starling whose colors and shape are derived from the handle. */
 export const Avatar = memo(function Avatar({ handle, size = 'm' }: { readonly handle: string; readonly size?: 's' | 'm' | 'l' }) {
   const { sky, body, wing, speckles, looksLeft, beak, scene, breast, crest } = plumageOf(handle);
   return (

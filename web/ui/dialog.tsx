@@ -11,26 +11,26 @@ interface DialogProps {
   readonly children: ComponentChildren;
 }
 
-/** Open as long as it is there. The browser keeps the focus inside. Escape closes it, and so does going back. */
+/** A modal dialog that is open while it is mounted. Escape and the Back button close it. */
 export function Dialog({ title, onClose, children }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
-  // Before the effects of what is in it: a field there may take the focus.
+  // A layout effect runs before the children's effects, which may move focus.
   useLayoutEffect(() => {
     const opened = dialog.current!;
     opened.showModal();
-    // Not the button that closes it.
+    // Focus the first field instead of the close button.
     opened.querySelector<HTMLElement>('input:not([readonly], [hidden], [data-secondary]), textarea')?.focus();
     return () => opened.close();
   }, []);
   const latest = useRef(onClose);
   latest.current = onClose;
   useEffect(() => registerOverlay(() => latest.current()), []);
-  // Not for what comes from inside: a choice of files that is given up says "cancel" too.
-  const onLeave = (event: Event) => {
+  // Ignore bubbled events, because a dismissed file picker also fires `cancel`.
+  const onDismiss = (event: Event) => {
     if (event.target === dialog.current) onClose();
   };
   return (
-    <dialog class="dialog" ref={dialog} aria-label={title} onCancel={onLeave} onMouseDown={onLeave}>
+    <dialog class="dialog" ref={dialog} aria-label={title} onCancel={onDismiss} onMouseDown={onDismiss}>
       <div>
         <header role="none">
           <h2>{title}</h2>

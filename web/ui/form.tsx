@@ -8,16 +8,16 @@ import './form.css';
 export type FormValues = Readonly<Record<string, string>>;
 
 interface FormProps {
-  /** What its button says. */
+  /** The label of the submit button. */
   readonly submit: string;
-  /** Looks of the button. */
+  /** The style of the submit button. */
   readonly kind?: 'main' | 'danger' | '';
-  /** Gets what was entered, by the names of the fields. Why it fails is told below them. */
+  /** If this rejects, the error's message appears below the fields. */
   readonly onSubmit: (entered: FormValues) => Promise<void>;
   readonly children: ComponentChildren;
 }
 
-/** Is sent once, however often one presses, and keeps what was entered until that was taken. */
+/** A form that prevents double submission, and keeps its input until it is submitted successfully. */
 export function Form({ submit, kind = 'main', onSubmit, children }: FormProps) {
   const [problem, setProblem] = useState('');
   const [isBusy, setBusy] = useState(false);
@@ -31,7 +31,7 @@ export function Form({ submit, kind = 'main', onSubmit, children }: FormProps) {
       await onSubmit(Object.fromEntries(new FormData(form)) as Record<string, string>);
       form.reset();
     } catch (error) {
-      setProblem(sentenceOf(error as ApiError));
+      setProblem(messageOf(error as ApiError));
     }
     setBusy(false);
   };
@@ -48,12 +48,12 @@ export function Form({ submit, kind = 'main', onSubmit, children }: FormProps) {
   );
 }
 
-const soon = new Intl.RelativeTimeFormat(locale);
+const relativeTime = new Intl.RelativeTimeFormat(locale);
 
-function sentenceOf({ message, messageId, retryAfterMs = 0 }: ApiError): string {
+function messageOf({ message, messageId, retryAfterMs = 0 }: ApiError): string {
   const minutes = Math.ceil(retryAfterMs / 60_000);
   // Other rate limits have messages that name their cause.
   return messageId === 'error.tooManyAttempts' && minutes > 0
-    ? t('common.tooManyAttemptsUntil', { when: soon.format(minutes, 'minute') })
+    ? t('common.tooManyAttemptsUntil', { when: relativeTime.format(minutes, 'minute') })
     : message;
 }

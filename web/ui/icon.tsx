@@ -1,4 +1,4 @@
-// Drawn on a grid of 24, in lines. Home is a nest box, and everybody is a flock.
+// Line icons on a 24 by 24 grid.
 const paths = {
   home: 'M3.5 11 12 4l8.5 7M6 9.5V20h12V9.5M12 11.5a2.1 2.1 0 1 0 0 4.2 2.1 2.1 0 0 0 0-4.2',
   flock:
@@ -27,8 +27,8 @@ const paths = {
     'M6 5h12a2.5 2.5 0 0 1 2.5 2.5v9A2.5 2.5 0 0 1 18 19H6a2.5 2.5 0 0 1-2.5-2.5v-9A2.5 2.5 0 0 1 6 5M3.5 16l5-5 5 5 2.5-2.5 4 4M15.5 8.7a.7.7 0 1 0 0 1.4.7.7 0 0 0 0-1.4',
   camera:
     'M5.5 7.5H8L9.5 5h5L16 7.5h2.5a2 2 0 0 1 2 2V17a2 2 0 0 1-2 2h-13a2 2 0 0 1-2-2V9.5a2 2 0 0 1 2-2M12 10a3 3 0 1 0 0 6 3 3 0 0 0 0-6',
-  fly: 'M8 5.5v13l10.5-6.5z',
-  rest: 'M8.5 6v12M15.5 6v12',
+  play: 'M8 5.5v13l10.5-6.5z',
+  pause: 'M8.5 6v12M15.5 6v12',
   close: 'M6 6l12 12M18 6 6 18',
   warning: 'M12 4.5 21 19.5H3zM12 10.5v4M12 17h.01',
   quiet: 'M3.5 12c2-3.7 5-5.5 8.5-5.5s6.5 1.8 8.5 5.5c-2 3.7-5 5.5-8.5 5.5S5.5 15.7 3.5 12zM5 19.5l14-15',
@@ -45,7 +45,7 @@ const paths = {
 
 export type IconName = keyof typeof paths;
 
-/** Says nothing to screen readers: what it stands in has a name. */
+/** Icons are hidden from screen readers, so the surrounding control needs a label. */
 export function Icon({ name, filled = false }: { readonly name: IconName; readonly filled?: boolean }) {
   return (
     <svg class={`icon icon-${name}${filled ? ' filled' : ''}`} viewBox="0 0 24 24" aria-hidden="true">

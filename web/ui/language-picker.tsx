@@ -28,7 +28,7 @@ export function LanguagePicker() {
   );
 }
 
-/** For whoever has no settings. One finds it without reading. */
+/** For logged-out visitors. It is an icon, so that it can be found in any language. */
 export function LanguageButton() {
   const [isOpen, setOpen] = useState(false);
   return (

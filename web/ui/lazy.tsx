@@ -8,8 +8,8 @@ import { reloadIfReachable } from './reload.ts';
 type View<Props> = (props: Props) => ComponentChildren;
 
 /**
- * A component whose code is loaded when it is first shown: `lazy(async () => (await import('./x.tsx')).X)`.
- * `isQuiet` shows nothing meanwhile, as suits a dialog.
+ * A component whose code loads when it is first rendered: `lazy(async () => (await import('./x.tsx')).X)`.
+ * `isQuiet` omits the loading spinner, for example for a dialog.
  */
 export function lazy<Props extends object = object>(load: () => Promise<View<Props>>, { isQuiet = false } = {}): View<Props> {
   const loaded = signal<View<Props> | 'failed' | undefined>(undefined);
@@ -35,7 +35,7 @@ function focusLateField(): void {
     document.querySelector<HTMLElement>('main [autofocus]')?.focus({ preventScroll: true });
 }
 
-/** No connection, or the gateway has newer scripts. Browsers remember an import that failed, so only a new page helps. */
+/** An import fails when offline or after a server upgrade. Browsers cache the failure, so retrying needs a reload. */
 function NotLoaded() {
   return (
     <div class="list-end" role="alert">

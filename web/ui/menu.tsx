@@ -20,28 +20,28 @@ interface MenuProps {
   readonly children?: ComponentChildren;
 }
 
-/** A button that opens a list of actions. Arrows move in it, Escape closes it. */
+/** A menu button. The arrow keys move between items, and Escape closes the menu. */
 export function Menu({ label, items, buttonClass = 'round-button', children }: MenuProps) {
   const [isOpen, setOpen] = useState(false);
-  const whole = useRef<HTMLDivElement>(null);
-  const buttons = () => [...whole.current!.querySelectorAll<HTMLElement>('[role=menuitem]')];
+  const container = useRef<HTMLDivElement>(null);
+  const buttons = () => [...container.current!.querySelectorAll<HTMLElement>('[role=menuitem]')];
   const close = () => {
     setOpen(false);
-    whole.current?.querySelector('button')?.focus();
+    container.current?.querySelector('button')?.focus();
   };
 
   useLayoutEffect(() => {
-    if (isOpen) placeMenu(whole.current!.querySelector('[role=menu]')!, whole.current!);
+    if (isOpen) placeMenu(container.current!.querySelector('[role=menu]')!, container.current!);
   }, [isOpen]);
 
   useEffect(() => {
     if (!isOpen) return;
     buttons()[0]?.focus({ preventScroll: true });
-    const leave = (event: Event) => {
-      if (!whole.current?.contains(event.target as Element)) setOpen(false);
+    const closeIfOutside = (event: Event) => {
+      if (!container.current?.contains(event.target as Element)) setOpen(false);
     };
-    document.addEventListener('pointerdown', leave);
-    return () => document.removeEventListener('pointerdown', leave);
+    document.addEventListener('pointerdown', closeIfOutside);
+    return () => document.removeEventListener('pointerdown', closeIfOutside);
   }, [isOpen]);
 
   const onKeyDown = (event: KeyboardEvent) => {
@@ -57,7 +57,7 @@ export function Menu({ label, items, buttonClass = 'round-button', children }: M
   };
 
   return (
-    <div class="menu" ref={whole} onKeyDown={onKeyDown}>
+    <div class="menu" ref={container} onKeyDown={onKeyDown}>
       <button
         class={buttonClass}
         type="button"

@@ -47,7 +47,7 @@ export function Murmuration({ beat = 0 }: MurmurationProps) {
         aria-label={isFlying ? t('welcome.pause') : t('welcome.play')}
         onClick={change}
       >
-        <Icon name={isFlying ? 'rest' : 'fly'} />
+        <Icon name={isFlying ? 'pause' : 'play'} />
       </button>
     </>
   );

@@ -4,7 +4,7 @@ import { t } from '../../base/texts.ts';
 import { cannotSignIn, isSigningIn, viewer } from '../model/viewer.ts';
 import { Spinner } from '../../ui/spinner.tsx';
 import { route } from '../navigation/router.ts';
-import { isNewRoute, returnTo } from '../navigation/scroll.ts';
+import { isNewRoute, restoreScroll } from '../navigation/scroll.ts';
 import { Shell } from './shell.tsx';
 import { useShortcuts } from './shortcuts.ts';
 import { viewOf } from './routes.tsx';
@@ -13,7 +13,7 @@ export function App() {
   const { path, key } = route.value;
   useShortcuts();
   // Back restores the scroll position. A new page starts at the top.
-  useLayoutEffect(() => returnTo(key), [key]);
+  useLayoutEffect(() => restoreScroll(key), [key]);
   // Move focus, so that screen readers announce the new page.
   useEffect(() => {
     const main = document.getElementById('main');

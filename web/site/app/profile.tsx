@@ -17,7 +17,7 @@ import { FollowButton, RelationButton } from '../graph/relationships/user-row.ts
 import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
 import { relationshipMenuItems } from '../graph/relationships/menu-items.ts';
 import { PostRow } from '../content/posts/post.tsx';
-import { pathToWrite } from '../messaging/direct-messages/unread.ts';
+import { conversationPath } from '../messaging/direct-messages/unread.ts';
 import { moderatorItems } from '../identity/roles/role.ts';
 import { report } from '../model/report-target.ts';
 import { LongText } from '../components/long-text.tsx';
@@ -106,7 +106,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
           />
         )}
         {!isOwn && viewer.value && !profile.viewerBlocks && (
-          <a class="button small" href={to(pathToWrite([handle]))} aria-label={t('messages.message')} title={t('messages.message')}>
+          <a class="button small" href={to(conversationPath([handle]))} aria-label={t('messages.message')} title={t('messages.message')}>
             <Icon name="letter" />
           </a>
         )}

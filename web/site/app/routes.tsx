@@ -5,7 +5,7 @@ import { lazy } from '../../ui/lazy.tsx';
 import { viewer } from '../model/viewer.ts';
 import { Head } from '../components/head.tsx';
 import { pass } from '../model/suspension-pass.ts';
-import { claim } from '../navigation/router.ts';
+import { registerRoutes } from '../navigation/router.ts';
 import { Empty } from '../components/empty.tsx';
 import { Profile } from './profile.tsx';
 import { Everyone, Hashtag, Home, Saved } from '../feeds/timelines/pages.tsx';
@@ -56,7 +56,7 @@ const loggedInRoutes: Routes = {
   '/settings': lazy(async () => (await import('./settings.tsx')).Settings),
 };
 
-claim(Object.keys({ ...publicRoutes, ...loggedInRoutes }));
+registerRoutes(Object.keys({ ...publicRoutes, ...loggedInRoutes }));
 
 /** Returns the view for a site path. */
 export function viewOf(path: string): ComponentChildren {

@@ -8,13 +8,13 @@ import { lazy } from '../../ui/lazy.tsx';
 import { Toasts } from '../../ui/toast.tsx';
 import { site } from '../../base/site.ts';
 import { Connection } from './connection.tsx';
-import { unread, unreadMessages, unreadStanding } from '../model/unread.ts';
+import { unread, unreadMessages, unreadNotices } from '../model/unread.ts';
 import { viewer, formerViewer } from '../model/viewer.ts';
 import { UserAvatar } from '../components/user-avatar.tsx';
 import { Sidebar } from './sidebar.tsx';
 import { ModerationAlerts } from '../moderation/account-status/alerts.tsx';
 import { role } from '../identity/roles/role.ts';
-import { waiting } from '../moderation/account-status/live.ts';
+import { queueLength } from '../moderation/account-status/live.ts';
 import { Muting } from '../graph/blocks/muting.tsx';
 import { PostDialog } from '../content/posts/post-dialog.tsx';
 import { ReportDialog } from '../moderation/reports/dialog.tsx';
@@ -90,11 +90,11 @@ function Rail({ handle }: { readonly handle: string }) {
       <RailLink icon="home" text={t('nav.home')} path="/" />
       <RailLink icon="flock" text={t('nav.everyone')} path="/everyone" />
       <RailLink icon="search" text={t('search.title')} path="/search" />
-      <RailLink icon="bell" text={t('notifications.title')} path="/notifications" count={unread.value + unreadStanding.value} />
+      <RailLink icon="bell" text={t('notifications.title')} path="/notifications" count={unread.value + unreadNotices.value} />
       <RailLink icon="letter" text={t('messages.title')} path="/messages" count={unreadMessages()} />
       <RailLink icon="bookmark" text={t('posts.bookmarks')} path="/bookmarks" isMinor />
       <RailLink icon="list" text={t('lists.title')} path="/lists" isMinor />
-      {role.value && <RailLink icon="flag" text={t('moderation.title')} path="/moderation" count={waiting.value} isMinor />}
+      {role.value && <RailLink icon="flag" text={t('moderation.title')} path="/moderation" count={queueLength.value} isMinor />}
       <RailLink icon="settings" text={t('settings.title')} path="/settings" isMinor />
       <a class="rail-link" href={to(`/@${handle}`)} aria-current={route.value.path === `/@${handle}` ? 'page' : undefined}>
         <UserAvatar handle={handle} size="s" />

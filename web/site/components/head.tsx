@@ -3,7 +3,7 @@ import { useEffect } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { site } from '../../base/site.ts';
-import { unread, unreadMessages, unreadStanding } from '../model/unread.ts';
+import { unread, unreadMessages, unreadNotices } from '../model/unread.ts';
 import { goBack } from '../navigation/router.ts';
 
 interface HeadProps {
@@ -29,7 +29,7 @@ export function Head({ title, hasBack = false, children }: HeadProps) {
 }
 
 export function useTitle(title: string): void {
-  const count = unread.value + unreadStanding.value + unreadMessages();
+  const count = unread.value + unreadNotices.value + unreadMessages();
   useEffect(() => {
     document.title = `${count > 0 ? `(${count}) ` : ''}${title === '' ? '' : `${title} · `}${site.name}`;
   }, [title, count, site.name]);

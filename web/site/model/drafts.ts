@@ -50,7 +50,7 @@ export const emptyDraft: Draft = {
 
 export const drafts = stored<Readonly<Record<string, Draft>>>('drafts', {});
 
-/** `draftKey` is the draft's key, such as the id of the parent post, the `commandId` of a rejected post, or "new". */
+/** `draftKey` is, for example, the id of the parent post, the `commandId` of a rejected post, or "new". */
 export function draftOf(draftKey: string): Draft {
   return drafts.value[keyOf(draftKey)] ?? newDraft(draftKey);
 }

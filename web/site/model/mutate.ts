@@ -3,10 +3,10 @@ import { signInWithPass } from './suspension-pass.ts';
 import type { Operation, NoVariables } from '../../base/operation.ts';
 import type { ServerMessage } from '../../../src/i18n/server-message.ts';
 
-const pausesMs = [400, 1_500];
+const retryDelaysMs = [400, 1_500];
 
 export function newCommandId(): string {
-  // `randomUUID` is only there over HTTPS and on localhost.
+  // `randomUUID` is available only over HTTPS and on localhost.
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
@@ -29,12 +29,12 @@ export type Mutation<Result, Input> = Operation<{ readonly result: Result & Payl
  */
 export async function mutate<T, Input extends CommandInput>(document: Mutation<T, Input>, input: NoInfer<Input>): Promise<T> {
   const variables = { input: { commandId: newCommandId(), ...input } };
-  for (const pauseMs of pausesMs) {
+  for (const delayMs of retryDelaysMs) {
     try {
       return await send(document, variables);
     } catch (error) {
       if (!(error instanceof ApiError && error.isTransient)) throw error;
-      await new Promise((resolve) => setTimeout(resolve, error.retryAfterMs ?? pauseMs));
+      await new Promise((resolve) => setTimeout(resolve, error.retryAfterMs ?? delayMs));
     }
   }
   return send(document, variables);
@@ -48,9 +48,9 @@ export function send<T extends Payload, Variables>(
 ): Promise<T>;
 export async function send(document: Operation<{ readonly result: Payload }, NoVariables>, variables = {}): Promise<Payload> {
   const { result } = await execute(document, variables);
-  const [refusal] = result.userErrors;
+  const [userError] = result.userErrors;
   // Any sign-in method can find that the account is suspended.
   if (result.pass) signInWithPass(result.pass);
-  if (refusal) throw new ApiError(refusal, refusal.code);
+  if (userError) throw new ApiError(userError, userError.code);
   return result;
 }

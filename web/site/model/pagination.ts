@@ -10,15 +10,15 @@ const pageSize = 20;
 /** `more` means that there may be another page. After an error, `more()` tries again. */
 export type PagedState = 'loading' | 'more' | 'end' | ApiError;
 
-/** A list of the API that is loaded page by page. */
+/** A paginated list from the API. */
 export interface Paged<E> {
   readonly pages: Signal<readonly (readonly E[])[]>;
   readonly state: ReadonlySignal<PagedState>;
   /** The log position of the first page, from which a subscription can resume. */
-  readonly begin: () => string | undefined;
+  readonly startPosition: () => string | undefined;
   more(): Promise<void>;
   /** Reloads the first page. The old pages remain visible until it arrives. */
-  startAgain(atLeast?: string): Promise<void>;
+  reload(atLeast?: string): Promise<void>;
 }
 
 interface Connection {
@@ -51,41 +51,41 @@ export function createPagedBy<Page extends Connection, Variables extends PageVar
 ): Paged<T> {
   const pages = signal<readonly (readonly T[])[]>([]);
   const state = signal<PagedState>('more');
-  let end: string | null = null;
-  let begin: string | undefined;
+  let cursor: string | null = null;
+  let firstPosition: string | undefined;
   /** Incremented on every restart, so that responses to earlier requests are ignored. */
-  let beginning = 0;
+  let generation = 0;
 
   async function load(after: string | null, atLeast?: string): Promise<void> {
-    const asked = beginning;
+    const requestGeneration = generation;
     state.value = 'loading';
     try {
       const response = await execute(query, { ...variables, first: pageSize, after, ...(atLeast && { atLeast }) });
-      if (asked !== beginning) return;
+      if (requestGeneration !== generation) return;
       const page = response.page ?? response.parent?.page;
       if (!page) throw new ApiError(t('common.notFound'), 'NOT_FOUND');
       const { pageInfo } = page;
-      end = pageInfo.endCursor ?? end;
-      if (after === null) begin = pageInfo.position;
+      cursor = pageInfo.endCursor ?? cursor;
+      if (after === null) firstPosition = pageInfo.position;
       batch(() => {
         pages.value = [...(after === null ? [] : pages.peek()), itemsOf(page)];
         state.value = pageInfo.hasNextPage ? 'more' : 'end';
       });
     } catch (error) {
-      if (asked === beginning) state.value = error instanceof ApiError ? error : new ApiError(String(error), 'INTERNAL');
+      if (requestGeneration === generation) state.value = error instanceof ApiError ? error : new ApiError(String(error), 'INTERNAL');
     }
   }
 
   return {
     pages,
     state,
-    begin: () => begin,
+    startPosition: () => firstPosition,
     async more() {
-      if (state.peek() !== 'loading' && state.peek() !== 'end') await load(end);
+      if (state.peek() !== 'loading' && state.peek() !== 'end') await load(cursor);
     },
-    async startAgain(atLeast) {
-      beginning++;
-      end = null;
+    async reload(atLeast) {
+      generation++;
+      cursor = null;
       await load(null, atLeast);
     },
   };

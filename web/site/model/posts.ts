@@ -23,9 +23,9 @@ export function markDeleted(id: string): void {
 }
 
 export function postOf(id: string): Signal<Post | null> {
-  let known = posts.get(id);
-  if (known === undefined) posts.set(id, (known = signal(null)));
-  return known;
+  let cached = posts.get(id);
+  if (cached === undefined) posts.set(id, (cached = signal(null)));
+  return cached;
 }
 
 /** Reloads a post and returns whether it still exists. If the request fails, it is assumed to exist. */
@@ -54,8 +54,8 @@ export function clearPosts(): void {
 }
 
 export function updatePost(id: string, to: Partial<Post>): void {
-  const known = postOf(id);
-  if (known.peek()) known.value = { ...known.peek()!, ...to };
+  const cached = postOf(id);
+  if (cached.peek()) cached.value = { ...cached.peek()!, ...to };
 }
 
 /** The latest reply that the viewer wrote or was notified about. The open thread watches it. */

@@ -4,20 +4,20 @@ import { userOf } from './users.ts';
 import type { Operation } from '../../base/operation.ts';
 import type { User } from './fragments.generated.ts';
 
-// Whether somebody has a handle that a text names. `Post.mentions` would make the query of a thread too complex, and bios have none.
+// Checks whether mentioned handles exist. `Post.mentions` would make the thread query too complex, and bios have no such field.
 
-/** As many aliases as a query may have. */
-const handlesAtOnce = 30;
+/** The server's limit on aliases in one query. */
+const batchSize = 30;
 
-const asked = new Set<string>();
+const requested = new Set<string>();
 const waiting: string[] = [];
 const missing = signal<ReadonlySet<string>>(new Set());
 
-/** False until the server has said so. It is asked once, for all the handles that are drawn together. */
+/** Returns false until the server confirms that the handle does not exist. Lookups from one render are batched. */
 export function isUnknownHandle(handle: string): boolean {
   if (userOf(handle).value) return false;
-  if (!asked.has(handle)) {
-    asked.add(handle);
+  if (!requested.has(handle)) {
+    requested.add(handle);
     if (waiting.push(handle) === 1) setTimeout(() => void lookUp());
   }
   return missing.value.has(handle);
@@ -25,13 +25,13 @@ export function isUnknownHandle(handle: string): boolean {
 
 async function lookUp(): Promise<void> {
   while (waiting.length > 0) {
-    const handles = waiting.splice(0, handlesAtOnce);
+    const handles = waiting.splice(0, batchSize);
     const variables = Object.fromEntries(handles.map((handle, index) => [`h${index}`, handle]));
     try {
       const found = await execute(usersQuery(Object.keys(variables)), variables);
       missing.value = new Set([...missing.peek(), ...handles.filter((_, index) => found[`h${index}`] === null)]);
     } catch {
-      for (const handle of handles) asked.delete(handle);
+      for (const handle of handles) requested.delete(handle);
     }
   }
 }

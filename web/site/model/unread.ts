@@ -5,14 +5,14 @@ import { unreadNotificationsQuery } from './operations.generated.ts';
 
 export const unread = signal(0);
 
-export const unreadStanding = signal(0);
+export const unreadNotices = signal(0);
 
 export const noUnreadConversations: UnreadConversationsQuery = { conversations: 0, requests: 0, privacy: { strangersApart: false } };
 
 /** The value is replaced whenever any conversation changes. */
 export const unreadConversations = signal(noUnreadConversations);
 
-/** All message requests together count as one, or as none if the viewer filters notifications from strangers. */
+/** All message requests together count as one, or as none if the viewer filters notifications from users they do not follow. */
 export function unreadMessages(): number {
   const { conversations, requests, privacy } = unreadConversations.value;
   return conversations + Number(requests > 0 && !privacy.strangersApart);

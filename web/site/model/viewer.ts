@@ -9,10 +9,12 @@ import type { Profile } from './fragments.generated.ts';
 import { viewerQuery } from './operations.generated.ts';
 
 /** The profile that belongs to a token. It is stored so that the site renders immediately after a reload, even without a connection. */
-const kept = stored<{ readonly token: string; readonly profile: Profile } | null>('viewer', null);
+const storedViewer = stored<{ readonly token: string; readonly profile: Profile } | null>('viewer', null);
 
 /** The signed-in user, or null. */
-export const viewer = computed(() => (token.value !== null && kept.value?.token === token.value ? kept.value.profile : null));
+export const viewer = computed(() =>
+  token.value !== null && storedViewer.value?.token === token.value ? storedViewer.value.profile : null,
+);
 
 /** There is a token, but its profile has not been loaded yet. */
 export const isSigningIn = computed(() => token.value !== null && viewer.value === null);
@@ -23,22 +25,22 @@ export const cannotSignIn = signal(false);
 export const isLeaving = signal(false);
 
 /** The user whose session ended without them logging out. */
-export const formerViewer = computed(() => (token.value === null && !isLeaving.value ? kept.value?.profile : undefined));
+export const formerViewer = computed(() => (token.value === null && !isLeaving.value ? storedViewer.value?.profile : undefined));
 
-let signedIn: string | null | undefined;
+let previousToken: string | null | undefined;
 
 // One user must not see what was cached for another.
 effect(() => {
-  const now = token.value;
-  if (now === signedIn) return;
-  if (signedIn !== undefined) {
+  const currentToken = token.value;
+  if (currentToken === previousToken) return;
+  if (previousToken !== undefined) {
     clearPosts();
     clearUsers();
     clearViewCache();
     unread.value = 0;
   }
-  signedIn = now;
-  if (now !== null) void loadViewer();
+  previousToken = currentToken;
+  if (currentToken !== null) void loadViewer();
 });
 
 export async function loadViewer(): Promise<void> {
@@ -49,7 +51,7 @@ export async function loadViewer(): Promise<void> {
     const data = await execute(viewerQuery);
     cannotSignIn.value = false;
     if (data.viewer === null || requestToken !== token.peek()) return;
-    kept.value = { token: requestToken, profile: data.viewer };
+    storedViewer.value = { token: requestToken, profile: data.viewer };
     storeUser(data.viewer);
     if (unread.peek() === counted) unread.value = data.unreadNotifications;
   } catch {
@@ -67,14 +69,14 @@ export function isViewer(handle: string): boolean {
 }
 
 export function changeViewer(change: Partial<Profile> | null): void {
-  const known = kept.peek();
-  if (!known) return;
-  const profile = { ...known.profile, ...change };
-  kept.value = { ...known, profile };
+  const current = storedViewer.peek();
+  if (!current) return;
+  const profile = { ...current.profile, ...change };
+  storedViewer.value = { ...current, profile };
   storeUser(profile);
 }
 
 export function forgetViewer(): void {
-  kept.value = null;
+  storedViewer.value = null;
   token.value = null;
 }

@@ -1,15 +1,15 @@
 import { signal } from '@preact/signals';
 import { rootUrl, pathOf, to } from '../../base/urls.ts';
 import { closeTopOverlay } from '../../base/overlays.ts';
-import { leave, leavePage } from './scroll.ts';
+import { saveScroll, persistScroll } from './scroll.ts';
 
-// Places of the site have addresses. A click on a link to one of them changes the view, and all others load a page.
+// The client-side router. Links to the site's routes change the view without a page load.
 
-/** What the browser keeps with each entry of its history. */
+/** The state stored with each history entry. */
 interface Entry {
-  /** Stands for this entry: going back finds what was there. */
+  /** Identifies the entry, so that Back can restore its view. */
   readonly key: string;
-  /** How many places of the site come before it. */
+  /** The number of earlier history entries within the site. */
   readonly depth: number;
 }
 
@@ -19,88 +19,88 @@ export interface Route extends Entry {
   readonly query: URLSearchParams;
 }
 
-const names = new Set<string | undefined>();
-const isMine = (path: string) => /^\/(?:@\w+(?:\/\w+)?|tags\/[^/]+)$/.test(path) || names.has(path.split('/')[1]);
+const routeSegments = new Set<string | undefined>();
+const isClientRoute = (path: string) => /^\/(?:@\w+(?:\/\w+)?|tags\/[^/]+)$/.test(path) || routeSegments.has(path.split('/')[1]);
 
-/** These paths are the site's, with all below them. */
-export function claim(paths: readonly string[]): void {
-  for (const path of paths) names.add(path.split('/')[1]);
+/** Registers paths, and everything below them, as client-side routes. */
+export function registerRoutes(paths: readonly string[]): void {
+  for (const path of paths) routeSegments.add(path.split('/')[1]);
 }
 
 export const route = signal<Route>(read());
 history.scrollRestoration = 'manual';
 
 const signInPaths = ['/login', '/join', '/forgot', '/reset', '/confirm', '/undo', '/recover', '/link', '/provider'];
-/** The last place that was no door. */
-let visited = '/';
+/** The last visited path outside the login and sign-up pages. */
+let returnPath = '/';
 
-/** From a door to where one wanted to be. */
+/** Leaves a login page for the page that the user came from. */
 export function returnAfterSignIn(): void {
-  if (signInPaths.includes(route.peek().path)) go(visited, { replace: true });
+  if (signInPaths.includes(route.peek().path)) go(returnPath, { replace: true });
 }
 
-/** Where to go on after a log-in that leaves the site. */
-export function wantedPath(): string {
-  return signInPaths.includes(route.peek().path) ? visited : `${route.peek().path}${location.search}`;
+/** The path to return to after logging in through an identity provider. */
+export function pathAfterSignIn(): string {
+  return signInPaths.includes(route.peek().path) ? returnPath : `${route.peek().path}${location.search}`;
 }
 
 export function go(path: string, { replace = false } = {}): void {
   while (closeTopOverlay());
-  const left = route.peek();
-  leave(left.key);
-  if (!signInPaths.includes(left.path)) visited = `${left.path}${location.search}`;
-  const entry: Entry = { key: newKey(), depth: replace ? left.depth : left.depth + 1 };
+  const previous = route.peek();
+  saveScroll(previous.key);
+  if (!signInPaths.includes(previous.path)) returnPath = `${previous.path}${location.search}`;
+  const entry: Entry = { key: newKey(), depth: replace ? previous.depth : previous.depth + 1 };
   if (replace) history.replaceState(entry, '', to(path));
   else history.pushState(entry, '', to(path));
   route.value = read();
 }
 
-/** Whoever opened this page directly came from elsewhere, and gets to know the site. */
+/** Goes to the home page if the user arrived from another site. */
 export function goBack(): void {
   if (route.peek().depth > 0) history.back();
   else go('/');
 }
 
 addEventListener('popstate', () => {
-  const left = route.peek();
+  const previous = route.peek();
   const next = read();
-  if (next.key === left.key) return;
+  if (next.key === previous.key) return;
   if (closeTopOverlay()) {
-    history.go(left.depth - next.depth);
+    history.go(previous.depth - next.depth);
     return;
   }
-  leave(left.key);
+  saveScroll(previous.key);
   route.value = next;
 });
 
-addEventListener('pagehide', () => leavePage(route.peek().key));
+addEventListener('pagehide', () => persistScroll(route.peek().key));
 
 document.addEventListener('click', (event) => {
   if (event.defaultPrevented || event.button !== 0 || isForNewTab(event) || event.altKey) return;
   const link = event.composedPath().find((node) => node instanceof HTMLAnchorElement);
   if (!link || link.hash || link.target || link.hasAttribute('download')) return;
   const path = pathOf(new URL(link.href));
-  if (path === undefined || !isMine(path.replace(/\?.*/, ''))) return;
+  if (path === undefined || !isClientRoute(path.replace(/\?.*/, ''))) return;
   event.preventDefault();
   if (path !== `${route.peek().path}${location.search}`) go(path);
   else scrollTo({ top: 0, behavior: 'smooth' });
 });
 
-/** For a card: a click on its empty parts does what one on a link to `path` would. */
-export function leadsTo(path: string) {
-  // The path, since a button may have changed what was clicked on: the count of likes goes with the last one.
-  const isEmptyAt = (event: MouseEvent) =>
+/** Returns handlers that make a card's background behave like a link to `path`. */
+export function cardLinkProps(path: string) {
+  // Use the event's path, because a button's handler may already have removed the target, such as a like count that fell to zero.
+  const isBackground = (event: MouseEvent) =>
     !event.composedPath().some((node) => node instanceof Element && node.matches('a, button, [role=menu]'));
   const open = (event: MouseEvent) => {
-    if (!isEmptyAt(event) || getSelection()?.isCollapsed === false) return;
+    if (!isBackground(event) || getSelection()?.isCollapsed === false) return;
     if (event.button === 1 || (event.button === 0 && isForNewTab(event))) window.open(to(path), '_blank', 'noopener');
     else if (event.button === 0) go(path);
   };
   return {
     onClick: open,
     onAuxClick: open,
-    // Where a middle click would scroll.
-    onMouseDown: (event: MouseEvent) => event.button === 1 && isEmptyAt(event) && event.preventDefault(),
+    // Prevents autoscroll on a middle click.
+    onMouseDown: (event: MouseEvent) => event.button === 1 && isBackground(event) && event.preventDefault(),
   };
 }
 
@@ -115,7 +115,7 @@ function read(): Route {
   return { ...entry, path: decoded(path).replace(/(?<=.)\/+$/, ''), query: new URLSearchParams(location.search) };
 }
 
-/** An address that was cut off in the middle of a letter leads nowhere, and that can be said. */
+/** A malformed escape is left as it is, so that a truncated URL shows "not found" instead of throwing. */
 function decoded(path: string): string {
   try {
     return decodeURIComponent(path);

@@ -1,76 +1,74 @@
 import { rootUrl } from '../../base/urls.ts';
 
-const quietMsMax = 3_000;
-const keptMax = 40;
+const idleTimeoutMs = 3_000;
+const positionsMax = 40;
 
-/** Where a place was scrolled to. */
-interface Spot {
+interface ScrollPosition {
   readonly top: number;
-  /** The first post in view, and how far from the top of the window: there may be new ones above it by now. */
+  /** The first visible post. It anchors the position, because new posts may have been added above it. */
   readonly post?: string | undefined;
   readonly postTop?: number | undefined;
 }
 
 const storageKey = `starling:${rootUrl.pathname}:spots`;
-/** By the keys of places, the latest last. */
-const spots = new Map<string, Spot>(read());
+/** Keyed by history entry, most recent last. */
+const positions = new Map<string, ScrollPosition>(read());
 
-function read(): [string, Spot][] {
+function read(): [string, ScrollPosition][] {
   try {
-    return JSON.parse(sessionStorage[storageKey] ?? '[]') as [string, Spot][];
+    return JSON.parse(sessionStorage[storageKey] ?? '[]') as [string, ScrollPosition][];
   } catch {
     return [];
   }
 }
 
-/** Remembers how the place is left. */
-export function leave(key: string): void {
+export function saveScroll(key: string): void {
   const posts = scrollY > 0 ? [...document.querySelectorAll<HTMLElement>('main [data-post]')] : [];
   const post = posts.find((each) => each.getBoundingClientRect().top > 0);
-  spots.delete(key);
-  spots.set(key, { top: scrollY, post: post?.dataset['post'], postTop: post?.getBoundingClientRect().top });
-  if (spots.size > keptMax) spots.delete(spots.keys().next().value!);
+  positions.delete(key);
+  positions.set(key, { top: scrollY, post: post?.dataset['post'], postTop: post?.getBoundingClientRect().top });
+  if (positions.size > positionsMax) positions.delete(positions.keys().next().value!);
 }
 
-/** A reload finds it too. */
-export function leavePage(key: string): void {
-  leave(key);
+/** Also writes the positions to `sessionStorage`, so that they survive a reload. */
+export function persistScroll(key: string): void {
+  saveScroll(key);
   try {
-    sessionStorage[storageKey] = JSON.stringify([...spots]);
+    sessionStorage[storageKey] = JSON.stringify([...positions]);
   } catch {
-    // No room, or not allowed.
+    // Storage is full or disabled.
   }
 }
 
 export function isNewRoute(key: string): boolean {
-  return !spots.get(key)?.top;
+  return !positions.get(key)?.top;
 }
 
 /**
- * Scrolls to where a place was left. What it shows may still have to be loaded, so this goes on until it is there, or until the reader moves.
- * The function that it returns ends that.
+ * Restores a history entry's scroll position. It keeps trying while the content loads, until it succeeds or the user interacts. Returns a
+ * function that cancels it.
  */
-export function returnTo(key: string): () => void {
-  const { top, post, postTop = 0 } = spots.get(key) ?? { top: 0 };
+export function restoreScroll(key: string): () => void {
+  const { top, post, postTop = 0 } = positions.get(key) ?? { top: 0 };
   scrollTo(0, top);
   if (top === 0) return () => {};
   let timer: ReturnType<typeof setTimeout> | undefined;
   const scroll = () => {
     const found = post === undefined ? null : document.querySelector(`main [data-post="${post}"]`);
-    const there = found ? scrollY + found.getBoundingClientRect().top - postTop : top;
-    scrollTo(0, there);
+    const target = found ? scrollY + found.getBoundingClientRect().top - postTop : top;
+    scrollTo(0, target);
     clearTimeout(timer);
-    timer = setTimeout(stop, quietMsMax);
-    if (Math.abs(scrollY - there) < 1 && (found || post === undefined)) requestAnimationFrame(stop);
+    timer = setTimeout(stop, idleTimeoutMs);
+    if (Math.abs(scrollY - target) < 1 && (found || post === undefined)) requestAnimationFrame(stop);
   };
   const observer = new ResizeObserver(scroll);
-  const moves = ['wheel', 'touchstart', 'keydown', 'pointerdown'];
+  const inputEvents = ['wheel', 'touchstart', 'keydown', 'pointerdown'];
   function stop() {
     observer.disconnect();
     clearTimeout(timer);
-    for (const move of moves) removeEventListener(move, stop);
+    for (const type of inputEvents) removeEventListener(type, stop);
   }
-  for (const move of moves) addEventListener(move, stop, { passive: true });
+  for (const type of inputEvents) addEventListener(type, stop, { passive: true });
   observer.observe(document.body);
   return stop;
 }

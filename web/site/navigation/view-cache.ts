@@ -1,17 +1,16 @@
-const keptMax = 40;
+const entriesMax = 40;
 
-/** Lists and threads that were shown: going back finds them as they were left. */
-const kept = new Map<string, unknown>();
+/** An LRU cache of visited lists and threads, so that Back restores them. */
+const cache = new Map<string, unknown>();
 
-/** The same one for the same name. */
 export function cachedView<T>(name: string, create: () => T): T {
-  const value = kept.has(name) ? (kept.get(name) as T) : create();
-  kept.delete(name);
-  kept.set(name, value);
-  if (kept.size > keptMax) kept.delete(kept.keys().next().value!);
+  const value = cache.has(name) ? (cache.get(name) as T) : create();
+  cache.delete(name);
+  cache.set(name, value);
+  if (cache.size > entriesMax) cache.delete(cache.keys().next().value!);
   return value;
 }
 
 export function clearViewCache(): void {
-  kept.clear();
+  cache.clear();
 }

@@ -36,7 +36,9 @@ export function PostText({ post, isFocal = false }: { readonly post: Post; reado
         </p>
       )}
       {contentWarning !== null && isOpen && body}
-      {media.length > 0 && <Gallery media={media} isHidden={warning !== null && !isOpen} onShow={() => setOpen(true)} isSharp={isFocal} />}
+      {media.length > 0 && (
+        <Gallery media={media} isHidden={warning !== null && !isOpen} onShow={() => setOpen(true)} isFullSize={isFocal} />
+      )}
       {isShown && post.poll && <PollCard key={post.id} id={post.id} poll={post.poll} />}
       {isShown && post.quote && <QuoteCard quote={post.quote} />}
       {post.editedAt && (

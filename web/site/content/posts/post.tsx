@@ -7,7 +7,7 @@ import { pathOfPost, postOf } from '../../model/posts.ts';
 import type { UserName } from '../../model/types.ts';
 import { UserAvatar } from '../../components/user-avatar.tsx';
 import { Names } from '../../components/names.tsx';
-import { leadsTo } from '../../navigation/router.ts';
+import { cardLinkProps } from '../../navigation/router.ts';
 import { PostActions } from './post-actions.tsx';
 import type { MoreItems } from './post-actions.tsx';
 import { summaryOf } from './summary.ts';
@@ -52,7 +52,13 @@ export function PostRow({
   const excerptedParent = showsParentExcerpt && inReplyTo && postOf(inReplyTo.id).value;
   const path = pathOfPost(post);
   return (
-    <article class={`post ${joins}`} tabIndex={-1} data-post={id} aria-label={`${author.name}: ${summaryOf(post)}`} {...leadsTo(path)}>
+    <article
+      class={`post ${joins}`}
+      tabIndex={-1}
+      data-post={id}
+      aria-label={`${author.name}: ${summaryOf(post)}`}
+      {...cardLinkProps(path)}
+    >
       {isPinned && (
         <p class="post-why">
           <Icon name="pin" />

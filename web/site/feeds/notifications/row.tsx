@@ -10,7 +10,7 @@ import { UserAvatar } from '../../components/user-avatar.tsx';
 import { Names } from '../../components/names.tsx';
 import { summaryOf } from '../../content/posts/summary.ts';
 import { Excerpt } from '../../components/rich-text.tsx';
-import { leadsTo } from '../../navigation/router.ts';
+import { cardLinkProps } from '../../navigation/router.ts';
 
 const displayByKind = {
   FOLLOW: { icon: 'person', text: 'notifications.follow' },
@@ -33,7 +33,7 @@ export function NotificationRow({ group }: { readonly group: NotificationGroup }
   const { icon, text } = kind === 'EDIT' && post?.poll?.viewerChoices.length ? editedPoll : displayByKind[kind];
   const path = post ? pathOfPost(post) : kind === 'FOLLOW_REQUEST' ? '/requests' : `/@${actors[0]!.handle}`;
   return (
-    <article class={`news news-${icon}`} {...leadsTo(path)}>
+    <article class={`news news-${icon}`} {...cardLinkProps(path)}>
       <Icon name={icon} filled={icon === 'heart'} />
       <div>
         <p class="news-faces">

@@ -48,7 +48,7 @@ export function publicTimeline(): Timeline {
 
 function createTimeline<Variables extends PageVariables>({ query, live, variables }: TimelineSource<Variables>): Timeline {
   let isGrouped = false;
-  const { pages, state, begin, more, startAgain } = createPagedBy(query, variables!, (page) => {
+  const { pages, state, startPosition, more, reload } = createPagedBy(query, variables!, (page) => {
     isGrouped = 'grouped' in page;
     return 'grouped' in page ? page.edges.map((edge) => groupedEntryOf(edge, page)) : page.edges.map(entryOf);
   });
@@ -73,7 +73,7 @@ function createTimeline<Variables extends PageVariables>({ query, live, variable
     const atLeast = staleSince;
     staleSince = undefined;
     refreshes += 1;
-    await startAgain(atLeast);
+    await reload(atLeast);
     refreshes -= 1;
     arrived.value = arrived.peek().filter(({ cursor }) => !pages.peek().some((page) => page.some((entry) => entry.cursor === cursor)));
   }
@@ -111,7 +111,7 @@ function createTimeline<Variables extends PageVariables>({ query, live, variable
       if (isStopped) return;
       stop = subscribe({
         query: live,
-        variables: () => ({ ...variables!, ...(resumeFrom ?? { since: begin() }) }),
+        variables: () => ({ ...variables!, ...(resumeFrom ?? { since: startPosition() }) }),
         onNext: onEvent,
         onError: ({ code }) => {
           if (!code.startsWith('CURSOR')) return;

@@ -33,7 +33,7 @@ function CurrentAddress({ addresses, load }: { readonly addresses: Addresses; re
     heading.current?.focus();
     load();
   };
-  const button = (text: string, act: () => Promise<unaddresses>) => (
+  const button = (text: string, act: () => Promise<unknown>) => (
     <button class="button small" type="button" onClick={() => void act().then(changed, (error: Error) => showToast(error.message))}>
       {text}
     </button>

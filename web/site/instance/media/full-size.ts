@@ -5,10 +5,10 @@ import type { Media } from '../../model/fragments.generated.ts';
 import 'photoswipe/style.css';
 import './full-size.css';
 
-/** Pictures over the whole window, with keys, swipes and zoom. Each grows out of its tile. This file is loaded with the first click on one. */
+/** Opens the full-screen image viewer, zooming out of the clicked tile. This module is loaded on the first click. */
 export function showFullSize(media: readonly Media[], index: number, tiles: readonly HTMLElement[]): void {
   if (document.querySelector('.full-size')) return;
-  // In a dialog of the browser it lies above other dialogs, and keeps the focus and the keys to itself.
+  // A native modal dialog stacks above other dialogs and traps focus.
   const dialog = Object.assign(document.createElement('dialog'), {
     className: 'full-size',
     dir: 'ltr',
@@ -47,17 +47,17 @@ export function showFullSize(media: readonly Media[], index: number, tiles: read
     errorMsg: t('media.loadFailed'),
     paddingFn: (_size, _data, at) => ({ top: 0, left: 0, right: 0, bottom: media[at]?.description ? 56 : 0 }),
   });
-  // While it opens, it takes no notice of `close`.
+  // PhotoSwipe ignores `close` during its opening animation.
   const close = () => (viewer.opener.isOpen ? viewer.close() : viewer.on('bindEvents', () => setTimeout(() => viewer.close())));
-  const uncover = registerOverlay(close);
+  const unregister = registerOverlay(close);
   dialog.addEventListener('close', close);
-  // A long description is scrolled, and not the picture.
+  // Scroll long alt text instead of zooming or panning the image.
   caption.addEventListener('wheel', (event) => event.stopPropagation(), { passive: true });
   caption.addEventListener('keydown', (event) => ['ArrowUp', 'ArrowDown'].includes(event.key) && event.stopPropagation());
   viewer.addFilter('placeholderSrc', (_, { data }) => data.msrc ?? false);
   viewer.on('change', () => (caption.textContent = media[viewer.currIndex]!.description));
   viewer.on('destroy', () => {
-    uncover();
+    unregister();
     dialog.close();
     dialog.remove();
     tiles[viewer.currIndex]?.focus({ preventScroll: true });

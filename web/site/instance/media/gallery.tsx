@@ -8,22 +8,22 @@ import { isForNewTab } from '../../navigation/router.ts';
 import type { Media } from '../../model/fragments.generated.ts';
 import './gallery.css';
 
-/** Width by height. A single picture keeps its shape between these; panoramas and long screenshots are cut. */
-const shapeMin = 3 / 4;
-const shapeMax = 3;
+/** The range of aspect ratios for a single image. Panoramas and long screenshots are cropped. */
+const aspectRatioMin = 3 / 4;
+const aspectRatioMax = 3;
 const blurPixels = 24;
 
 interface GalleryProps {
   readonly media: readonly Media[];
-  /** Only their colours are shown, and nothing is loaded. */
+  /** Shows only the blurhashes, without loading the images. */
   readonly isHidden: boolean;
   readonly onShow: () => void;
-  /** Worth the bytes of the full picture. */
-  readonly isSharp: boolean;
+  /** Loads the full image instead of its preview. */
+  readonly isFullSize: boolean;
 }
 
-/** One to four pictures. Their room is known before they are loaded. */
-export function Gallery({ media, isHidden, onShow, isSharp }: GalleryProps) {
+/** Shows one to four images, and reserves their space before they load. */
+export function Gallery({ media, isHidden, onShow, isFullSize }: GalleryProps) {
   const gallery = useRef<HTMLDivElement>(null);
   const { width, height } = media[0]!;
   const isSingle = media.length === 1;
@@ -32,12 +32,12 @@ export function Gallery({ media, isHidden, onShow, isSharp }: GalleryProps) {
     event.preventDefault();
     void import('./full-size.ts').then(
       ({ showFullSize }) => gallery.current && showFullSize(media, index, [...gallery.current.querySelectorAll('a')]),
-      // No connection, or the gateway has a newer version of the scripts.
+      // The import fails when offline or after a server upgrade.
       () => showToast(t('common.loadFailed'), { text: t('media.open'), href: media[index]!.url }),
     );
   };
   const show = () => {
-    // The button goes, and the keyboard goes on from here.
+    // Move focus, because the button is about to disappear.
     gallery.current!.focus({ preventScroll: true });
     onShow();
   };
@@ -46,7 +46,9 @@ export function Gallery({ media, isHidden, onShow, isSharp }: GalleryProps) {
       ref={gallery}
       class={`gallery of-${media.length}`}
       tabIndex={-1}
-      style={isSingle ? { '--shape': String(Math.min(shapeMax, Math.max(shapeMin, width / height))), '--width': `${width}px` } : {}}
+      style={
+        isSingle ? { '--shape': String(Math.min(aspectRatioMax, Math.max(aspectRatioMin, width / height))), '--width': `${width}px` } : {}
+      }
     >
       {media.map((picture, index) => (
         <div
@@ -55,7 +57,7 @@ export function Gallery({ media, isHidden, onShow, isSharp }: GalleryProps) {
           style={picture.focus ? { '--focus': `${50 + 50 * picture.focus.x}% ${50 - 50 * picture.focus.y}%` } : {}}
         >
           <Blur hash={picture.blurhash} />
-          {!isHidden && <Picture picture={picture} isSharp={isSharp && isSingle} onOpen={open(index)} />}
+          {!isHidden && <Tile picture={picture} isFullSize={isFullSize && isSingle} onOpen={open(index)} />}
         </div>
       ))}
       {isHidden && (
@@ -67,19 +69,19 @@ export function Gallery({ media, isHidden, onShow, isSharp }: GalleryProps) {
   );
 }
 
-interface PictureProps {
+interface TileProps {
   readonly picture: Media;
-  readonly isSharp: boolean;
+  readonly isFullSize: boolean;
   readonly onOpen: (event: MouseEvent) => void;
 }
 
-function Picture({ picture: { url, previewUrl, width, height, animated, description }, isSharp, onOpen }: PictureProps) {
+function Tile({ picture: { url, previewUrl, width, height, animated, description }, isFullSize, onOpen }: TileProps) {
   const [isPlaying, setPlaying] = useState(() => !matchMedia('(prefers-reduced-motion: reduce)').matches);
   const [state, setState] = useState<'loading' | 'loaded' | 'failed'>('loading');
   // The preview of a long screenshot or a panorama is too thin to fill a tile.
-  const isThin = height > 2 * width || width > shapeMax * height;
-  const source = (animated ? isPlaying : isSharp || isThin) ? url : previewUrl;
-  // Another try when the connection is back.
+  const isThin = height > 2 * width || width > aspectRatioMax * height;
+  const source = (animated ? isPlaying : isFullSize || isThin) ? url : previewUrl;
+  // Retry when the connection returns.
   useEffect(() => setState((now) => (now === 'failed' ? 'loading' : now)), [connection.value, source]);
   return (
     <>
@@ -105,7 +107,7 @@ function Picture({ picture: { url, previewUrl, width, height, animated, descript
           aria-label={isPlaying ? t('common.pause') : t('media.play')}
           onClick={() => setPlaying(!isPlaying)}
         >
-          <Icon name={isPlaying ? 'rest' : 'fly'} />
+          <Icon name={isPlaying ? 'pause' : 'play'} />
         </button>
       )}
     </>

@@ -4,25 +4,25 @@ import { t } from '../../../base/texts.ts';
 import { pictureBytesMax, scalePicture } from './scale-picture.ts';
 import type { ServerMessage } from '../../../../src/i18n/server-message.ts';
 
-/** Asked for these and no others, an iPhone hands its photos over as JPEG. */
+/** When a file input accepts only these types, iOS converts HEIC photos to JPEG. */
 export const pictureTypes = ['image/jpeg', 'image/png', 'image/webp', 'image/gif', 'image/avif'];
 
 export const tooLarge = t('media.tooLarge');
 
-/** A connection may die without a word. The server may take a while too, when many pictures wait. */
-const silenceMsMax = 120_000;
+/** Detects a dead connection. It is long because the server may have a queue of images. */
+const idleTimeoutMs = 120_000;
 
-interface Sending {
+interface UploadOptions {
   readonly purpose?: 'post' | 'avatar' | 'header';
   /** From 0 to 1. */
   readonly onProgress: (part: number) => void;
   readonly signal: AbortSignal;
 }
 
-/** Uploads it a single time, and gives its id. @throws {ApiError} */
-export async function sendPicture(chosen: Blob, { purpose = 'post', onProgress, signal }: Sending): Promise<string> {
+/** Uploads an image without retrying, and returns its id. @throws {ApiError} */
+export async function sendPicture(chosen: Blob, { purpose = 'post', onProgress, signal }: UploadOptions): Promise<string> {
   const file = await scalePicture(chosen);
-  // Checked here, so that nobody uploads for minutes only to be refused.
+  // Check the size first, so that a long upload does not end in a rejection.
   if (file.size > pictureBytesMax) throw new ApiError(tooLarge, 'TOO_LARGE');
   if (signal.aborted) throw unreachable();
   const requestToken = token.peek();
@@ -30,14 +30,14 @@ export async function sendPicture(chosen: Blob, { purpose = 'post', onProgress, 
   form.append('purpose', purpose);
   form.append('file', file, 'picture');
 
-  // `fetch` does not tell how much is sent.
+  // `fetch` does not report upload progress.
   const request = new XMLHttpRequest();
   const abort = () => request.abort();
-  let silence = setTimeout(abort, silenceMsMax);
+  let idleTimer = setTimeout(abort, idleTimeoutMs);
   signal.addEventListener('abort', abort);
   request.upload.addEventListener('progress', ({ loaded, total }) => {
-    clearTimeout(silence);
-    silence = setTimeout(abort, silenceMsMax);
+    clearTimeout(idleTimer);
+    idleTimer = setTimeout(abort, idleTimeoutMs);
     if (total > 0) onProgress(loaded / total);
   });
   request.open('POST', to('/media'));
@@ -45,7 +45,7 @@ export async function sendPicture(chosen: Blob, { purpose = 'post', onProgress, 
   request.responseType = 'json';
   request.send(form);
   await new Promise((resolve) => request.addEventListener('loadend', resolve));
-  clearTimeout(silence);
+  clearTimeout(idleTimer);
   signal.removeEventListener('abort', abort);
   if (request.status === 401) sessionEnded(requestToken);
   return idOf(request);
@@ -60,7 +60,7 @@ function idOf(request: XMLHttpRequest): string {
     throw new ApiError(error, 'OVERLOADED', Number(request.getResponseHeader('retry-after')) * 1_000 || undefined);
   }
   if (error) throw new ApiError(error, error.code);
-  // A proxy with a lower limit than ours.
+  // A proxy has a lower size limit than the server.
   if (status === 413) throw new ApiError(t('media.tooLargeForSite'), 'TOO_LARGE');
   throw unreachable();
 }

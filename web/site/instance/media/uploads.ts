@@ -5,8 +5,8 @@ import { t } from '../../../base/texts.ts';
 import { fileOf, keepOnlyFiles } from './files.ts';
 import { sendPicture } from './send-picture.ts';
 
-// A picture is sent as soon as it is chosen, and again until the server takes or refuses it.
-// One at a time: on a slow line, a break then costs a part of one picture, and not of four.
+// An image is uploaded as soon as it is attached, and retried until the server accepts or rejects it. Uploads run one at a time, so that a
+// dropped connection loses the progress of only one image.
 
 type Outcome = { readonly state: 'done'; readonly id: string } | { readonly state: 'refused'; readonly why: string };
 type Progress = { readonly state: 'sending'; readonly part: number } | { readonly state: 'waiting'; readonly why: string };
@@ -14,43 +14,43 @@ export type Upload = Outcome | Progress;
 
 const retryMs = 3_000;
 
-/** All by the key of the file. */
+/** These maps are keyed by the file's key. */
 const outcomes = stored<Readonly<Record<string, Outcome>>>('uploads', {});
 const progress = signal<Readonly<Record<string, Progress>>>({});
 const running = new Map<string, { readonly stop: AbortController; readonly ended: Promise<void> }>();
-let last = Promise.resolve();
+let queue = Promise.resolve();
 
-// Nothing is sent in the name of the next one who logs in.
+// Cancel uploads when the session changes, so that none is sent as the next user.
 token.subscribe(() => [...running.keys()].forEach(stopUpload));
 
 export function uploadOf(key: string): Upload {
   return outcomes.value[key] ?? progress.value[key] ?? { state: 'sending', part: 0 };
 }
 
-/** Ends when it is taken, refused or stopped. Asking twice sends it once. */
+/** Resolves when the upload is accepted, rejected or canceled. Repeated calls share one upload. */
 export function upload(key: string): Promise<void> {
   if (!running.has(key) && !outcomes.peek()[key]) {
     const stop = new AbortController();
-    last = last.then(() => sendWithRetries(key, stop.signal));
-    running.set(key, { stop, ended: last });
+    queue = queue.then(() => sendWithRetries(key, stop.signal));
+    running.set(key, { stop, ended: queue });
   }
   return running.get(key)?.ended ?? Promise.resolve();
 }
 
 export function uploadAgain(key: string): void {
-  outcomes.value = only(outcomes.peek(), (other) => other !== key);
+  outcomes.value = filterKeys(outcomes.peek(), (other) => other !== key);
   void upload(key);
 }
 
-/** All others are stopped and forgotten, with their files. */
+/** Cancels all unwanted uploads and deletes their files. */
 export function keepOnlyUploads(isWanted: (key: string) => boolean): void {
   for (const key of running.keys()) if (!isWanted(key)) stopUpload(key);
-  if (!Object.keys(outcomes.peek()).every(isWanted)) outcomes.value = only(outcomes.peek(), isWanted);
+  if (!Object.keys(outcomes.peek()).every(isWanted)) outcomes.value = filterKeys(outcomes.peek(), isWanted);
   void keepOnlyFiles(isWanted);
 }
 
 async function sendWithRetries(key: string, stopped: AbortSignal): Promise<void> {
-  const tell = (now: Progress) => (progress.value = { ...progress.peek(), [key]: now });
+  const setProgress = (now: Progress) => (progress.value = { ...progress.peek(), [key]: now });
   const end = (outcome: Outcome) => {
     outcomes.value = { ...outcomes.peek(), [key]: outcome };
     stopUpload(key);
@@ -59,12 +59,15 @@ async function sendWithRetries(key: string, stopped: AbortSignal): Promise<void>
   while (!stopped.aborted) {
     try {
       if (!file) throw new ApiError(t('media.unreadable'), 'UNREADABLE');
-      end({ state: 'done', id: await sendPicture(file, { signal: stopped, onProgress: (part) => tell({ state: 'sending', part }) }) });
+      end({
+        state: 'done',
+        id: await sendPicture(file, { signal: stopped, onProgress: (part) => setProgress({ state: 'sending', part }) }),
+      });
     } catch (error) {
       if (stopped.aborted) return;
       const { isTransient, message: why, retryAfterMs = retryMs } = error as ApiError;
       if (!isTransient) return end({ state: 'refused', why });
-      tell({ state: 'waiting', why });
+      setProgress({ state: 'waiting', why });
       await new Promise((resolve) => setTimeout(resolve, retryAfterMs));
     }
   }
@@ -73,9 +76,9 @@ async function sendWithRetries(key: string, stopped: AbortSignal): Promise<void>
 function stopUpload(key: string): void {
   running.get(key)?.stop.abort();
   running.delete(key);
-  progress.value = only(progress.peek(), (other) => other !== key);
+  progress.value = filterKeys(progress.peek(), (other) => other !== key);
 }
 
-function only<T>(all: Readonly<Record<string, T>>, isWanted: (key: string) => boolean): Record<string, T> {
+function filterKeys<T>(all: Readonly<Record<string, T>>, isWanted: (key: string) => boolean): Record<string, T> {
   return Object.fromEntries(Object.entries(all).filter(([key]) => isWanted(key)));
 }

@@ -16,29 +16,29 @@ import { report } from '../../model/report-target.ts';
 import { RichText } from '../../components/rich-text.tsx';
 import type { Chat } from './chat.ts';
 import { isGroup, namesOf } from './members.tsx';
-import { forget, sendAgain, unsent } from './unsent.ts';
+import { discardUnsent, sendAgain, unsent } from './unsent.ts';
 import type { Unsent } from './unsent.ts';
 import type { Message, Conversation } from './operations.generated.ts';
 import { unlikeMessageMutation, likeMessageMutation, deleteMessageMutation } from './operations.generated.ts';
 
-/** After so long a silence, the time is shown again. */
-const pauseMs = 20 * 60_000;
+/** A gap of this length between messages gets a timestamp. */
+const timestampGapMs = 20 * 60_000;
 
 const clock = new Intl.DateTimeFormat(locale, { timeStyle: 'short' });
 const timeOf = (at: string) => (new Date(at).toDateString() === new Date().toDateString() ? clock.format(new Date(at)) : fullTime(at));
 
-export function Bubbles({ chat, about }: { readonly chat: Chat; readonly about: Conversation }) {
-  const [doomed, setDoomed] = useState<Message>();
+export function Bubbles({ chat, details }: { readonly chat: Chat; readonly details: Conversation }) {
+  const [toDelete, setToDelete] = useState<Message>();
   const messages = chat.messages.value;
   const lastOwn = messages.findLast(({ sender }) => isViewer(sender.handle));
-  const readers = about.readMarks.flatMap(({ user, upTo }) => (lastOwn && upTo >= lastOwn.number ? user : []));
-  // Its push may be faster than its answer.
+  const readers = details.readMarks.flatMap(({ user, upTo }) => (lastOwn && upTo >= lastOwn.number ? user : []));
+  // The subscription event can arrive before the mutation's response.
   const hasArrived = ({ commandId, after, refusal }: Unsent) =>
     !refusal && lastOwn && lastOwn.number > after && lastOwn.text === draftOf(commandId).text.trim();
   const remove = async ({ id }: Message) => {
     await mutate(deleteMessageMutation, { id });
     chat.remove(id);
-    setDoomed(undefined);
+    setToDelete(undefined);
   };
   return (
     <>
@@ -46,34 +46,37 @@ export function Bubbles({ chat, about }: { readonly chat: Chat; readonly about: 
         {messages.map((message, at) => {
           const { id, createdAt, sender } = message;
           const before = messages[at - 1];
-          const isLater = !before || Date.parse(createdAt) - Date.parse(before.createdAt) > pauseMs;
-          const isNamed = isGroup(about) && !isViewer(sender.handle) && (isLater || before.sender.handle !== sender.handle);
+          const showsTime = !before || Date.parse(createdAt) - Date.parse(before.createdAt) > timestampGapMs;
+          const showsSender = isGroup(details) && !isViewer(sender.handle) && (showsTime || before.sender.handle !== sender.handle);
           return (
             <Fragment key={id}>
-              {isLater && <time dateTime={createdAt}>{timeOf(createdAt)}</time>}
-              {isNamed ? (
+              {showsTime && <time dateTime={createdAt}>{timeOf(createdAt)}</time>}
+              {showsSender ? (
                 <a class="bubble-sender" href={to(`/@${sender.handle}`)}>
                   <bdi>{sender.name}</bdi>
                 </a>
               ) : (
                 <span class="unseen">{sender.name}</span>
               )}
-              <Bubble message={message} isRequest={about.isRequest} onChange={chat.replace} onDelete={() => setDoomed(message)} />
+              <Bubble message={message} isRequest={details.isRequest} onChange={chat.replace} onDelete={() => setToDelete(message)} />
               {message === lastOwn && readers.length > 0 && (
-                <p class="bubble-state">{isGroup(about) ? t('messages.readBy', { names: namesOf(readers) }) : t('messages.read')}</p>
+                <p class="bubble-state">{isGroup(details) ? t('messages.readBy', { names: namesOf(readers) }) : t('messages.read')}</p>
               )}
             </Fragment>
           );
         })}
       </div>
       <div class="bubbles">
-        {unsent.value.map((one) => one.conversationId === about.id && !hasArrived(one) && <PendingBubble key={one.commandId} one={one} />)}
+        {unsent.value.map(
+          (pending) =>
+            pending.conversationId === details.id && !hasArrived(pending) && <PendingBubble key={pending.commandId} pending={pending} />,
+        )}
       </div>
-      {doomed && (
-        <Dialog title={t('messages.confirmDelete')} onClose={() => setDoomed(undefined)}>
-          <Form submit={t('common.delete')} kind="danger" onSubmit={() => remove(doomed)}>
+      {toDelete && (
+        <Dialog title={t('messages.confirmDelete')} onClose={() => setToDelete(undefined)}>
+          <Form submit={t('common.delete')} kind="danger" onSubmit={() => remove(toDelete)}>
             <p class="bubble-text" dir="auto">
-              {doomed.text || t('media.count', { count: doomed.media.length })}
+              {toDelete.text || t('media.count', { count: toDelete.media.length })}
             </p>
           </Form>
         </Dialog>
@@ -84,13 +87,13 @@ export function Bubbles({ chat, about }: { readonly chat: Chat; readonly about: 
 
 interface BubbleProps {
   readonly message: Message;
-  /** The pictures of a stranger wait until one wants to see them. */
+  /** Images in a message request stay hidden until the user reveals them. */
   readonly isRequest: boolean;
   readonly onChange: (message: Message) => void;
   readonly onDelete: () => void;
 }
 
-/** A tap gives it the focus, which shows its buttons. */
+/** Tapping a message focuses it, which reveals its buttons. */
 function Bubble({ message, isRequest, onChange, onDelete }: BubbleProps) {
   const { id, text, media, sender, createdAt, contentWarning, sensitive, likeCount, viewerLikes } = message;
   const [isShown, setShown] = useState(false);
@@ -114,7 +117,7 @@ function Bubble({ message, isRequest, onChange, onDelete }: BubbleProps) {
           </p>
         )}
         {media.length > 0 && (
-          <Gallery media={media} isHidden={(isRequest || sensitive) && !isShown} onShow={() => setShown(true)} isSharp={false} />
+          <Gallery media={media} isHidden={(isRequest || sensitive) && !isShown} onShow={() => setShown(true)} isFullSize={false} />
         )}
         {text && (!contentWarning || isShown) && (
           <p class="bubble-text" dir="auto">
@@ -139,8 +142,8 @@ function Bubble({ message, isRequest, onChange, onDelete }: BubbleProps) {
   );
 }
 
-function PendingBubble({ one }: { readonly one: Unsent }) {
-  const { text, pictures = [] } = draftOf(one.commandId);
+function PendingBubble({ pending }: { readonly pending: Unsent }) {
+  const { text, pictures = [] } = draftOf(pending.commandId);
   return (
     <>
       <div class="bubble is-own is-unsent">
@@ -150,15 +153,15 @@ function PendingBubble({ one }: { readonly one: Unsent }) {
           </p>
         </div>
       </div>
-      {one.refusal === undefined ? (
+      {pending.refusal === undefined ? (
         <p class="bubble-state">{t('composer.sending')}</p>
       ) : (
         <p class="bubble-state" role="alert">
-          <span>{one.refusal}</span>
-          <button class="button small" type="button" onClick={() => sendAgain(one)}>
+          <span>{pending.refusal}</span>
+          <button class="button small" type="button" onClick={() => sendAgain(pending)}>
             {t('common.retry')}
           </button>
-          <button class="button small" type="button" onClick={() => forget(one)}>
+          <button class="button small" type="button" onClick={() => discardUnsent(pending)}>
             {t('common.delete')}
           </button>
         </p>

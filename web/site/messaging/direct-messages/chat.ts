@@ -3,12 +3,12 @@ import { execute } from '../../../base/api.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
 import { storeUser } from '../../model/users.ts';
-import { taken } from './unsent.ts';
+import { lastSent } from './unsent.ts';
 import type { MessageChangesSubscription, Message, Conversation } from './operations.generated.ts';
 import { messageChangesSubscription, conversationQuery } from './operations.generated.ts';
 
-/** One of the two. */
-export interface Named {
+/** Identifies a conversation either by id or by its other members. */
+export interface ConversationTarget {
   readonly id?: string;
   readonly with?: readonly string[];
 }
@@ -17,17 +17,20 @@ type Change = MessageChangesSubscription['change'];
 
 export type Chat = ReturnType<typeof createChat>;
 
-/** An open conversation. Pages and pushes are applied one after the other, so that a slow page undoes no push. */
-export function createChat(named: Named) {
-  /** Null when there is none. */
-  const about = signal<Conversation | null | undefined>(undefined);
+/**
+ * The state of an open conversation. Queries and subscription events are applied in order, so that a slow response cannot overwrite a newer
+ * event.
+ */
+export function createChat(target: ConversationTarget) {
+  /** Undefined while loading, and null if the conversation does not exist. */
+  const details = signal<Conversation | null | undefined>(undefined);
   /** The oldest first. */
   const messages = signal<readonly Message[]>([]);
   const older = signal<string | null>(null);
   const problem = signal('');
-  let last = Promise.resolve();
+  let queue = Promise.resolve();
   const showError = ({ message }: ApiError) => void (problem.value = message);
-  const inTurn = (step: () => Promise<void> | void) => void (last = last.then(step).catch(showError));
+  const enqueue = (step: () => Promise<void> | void) => void (queue = queue.then(step).catch(showError));
 
   function add(more: readonly Message[], to = messages.peek()): void {
     const byId = new Map([...to, ...more].map((message) => [message.id, message]));
@@ -43,9 +46,9 @@ export function createChat(named: Named) {
   }
 
   async function load(after: string | null): Promise<void> {
-    const { conversation } = await execute(conversationQuery, { ...named, after });
+    const { conversation } = await execute(conversationQuery, { ...target, after });
     batch(() => {
-      [about.value, problem.value] = [conversation, ''];
+      [details.value, problem.value] = [conversation, ''];
       if (conversation === null) return;
       const { edges, pageInfo } = conversation.messages;
       conversation.others.forEach(storeUser);
@@ -59,36 +62,36 @@ export function createChat(named: Named) {
 
   async function apply({ conversation, message, updated, deletedId }: Change): Promise<void> {
     if (conversation === null) return load(null);
-    if (conversation.id !== about.peek()?.id) return;
-    about.value = conversation;
+    if (conversation.id !== details.peek()?.id) return;
+    details.value = conversation;
     if (message) add([message]);
     if (updated) replace(updated);
     if (deletedId) remove(deletedId);
   }
 
-  const reload = () => inTurn(() => load(null));
+  const reload = () => enqueue(() => load(null));
   return {
-    named,
-    about,
+    target,
+    details,
     messages,
     older,
     problem,
     remove,
     replace,
     reload,
-    loadOlder: () => inTurn(() => (older.peek() === null ? undefined : load(older.peek()))),
-    /** Until the function that it returns is called. */
-    follow(): () => void {
+    loadOlder: () => enqueue(() => (older.peek() === null ? undefined : load(older.peek()))),
+    /** Loads the conversation and subscribes to changes. Returns a function that unsubscribes. */
+    subscribe(): () => void {
       reload();
-      const ends = [
+      const unsubscribers = [
         subscribe({
           query: messageChangesSubscription,
-          onNext: ({ change }) => inTurn(() => apply(change)),
+          onNext: ({ change }) => enqueue(() => apply(change)),
           onError: showError,
         }),
-        taken.subscribe((own) => void (own && own.conversationId === about.peek()?.id && add([own.message]))),
+        lastSent.subscribe((own) => void (own && own.conversationId === details.peek()?.id && add([own.message]))),
       ];
-      return () => ends.forEach((end) => end());
+      return () => unsubscribers.forEach((unsubscribe) => unsubscribe());
     },
   };
 }

@@ -15,86 +15,90 @@ import { go } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
 import { Bubbles } from './bubbles.tsx';
 import { createChat } from './chat.ts';
-import type { Chat, Named } from './chat.ts';
-import { AboutRequests, UnavailableAvatar, WhoReads, isGroup, titleOf } from './members.tsx';
+import type { Chat, ConversationTarget } from './chat.ts';
+import { RequestsNote, UnavailableAvatar, PrivacyNote, isGroup, titleOf } from './members.tsx';
 import { sendDraft } from './unsent.ts';
-import { WritingBar } from './writing-bar.tsx';
+import { MessageComposer } from './message-composer.tsx';
 import type { Conversation } from './operations.generated.ts';
 import { muteConversationMutation, markConversationReadMutation, archiveConversationMutation } from './operations.generated.ts';
 
-/** So near to the end, one sees the newest message. */
+/** Within this distance of the bottom, the newest message counts as visible. */
 const nearEndPixels = 80;
 
-export function ConversationPage({ named }: { readonly named: Named }) {
-  const chat = useMemo(() => createChat(named), []);
-  useEffect(() => chat.follow(), [chat]);
-  const about = chat.about.value;
-  if (about) return <Open chat={chat} about={about} />;
+export function ConversationPage({ target }: { readonly target: ConversationTarget }) {
+  const chat = useMemo(() => createChat(target), []);
+  useEffect(() => chat.subscribe(), [chat]);
+  const details = chat.details.value;
+  if (details) return <ConversationView chat={chat} details={details} />;
   return (
     <>
       <Head title={t('messages.title')} hasBack />
-      {about === null && <Empty title={named.id ? t('messages.notFound') : t('profile.userNotFound')} />}
-      {about === undefined && (chat.problem.value ? <Problem chat={chat} /> : <Spinner />)}
+      {details === null && <Empty title={target.id ? t('messages.notFound') : t('profile.userNotFound')} />}
+      {details === undefined && (chat.problem.value ? <ChatError chat={chat} /> : <Spinner />)}
     </>
   );
 }
 
-function Open({ chat, about }: { readonly chat: Chat; readonly about: Conversation }) {
+function ConversationView({ chat, details }: { readonly chat: Chat; readonly details: Conversation }) {
   const scroller = useRef<HTMLDivElement>(null);
   const [isAtEnd, setAtEnd] = useState(true);
   const newest = chat.messages.value.at(-1)?.number;
-  useReadMark(about.id, isAtEnd && about.unread > 0 ? newest : undefined);
-  // It scrolls from below: 0 is the end.
+  useReadMarker(details.id, isAtEnd && details.unread > 0 ? newest : undefined);
+  // The scroller is reversed, so 0 is the bottom.
   const toEnd = () => scroller.current!.scrollTo(0, 0);
   const onSend = () => {
-    sendDraft({ conversationId: about.id, to: chat.named.with, after: newest ?? '' });
+    sendDraft({ conversationId: details.id, to: chat.target.with, after: newest ?? '' });
     toEnd();
   };
   return (
     <div class="chat" style={useSpaceAboveKeyboard()}>
-      <Head title={titleOf(about)} hasBack>
-        <Menu label={t('common.more')} items={() => itemsOf(about, newest)} />
+      <Head title={titleOf(details)} hasBack>
+        <Menu label={t('common.more')} items={() => itemsOf(details, newest)} />
       </Head>
       <div class="chat-scroller" ref={scroller} onScroll={({ currentTarget }) => setAtEnd(currentTarget.scrollTop > -nearEndPixels)}>
         <div>
           <p class="chat-people">
-            {about.others.map(({ handle }) => (
+            {details.others.map(({ handle }) => (
               <a key={handle} href={to(`/@${handle}`)}>
                 <UserAvatar handle={handle} /> <bdi>@{handle}</bdi>
               </a>
             ))}
-            {Array.from({ length: about.unavailableCount }, (_, at) => (
+            {Array.from({ length: details.unavailableCount }, (_, at) => (
               <span key={at}>
                 <UnavailableAvatar /> {t('profile.unavailable')}
               </span>
             ))}
           </p>
-          <WhoReads />
+          <PrivacyNote />
           {chat.older.value && (
             <button class="button small chat-older" type="button" onClick={chat.loadOlder}>
               {t('messages.older')}
             </button>
           )}
-          <Bubbles chat={chat} about={about} />
+          <Bubbles chat={chat} details={details} />
         </div>
       </div>
       <div class="chat-foot">
         {!isAtEnd && (
           <button class="round-button chat-down" type="button" aria-label={t('messages.jumpToLatest')} onClick={toEnd}>
             <Icon name="down" />
-            {about.unread > 0 && <b class="badge">{about.unread}</b>}
+            {details.unread > 0 && <b class="badge">{details.unread}</b>}
           </button>
         )}
-        {chat.problem.value && <Problem chat={chat} />}
-        {about.isRequest && <AboutRequests />}
-        {about.viewerMayWrite && about.unavailableCount > 0 && <p class="messages-note">{t('messages.unavailableMembers')}</p>}
-        {about.viewerMayWrite ? <WritingBar about={about.id} onSend={onSend} /> : <p class="messages-note">{t('messages.cannotSend')}</p>}
+        {chat.problem.value && <ChatError chat={chat} />}
+        {details.isRequest && <RequestsNote />}
+        {details.viewerMayWrite && details.unavailableCount > 0 && <p class="messages-note">{t('messages.unavailableMembers')}</p>}
+        {details.viewerMayWrite ? (
+          <MessageComposer draftKey={details.id} onSend={onSend} />
+        ) : (
+          <p class="messages-note">{t('messages.cannotSend')}</p>
+        )}
       </div>
     </div>
   );
 }
 
-function Problem({ chat }: { readonly chat: Chat }) {
+function ChatError({ chat }: { readonly chat: Chat }) {
   return (
     <p class="messages-note" role="alert">
       {chat.problem.value}{' '}
@@ -107,14 +111,14 @@ function Problem({ chat }: { readonly chat: Chat }) {
 
 const showError = ({ message }: ApiError) => showToast(message);
 
-function itemsOf(about: Conversation, newest: string | undefined): MenuItem[] {
-  const { id, muted, others } = about;
+function itemsOf(details: Conversation, newest: string | undefined): MenuItem[] {
+  const { id, muted, others } = details;
   const archive = async () => {
     await send(archiveConversationMutation, { input: { id, upTo: newest } });
     go('/messages', { replace: true });
     showToast(t('messages.archived'));
   };
-  const marks: MenuItem[] = [
+  const conversationItems: MenuItem[] = [
     {
       icon: 'bell',
       text: muted ? t('messages.unmute') : t('messages.mute'),
@@ -124,13 +128,13 @@ function itemsOf(about: Conversation, newest: string | undefined): MenuItem[] {
   ];
   return [
     ...others.map(({ handle }): MenuItem => ({ icon: 'person', text: `\u2066@${handle}\u2069`, run: () => go(`/@${handle}`) })),
-    ...(newest ? marks : []),
-    ...(others[0] && !isGroup(about) ? relationshipMenuItems(others[0].handle) : []),
+    ...(newest ? conversationItems : []),
+    ...(others[0] && !isGroup(details) ? relationshipMenuItems(others[0].handle) : []),
   ];
 }
 
-/** A tab in the background has read nothing. */
-function useReadMark(id: string, upTo: string | undefined): void {
+/** Advances the read marker, unless the tab is in the background. */
+function useReadMarker(id: string, upTo: string | undefined): void {
   useEffect(() => {
     const mark = () => {
       if (upTo && !document.hidden) void send(markConversationReadMutation, { input: { id, upTo } }).catch(() => undefined);
@@ -141,17 +145,17 @@ function useReadMark(id: string, upTo: string | undefined): void {
   }, [id, upTo]);
 }
 
-/** The keyboard of a phone covers the page, and no unit of CSS knows it. */
+/** Measures the visual viewport, because no CSS unit accounts for a phone's on-screen keyboard. */
 function useSpaceAboveKeyboard(): Record<string, string> {
   const [space, setSpace] = useState({});
   useEffect(() => {
-    const stop = new AbortController();
+    const controller = new AbortController();
     const measure = () => {
       const { height, offsetTop, scale } = visualViewport!;
       setSpace(scale === 1 ? { '--seen-height': `${height}px`, '--seen-top': `${offsetTop}px` } : {});
     };
-    for (const type of ['resize', 'scroll']) visualViewport?.addEventListener(type, measure, { signal: stop.signal });
-    return () => stop.abort();
+    for (const type of ['resize', 'scroll']) visualViewport?.addEventListener(type, measure, { signal: controller.signal });
+    return () => controller.abort();
   }, []);
   return space;
 }

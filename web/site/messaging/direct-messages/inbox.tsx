@@ -12,7 +12,7 @@ import { UserAvatar } from '../../components/user-avatar.tsx';
 import { useHistoryState } from '../../navigation/use-history-state.ts';
 import { Empty } from '../../components/empty.tsx';
 import { unreadConversations } from '../../model/unread.ts';
-import { AboutRequests, UnavailableAvatar, WhoReads, isGroup, titleOf } from './members.tsx';
+import { RequestsNote, UnavailableAvatar, PrivacyNote, isGroup, titleOf } from './members.tsx';
 import { Recipients } from './recipients.tsx';
 import { unsent } from './unsent.ts';
 import type { ListedConversation } from './operations.generated.ts';
@@ -23,7 +23,7 @@ export function Inbox() {
   const [isChoosing, setChoosing] = useState(false);
   const counts = unreadConversations.value;
   const list = useMemo(() => createPaged(conversationsQuery, { requests }, read), [requests]);
-  useEffect(() => void list.startAgain(), [list, counts]);
+  useEffect(() => void list.reload(), [list, counts]);
   return (
     <>
       <Head title={t('messages.title')}>
@@ -39,7 +39,7 @@ export function Inbox() {
           {t('messages.requests')} <Unread count={counts.requests} />
         </button>
       </div>
-      {requests && <AboutRequests />}
+      {requests && <RequestsNote />}
       <PagedList
         label={t('messages.conversations')}
         list={list}
@@ -47,7 +47,7 @@ export function Inbox() {
         show={(conversation) => <Row key={conversation.id} {...conversation} />}
         empty={<Empty title={requests ? t('follows.noRequests') : t('messages.empty')} />}
       />
-      <WhoReads />
+      <PrivacyNote />
       {isChoosing && <Recipients onClose={() => setChoosing(false)} />}
     </>
   );
@@ -61,8 +61,8 @@ function read({ node }: { readonly node: ListedConversation }): ListedConversati
 function Row(conversation: ListedConversation) {
   const { id, others, unavailableCount, unread, muted, lastMessage: last } = conversation;
   const size = isGroup(conversation) ? 's' : 'm';
-  const who = last && (isViewer(last.sender.handle) ? t('messages.you') : isGroup(conversation) && last.sender.name);
-  const refusal = unsent.value.find((one) => one.conversationId === id && one.refusal)?.refusal;
+  const senderLabel = last && (isViewer(last.sender.handle) ? t('messages.you') : isGroup(conversation) && last.sender.name);
+  const refusal = unsent.value.find((pending) => pending.conversationId === id && pending.refusal)?.refusal;
   return (
     <article>
       <a class={`inbox-row${unread > 0 && !muted ? ' is-unread' : ''}`} href={to(`/messages/${id}`)}>
@@ -80,9 +80,9 @@ function Row(conversation: ListedConversation) {
         </span>
         {last && <Time at={last.createdAt} />}
         <span class={`inbox-last${refusal ? ' is-refused' : ''}`}>
-          {who && !refusal && (
+          {senderLabel && !refusal && (
             <span>
-              <bdi>{who}</bdi>:
+              <bdi>{senderLabel}</bdi>:
             </span>
           )}
           <bdi>{refusal ?? (last && (last.contentWarning || last.text || t('media.count', { count: last.media.length })))}</bdi>

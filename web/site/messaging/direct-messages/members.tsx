@@ -7,10 +7,10 @@ import type { Conversation } from './operations.generated.ts';
 type Members = Pick<Conversation, 'others' | 'unavailableCount'>;
 
 const list = new Intl.ListFormat(locale, { style: 'short' });
-/** A list runs as the page does, whatever its first name is. */
+/** Makes a list of names follow the page's direction, regardless of the first name's script. */
 const direction = directionOf(language) === 'rtl' ? '\u200F' : '\u200E';
 
-/** In a list each is isolated, so that a name of another direction moves no comma. */
+/** Isolates each name, so that mixed text directions do not displace the commas. */
 export function namesOf(people: readonly Pick<UserName, 'name'>[]): string {
   if (people.length > 1) return direction + list.format(people.map(({ name }) => `\u2068${name}\u2069`));
   return people[0]?.name ?? '';
@@ -31,10 +31,10 @@ export function UnavailableAvatar({ size = 'm' }: { readonly size?: 's' | 'm' })
   );
 }
 
-export function WhoReads() {
+export function PrivacyNote() {
   return <p class="messages-note">{t('privacy.messages')}</p>;
 }
 
-export function AboutRequests() {
+export function RequestsNote() {
   return <p class="messages-note">{t('messages.requestsHint')}</p>;
 }

@@ -12,5 +12,5 @@ export function MessagesPage() {
   useEffect(() => void deliverAll(), [key]);
   const [, , id] = path.split('/');
   if (id === undefined) return <Inbox />;
-  return <ConversationPage key={key} named={id === 'with' ? { with: query.get('people')?.split(',') ?? [] } : { id }} />;
+  return <ConversationPage key={key} target={id === 'with' ? { with: query.get('people')?.split(',') ?? [] } : { id }} />;
 }

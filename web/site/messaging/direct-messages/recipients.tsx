@@ -8,31 +8,31 @@ import { storeUser } from '../../model/users.ts';
 import { isViewer } from '../../model/viewer.ts';
 import { UserAvatar } from '../../components/user-avatar.tsx';
 import { go } from '../../navigation/router.ts';
-import { pathToWrite } from './unread.ts';
+import { conversationPath } from './unread.ts';
 import type { User } from '../../model/fragments.generated.ts';
 import { expectType } from '../../../base/operation.ts';
 import { searchRecipientsQuery, followedRecipientsQuery } from './operations.generated.ts';
 
 const othersMax = 7;
-const typingMs = 150;
+const debounceMs = 150;
 
 export function Recipients({ onClose }: { readonly onClose: () => void }) {
   const field = useRef<HTMLInputElement>(null);
   const [text, setText] = useState('');
   const [chosen, setChosen] = useState<readonly string[]>([]);
-  const { people, problem } = usePeople(text.trim());
+  const { people, problem } = useRecipientSearch(text.trim());
   const isFull = chosen.length === othersMax;
-  const offered = isFull ? [] : people?.filter(({ handle }) => !isViewer(handle) && !chosen.includes(handle));
+  const candidates = isFull ? [] : people?.filter(({ handle }) => !isViewer(handle) && !chosen.includes(handle));
   const choose = (handles: readonly string[]) => {
     setChosen(handles);
     setText('');
     field.current!.focus();
   };
-  const proceed = () => chosen.length > 0 && go(pathToWrite(chosen));
+  const proceed = () => chosen.length > 0 && go(conversationPath(chosen));
   const onSubmit = (event: SubmitEvent) => {
     event.preventDefault();
     if (text.trim() === '') proceed();
-    else if (offered?.[0]) choose([...chosen, offered[0].handle]);
+    else if (candidates?.[0]) choose([...chosen, candidates[0].handle]);
   };
   return (
     <Dialog title={t('messages.new')} onClose={onClose}>
@@ -50,7 +50,7 @@ export function Recipients({ onClose }: { readonly onClose: () => void }) {
           />
           <small role="status">
             {problem ??
-              (offered?.length === 0 && text && !isFull ? t('search.noPeople') : t('messages.recipientsHint', { max: othersMax }))}
+              (candidates?.length === 0 && text && !isFull ? t('search.noPeople') : t('messages.recipientsHint', { max: othersMax }))}
           </small>
         </label>
         <p>
@@ -64,7 +64,7 @@ export function Recipients({ onClose }: { readonly onClose: () => void }) {
           </button>
         </p>
         <ul>
-          {offered?.map(({ handle, name }) => (
+          {candidates?.map(({ handle, name }) => (
             <li key={handle}>
               <button type="button" onClick={() => choose([...chosen, handle])}>
                 <UserAvatar handle={handle} size="s" /> <b dir="auto">{name}</b> <bdi>@{handle}</bdi>
@@ -83,21 +83,24 @@ async function findRecipients(text: string, signal: AbortSignal): Promise<User[]
   return viewer?.following.edges.map(({ node }) => node) ?? [];
 }
 
-/** Without a text, whom one follows. Never those of an earlier text: Enter would choose the wrong person. */
-function usePeople(text: string): { readonly people?: readonly User[]; readonly problem?: string } {
+/**
+ * Searches for recipients, or lists followed users if the text is empty. It never returns stale results, because Enter would then select
+ * the wrong user.
+ */
+function useRecipientSearch(text: string): { readonly people?: readonly User[]; readonly problem?: string } {
   const [found, setFound] = useState<{ text: string; people?: User[]; problem?: string }>();
   useEffect(() => {
-    const stop = new AbortController();
+    const controller = new AbortController();
     const find = async () => {
-      const people = await findRecipients(text, stop.signal);
+      const people = await findRecipients(text, controller.signal);
       people.forEach(storeUser);
       setFound({ text, people });
     };
-    const fail = ({ message }: ApiError) => stop.signal.aborted || setFound({ text, problem: message });
-    const timer = setTimeout(() => void find().catch(fail), text ? typingMs : 0);
+    const fail = ({ message }: ApiError) => controller.signal.aborted || setFound({ text, problem: message });
+    const timer = setTimeout(() => void find().catch(fail), text ? debounceMs : 0);
     return () => {
       clearTimeout(timer);
-      stop.abort();
+      controller.abort();
     };
   }, [text]);
   return found?.text === text ? found : {};

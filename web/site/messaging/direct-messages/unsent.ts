@@ -10,15 +10,16 @@ import { viewer } from '../../model/viewer.ts';
 import type { Message } from './operations.generated.ts';
 import { sendMessageMutation } from './operations.generated.ts';
 
-// A message that is on its way stays a draft, under its `commandId`. So it survives a reload with its pictures, arrives once, and goes with a log-out.
+// An unsent message is stored as a draft under its `commandId`. It therefore survives a reload with its images, is delivered once, and is
+// discarded on logout.
 
 export interface Unsent {
   readonly commandId: string;
   readonly author: string;
   readonly conversationId: string;
-  /** For a conversation that may not have begun. */
+  /** The recipients, if the conversation may not exist yet. */
   readonly to: readonly string[] | undefined;
-  /** The number of the last message before it. */
+  /** The number of the preceding message. */
   readonly after: string;
   readonly refusal?: string | undefined;
 }
@@ -30,10 +31,10 @@ export const unsent = computed(() =>
   all.value.filter(({ author, commandId }) => author === viewer.value?.handle && !isEmpty(draftOf(commandId))),
 );
 
-/** The last one that the server has taken. */
-export const taken = signal<{ readonly conversationId: string; readonly message: Message } | undefined>(undefined);
+/** The last message that the server accepted. */
+export const lastSent = signal<{ readonly conversationId: string; readonly message: Message } | undefined>(undefined);
 
-/** The draft of a conversation is kept under its id. */
+/** Sends the draft that is stored under the conversation's id. */
 export function sendDraft(where: Pick<Unsent, 'conversationId' | 'to' | 'after'>): void {
   const commandId = newCommandId();
   batch(() => {
@@ -44,14 +45,14 @@ export function sendDraft(where: Pick<Unsent, 'conversationId' | 'to' | 'after'>
   void deliverAll();
 }
 
-export function sendAgain(one: Unsent): void {
-  // The server may have dropped them meanwhile.
-  for (const { key } of draftOf(one.commandId).pictures ?? []) uploadAgain(key);
-  setRefusal(one, undefined);
+export function sendAgain(pending: Unsent): void {
+  // The server may have expired the uploads.
+  for (const { key } of draftOf(pending.commandId).pictures ?? []) uploadAgain(key);
+  setRefusal(pending, undefined);
   void deliverAll();
 }
 
-export function forget({ commandId }: Unsent): void {
+export function discardUnsent({ commandId }: Unsent): void {
   all.value = all.peek().filter((other) => other.commandId !== commandId);
   discardDraft(commandId);
 }
@@ -76,12 +77,12 @@ export async function deliverAll(): Promise<void> {
   isDelivering = false;
 }
 
-async function deliver(one: Unsent): Promise<void> {
-  const { commandId, conversationId, to } = one;
+async function deliver(pending: Unsent): Promise<void> {
+  const { commandId, conversationId, to } = pending;
   const { text, pictures = [] } = draftOf(commandId);
   await Promise.all(pictures.map(({ key }) => upload(key)));
-  // Somebody else may have logged in meanwhile.
-  if (!unsent.peek().includes(one)) return;
+  // Another user may have logged in during the upload.
+  if (!unsent.peek().includes(pending)) return;
   const media = pictures.flatMap(({ key, description }) => {
     const sent = uploadOf(key);
     if (sent.state === 'refused') throw new ApiError(sent.why, 'BAD_USER_INPUT');
@@ -91,12 +92,12 @@ async function deliver(one: Unsent): Promise<void> {
   const input = { ...(to ? { to } : { conversationId }), text: text.trim(), media, commandId };
   const { message } = await send(sendMessageMutation, { input });
   batch(() => {
-    if (message) taken.value = { conversationId, message };
-    forget(one);
+    if (message) lastSent.value = { conversationId, message };
+    discardUnsent(pending);
   });
 }
 
-// After a log-out, the browser does not keep to whom one wanted to write.
+// Logging out must also remove the stored recipients.
 viewer.subscribe((me) => {
   if (me === null) all.value = all.peek().filter(({ author }) => hasUnsentDrafts(author));
 });

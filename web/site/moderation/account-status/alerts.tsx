@@ -1,23 +1,23 @@
 import { to } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { route } from '../../navigation/router.ts';
-import { unreadStanding } from '../../model/unread.ts';
-import { waiting } from './live.ts';
+import { unreadNotices } from '../../model/unread.ts';
+import { queueLength } from './live.ts';
 import './alerts.css';
 
-/** It floats, so that nothing moves under the reader when it comes. */
+/** The alerts float, so that the page does not shift when they appear. */
 export function ModerationAlerts() {
   if (!['/', '/notifications'].includes(route.value.path)) return null;
   return (
     <div class="moderation-news">
-      {unreadStanding.value > 0 && (
+      {unreadNotices.value > 0 && (
         <a class="button" href={to('/standing')}>
           {t('accountStatus.alert')}
         </a>
       )}
-      {waiting.value > 0 && (
+      {queueLength.value > 0 && (
         <a class="button on-phones" href={to('/moderation')}>
-          {t('moderation.pendingCount', { count: waiting.value })}
+          {t('moderation.pendingCount', { count: queueLength.value })}
         </a>
       )}
     </div>

@@ -1,7 +1,7 @@
 import { effect, signal, untracked } from '@preact/signals';
 import { execute, token } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
-import { unreadStanding } from '../../model/unread.ts';
+import { unreadNotices } from '../../model/unread.ts';
 import { pass } from '../../model/suspension-pass.ts';
 import { role } from '../../identity/roles/role.ts';
 import { roleAndNoticesQuery, queueLengthQuery, accountStatusChangesSubscription } from './live.generated.ts';
@@ -9,23 +9,23 @@ import { roleAndNoticesQuery, queueLengthQuery, accountStatusChangesSubscription
 // Keeps the viewer's role and the moderation counters up to date on every page.
 
 /** The number of open cases, appeals and requests to join. */
-export const waiting = signal(0);
+export const queueLength = signal(0);
 
 async function loadCounters(): Promise<void> {
   const requestToken = token.peek();
   if (requestToken === null || document.hidden) return;
   try {
-    const news = await execute(roleAndNoticesQuery);
-    const desk = news.viewerRole && (await execute(queueLengthQuery));
+    const status = await execute(roleAndNoticesQuery);
+    const queue = status.viewerRole && (await execute(queueLengthQuery));
     if (requestToken !== token.peek()) return;
-    [role.value, unreadStanding.value, waiting.value] = [news.viewerRole, news.unreadStanding, desk?.moderation.waiting ?? 0];
+    [role.value, unreadNotices.value, queueLength.value] = [status.viewerRole, status.unreadStanding, queue?.moderation.waiting ?? 0];
   } catch {
     // The next poll tries again.
   }
 }
 
 effect(() => {
-  [role.value, unreadStanding.value, waiting.value, pass.value] = [null, 0, 0, null];
+  [role.value, unreadNotices.value, queueLength.value, pass.value] = [null, 0, 0, null];
   if (token.value === null) return undefined;
   void loadCounters();
   return untracked(() =>
@@ -33,14 +33,14 @@ effect(() => {
       query: accountStatusChangesSubscription,
       onNext({ change: { unread } }) {
         // The new entry may have given or removed a role.
-        if (unread > unreadStanding.peek()) void loadCounters();
-        unreadStanding.value = unread;
+        if (unread > unreadNotices.peek()) void loadCounters();
+        unreadNotices.value = unread;
       },
     }),
   );
 });
 effect(() => {
-  const looking = setInterval(() => void loadCounters(), role.value ? 20_000 : 300_000);
-  return () => clearInterval(looking);
+  const timer = setInterval(() => void loadCounters(), role.value ? 20_000 : 300_000);
+  return () => clearInterval(timer);
 });
 document.addEventListener('visibilitychange', () => void loadCounters());

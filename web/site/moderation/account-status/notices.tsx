@@ -5,8 +5,8 @@ import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
-import { leadsTo } from '../../navigation/router.ts';
-import { unreadStanding } from '../../model/unread.ts';
+import { cardLinkProps } from '../../navigation/router.ts';
+import { unreadNotices } from '../../model/unread.ts';
 import type { UnreadNoticesQuery } from './operations.generated.ts';
 import { unreadNoticesQuery } from './operations.generated.ts';
 
@@ -15,7 +15,7 @@ type Notice = UnreadNoticesQuery['standing']['unread'][number];
 /** Unread warnings and other decisions stay at the top of the notifications until the user opens their account status. */
 export function ModerationNotices() {
   const [notices, setNotices] = useState<readonly Notice[]>([]);
-  const unread = unreadStanding.value;
+  const unread = unreadNotices.value;
   useEffect(() => {
     if (unread === 0) return setNotices([]);
     const stop = new AbortController();
@@ -30,7 +30,7 @@ export function ModerationNotices() {
     <>
       {notices.map((notice) => (
         <div key={notice.id} class="news-line new">
-          <article class="news" {...leadsTo('/standing')}>
+          <article class="news" {...cardLinkProps('/standing')}>
             <Icon name="warning" />
             <div>
               <p class="news-faces">

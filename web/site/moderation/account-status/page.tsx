@@ -15,17 +15,17 @@ import { go } from '../../navigation/router.ts';
 import { Query } from '../../components/query.tsx';
 import type { Reload } from '../../components/query.tsx';
 import { pass } from '../../model/suspension-pass.ts';
-import { unreadStanding } from '../../model/unread.ts';
-import { Handle, PlainText, WordsField } from '../evidence/text.tsx';
+import { unreadNotices } from '../../model/unread.ts';
+import { Handle, PlainText, MessageField } from '../evidence/text.tsx';
 import { RecordEntry } from '../record/entry.tsx';
 import type { AccountStatusQuery } from './operations.generated.ts';
 import type { FormValues } from '../../../ui/form.tsx';
 import { markNoticesReadMutation, deleteSuspendedAccountMutation, appealMutation, accountStatusQuery } from './operations.generated.ts';
 
-/** What moderators have told the viewer. It is the only page of the suspended. */
+/** Shows moderation actions against the viewer, and the viewer's reports. It is the only account page that suspended users can open. */
 export function AccountStatusPage() {
   useEffect(() => {
-    // Otherwise the site would go on asking them to log in again.
+    // Suppress the "session ended" dialog.
     if (pass.peek() !== null) forgetViewer();
     return () => void (pass.value = null);
   }, []);
@@ -44,14 +44,14 @@ function AccountStatus({ standing, reload }: { readonly standing: AccountStatusQ
   useEffect(() => {
     if (!suspended)
       execute(markNoticesReadMutation).then(
-        () => (unreadStanding.value = 0),
+        () => (unreadNotices.value = 0),
         () => undefined,
       );
   }, [standing]);
-  const reach = limited ? t('accountStatus.limited') : t('accountStatus.unrestricted');
+  const statusText = limited ? t('accountStatus.limited') : t('accountStatus.unrestricted');
   return (
     <div class="mod-page">
-      <p class="mod-hint">{suspended ? t('accountStatus.suspended') : reach}</p>
+      <p class="mod-hint">{suspended ? t('accountStatus.suspended') : statusText}</p>
       {history.map((entry) => (
         <RecordEntry key={entry.id} entry={entry} where="standing">
           {entry.appealable && entry.decisionId && <AppealButton decisionId={entry.decisionId} reload={reload} />}
@@ -67,7 +67,7 @@ function AccountStatus({ standing, reload }: { readonly standing: AccountStatusQ
           <PlainText text={report.reason} />
         </article>
       ))}
-      {suspended && <Leave handle={handle} />}
+      {suspended && <SuspendedActions handle={handle} />}
     </div>
   );
 }
@@ -87,7 +87,7 @@ function AppealButton({ decisionId, reload }: { readonly decisionId: string; rea
       {isOpen && (
         <Dialog title={t('appeals.appeal')} onClose={() => setOpen(false)}>
           <Form submit={t('appeals.submit')} onSubmit={appeal}>
-            <WordsField label={t('appeals.reason')} hint={t('appeals.hint')} required />
+            <MessageField label={t('appeals.reason')} hint={t('appeals.hint')} required />
           </Form>
         </Dialog>
       )}
@@ -95,9 +95,9 @@ function AppealButton({ decisionId, reload }: { readonly decisionId: string; rea
   );
 }
 
-function Leave({ handle }: { readonly handle: string }) {
+function SuspendedActions({ handle }: { readonly handle: string }) {
   const [isConfirming, setConfirming] = useState(false);
-  const leave = async () => {
+  const deleteAccount = async () => {
     await mutate(deleteSuspendedAccountMutation, { pass: pass.peek() ?? '' });
     discardAllDrafts(handle);
     go('/', { replace: true });
@@ -113,7 +113,7 @@ function Leave({ handle }: { readonly handle: string }) {
       </button>
       {isConfirming && (
         <Dialog title={t('deleteAccount.title')} onClose={() => setConfirming(false)}>
-          <Form submit={t('deleteAccount.submit')} kind="danger" onSubmit={leave}>
+          <Form submit={t('deleteAccount.submit')} kind="danger" onSubmit={deleteAccount}>
             <p>{t('deleteAccount.warning')}</p>
           </Form>
         </Dialog>

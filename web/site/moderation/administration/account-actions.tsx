@@ -22,9 +22,9 @@ export function AccountActions({
 }) {
   const { handle, role, suspended } = person;
   const [link, setLink] = useState<string>();
-  const makeLink = async () => {
-    const made = await withReauthentication(() => send(giveResetLinkMutation, { input: { handle } }));
-    setLink(made?.url ?? undefined);
+  const createLink = async () => {
+    const created = await withReauthentication(() => send(giveResetLinkMutation, { input: { handle } }));
+    setLink(created?.url ?? undefined);
     await reload();
   };
   const setRole = () =>
@@ -43,7 +43,7 @@ export function AccountActions({
       )}
       {link !== undefined && (
         <Dialog title={t('moderation.resetLink')} onClose={() => setLink(undefined)}>
-          <Form submit={link ? t('common.copyLink') : t('moderation.createLink')} onSubmit={() => (link ? copy(link) : makeLink())}>
+          <Form submit={link ? t('common.copyLink') : t('moderation.createLink')} onSubmit={() => (link ? copy(link) : createLink())}>
             <p>
               {rich('moderation.resetLinkHint', {
                 name: <Handle of={handle} />,

@@ -10,21 +10,21 @@ import { Head } from '../../components/head.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { Query } from '../../components/query.tsx';
 import type { Reload } from '../../components/query.tsx';
-import { Decide } from '../decisions/decide.tsx';
-import { Handle, PlainText, WordsField } from '../evidence/text.tsx';
+import { DecisionForm } from '../decisions/decide.tsx';
+import { Handle, PlainText, MessageField } from '../evidence/text.tsx';
 import { PostEvidence, UserSummary } from '../evidence/evidence.tsx';
 import { RecordEntry } from '../record/entry.tsx';
 import { AccountActions } from '../administration/account-actions.tsx';
 import type { Case } from './operations.generated.ts';
 import { makeNoteMutation, lookAtCaseMutation, caseQuery } from './operations.generated.ts';
 
-interface Named {
+interface CaseTarget {
   readonly handle: string;
   readonly postId: string | null;
 }
 
-/** One post or person: the evidence, the decision, and what was before. */
-export function CasePage({ handle, postId }: Named) {
+/** A case about a post or user: the evidence, the decision form and the user's history. */
+export function CasePage({ handle, postId }: CaseTarget) {
   const missing = isViewer(handle) ? t('moderation.ownAccount') : t('profile.userNotFound');
   return (
     <>
@@ -36,11 +36,11 @@ export function CasePage({ handle, postId }: Named) {
           ) : (
             <div class="mod-page">
               <Reported {...found} />
-              <AlsoLooking handle={handle} postId={postId} />
+              <OtherViewers handle={handle} postId={postId} />
               {found.person.role && viewerRole !== 'OPERATOR' ? (
                 <p class="mod-hint">{t('moderation.staffAccount')}</p>
               ) : (
-                <Decide found={found} rules={about.rules} reload={reload} />
+                <DecisionForm found={found} rules={about.rules} reload={reload} />
               )}
               <Reports title={t('moderation.otherReports')} reports={found.otherReports} />
               <History person={found.person} reload={reload} />
@@ -78,13 +78,13 @@ function Reported({ person, post, above, quoted, profiles, reports }: Case) {
         <blockquote key={index} class="mod-quote">
           <p class="mod-meta">{t('moderation.reportedProfile')}</p>
           <PlainText text={`${profile.name}\n${profile.bio}`} />
-          <Pictures {...profile} />
+          <ProfileImages {...profile} />
         </blockquote>
       ))}
       {(person.avatar ?? person.header) && (
         <details class="mod-quote">
           <summary>{t('moderation.currentImages')}</summary>
-          <Pictures {...person} />
+          <ProfileImages {...person} />
         </details>
       )}
       <Reports title={t('moderation.reportCount', { count: reports.length })} reports={reports} />
@@ -92,7 +92,7 @@ function Reported({ person, post, above, quoted, profiles, reports }: Case) {
   );
 }
 
-function Pictures({ avatar, header }: Pick<Case['person'], 'avatar' | 'header'>) {
+function ProfileImages({ avatar, header }: Pick<Case['person'], 'avatar' | 'header'>) {
   return (
     <div class="mod-row mod-profile-pictures">
       {avatar && <img src={avatar.url} alt={t('profile.avatar')} width={160} height={160} loading="lazy" />}
@@ -118,19 +118,19 @@ function Reports({ title, reports }: { readonly title: string; readonly reports:
   );
 }
 
-function AlsoLooking(named: Named) {
+function OtherViewers(target: CaseTarget) {
   const [others, setOthers] = useState<readonly string[]>([]);
   useEffect(() => {
-    const look = () => {
+    const poll = () => {
       if (!document.hidden)
-        execute(lookAtCaseMutation, named).then(
+        execute(lookAtCaseMutation, target).then(
           ({ lookAtCase }) => setOthers(lookAtCase),
           () => undefined,
         );
     };
-    look();
-    const looking = setInterval(look, 10_000);
-    return () => clearInterval(looking);
+    poll();
+    const timer = setInterval(poll, 10_000);
+    return () => clearInterval(timer);
   }, []);
   return (
     <>
@@ -157,7 +157,7 @@ function History({ person: { handle, history, deleted }, reload }: { readonly pe
           kind=""
           onSubmit={({ words = '' }) => mutate(makeNoteMutation, { handle, words }).then(reload)}
         >
-          <WordsField label={t('common.note')} hint={t('moderation.noteHint')} required />
+          <MessageField label={t('common.note')} hint={t('moderation.noteHint')} required />
         </Form>
       )}
     </>

@@ -14,7 +14,6 @@ const tabs = [
   { path: '/moderation/people', name: 'common.people', View: Staff },
 ] as const;
 
-/** Where moderators work. */
 export function ModerationPage() {
   const { path, query, key } = route.value;
   if (path === '/moderation/case') return <CasePage key={key} handle={query.get('handle') ?? ''} postId={query.get('post')} />;

@@ -6,7 +6,7 @@ import { Empty } from '../../components/empty.tsx';
 import { Query } from '../../components/query.tsx';
 import type { Reload } from '../../components/query.tsx';
 import { casePath } from '../../identity/roles/role.ts';
-import { waiting } from '../account-status/live.ts';
+import { queueLength } from '../account-status/live.ts';
 import { Handle, PlainText } from '../evidence/text.tsx';
 import { UserSummary } from '../evidence/evidence.tsx';
 import { AppealCard } from '../decisions/appeal-card.tsx';
@@ -25,10 +25,10 @@ export function Queue() {
 
 function Lists({ moderation: queued, applications, reload }: QueueQuery & { readonly reload: Reload }) {
   const { cases, appeals } = queued;
-  // The list and the number in the rail keep each other fresh.
+  // Keep the list and the navigation badge in sync.
   useEffect(() => {
-    waiting.value = queued.waiting;
-    return waiting.subscribe((count) => void (count !== queued.waiting && reload()));
+    queueLength.value = queued.waiting;
+    return queueLength.subscribe((count) => void (count !== queued.waiting && reload()));
   }, [queued]);
   if (queued.waiting === 0 && appeals.length === 0) return <Empty title={t('moderation.queueEmpty')} />;
   return (

@@ -10,7 +10,7 @@ import { mutate } from '../../model/mutate.ts';
 import type { Reload } from '../../components/query.tsx';
 import { casePath } from '../../identity/roles/role.ts';
 import { RecordEntry } from '../record/entry.tsx';
-import { PlainText, WordsField } from '../evidence/text.tsx';
+import { PlainText, MessageField } from '../evidence/text.tsx';
 import type { Appeal } from './operations.generated.ts';
 import type { FormValues } from '../../../ui/form.tsx';
 import { answerAppealMutation } from './operations.generated.ts';
@@ -18,7 +18,7 @@ import { answerAppealMutation } from './operations.generated.ts';
 export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readonly reload: Reload }) {
   const [granted, setGranted] = useState<boolean>();
   const { handle, decisionId, measures } = appeal.decision;
-  const answer = async ({ words }: FormValues) => {
+  const decide = async ({ words }: FormValues) => {
     if (decisionId === null || granted === undefined) return;
     try {
       await mutate(answerAppealMutation, { handle, decisionId, granted, words });
@@ -30,7 +30,7 @@ export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readon
     setGranted(undefined);
     await reload();
   };
-  const [takeBack, keep] = [t('appeals.approve'), t('appeals.reject')];
+  const [approveLabel, rejectLabel] = [t('appeals.approve'), t('appeals.reject')];
   return (
     <RecordEntry entry={{ ...appeal.decision, appeal: null }} where="record">
       <div class="mod-hint">
@@ -40,10 +40,10 @@ export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readon
       {appeal.viewerMayDecide ? (
         <div class="mod-row">
           <button class="button" type="button" onClick={() => setGranted(true)}>
-            {takeBack}
+            {approveLabel}
           </button>
           <button class="button" type="button" onClick={() => setGranted(false)}>
-            {keep}
+            {rejectLabel}
           </button>
         </div>
       ) : (
@@ -51,9 +51,9 @@ export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readon
       )}
       {granted !== undefined && (
         <Dialog title={t('appeals.appeal')} onClose={() => setGranted(undefined)}>
-          <Form submit={granted ? takeBack : keep} onSubmit={answer}>
+          <Form submit={granted ? approveLabel : rejectLabel} onSubmit={decide}>
             {granted && measures.includes('DELETE') && <p>{t('decisions.deleteHint')}</p>}
-            <WordsField label={t('decisions.message')} hint={t('decisions.messageHint')} />
+            <MessageField label={t('decisions.message')} hint={t('decisions.messageHint')} />
           </Form>
         </Dialog>
       )}

@@ -8,7 +8,7 @@ import { mutate } from '../../model/mutate.ts';
 import { go } from '../../navigation/router.ts';
 import type { Reload } from '../../components/query.tsx';
 import { RecordEntry } from '../record/entry.tsx';
-import { WordsField } from '../evidence/text.tsx';
+import { MessageField } from '../evidence/text.tsx';
 import type { Case } from '../cases/operations.generated.ts';
 import type { FormValues } from '../../../ui/form.tsx';
 import type { Measure } from './operations.generated.ts';
@@ -34,19 +34,27 @@ const effects = {
 
 const days = new Intl.NumberFormat(locale, { style: 'unit', unit: 'day', unitDisplay: 'long' });
 
-/** The button names what will happen. */
-export function Decide({ found, rules, reload }: { readonly found: Case; readonly rules: readonly string[]; readonly reload: Reload }) {
+/** The decision form. Its submit button lists the selected actions. */
+export function DecisionForm({
+  found,
+  rules,
+  reload,
+}: {
+  readonly found: Case;
+  readonly rules: readonly string[];
+  readonly reload: Reload;
+}) {
   const { person, post } = found;
-  const [ticked, setTicked] = useState<readonly Measure[]>([]);
-  const [knownAtFirst] = useState(person.lastDecision);
-  const offered = offeredFor(found);
-  const measures = offered.filter((measure) => ticked.includes(measure));
-  const meanwhile = person.history.find(({ kind, decisionId }) => kind === 'DECISION' && decisionId === person.lastDecision);
+  const [selected, setSelected] = useState<readonly Measure[]>([]);
+  const [initialDecisionId] = useState(person.lastDecision);
+  const available = availableActions(found);
+  const measures = available.filter((action) => selected.includes(action));
+  const latestDecision = person.history.find(({ kind, decisionId }) => kind === 'DECISION' && decisionId === person.lastDecision);
 
   const decide = async ({ rule, words, hours }: FormValues) => {
-    const about = { handle: person.handle, postId: post?.postId, seen: person.lastDecision };
+    const target = { handle: person.handle, postId: post?.postId, seen: person.lastDecision };
     try {
-      await mutate(decideMutation, { ...about, measures, rule, words, hours: Number(hours) || null });
+      await mutate(decideMutation, { ...target, measures, rule, words, hours: Number(hours) || null });
     } catch (error) {
       if ((error as ApiError).code === 'already-decided') await reload();
       throw error;
@@ -54,31 +62,31 @@ export function Decide({ found, rules, reload }: { readonly found: Case; readonl
     showToast(headlineOf({ kind: 'DECISION', measures, post }, t));
     go('/moderation', { replace: true });
   };
-  const verbOf = (measure: Measure) => t(measure === 'DELETE' && post?.isMessage ? 'messages.delete' : verbs[measure]);
-  const toggle = (measure: Measure) =>
-    setTicked(ticked.includes(measure) ? ticked.filter((other) => other !== measure) : [...ticked, measure]);
+  const verbOf = (action: Measure) => t(action === 'DELETE' && post?.isMessage ? 'messages.delete' : verbs[action]);
+  const toggle = (action: Measure) =>
+    setSelected(selected.includes(action) ? selected.filter((other) => other !== action) : [...selected, action]);
   return (
     <section class="card">
       <Form submit={measures.map(verbOf).join(' · ') || t('decisions.dismiss')} onSubmit={decide}>
         <h2>{t('decisions.title')}</h2>
         <div class="mod-row" role="group" aria-label={t('decisions.title')}>
-          {offered.map((measure) => (
-            <label key={measure} class="button mod-measure">
-              <input type="checkbox" checked={measures.includes(measure)} onChange={() => toggle(measure)} />
-              {verbOf(measure)}
+          {available.map((action) => (
+            <label key={action} class="button mod-measure">
+              <input type="checkbox" checked={measures.includes(action)} onChange={() => toggle(action)} />
+              {verbOf(action)}
             </label>
           ))}
         </div>
         {!person.viewerMayChangeSuspension && <p class="mod-meta">{t('decisions.suspendedByOperator')}</p>}
-        {measures.length > 0 && <Particulars measures={measures} rules={rules} />}
-        {person.lastDecision !== knownAtFirst && meanwhile && <RecordEntry entry={meanwhile} where="case" />}
+        {measures.length > 0 && <ActionDetails measures={measures} rules={rules} />}
+        {person.lastDecision !== initialDecisionId && latestDecision && <RecordEntry entry={latestDecision} where="case" />}
       </Form>
     </section>
   );
 }
 
-function Particulars({ measures, rules }: { readonly measures: readonly Measure[]; readonly rules: readonly string[] }) {
-  const explained = Object.entries(effects).filter(([measure]) => measures.includes(measure as Measure));
+function ActionDetails({ measures, rules }: { readonly measures: readonly Measure[]; readonly rules: readonly string[] }) {
+  const explained = Object.entries(effects).filter(([action]) => measures.includes(action as Measure));
   return (
     <>
       {explained.length > 0 && <p class="mod-meta">{explained.map(([, effect]) => t(effect)).join(' ')}</p>}
@@ -108,18 +116,18 @@ function Particulars({ measures, rules }: { readonly measures: readonly Measure[
           </select>
         </label>
       )}
-      <WordsField label={t('decisions.message')} hint={t('decisions.messageHint')} />
+      <MessageField label={t('decisions.message')} hint={t('decisions.messageHint')} />
     </>
   );
 }
 
-function offeredFor({ person, post }: Case): Measure[] {
+function availableActions({ person, post }: Case): Measure[] {
   if (person.deleted) return [];
-  const offered: Measure[] = ['MESSAGE', 'WARN'];
-  if (post && !post.deleted) offered.push('DELETE');
-  if (person.avatar) offered.push('REMOVE_AVATAR');
-  if (person.header) offered.push('REMOVE_HEADER');
-  offered.push(person.limited ? 'UNLIMIT' : 'LIMIT');
-  if (person.viewerMayChangeSuspension) offered.push(person.suspended ? 'RESTORE' : 'SUSPEND');
-  return offered;
+  const available: Measure[] = ['MESSAGE', 'WARN'];
+  if (post && !post.deleted) available.push('DELETE');
+  if (person.avatar) available.push('REMOVE_AVATAR');
+  if (person.header) available.push('REMOVE_HEADER');
+  available.push(person.limited ? 'UNLIMIT' : 'LIMIT');
+  if (person.viewerMayChangeSuspension) available.push(person.suspended ? 'RESTORE' : 'SUSPEND');
+  return available;
 }

@@ -16,7 +16,7 @@ export function PlainText({ text }: { readonly text: string }) {
   );
 }
 
-export function WordsField({
+export function MessageField({
   label,
   hint,
   required = false,

@@ -11,7 +11,7 @@ import type { Entry } from './operations.generated.ts';
 
 interface EntryProps {
   readonly entry: Entry;
-  /** The record names whom it concerns, and one's standing names nobody. */
+  /** The moderation log (`record`) names the affected user. The account status page (`standing`) does not name the moderator. */
   readonly where: 'record' | 'case' | 'standing';
   readonly children?: ComponentChildren;
 }
@@ -20,7 +20,7 @@ const appealStates = { OPEN: 'appeals.pending', GRANTED: 'appeals.approved', DEC
 
 export function RecordEntry({ entry, where, children }: EntryProps) {
   const { kind, handle, by, rule, until, post, appeal } = entry;
-  const hasDoer = where !== 'standing' && (by !== null || !isViewer(handle)) && kind !== 'APPEAL' && kind !== 'ENDED';
+  const showsModerator = where !== 'standing' && (by !== null || !isViewer(handle)) && kind !== 'APPEAL' && kind !== 'ENDED';
   return (
     <article class="card mod-card">
       <header>
@@ -31,7 +31,7 @@ export function RecordEntry({ entry, where, children }: EntryProps) {
               <Handle of={handle} />
             </a>
           )}
-          {hasDoer && <span>{by ? rich('common.by', { name: <Handle of={by} /> }) : t('moderationLog.viaCommandLine')}</span>}
+          {showsModerator && <span>{by ? rich('common.by', { name: <Handle of={by} /> }) : t('moderationLog.viaCommandLine')}</span>}
           <Time at={entry.at} />
           {appeal && <span class="mod-tag">{t(appealStates[appeal])}</span>}
         </p>

@@ -8,7 +8,7 @@ import { recordQuery } from './operations.generated.ts';
 const recordPageSize = 30;
 
 export function RecordPage({ after }: { readonly after?: string }) {
-  const [goesOn, setGoesOn] = useState(false);
+  const [showsOlder, setShowsOlder] = useState(false);
   return (
     <Query query={recordQuery} forbidden={t('moderation.forbidden')} variables={{ first: recordPageSize, after }}>
       {({ moderation: { record } }) => (
@@ -17,9 +17,9 @@ export function RecordPage({ after }: { readonly after?: string }) {
           {record.map((entry) => (
             <RecordEntry key={entry.id} entry={entry} where="record" />
           ))}
-          {goesOn && <RecordPage after={record.at(-1)!.id} />}
-          {!goesOn && record.length === recordPageSize && (
-            <button class="button" type="button" onClick={() => setGoesOn(true)}>
+          {showsOlder && <RecordPage after={record.at(-1)!.id} />}
+          {!showsOlder && record.length === recordPageSize && (
+            <button class="button" type="button" onClick={() => setShowsOlder(true)}>
               {t('common.olderEntries')}
             </button>
           )}

@@ -6,41 +6,41 @@ import { Form } from '../../../ui/form.tsx';
 import { viewer } from '../../model/viewer.ts';
 import type { ServerMessage } from '../../../../src/i18n/server-message.ts';
 
-/** By then every browser has begun to save it. */
-const keptMs = 60_000;
+/** Long enough for the browser to start saving the file. */
+const revokeDelayMs = 60_000;
 
 export function ExportData() {
-  const [isPacking, setPacking] = useState(false);
+  const [isExporting, setExporting] = useState(false);
   const save = async () => {
-    setPacking(true);
-    const href = URL.createObjectURL(await download().finally(() => setPacking(false)));
+    setExporting(true);
+    const href = URL.createObjectURL(await download().finally(() => setExporting(false)));
     Object.assign(document.createElement('a'), { href, download: `${viewer.peek()?.handle}.zip` }).click();
-    setTimeout(() => URL.revokeObjectURL(href), keptMs);
+    setTimeout(() => URL.revokeObjectURL(href), revokeDelayMs);
   };
   return (
     <section>
       <h2>{t('export.title')}</h2>
       <p>{t('export.intro')}</p>
-      <Form submit={isPacking ? t('common.wait') : t('export.start')} kind="" onSubmit={save}>
+      <Form submit={isExporting ? t('common.wait') : t('export.start')} kind="" onSubmit={save}>
         {null}
       </Form>
     </section>
   );
 }
 
-/** Not by a link, which would carry a secret into the logs of proxies. */
+/** Uses `fetch`, because a download link would put the token into proxy logs. */
 async function download(): Promise<Blob> {
   const requestToken = token.peek();
   const response = await fetch(`${to('/export')}?language=${language}`, { headers: { authorization: `Bearer ${requestToken}` } }).catch(
-    brokeOff,
+    throwInterrupted,
   );
-  if (response.ok) return response.blob().catch(brokeOff);
+  if (response.ok) return response.blob().catch(throwInterrupted);
   if (response.status === 401) sessionEnded(requestToken);
-  const { error } = (await response.json().catch(brokeOff)) as { error?: ServerMessage & { code: string } };
-  if (!error?.message) brokeOff();
+  const { error } = (await response.json().catch(throwInterrupted)) as { error?: ServerMessage & { code: string } };
+  if (!error?.message) throwInterrupted();
   throw new ApiError(error, error.code);
 }
 
-function brokeOff(): never {
+function throwInterrupted(): never {
   throw new ApiError(t('export.interrupted'), 'OFFLINE');
 }

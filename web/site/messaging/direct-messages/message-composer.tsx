@@ -9,19 +9,18 @@ import { Attachments, isPostable } from '../../instance/media/attachments.tsx';
 import { FilePicker, handlePastedFiles, useDrop } from '../../instance/media/file-picker.tsx';
 
 const [graphemesMax, bytesMax, picturesMax] = [2_000, 8_192, 4];
-/** There Enter begins a line, and the keyboard waits until it is asked for. */
+/** On touch devices, Enter inserts a line break and the field is not focused automatically. */
 const touch = matchMedia('(pointer: coarse)');
 
-/** `about`: names its draft. */
-export function WritingBar({ about, onSend }: { readonly about: string; readonly onSend: () => void }) {
+export function MessageComposer({ draftKey, onSend }: { readonly draftKey: string; readonly onSend: () => void }) {
   const form = useRef<HTMLFormElement>(null);
   const field = useRef<HTMLTextAreaElement>(null);
-  const { text, pictures = [] } = draftOf(about);
+  const { text, pictures = [] } = draftOf(draftKey);
   const isTooLong = text.length > graphemesMax && (new Blob([text]).size > bytesMax || isLongerThan(text, graphemesMax));
   const canSend = (text.trim() !== '' || pictures.length > 0) && !isTooLong && pictures.every(isPostable);
   const onFiles = (files: readonly File[]) => {
-    const why = attach(about, files);
-    if (why) showToast(pictures.length + files.length > picturesMax ? t('messages.tooManyImages', { max: picturesMax }) : why);
+    const error = attach(draftKey, files);
+    if (error) showToast(pictures.length + files.length > picturesMax ? t('messages.tooManyImages', { max: picturesMax }) : error);
   };
   const isDropping = useDrop(form, onFiles);
   useLayoutEffect(() => void (touch.matches || field.current!.focus()), []);
@@ -36,13 +35,13 @@ export function WritingBar({ about, onSend }: { readonly about: string; readonly
     field.current!.focus();
   };
   const onKeyDown = (event: KeyboardEvent) => {
-    // Safari ends a composition before the Enter that confirms it, and tells that only by the code 229.
+    // Safari ends IME composition before the confirming Enter, which only key code 229 identifies.
     if (event.key === 'Enter' && !event.shiftKey && !event.isComposing && event.keyCode !== 229 && !touch.matches) submit(event);
   };
   return (
     <form class="writing-bar" ref={form} onSubmit={submit}>
       <div>
-        <Attachments pictures={pictures} onChange={(changed) => saveDraft(about, { pictures: changed })} />
+        <Attachments pictures={pictures} onChange={(changed) => saveDraft(draftKey, { pictures: changed })} />
         {isTooLong && <p role="alert">{t('messages.tooLong', { max: graphemesMax, bytes: bytesMax })}</p>}
       </div>
       <FilePicker class="round-button" label={t('media.add')} from="many" onFiles={onFiles}>
@@ -56,7 +55,7 @@ export function WritingBar({ about, onSend }: { readonly about: string; readonly
         aria-label={t('messages.message')}
         placeholder={isDropping ? t('media.drop') : t('messages.message')}
         value={text}
-        onInput={(event) => saveDraft(about, { text: event.currentTarget.value })}
+        onInput={(event) => saveDraft(draftKey, { text: event.currentTarget.value })}
         onKeyDown={onKeyDown}
         onPaste={(event) => handlePastedFiles(event, onFiles)}
       />
