@@ -52,8 +52,8 @@ async function open(path: string, headers: Record<string, string> = browser) {
   return { status: response.status, headers: response.headers, text: await response.text() };
 }
 
-/** As a browser asks for what it has. `fetch` would add that it wants no answer out of a cache. */
-async function statusOfKnown(path: string, tag: string): Promise<number | undefined> {
+/** Sends a conditional request as a browser does. `fetch` would add `Cache-Control: no-cache`. */
+async function conditionalStatus(path: string, tag: string): Promise<number | undefined> {
   const [response] = (await once(get(`${url}${path}`, { headers: { 'if-none-match': tag } }), 'response')) as [IncomingMessage];
   response.resume();
   return response.statusCode;
@@ -65,7 +65,7 @@ async function post(input: object) {
   return { id: createPost.post.id as string, path: new URL(createPost.post.url).pathname };
 }
 
-test('every address of the site gives its page, which runs no scripts but its own and stands in no frame', async () => {
+test('every route serves the page with headers that forbid third-party scripts and framing', async () => {
   for (const path of ['/', '/everyone', '/search?q=x', '/settings/sessions', '/tags/sky', '/@ada', '/@ada/followers']) {
     const { status, headers, text } = await open(path);
     expect([path, status, text.includes('src="./assets/main-1a2b.js"')]).toEqual([path, 200, true]);
@@ -74,12 +74,12 @@ test('every address of the site gives its page, which runs no scripts but its ow
     expect(policy).toContain("frame-ancestors 'none'");
     expect(policy).not.toContain('unsafe');
     expect(headers.get('x-frame-options')).toBe('DENY');
-    // Where the path has a second slash, addresses in the page still begin at the root of the site.
+    // On nested paths, relative URLs must still resolve from the site's root.
     expect([path, /<head><base href="([^"]+)"/.exec(text)?.[1]]).toEqual([path, path.lastIndexOf('/') > 0 ? '../' : './']);
   }
 });
 
-test('what pages load is compressed, and what has its content in its name is kept for ever', async () => {
+test('assets are compressed, and those with a content hash are cached indefinitely', async () => {
   const asset = await open('/assets/main-1a2b.js', { 'accept-encoding': 'gzip, br' });
   expect(asset.text).toBe(script);
   expect(Object.fromEntries(asset.headers)).toMatchObject({
@@ -94,15 +94,15 @@ test('what pages load is compressed, and what has its content in its name is kep
   const icon = await open('/icon.svg');
   expect([icon.status, icon.headers.get('cache-control')]).toEqual([200, 'no-cache']);
   const tag = icon.headers.get('etag')!.replace(/^W\//, '');
-  for (const known of [tag, `W/${tag}`, `"other", W/${tag}`, '*'])
-    expect([known, await statusOfKnown('/icon.svg', known)]).toEqual([known, 304]);
-  expect(await statusOfKnown('/icon.svg', '"other"')).toBe(200);
+  for (const ifNoneMatch of [tag, `W/${tag}`, `"other", W/${tag}`, '*'])
+    expect([ifNoneMatch, await conditionalStatus('/icon.svg', ifNoneMatch)]).toEqual([ifNoneMatch, 304]);
+  expect(await conditionalStatus('/icon.svg', '"other"')).toBe(200);
   for (const path of ['/assets/other.js', '/assets/..%2findex.html', '/assets/%2e%2e/%2e%2e/package.json'])
     expect([path, (await open(path, {})).status]).toEqual([path, 404]);
   expect((await open('/robots.txt')).text).toBe('User-agent: *\nDisallow: /rest\n');
 });
 
-test('a profile can be read without scripts, page by page, and has a preview', async () => {
+test('a profile can be paginated without JavaScript, and has a link preview', async () => {
   const bio = 'Counts <birds> & "clouds"';
   await system.gql('mutation ($bio: String) { updateProfile(input: { name: "Ada L", bio: $bio }) { user { id } } }', { bio }, token);
   for (let number = 1; number <= 21; number += 1) await post({ text: `Note ${number}.` });
@@ -118,12 +118,12 @@ test('a profile can be read without scripts, page by page, and has a preview', a
   expect((await open(older!)).text).toContain('Note 1.');
 });
 
-test('a post stands in its thread, and hostile text stays text', async () => {
+test('a post is rendered in its thread, with HTML escaped', async () => {
   const hostile = '</noscript><script>alert(1)</script><img src=x onerror=alert(2)> $& $1 "\'';
   const first = await post({ text: hostile });
-  const answer = await post({ text: 'An answer', inReplyTo: first.id });
-  const last = await post({ text: 'And another', inReplyTo: answer.id });
-  const { status, text } = await open(answer.path);
+  const reply = await post({ text: 'An answer', inReplyTo: first.id });
+  const last = await post({ text: 'And another', inReplyTo: reply.id });
+  const { status, text } = await open(reply.path);
   expect(status).toBe(200);
   expect(text).toContain('<meta property="og:type" content="article" />');
   expect(text).toContain('<meta name="description" content="An answer" />');
@@ -133,7 +133,7 @@ test('a post stands in its thread, and hostile text stays text', async () => {
   expect((await open(first.path)).text).toContain('content="&lt;/noscript&gt;');
 });
 
-test('a warning stands before its text, and alone in the preview', async () => {
+test('a content warning collapses the text, and replaces it in the link preview', async () => {
   const { path } = await post({ text: 'The butler did it', contentWarning: 'The end of a film', visibility: 'UNLISTED' });
   const { text } = await open(path);
   expect(text).toContain('<meta property="og:description" content="The end of a film" />');
@@ -141,30 +141,30 @@ test('a warning stands before its text, and alone in the preview', async () => {
   expect(text).toContain('<meta name="robots" content="noindex" />');
 });
 
-test('what does not exist or was deleted is a 404 with a page for people, and with JSON for programs', async () => {
+test('missing and deleted pages return 404, as HTML for browsers and JSON for other clients', async () => {
   const { id, path } = await post({ text: 'Soon gone' });
   const { deletePost } = await system.gql('mutation ($id: ID!) { deletePost(input: { id: $id }) { position } }', { id }, token);
   await system.gql('query ($at: Position) { publicTimeline(atLeast: $at) { edges { cursor } } }', { at: deletePost.position });
-  for (const gone of [path, '/@nobody', '/@ada/100000000000000001', '/@ada/x', '/nowhere', '/@%00'])
-    expect([gone, await open(gone)]).toMatchObject([gone, { status: 404, text: expect.stringContaining('Page not found') }]);
+  for (const missing of [path, '/@nobody', '/@ada/100000000000000001', '/@ada/x', '/nowhere', '/@%00'])
+    expect([missing, await open(missing)]).toMatchObject([missing, { status: 404, text: expect.stringContaining('Page not found') }]);
   expect((await open('/nowhere', {})).headers.get('content-type')).toContain('json');
 });
 
-test('password managers find where a password is changed', async () => {
+test('/.well-known/change-password redirects to the settings', async () => {
   const { status, headers } = await open('/.well-known/change-password');
   expect([status, headers.get('location')]).toEqual([302, '../settings']);
 });
 
-test('a slash too many at the end of an address is taken away', async () => {
+test('a URL with a trailing slash redirects to the URL without it', async () => {
   for (const path of ['/@ada', '/everyone', '/tags/sky', '/@ada/followers', '/@ada/100000000000000001']) {
     const { status, headers } = await open(`${path}/?x=1`);
     expect([status, new URL(headers.get('location') ?? '', `${url}${path}/`).href]).toEqual([301, `${url}${path}?x=1`]);
   }
 });
 
-test('links to queries lead to the page for them', async () => {
+test('a link with a GraphQL query redirects to GraphiQL', async () => {
   const { status, headers } = await open('/?query=%7B%20viewer%20%7B%20id%20%7D%20%7D');
   expect([status, headers.get('location')]).toEqual([302, './graphiql?query=%7B%20viewer%20%7B%20id%20%7D%20%7D']);
-  // Where the site was not built there is nothing else to show.
+  // If the website has not been built, the root redirects there too.
   expect((await fetch(system.url, { redirect: 'manual' })).headers.get('location')).toBe('./graphiql');
 });

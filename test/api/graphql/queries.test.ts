@@ -29,7 +29,7 @@ const homeDocument = `query ($first: Int, $after: String, $last: Int, $before: S
   homeTimeline(first: $first, after: $after, last: $last, before: $before, atLeast: $atLeast) { ${page} } }`;
 const home = async (variables: object = {}): Promise<Page> => (await system.gql(homeDocument, variables, reader.token)).homeTimeline;
 const texts = (shown: Page) => shown.edges.map(({ node }) => node.text);
-const codes = (answer: Awaited<ReturnType<System['request']>>) => answer.errors.map((error) => error.extensions?.code);
+const codes = (response: Awaited<ReturnType<System['request']>>) => response.errors.map((error) => error.extensions?.code);
 
 beforeAll(async () => {
   system = await startSystem();
@@ -53,7 +53,7 @@ describe('the home timeline', () => {
       .map((number) => `post ${number}`),
   ];
 
-  test('shows own posts and those of followed users, newest first', async () => {
+  test("shows the viewer's and followed users' posts, newest first", async () => {
     const first = await home({ atLeast: latest });
     expect(texts(first)).toEqual(shown.slice(0, 20));
     expect(first.pageInfo).toMatchObject({
@@ -65,7 +65,7 @@ describe('the home timeline', () => {
     expect(parsePosition(first.pageInfo.position)?.commit).toBeGreaterThanOrEqual(parsePosition(latest)!.commit);
   });
 
-  test('is walked forwards and backwards without gap or repeat', async () => {
+  test('paginates in both directions without gaps or duplicates', async () => {
     const forwards: string[] = [];
     let after: string | null = null;
     for (let more = true; more;) {
@@ -85,7 +85,7 @@ describe('the home timeline', () => {
     expect(backwards).toEqual(shown);
   });
 
-  test('fills a gap between two cursors, in both directions, and ends there', async () => {
+  test('paginates between two cursors in both directions, and stops at the boundary', async () => {
     const all = (await home({ first: 100 })).edges;
     const [after, before] = [all[2]!.cursor, all[12]!.cursor];
     const gap = all.slice(3, 12).map(({ node }) => node.text);
@@ -104,7 +104,7 @@ describe('the home timeline', () => {
     expect([forwards, backwards]).toEqual([gap, gap]);
   });
 
-  test('gives an empty page for 0, and tells that there is more', async () => {
+  test('returns an empty page with hasNextPage for first: 0', async () => {
     const empty = await home({ first: 0 });
     expect(empty).toEqual({
       edges: [],
@@ -117,16 +117,16 @@ describe('the home timeline', () => {
     [{ first: 101 }, '"first" must be from 0 to 100, not 101.'],
     [{ last: 101 }, '"last" must be from 0 to 100, not 101.'],
     [{ first: 1, last: 1 }, 'Use either "first" or "last", not both.'],
-  ])('refuses %o', async (variables, message) => {
-    const answer = await system.request(homeDocument, variables, reader.token);
-    expect(answer.errors).toMatchObject([{ message, path: ['homeTimeline'], extensions: { code: 'BAD_USER_INPUT' } }]);
+  ])('rejects %o', async (variables, message) => {
+    const response = await system.request(homeDocument, variables, reader.token);
+    expect(response.errors).toMatchObject([{ message, path: ['homeTimeline'], extensions: { code: 'BAD_USER_INPUT' } }]);
   });
 
-  test('takes null for what was left out', async () => {
+  test('treats null arguments as omitted', async () => {
     expect(texts(await home({ first: null, last: null, after: null, before: null, atLeast: null }))).toHaveLength(20);
   });
 
-  test('refuses cursors of other connections, altered and cut ones', async () => {
+  test('rejects cursors that are altered, truncated or from another connection', async () => {
     const { publicTimeline, user } = await system.gql(
       '{ publicTimeline(first: 1) { edges { cursor } } user(handle: "ann") { posts(first: 1) { edges { cursor } } } }',
     );
@@ -138,7 +138,7 @@ describe('the home timeline', () => {
     }
   });
 
-  test('is for who is signed in', async () => {
+  test('requires authentication', async () => {
     for (let time = 0; time < 5; time++) {
       expect(await system.request('{ homeTimeline { edges { cursor } } viewer { id } }')).toMatchObject({
         status: 200,
@@ -152,7 +152,7 @@ describe('the home timeline', () => {
 describe('atLeast', () => {
   const document = 'query ($atLeast: Position) { publicTimeline(atLeast: $atLeast) { pageInfo { position } } }';
 
-  test("shows one's own write, every time", async () => {
+  test("always shows the client's own write", async () => {
     for (let round = 0; round < 10; round++) {
       const { createPost } = await system.gql(
         'mutation ($text: String!) { createPost(input: { text: $text }) { position } }',
@@ -163,7 +163,7 @@ describe('atLeast', () => {
     }
   });
 
-  test('holds also for what a field beside it has read before', async () => {
+  test('applies even if a sibling field has already loaded the same object', async () => {
     const { token } = await system.register('waiter');
     const { position } = await system.createPost(token, 'first');
     const read = 'query ($atLeast: Position) { sooner: viewer { postCount } later: viewer(atLeast: $atLeast) { postCount } }';
@@ -172,17 +172,17 @@ describe('atLeast', () => {
     ).toBeTruthy();
     const last = parsePosition(position)!;
     system.takeStatements();
-    const asked = system.gql(read, { atLeast: formatPosition({ ...last, commit: last.commit + 1 }) }, token);
-    await eventually(() => system.takeStatements().includes('users-by-id'), 'the field that does not wait is read');
+    const pending = system.gql(read, { atLeast: formatPosition({ ...last, commit: last.commit + 1 }) }, token);
+    await eventually(() => system.takeStatements().includes('users-by-id'), 'the field without atLeast has been read');
     await system.createPost(token, 'second');
-    expect(await asked).toEqual({ sooner: { postCount: 1 }, later: { postCount: 2 } });
+    expect(await pending).toEqual({ sooner: { postCount: 1 }, later: { postCount: 2 } });
   });
 
-  test('from the future is answered after a bounded wait', async () => {
+  test('fails with NOT_CAUGHT_UP if the position is not reached in time', async () => {
     const position = parsePosition(latest)!;
     const begin = performance.now();
-    const answer = await system.request(document, { atLeast: formatPosition({ ...position, commit: position.commit + 1_000_000 }) });
-    expect(answer).toMatchObject({
+    const response = await system.request(document, { atLeast: formatPosition({ ...position, commit: position.commit + 1_000_000 }) });
+    expect(response).toMatchObject({
       status: 200,
       data: null,
       errors: [
@@ -196,24 +196,24 @@ describe('atLeast', () => {
     expectTiming(performance.now() - begin).toBeGreaterThan(4_500);
   });
 
-  test('of another log is refused, and nonsense too', async () => {
+  test('rejects a malformed position, or one from another log', async () => {
     const other = formatPosition({ ...parsePosition(latest)!, logId: newLogId(systemRandom) });
     expect(codes(await system.request(document, { atLeast: other }))).toEqual(['CURSOR_INVALID']);
     for (const atLeast of ['', 'nonsense', latest.slice(0, -1), `${latest}A`, 7, {}]) {
-      const answer = await system.request(document, { atLeast });
-      expect(answer.status).toBe(400);
-      expect(codes(answer)).toEqual(['BAD_USER_INPUT']);
+      const response = await system.request(document, { atLeast });
+      expect(response.status).toBe(400);
+      expect(codes(response)).toEqual(['BAD_USER_INPUT']);
     }
     expect(codes(await system.request('{ publicTimeline(atLeast: "nonsense") { pageInfo { position } } }'))).toEqual(['BAD_USER_INPUT']);
   });
 });
 
-describe('statements', () => {
+describe('the number of SQL statements', () => {
   const document = `query ($first: Int!) { homeTimeline(first: $first) {
     edges { cursor node { id text createdAt author { id handle name bio createdAt postCount followerCount followingCount viewerFollows followsViewer } } }
     pageInfo { hasNextPage endCursor position } } }`;
 
-  test('for a page of 100 with authors are one, and one for how the viewer stands to them', async () => {
+  test("is two for a large page with authors and the viewer's relationships", async () => {
     await system.gql('{ viewer { id } }', {}, reader.token);
     system.takeStatements();
     const { homeTimeline } = await system.gql(document, { first: 100 }, reader.token);
@@ -222,13 +222,13 @@ describe('statements', () => {
     expect(system.takeStatements()).toHaveLength(2);
   });
 
-  test('for a page without relations are one; the session costs none', async () => {
+  test('is one for a page without relationships, including authentication', async () => {
     system.takeStatements();
     await system.gql('{ homeTimeline(first: 100) { edges { node { text author { handle } } } } }', {}, reader.token);
     expect(system.takeStatements()).toHaveLength(1);
   });
 
-  test('for lists in a page are one for each list, however many users', async () => {
+  test('is one for each nested list, regardless of the number of users', async () => {
     const crowd = Array.from({ length: 40 }, (_, number) => `crowd${number}`);
     for (const handle of crowd) {
       const member = await system.register(handle);
@@ -244,7 +244,7 @@ describe('statements', () => {
     system.takeStatements();
     const { publicTimeline } = await system.gql(nested, { atLeast: latest });
     expect(system.takeStatements()).toEqual([
-      // Both kinds of posts are in memory.
+      // The public timeline and the profiles' posts are served from memory.
       'find-checkpoint',
       'find-checkpoint',
       expect.stringMatching(/^followers/),
@@ -271,7 +271,7 @@ describe('statements', () => {
     });
   });
 
-  test('for the same list in different ranges are one each', async () => {
+  test('is one for each distinct range of the same list', async () => {
     system.takeStatements();
     const { user } = await system.gql(
       '{ user(handle: "ann") { a: posts(first: 1) { edges { node { text } } } b: posts(last: 1) { edges { node { text } } } c: posts(first: 1) { edges { node { text } } } } }',
@@ -285,7 +285,7 @@ describe('statements', () => {
     expect(statements).toContain('user-history true last');
   });
 
-  test('for lists of users and several users by handle do not grow with them', async () => {
+  test('does not grow with the number of users that are listed or looked up', async () => {
     system.takeStatements();
     const aliases = ['ann', 'ben', 'cas', 'reader', 'nobody'].map(
       (handle) => `${handle}: user(handle: "${handle}") { handle viewerFollows followsViewer }`,
@@ -305,8 +305,8 @@ describe('statements', () => {
   });
 });
 
-describe('nodes', () => {
-  test('are found by their ids, in whatever kind they are', async () => {
+describe('object lookup', () => {
+  test('finds users, posts and runs by id', async () => {
     const [edge] = (await home({ first: 1 })).edges;
     const { statistics } = await system.gql('{ statistics { runs(first: 1) { edges { node { id } } } } }');
     const run = statistics.runs.edges[0].node.id;
@@ -326,14 +326,14 @@ describe('nodes', () => {
     }
   });
 
-  test('ask only the projections that can answer', async () => {
+  test('queries only the read models that can contain the requested type', async () => {
     const [edge] = (await home({ first: 1 })).edges;
     system.takeStatements();
     await system.gql('query ($id: ID!) { node(id: $id) { ... on Post { text } } }', { id: edge!.node.id });
     expect(system.takeStatements()).toHaveLength(1);
   });
 
-  test('of users are found by handle in any case; look-alikes and nonsense find nobody', async () => {
+  test('matches handles case-insensitively, but not lookalike or invalid ones', async () => {
     const document = 'query ($handle: String!) { user(handle: $handle) { handle } }';
     expect((await system.gql(document, { handle: 'READER' })).user).toEqual({ handle: 'reader' });
     for (const handle of ['\u212Aelvin', '', 'a'.repeat(31), 're ader', 'reader\0', '\ud800'])
@@ -341,37 +341,37 @@ describe('nodes', () => {
   });
 });
 
-test('a viewer is null when nobody is signed in', async () => {
+test('viewer is null for an anonymous request', async () => {
   expect(await system.gql('{ viewer { id } user(handle: "ann") { viewerFollows followsViewer } }')).toEqual({
     viewer: null,
     user: { viewerFollows: false, followsViewer: false },
   });
 });
 
-test('statistics count what happened, but not the bookkeeping of runs, and private things together', async () => {
+test('statistics exclude run events, and group private event types for everyone but operators', async () => {
   const post = await system.createPost(reader.token, 'the last one');
   const bookmark = 'mutation ($id: ID!) { bookmark(input: { id: $id }) { position } removeBookmark(input: { id: $id }) { position } }';
   const { position } = (await system.gql(bookmark, { id: post.id }, reader.token)).removeBookmark;
-  const look = (token?: string) =>
+  const readStatistics = (token?: string) =>
     system.gql(
       `query ($atLeast: Position) { statistics(atLeast: $atLeast) { amount elapsedSeconds speed
          runs { edges { cursor node { label startedAt endedAt amount speed byType { type amount perSecond peakPerSecond } } } pageInfo { hasNextPage position } } } }`,
       { atLeast: position },
       token,
     );
-  const { statistics } = await look();
+  const { statistics } = await readStatistics();
   const [{ node: run }] = statistics.runs.edges;
   expect(run).toMatchObject({ label: 'test', endedAt: null, amount: statistics.amount });
   const typesOf = ({ byType }: { byType: readonly { type: string }[] }) => byType.map(({ type }) => type).toSorted();
   expect(typesOf(run)).toEqual(['PostCreated', 'Private', 'UserFollowed', 'UserRegistered']);
   const operator = await system.createOperator();
-  expect(typesOf((await look(operator.token)).statistics.runs.edges[0].node)).toContain('PostBookmarked');
+  expect(typesOf((await readStatistics(operator.token)).statistics.runs.edges[0].node)).toContain('PostBookmarked');
   const amounts = run.byType.map(({ amount }: { amount: number }) => amount);
   expect(amounts.reduce((sum: number, amount: number) => sum + amount, 0)).toBe(statistics.amount);
   expect(statistics.speed).toBeCloseTo(statistics.amount / statistics.elapsedSeconds, 6);
 });
 
-// The newest post is an answer, so that something is looked up for it. What is asked of the next one fails before that is there.
+// The newest post is a reply, so it starts an asynchronous lookup. A field of the next post fails while that lookup is pending.
 test.each([
   [
     'a page that is too large',
@@ -384,14 +384,14 @@ test.each([
     'query ($on: Boolean = true) { publicTimeline { edges { node { inReplyTo { id } author { name @include(if: $on) } } } } }',
     { on: null },
   ],
-])('%s, asked for under each post, is an error and no more', async (_, query, variables) => {
+])('returns an error, without an unhandled rejection, if each post selects %s', async (_, query, variables) => {
   const { id } = await system.createPost(reader.token, 'a question');
-  const answer = 'mutation ($id: ID!) { createPost(input: { text: "an answer", inReplyTo: $id }) { post { id } } }';
-  await system.gql(answer, { id }, reader.token);
-  const answers: Awaited<ReturnType<System['request']>>[] = [];
-  const unheard = await unhandledRejections(async () => {
-    for (let time = 0; time < 4; time += 1) answers.push(await system.request(query, variables));
+  const createReply = 'mutation ($id: ID!) { createPost(input: { text: "an answer", inReplyTo: $id }) { post { id } } }';
+  await system.gql(createReply, { id }, reader.token);
+  const responses: Awaited<ReturnType<System['request']>>[] = [];
+  const unhandled = await unhandledRejections(async () => {
+    for (let time = 0; time < 4; time += 1) responses.push(await system.request(query, variables));
   });
-  expect(unheard).toEqual([]);
-  for (const refused of answers) expect([refused.data, codes(refused)[0]]).toEqual([null, 'BAD_USER_INPUT']);
+  expect(unhandled).toEqual([]);
+  for (const rejected of responses) expect([rejected.data, codes(rejected)[0]]).toEqual([null, 'BAD_USER_INPUT']);
 });

@@ -22,7 +22,7 @@ export const posts = graphql\`
 \`;
 `;
 
-test('relay-compiler takes the schema that clients are given, with refetching and pages', async () => {
+test('relay-compiler accepts the public schema, including refetching and pagination', async () => {
   const folder = await createTempDir('relay');
   onTestFinished(() => folder.remove());
   await writeFile(join(folder.path, 'schema.graphql'), readSchemaText());

@@ -7,25 +7,25 @@ import { Loaders } from '../../../src/network/model/loaders.ts';
 import { waitForLogTail } from '../../../src/network/model/read-your-writes.ts';
 import { startSystem } from '../../integration/gateway/system.ts';
 
-test('pages of one turn share their statements, and each viewer is answered as if alone', async () => {
+test('concurrent requests share SQL statements, and each viewer still gets their own result', async () => {
   const system = await startSystem();
   onTestFinished(() => system.stop());
   const { services } = system;
-  const act = async ({ token }: { token: string }, field: string, input: string, answer = 'position') => {
-    const { done } = await system.gql(`mutation { done: ${field}(input: { ${input} }) { ${answer} } }`, {}, token);
+  const act = async ({ token }: { token: string }, field: string, input: string, selection = 'position') => {
+    const { done } = await system.gql(`mutation { done: ${field}(input: { ${input} }) { ${selection} } }`, {}, token);
     await waitForLogTail(services);
     return done.post?.id;
   };
   const [ann, ben, cas] = await Promise.all([system.register('ann'), system.register('ben'), system.register('cas')]);
-  const [fan, foe, shy] = await Promise.all([system.register('fan'), system.register('foe'), system.register('shy')]);
+  const [fan, blocker, muter] = await Promise.all([system.register('fan'), system.register('foe'), system.register('shy')]);
   await act(ben, 'follow', 'handle: "ann"');
   await act(fan, 'follow', 'handle: "ann"');
-  const closed = await act(ann, 'createPost', 'text: "closed" visibility: FOLLOWERS', 'post { id }');
-  const open = await act(ben, 'createPost', `text: "open" visibility: PUBLIC inReplyTo: "${closed}"`, 'post { id }');
+  const followersOnly = await act(ann, 'createPost', 'text: "closed" visibility: FOLLOWERS', 'post { id }');
+  const open = await act(ben, 'createPost', `text: "open" visibility: PUBLIC inReplyTo: "${followersOnly}"`, 'post { id }');
   const last = await act(cas, 'createPost', `text: "last" inReplyTo: "${open}"`, 'post { id }');
   await act(fan, 'like', `id: "${last}"`);
-  await act(foe, 'block', 'handle: "ben"');
-  await act(shy, 'mute', 'handle: "cas"');
+  await act(blocker, 'block', 'handle: "ben"');
+  await act(muter, 'mute', 'handle: "cas"');
 
   const schema = createSchema(networkApi);
   const page = await services.timelinePages.profiles(
@@ -35,15 +35,15 @@ test('pages of one turn share their statements, and each viewer is answered as i
     { take: 'first', count: 1 },
     false,
   );
-  // So that all have their page in the same turn.
+  // Resolve synchronously, so that all requests continue in the same event loop turn.
   schema.getQueryType()!.getFields().publicTimeline!.resolve = () => page[0];
   const source = '{ publicTimeline { grouped { node { text viewerLikes author { locked viewerFollows viewerMutes } } } } }';
   const read = async (viewerId: UserId | null) =>
     JSON.stringify(await graphql({ schema, source, contextValue: { services, viewerId, loaders: new Loaders(services, viewerId) } }));
-  const viewers = [fan.id, shy.id, foe.id, null, fan.id, foe.id, shy.id] as (UserId | null)[];
+  const viewers = [fan.id, muter.id, blocker.id, null, fan.id, blocker.id, muter.id] as (UserId | null)[];
   const alone: string[] = [];
   for (const viewer of viewers) alone.push(await read(viewer));
-  expect(alone.slice(0, 4).map((answer) => answer.match(/closed|open|last|\w+(?=":true)/g)?.join(' '))).toEqual([
+  expect(alone.slice(0, 4).map((response) => response.match(/closed|open|last|\w+(?=":true)/g)?.join(' '))).toEqual([
     'closed viewerFollows open last viewerLikes',
     'open last viewerMutes',
     'last',

@@ -43,12 +43,12 @@ it.each(['block', 'mute'])('finds a user by their exact handle after a %s', asyn
   expect((await amy.gql(`{ search(type: USERS, text: "@${handle}") { edges { cursor } } }`)).search.edges).toHaveLength(1);
 });
 
-it.each(['public', 'private', 'direct'])('keeps the picture of a deleted %s status for a redraft', async (visibility) => {
+it.each(['public', 'private', 'direct'])('keeps the image of a deleted %s status for a redraft', async (visibility) => {
   const statusOf = async (link: string) => (await fetch(link, { method: 'HEAD' })).status;
   const { id } = await amy.post('media', formOf(sample('location.jpg'), { description: 'First' }));
   const status = await amy.say('@bea look', { visibility, media_ids: [id], media_attributes: [{ id, description: 'Last' }] });
-  const [kept] = (await amy.delete(`statuses/${status.id}`)).media_attachments;
-  const links = [kept.preview_url, (await amy.put(`media/${id}`, { focus: '0,1' })).url, status.media_attachments[0].url];
+  const [attachment] = (await amy.delete(`statuses/${status.id}`)).media_attachments;
+  const links = [attachment.preview_url, (await amy.put(`media/${id}`, { focus: '0,1' })).url, status.media_attachments[0].url];
   expect(await Promise.all(links.map(statusOf))).toEqual([200, 200, 404]);
   expect(await amy.say('Again', { media_ids: [id] })).toMatchObject({ media_attachments: [{ description: 'Last' }] });
 });

@@ -25,12 +25,12 @@ beforeAll(async () => {
 afterAll(() => system.stop());
 
 describe('a token without read:statuses', () => {
-  const saySecret = () =>
+  const postSecret = () =>
     amy.say('#secret', { visibility: 'private', spoiler_text: 'secret', poll: { options: ['secret 1', 'secret 2'], expires_in: 600 } });
   const expectRedacted = (body: object) => expect(JSON.stringify(body)).not.toContain('secret');
 
   it('acts on followers-only posts without reading them', async () => {
-    const { id } = await saySecret();
+    const { id } = await postSecret();
     const [follower, author] = [await bea.withScopes('write follow'), await amy.withScopes('write')];
     for (const action of ['favourite', 'unfavourite', 'bookmark', 'unbookmark', 'mute', 'unmute', 'unreblog'])
       expectRedacted(await follower.post(`statuses/${id}/${action}`));
@@ -41,13 +41,13 @@ describe('a token without read:statuses', () => {
   });
 
   it('cannot read them through search, bookmarks or favourites', async () => {
-    const status = await saySecret();
+    const status = await postSecret();
     const app = await bea.withScopes('write read:search read:bookmarks read:favourites');
     expectRedacted(await app.get(`/api/v2/search?q=${status.url}`));
     for (const action of ['bookmark', 'favourite']) expect(await app.refusal('POST', `statuses/${status.id}/${action}`)).toMatch(/^403/);
   });
 
-  it('gets a direct message as a notification only if it is one', async () => {
+  it('can read a direct message as a notification only if its user received the message', async () => {
     const { id } = await amy.say('@bea hello', { visibility: 'direct' });
     const [sender, recipient] = [await amy.withScopes('read:notifications'), await bea.withScopes('read:notifications')];
     expect(await sender.refusal('GET', `notifications/${id}`)).toMatch(/^404/);
@@ -66,7 +66,7 @@ describe('a request with too many fields', () => {
     ['/oauth/token', 'empty objects', nested({}, 40_000)],
     ['/oauth/token', 'a form', form],
     ['/rest/muted_words', 'a form', form],
-  ])('is refused by %s (%s)', async (path, _, body) => {
+  ])('is rejected by %s (%s)', async (path, _, body) => {
     const response = await fetch(url + path, { method: 'POST', body, headers: { 'content-type': 'application/x-www-form-urlencoded' } });
     expect(await response.text()).toMatch(/at most \d+ fields/);
   });
@@ -74,7 +74,7 @@ describe('a request with too many fields', () => {
   it.each([
     ['fields', Object.fromEntries(Array.from({ length: 2_000 }, (_, index) => [`k${index}`, 1]))],
     ['list items', { id: 'a', choices: Array<number>(60_000).fill(1) }],
-  ])('is refused by GraphQL (%s)', async (_, input) => {
+  ])('is rejected by GraphQL (%s)', async (_, input) => {
     const voting = gql(url, 'mutation ($input: VoteInput!) { vote(input: $input) { position } }', { input });
     await expect(voting).rejects.toThrow(/at most \d+ fields/);
   });

@@ -15,29 +15,29 @@ import { eventually } from '../../support/wait-for.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
 
-type Person = App & { readonly id: string };
+type User = App & { readonly id: string };
 
 let system: WholeSystem;
 let url: string;
-let nobody: App;
-/** She has a past, with blocks and mutes. The others are new, and Bea uses the second gateway. */
+let anonymous: App;
+/** Ada comes from the fixture, and has blocks and mutes. The other users are new, and Bea uses the second gateway. */
 let ada: App;
-let amy: Person, bea: Person, cat: Person;
+let amy: User, bea: User, cat: User;
 
 beforeAll(async () => {
   system = await startWholeSystem({ livedIn: true });
   [url] = system.urls;
   await system.caughtUp();
-  [nobody, ada] = [appAt(url), appAt(url, await tokenOf(url, 'ada'))];
-  [amy, bea, cat] = await Promise.all([join('amy'), join('bea', system.urls[1]), join('cat')]);
+  [anonymous, ada] = [appAt(url), appAt(url, await tokenOf(url, 'ada'))];
+  [amy, bea, cat] = await Promise.all([signUp('amy'), signUp('bea', system.urls[1]), signUp('cat')]);
   await bea.post(`accounts/${amy.id}/follow`);
-  // Counts change until the rows of deleted accounts have gone.
+  // Counts keep changing until the rows of deleted accounts have been removed.
   const text = `select from ${live}.absences where state = 'leaving'`;
-  await eventually(async () => (await system.node.readSide!.database.query({ text })).length === 0, 'the departures');
+  await eventually(async () => (await system.node.readSide!.database.query({ text })).length === 0, 'deleted accounts have been removed');
 });
 afterAll(() => system.stop());
 
-async function join(handle: string, at = url): Promise<Person> {
+async function signUp(handle: string, at = url): Promise<User> {
   const { register } = await gql(at, 'mutation ($input: RegisterInput!) { register(input: $input) { token } }', {
     input: { handle, password },
   });
@@ -47,17 +47,17 @@ async function join(handle: string, at = url): Promise<Person> {
 
 const idsOf = (entities: readonly { id: string }[]) => entities.map(({ id }) => id);
 const ids = async (app: App, path: string) => idsOf(await app.get(path));
-const say = (app: App, status: string, more: object = {}) => app.post('statuses', { status, ...more });
+const postStatus = (app: App, status: string, more: object = {}) => app.post('statuses', { status, ...more });
 const direct = { visibility: 'direct' };
 const notFound = '404 Record not found';
 
-describe('reading a lived-in network', () => {
+describe('reading a populated network', () => {
   it.each([
     ['timelines/home', 'homeTimeline('],
     ['timelines/public', 'publicTimeline('],
     ['timelines/tag/VÖGEL', 'hashtagTimeline(tag: "vögel"'],
     ['favourites', 'likedPosts('],
-  ])('%s has what GraphQL shows, paged in both directions', async (path, field) => {
+  ])('%s matches GraphQL when paginated in either direction', async (path, field) => {
     const { page } = await gql(url, `{ page: ${field} first: 100) { edges { repostedBy { handle } node { url } } } }`, {}, ada.token);
     const all = await ada.all(`${path}?limit=39`);
     const edges = all.map((status) => ({ repostedBy: status.reblog && { handle: status.account.acct }, node: { url: status.url } }));
@@ -66,19 +66,19 @@ describe('reading a lived-in network', () => {
     expect(await ada.all(`${path}?limit=40&min_id=0`, 'prev')).toEqual(all);
   });
 
-  it('takes the marks that apps send', async () => {
+  it('supports max_id, min_id and since_id', async () => {
     const all = await ids(ada, 'timelines/home?limit=500&max_id=');
     expect(all).toHaveLength(40);
     expect(all).toEqual(all.toSorted().toReversed());
     expect(await ids(ada, `timelines/home/?limit=2&since_id=${all[9]}`)).toEqual(all.slice(0, 2));
     expect(await ids(ada, `timelines/home?limit=2&since_id=${all[3]}&min_id=${all[9]}`)).toEqual(all.slice(7, 9));
     expect(await ids(ada, `timelines/home?max_id=${all[3]}&since_id=${all[6]}`)).toEqual(all.slice(4, 6));
-    const { headers } = await nobody.send('GET', `timelines/home?limit=2&access_token=${ada.token}&max_id=${'9'.repeat(30)}`);
+    const { headers } = await anonymous.send('GET', `timelines/home?limit=2&access_token=${ada.token}&max_id=${'9'.repeat(30)}`);
     const base = `${url}/api/v1/timelines/home?limit=2`;
     expect(headers.get('link')).toBe(`<${base}&max_id=${all[1]}>; rel="next", <${base}&min_id=${all[0]}>; rel="prev"`);
   });
 
-  it('sieves and merges lists without losing an entry', async () => {
+  it('filters and merges lists without losing entries', async () => {
     const all = await ada.all('notifications');
     const likes = all.filter(({ type }) => type === 'favourite');
     expect(likes.length).toBeGreaterThan(2);
@@ -90,35 +90,35 @@ describe('reading a lived-in network', () => {
     expect(await ada.get('timelines/tag/birds?none[]=BIRDS')).toEqual([]);
   });
 
-  it('shows nothing of who is suspended, deleted or blocked', async () => {
+  it('hides suspended, deleted and blocked accounts', async () => {
     for (const name of ['eve', 'dan', 'ben@elsewhere.example'])
       expect(await ada.refusal('GET', `accounts/lookup?acct=${name}`)).toBe(notFound);
-    const finn = await nobody.get(`accounts/lookup?acct=@Finn@${new URL(url).host}`);
-    const statuses = await ids(nobody, `accounts/${finn.id}/statuses`);
-    expect(await ids(nobody, `statuses?id[]=${statuses.join('&id[]=')}`)).toEqual(statuses);
+    const finn = await anonymous.get(`accounts/lookup?acct=@Finn@${new URL(url).host}`);
+    const statuses = await ids(anonymous, `accounts/${finn.id}/statuses`);
+    expect(await ids(anonymous, `statuses?id[]=${statuses.join('&id[]=')}`)).toEqual(statuses);
     expect(await ada.get(`statuses?id[]=${statuses.join('&id[]=')}`)).toEqual([]);
     for (const list of ['statuses', 'followers', 'following']) expect(await ada.get(`accounts/${finn.id}/${list}`)).toEqual([]);
     expect(await ada.refusal('POST', `accounts/${finn.id}/follow`)).toMatch(/^403/);
     expect([await ada.get('blocks'), await ada.get('mutes')]).toMatchObject([[{ acct: 'hugo' }], [{ acct: 'milo' }]]);
   });
 
-  it('finds people, posts and hashtags, also by their addresses, which all lead somewhere', async () => {
-    const [first, second] = [await say(amy, 'A quince #Quinces'), await say(amy, 'Another quince')];
+  it('finds accounts, posts and hashtags by text or URL, and returns working URLs', async () => {
+    const [first, second] = [await postStatus(amy, 'A quince #Quinces'), await postStatus(amy, 'Another quince')];
     const find = (q: string, more = '') => amy.get(`/api/v2/search?q=${encodeURIComponent(q)}&resolve=True${more}`);
     expect(await find('quince')).toMatchObject({ statuses: [{ id: second.id }, { id: first.id }], hashtags: [{ name: 'quinces' }] });
     expect(idsOf((await find('from:me', '&type=statuses&offset=1')).statuses)).toEqual([first.id]);
     for (const q of [first.url, first.uri]) expect(await find(q)).toMatchObject({ accounts: [], statuses: [{ id: first.id }] });
-    const account = await nobody.get(`accounts/${amy.id}`);
+    const account = await anonymous.get(`accounts/${amy.id}`);
     for (const q of [account.url, '@amy', `amy@${new URL(url).host}`]) expect(idsOf((await find(q)).accounts)).toEqual([amy.id]);
     expect(await ids(bea, 'accounts/search?q=a&following=1')).toEqual([amy.id]);
     for (const entity of [first, account])
       expect((await download(entity.uri, { redirect: 'manual' })).headers['location']).toBe(entity.url);
-    for (const face of [account.avatar, account.header]) expect((await download(face)).bytes.toString('latin1', 1, 4)).toBe('PNG');
+    for (const image of [account.avatar, account.header]) expect((await download(image)).bytes.toString('latin1', 1, 4)).toBe('PNG');
   });
 });
 
 describe('writing', () => {
-  it('takes every kind of body, and marks up the text', async () => {
+  it('accepts JSON, multipart and form bodies, and renders the text as HTML', async () => {
     const status = '<b> @Bea @nobody\r\n#Vögel\n\nhttps://www.example.org/a-path-that-goes-on-and-on?a&b';
     const fields = { status, spoiler_text: 'Birds', language: 'pt-BR', visibility: 'unlisted', in_reply_to_id: '' };
     const form = new FormData();
@@ -146,12 +146,13 @@ describe('writing', () => {
       expect(await amy.post('statuses', body)).toMatchObject(shown);
   });
 
-  it('keeps a long thread in order, folds a hidden answer, and forgets a deleted parent', async () => {
-    const thread = [await say(cat, 'Once')];
-    for (let count = 0; count < 42; count += 1) thread.push(await say(count ? cat : bea, 'And then', { in_reply_to_id: thread.at(-1).id }));
+  it('orders a long thread, collapses a hidden reply, and omits a deleted parent', async () => {
+    const thread = [await postStatus(cat, 'Once')];
+    for (let count = 0; count < 42; count += 1)
+      thread.push(await postStatus(count ? cat : bea, 'And then', { in_reply_to_id: thread.at(-1).id }));
     const [first, second] = thread;
     expect(second).toMatchObject({ in_reply_to_id: first.id, in_reply_to_account_id: cat.id });
-    expect(idsOf((await nobody.get(`statuses/${thread.at(-1).id}/context`)).ancestors)).toEqual(idsOf(thread.slice(2, -1)));
+    expect(idsOf((await anonymous.get(`statuses/${thread.at(-1).id}/context`)).ancestors)).toEqual(idsOf(thread.slice(2, -1)));
     await gql(url, `mutation { hideAnswer(input: { id: "${second.uri.slice(-36)}" }) { post { id } } }`, {}, cat.token);
     const { descendants } = await amy.get(`statuses/${first.id}/context`);
     expect([idsOf(descendants), descendants[0].spoiler_text]).toEqual([idsOf(thread.slice(1)), 'Hidden reply']);
@@ -160,8 +161,8 @@ describe('writing', () => {
     expect(await bea.get(`statuses/${second.id}`)).toMatchObject({ in_reply_to_id: null, in_reply_to_account_id: null });
   });
 
-  it('makes a boost an entry of its own, and reacts to its original', async () => {
-    const { id } = await say(amy, 'Pass it on');
+  it('gives a boost its own id, and applies reactions to the original post', async () => {
+    const { id } = await postStatus(amy, 'Pass it on');
     const boost = await bea.post(`statuses/${id}/reblog`);
     expect(boost).toMatchObject({ account: { id: bea.id }, reblog: { id, reblogged: true, reblogs_count: 1 } });
     expect(await bea.get(`accounts/${bea.id}/statuses?limit=1`)).toEqual([boost]);
@@ -175,10 +176,10 @@ describe('writing', () => {
     for (const [verb, flag] of flags) expect(await amy.post(`statuses/${id}/un${verb}`)).toMatchObject({ id, [flag]: false });
     expect(await amy.refusal('DELETE', `statuses/${boost.id}`)).toBe(notFound);
     await bea.delete(`statuses/${boost.id}`);
-    expect(await nobody.get(`statuses/${id}`)).toMatchObject({ reblogs_count: 0 });
+    expect(await anonymous.get(`statuses/${id}`)).toMatchObject({ reblogs_count: 0 });
   });
 
-  it('posts pictures under numbers, and only those of their owner', async () => {
+  it('gives uploads numeric ids, and lets only their owner use them', async () => {
     const { id, url: link } = await amy.post('/api/v2/media', formOf(sample('location.jpg'), { description: 'Red', focus: '0.5,-1' }));
     expect([id, (await download(link)).status]).toEqual([expect.stringMatching(/^\d{18}$/), 200]);
     await amy.put(`media/${id}`, { description: 'Red and more' });
@@ -197,9 +198,9 @@ describe('writing', () => {
       expect(await amy.refusal('POST', 'media', body)).toMatch(/^422/);
   });
 
-  it('changes a profile with both its pictures', async () => {
+  it('updates a profile, including its avatar and header image', async () => {
     const form = new FormData();
-    for (const face of ['avatar', 'header']) form.set(face, new Blob([new Uint8Array(sample('location.jpg'))]), 'face.jpg');
+    for (const image of ['avatar', 'header']) form.set(image, new Blob([new Uint8Array(sample('location.jpg'))]), 'face.jpg');
     const fields = { display_name: 'Cat', note: 'a < b', 'source[language]': 'de', discoverable: '0', 'fields_attributes[0][name]': '' };
     for (const [name, value] of Object.entries(fields)) form.set(name, value);
     const account = await cat.patch('accounts/update_credentials', form);
@@ -208,32 +209,32 @@ describe('writing', () => {
       note: '<p>a &lt; b</p>',
       source: { note: 'a < b', language: 'de', discoverable: false },
     });
-    for (const face of ['avatar', 'header']) {
-      expect((await download(account[face])).headers['content-type']).toBe('image/jpeg');
-      expect((await cat.delete(`profile/${face}`))[face]).toMatch(/missing\.png$/);
+    for (const image of ['avatar', 'header']) {
+      expect((await download(account[image])).headers['content-type']).toBe('image/jpeg');
+      expect((await cat.delete(`profile/${image}`))[image]).toMatch(/missing\.png$/);
     }
   });
 
-  it('keeps the posts of a locked account for the followers whom it accepts', async () => {
-    const dot = await join('dot');
+  it("shows a private account's posts only to accepted followers", async () => {
+    const dot = await signUp('dot');
     await dot.patch('accounts/update_credentials', 'source[privacy]=unlisted');
-    expect(await say(dot, 'Quietly')).toMatchObject({ visibility: 'unlisted' });
+    expect(await postStatus(dot, 'Quietly')).toMatchObject({ visibility: 'unlisted' });
     await dot.patch('accounts/update_credentials', { locked: true, source: { privacy: 'unlisted' } });
     expect(await dot.get('preferences')).toMatchObject({ 'posting:default:visibility': 'private' });
-    const { id } = await say(dot, 'Between us');
+    const { id } = await postStatus(dot, 'Between us');
     for (const app of [bea, cat]) expect(await app.post(`accounts/${dot.id}/follow`)).toMatchObject({ following: false, requested: true });
     expect(idsOf(await dot.all('follow_requests?limit=1'))).toEqual([cat.id, bea.id]);
     expect(await dot.post(`follow_requests/${bea.id}/authorize`)).toMatchObject({ followed_by: true });
     expect(await dot.post(`follow_requests/${cat.id}/reject`)).toMatchObject({ followed_by: false, requested_by: false });
     expect(await bea.get(`statuses/${id}`)).toMatchObject({ visibility: 'private', account: { locked: true } });
     expect(await bea.refusal('POST', `statuses/${id}/reblog`)).toMatch(/^403/);
-    const answer = await say(bea, 'Aloud', { in_reply_to_id: id, visibility: 'public' });
-    expect(await cat.get(`statuses/${answer.id}`)).toMatchObject({ in_reply_to_id: null });
+    const reply = await postStatus(bea, 'Aloud', { in_reply_to_id: id, visibility: 'public' });
+    expect(await cat.get(`statuses/${reply.id}`)).toMatchObject({ in_reply_to_id: null });
     await dot.post(`accounts/${bea.id}/remove_from_followers`);
     await expectHidden(id, bea);
   });
 
-  it('follows, mutes for a time and blocks', async () => {
+  it('follows, mutes temporarily and blocks', async () => {
     for (const [verb, flag] of Object.entries({ follow: 'following', mute: 'muting', block: 'blocking' })) {
       const changed = await cat.post(`accounts/${amy.id}/${verb}`, { duration: 3_600 });
       expect(changed).toMatchObject({ [flag]: true, muting_expires_at: verb === 'mute' ? expect.any(String) : null });
@@ -242,7 +243,7 @@ describe('writing', () => {
     }
   });
 
-  it('reads, dismisses and clears notifications, with the mark of the site', async () => {
+  it('reads, dismisses and clears notifications, and shares the read marker with the website', async () => {
     const [newest, second, third] = await ada.get('notifications');
     expect(await ada.get('markers?timeline[]=notifications')).toMatchObject({ notifications: { last_read_id: '0' } });
     await ada.post('markers', `notifications[last_read_id]=${third.id}&home[last_read_id]=${second.id}`);
@@ -254,7 +255,7 @@ describe('writing', () => {
     expect(await ids(ada, 'notifications?limit=1')).toEqual([second.id]);
     await ada.post('notifications/clear');
     await ada.post('markers', { notifications: { last_read_id: '9'.repeat(30) } });
-    const { id } = await say(cat, 'Hello @ada');
+    const { id } = await postStatus(cat, 'Hello @ada');
     expect(await ada.get('notifications')).toMatchObject([{ type: 'mention', status: { id } }]);
     await ada.patch('/api/v2/notifications/policy', { for_not_following: 'filter' });
     expect(await ada.get('notifications/unread_count')).toEqual({ count: 0 });
@@ -262,26 +263,26 @@ describe('writing', () => {
     expect(await ada.get('notifications/unread_count')).toEqual({ count: 1 });
   });
 
-  it('edits a post with its picture, and keeps the versions', async () => {
+  it('edits a post and its alt text, and records the edit history', async () => {
     const media_ids = [(await amy.post('media', formOf(sample('transparent.png')))).id];
-    const path = `statuses/${(await say(amy, 'Teh', { media_ids })).id}`;
-    expect(await nobody.get(`${path}/history`)).toHaveLength(1);
+    const path = `statuses/${(await postStatus(amy, 'Teh', { media_ids })).id}`;
+    expect(await anonymous.get(`${path}/history`)).toHaveLength(1);
     const edited = await amy.put(path, { status: 'The', media_ids, media_attributes: [{ id: media_ids[0], description: 'Clear' }] });
     expect(edited).toMatchObject({ edited_at: expect.any(String), media_attachments: [{ description: 'Clear' }] });
     expect(await amy.get(`${path}/source`)).toMatchObject({ text: 'The' });
-    expect(await nobody.get(`${path}/history`)).toMatchObject([{ content: '<p>Teh</p>' }, { content: '<p>The</p>' }]);
+    expect(await anonymous.get(`${path}/history`)).toMatchObject([{ content: '<p>Teh</p>' }, { content: '<p>The</p>' }]);
     expect(await amy.refusal('PUT', path, { status: 'The', visibility: 'private' })).toMatch(/^422/);
     expect(await bea.refusal('PUT', path, { status: 'Mine' })).toBe(notFound);
   });
 
-  it('asks, votes, quotes and revokes', async () => {
+  it('creates a poll, votes, quotes a post and revokes the quote', async () => {
     const { id, poll, url: link } = await amy.post('statuses', 'status=Tea?&poll[options][]=Yes&poll[options][]=No&poll[expires_in]=300');
     expect(await bea.post(`polls/${poll.id}/votes`, { choices: [1] })).toMatchObject({ voted: true, own_votes: [1] });
-    expect(await nobody.get(`polls/${poll.id}`)).toMatchObject({ votes_count: 1, options: [{ votes_count: 0 }, { votes_count: 1 }] });
+    expect(await anonymous.get(`polls/${poll.id}`)).toMatchObject({ votes_count: 1, options: [{ votes_count: 0 }, { votes_count: 1 }] });
     expect(await amy.refusal('PUT', `statuses/${id}`, { status: 'Tea?', poll: { options: ['No', 'Yes'] } })).toMatch(/^422 .*poll/);
-    const quoting = await say(cat, 'Look', { quoted_status_id: id });
+    const quoting = await postStatus(cat, 'Look', { quoted_status_id: id });
     expect(quoting).toMatchObject({ content: expect.stringContaining(link), quote: { quoted_status: { id, quotes_count: 1 } } });
-    expect((await say(bea, 'Yes', { quoted_status_id: quoting.id })).quote.quoted_status.quote).toEqual({
+    expect((await postStatus(bea, 'Yes', { quoted_status_id: quoting.id })).quote.quoted_status.quote).toEqual({
       state: 'accepted',
       quoted_status_id: id,
     });
@@ -293,13 +294,13 @@ describe('writing', () => {
     });
   });
 
-  it('serves messages as direct statuses, to their people alone', async () => {
-    const first = await say(amy, '@bea @cat Supper?', direct);
+  it('serves direct messages as direct statuses, only to members of the conversation', async () => {
+    const first = await postStatus(amy, '@bea @cat Supper?', direct);
     expect(await bea.get('notifications?limit=1')).toMatchObject([{ type: 'mention', status: { id: first.id, ...direct } }]);
-    // To Cat, who does not follow Amy, it is a request.
+    // Cat does not follow Amy, so she receives it as a message request.
     expect(await ids(cat, 'notifications')).not.toContain(first.id);
-    const second = await say(bea, '@amy @cat Without @ada', { in_reply_to_id: first.id });
-    const aside = await say(bea, '@amy Must she?', { in_reply_to_id: second.id, ...direct });
+    const second = await postStatus(bea, '@amy @cat Without @ada', { in_reply_to_id: first.id });
+    const aside = await postStatus(bea, '@amy Must she?', { in_reply_to_id: second.id, ...direct });
     await expectHidden(second.id, ada);
     await expectHidden(aside.id, cat);
     expect(await cat.get(`statuses/${first.id}/context`)).toMatchObject({ descendants: [{ id: second.id, in_reply_to_id: first.id }] });
@@ -320,11 +321,11 @@ describe('writing', () => {
     expect([await cat.get('conversations'), await amy.get(`statuses?id=${aside.id}`)]).toEqual([[], []]);
   });
 
-  it('keeps lists and follows hashtags', async () => {
+  it('manages lists and followed hashtags', async () => {
     const { id } = await bea.post('lists', { title: 'Near' });
     const list = await bea.put(`lists/${id}`, { title: 'Dear' });
     await bea.post(`lists/${id}/accounts`, { account_ids: [amy.id] });
-    const [listed, tagged] = [await say(amy, 'Listed'), await say(cat, '#Owls')];
+    const [listed, tagged] = [await postStatus(amy, 'Listed'), await postStatus(cat, '#Owls')];
     expect([await bea.get(`lists/${id}`), await bea.get(`accounts/${amy.id}/lists`)]).toEqual([list, [list]]);
     expect(await ids(bea, `lists/${id}/accounts?limit=0`)).toEqual([amy.id]);
     expect(await ids(bea, `timelines/list/${id}?limit=1`)).toEqual([listed.id]);
@@ -338,17 +339,20 @@ describe('writing', () => {
     expect([await bea.get('lists'), await bea.get('tags/owls')]).toMatchObject([[], { following: false }]);
   });
 
-  it('serves muted words as filters of both versions', async () => {
+  it('serves muted words through the v1 and v2 filter APIs', async () => {
     const words = async () => (await gql(url, '{ mutedWords { word } }', {}, bea.token)).mutedWords.flatMap(Object.values);
-    const status = await say(amy, 'Plums again');
-    const made = await bea.post('/api/v2/filters', 'title=Fruit&keywords_attributes[][keyword]=figs&keywords_attributes[][keyword]=pears');
-    const filter = `/api/v2/filters/${made.id}`;
+    const status = await postStatus(amy, 'Plums again');
+    const created = await bea.post(
+      '/api/v2/filters',
+      'title=Fruit&keywords_attributes[][keyword]=figs&keywords_attributes[][keyword]=pears',
+    );
+    const filter = `/api/v2/filters/${created.id}`;
     const typo = await bea.post(`${filter}/keywords`, { keyword: 'plms' });
     const plums = await bea.put(`/api/v2/filters/keywords/${typo.id}`, { keyword: 'plums' });
     expect(await ids(bea, 'timelines/home')).not.toContain(status.id);
     expect(await bea.get(`statuses/${status.id}`)).toMatchObject({ filtered: [{ keyword_matches: ['plums'] }] });
-    await bea.put(filter, { expires_in: 600, keywords_attributes: [{ id: made.keywords[0].id, _destroy: true }] });
-    await bea.delete(`/api/v2/filters/keywords/${made.keywords[1].id}`);
+    await bea.put(filter, { expires_in: 600, keywords_attributes: [{ id: created.keywords[0].id, _destroy: true }] });
+    await bea.delete(`/api/v2/filters/keywords/${created.keywords[1].id}`);
     expect(await bea.get(`${filter}/keywords`)).toEqual([await bea.get(`/api/v2/filters/keywords/${plums.id}`)]);
     expect(await bea.get(`filters/${plums.id}`)).toMatchObject({ expires_at: expect.any(String) });
     const nuts = await bea.put(`filters/${(await bea.post('filters', { phrase: 'nts' })).id}`, { phrase: 'nuts' });
@@ -362,15 +366,15 @@ describe('writing', () => {
   });
 });
 
-/** No route tells that this status is there. */
+/** Asserts that no route reveals that the status exists. */
 async function expectHidden(id: string, app: App): Promise<void> {
   for (const { method, path } of endpoints.filter((each) => each.scope && /\/(?:statuses|polls)\/:id/.test(each.path)))
     expect(await app.refusal(method, path.replaceAll(/:\w+/g, id)), path).toBe(notFound);
   expect(await app.refusal('POST', 'statuses', { status: 'Me too', in_reply_to_id: id })).toBe(notFound);
-  expect(await nobody.refusal('GET', `statuses/${id}`)).toBe(notFound);
+  expect(await anonymous.refusal('GET', `statuses/${id}`)).toBe(notFound);
 }
 
-describe("as another's app", () => {
+describe('errors and edge cases', () => {
   it.each<[string, object | string | undefined, RegExp]>([
     ['POST statuses', { status: ' ' }, /^422 Validation failed: Text can't be blank/],
     ['POST statuses', { status: 'a'.repeat(501) }, /^422 .*limit of 500 exceeded/],
@@ -392,35 +396,35 @@ describe("as another's app", () => {
     ['GET timelines/home?max_id=abc', undefined, /^400 .*numeric id/],
     ['GET /api/v3/unheard/of', undefined, /^404 This server/],
     ['POST collections', {}, /^422 This server/],
-  ])('refuses %s in a sentence (%#)', async (line, body, sentence) => {
-    expect(await cat.refusal(...(line.split(' ') as [string, string]), body)).toMatch(sentence);
+  ])('rejects an invalid %s with an explanation (%#)', async (line, body, expected) => {
+    expect(await cat.refusal(...(line.split(' ') as [string, string]), body)).toMatch(expected);
   });
 
-  it.each(['199999999999999999', '9'.repeat(30), 'abc'])('knows the id %s nowhere', async (id) => {
+  it.each(['199999999999999999', '9'.repeat(30), 'abc'])('returns 404 for the id %s on every route', async (id) => {
     for (const { method, path } of endpoints.filter((each) => each.scope && each.path.includes(':id')))
       expect(await cat.refusal(method, path.replaceAll(/:\w+/g, id)), `${method} ${path}`).toBe(notFound);
   });
 
-  it('has an empty page without links far beyond either end', async () => {
+  it('returns an empty page without links beyond either end of a list', async () => {
     for (const path of ['timelines/home', 'notifications', 'blocks'])
-      for (const mark of ['max_id=1', `min_id=${'9'.repeat(30)}`])
-        expect(await ada.send('GET', `${path}?${mark}`)).toMatchObject({ status: 200, body: [], next: undefined, prev: undefined });
+      for (const boundary of ['max_id=1', `min_id=${'9'.repeat(30)}`])
+        expect(await ada.send('GET', `${path}?${boundary}`)).toMatchObject({ status: 200, body: [], next: undefined, prev: undefined });
     expect(await ada.get(`/api/v2/search?q=the&type=statuses&offset=${'9'.repeat(30)}`)).toMatchObject({ statuses: [] });
   });
 
-  it('posts once for an Idempotency-Key, and again for another text', async () => {
+  it('deduplicates posts by Idempotency-Key, unless the text differs', async () => {
     const key = { 'idempotency-key': 'one' };
     const { id } = await cat.post('statuses', { status: 'Once', language: 'en' }, key);
     expect(await appAt(system.urls[1], cat.token).post('statuses', { language: 'en', status: 'Once' }, key)).toMatchObject({ id });
     expect(await cat.post('statuses', { status: 'Twice' }, key)).toMatchObject({ content: '<p>Twice</p>' });
   });
 
-  it('answers a write that the read model does not show in time', async () => {
+  it('responds to a write even if the read model does not catch up in time', async () => {
     const [post, message, follow] = await system.node.readSide!.database.transaction({}, async (session) => {
       await session.query({ text: 'lock table starling.checkpoints in exclusive mode' });
       return Promise.all([
-        say(cat, 'Late', { visibility: 'private' }),
-        say(cat, '@ben late', direct),
+        postStatus(cat, 'Late', { visibility: 'private' }),
+        postStatus(cat, '@ben late', direct),
         cat.post(`accounts/${bea.id}/follow`),
       ]);
     });
@@ -429,30 +433,30 @@ describe("as another's app", () => {
     for (const late of [post, message]) expect(await cat.get(`statuses/${late.id}`)).toMatchObject({ ...late, account: { id: cat.id } });
   });
 
-  it('does only what its scopes allow', async () => {
+  it("enforces the token's scopes", async () => {
     const reader = appAt(url, await (await newApp(url, 'read:statuses')).logIn(cat.token!));
     await reader.get('timelines/home');
     for (const { method, path } of endpoints.filter((each) => each.scope && (each.method !== 'GET' || each.scope !== 'read:statuses')))
       expect(await reader.refusal(method, path), path).toMatch(/^403 This action is outside the authorized scopes/);
   });
 
-  it('refuses a token that ends between two pages, and none where one is needed', async () => {
-    const app = await join('eli');
+  it('rejects a missing token, and one that is revoked between two pages', async () => {
+    const app = await signUp('eli');
     const { next } = await app.send('GET', 'timelines/public');
     await gql(url, 'mutation { logout { userErrors { code } } }', {}, app.token);
     expect(await app.refusal('GET', next!)).toBe('401 The access token is invalid');
-    expect(await nobody.refusal('GET', 'timelines/home')).toBe('401 The access token is invalid');
+    expect(await anonymous.refusal('GET', 'timelines/home')).toBe('401 The access token is invalid');
   });
 
-  it('takes pictures again after forms that broke off', async () => {
-    const cut = '--b\r\nContent-Disposition: form-data; name="file"; filename="a"\r\n\r\nhalf of a picture';
+  it('accepts uploads again after truncated ones', async () => {
+    const truncated = '--b\r\nContent-Disposition: form-data; name="file"; filename="a"\r\n\r\nhalf of a picture';
     for (let count = 0; count <= limits.uploadsAtOncePerUserMax; count += 1)
-      expect(await bea.refusal('POST', 'media', cut, { 'content-type': 'multipart/form-data; boundary=b' })).toMatch(/^4/);
+      expect(await bea.refusal('POST', 'media', truncated, { 'content-type': 'multipart/form-data; boundary=b' })).toMatch(/^4/);
     await eventually(async () => (await bea.send('POST', 'media', formOf(sample('location.jpg')))).status === 200, 'an upload');
   });
 
-  it('leaves no notes of a deleted account', async () => {
-    const [app, { database }] = [await join('fay'), system.node.readSide!];
+  it('removes the app markers of a deleted account', async () => {
+    const [app, { database }] = [await signUp('fay'), system.node.readSide!];
     const count = async () => (await database.query({ text: 'select from starling.app_notes' })).length;
     const before = await count();
     await app.post('markers', 'home[last_read_id]=1');
@@ -462,7 +466,7 @@ describe("as another's app", () => {
     expect(await count()).toBe(before);
   });
 
-  it('lets pages of other origins ask', async () => {
+  it('allows cross-origin requests', async () => {
     const headers = { origin: 'https://app.example', 'access-control-request-headers': 'authorization,idempotency-key' };
     expect((await download(`${url}/api/v1/statuses/1`, { method: 'OPTIONS', headers })).headers).toMatchObject({
       'access-control-allow-origin': '*',
@@ -473,27 +477,27 @@ describe("as another's app", () => {
   });
 });
 
-describe('the whole surface', () => {
+describe('API coverage', () => {
   const routes = endpoints.filter(({ path }) => path.startsWith('/api/'));
 
-  it('has empty lists and sentences for what is lacking', async () => {
+  it('unsupported routes return an empty result or an explanation', async () => {
     for (const { method, path } of routes.filter(({ scope }) => scope === null))
       expect(await ada.refusal(method, path.replaceAll(/:\w+/g, amy.id))).toMatch(
         method === 'GET' ? /^200/ : /^422 This server does not support /,
       );
   });
 
-  it('was walked: every other route has given a good answer', async () => {
+  it('every supported route has returned a successful response in these tests', async () => {
     for (const path of ['suggestions', '/api/v2/suggestions', `accounts?id[]=${amy.id}`, `accounts/familiar_followers?id=${amy.id}`])
       expect(await ada.get(path)).not.toEqual([]);
     await ada.get('/api/v2/notifications/policy');
     await ada.post(`accounts/${amy.id}/note`, { comment: 'Met at the harbour' });
     const lines = routes.filter(({ scope }) => scope).map(({ method, path }) => `${method} ${path}`);
-    const walked = new Set(requestLog.filter(({ status }) => status === 200).map(({ line }) => templateOf(line, lines)));
-    expect(lines.filter((line) => !walked.has(line))).toEqual([]);
+    const covered = new Set(requestLog.filter(({ status }) => status === 200).map(({ line }) => templateOf(line, lines)));
+    expect(lines.filter((line) => !covered.has(line))).toEqual([]);
   });
 
-  it('is validated against the OpenAPI description, which notices a single wrong field', async ({ skip }) => {
+  it('validation against the OpenAPI description detects a single invalid field', async ({ skip }) => {
     skip(!hasMastodonSchema, 'Mastodon responses were not validated: put mastodon-openapi.json.gz into STARLING_TEST_DATA');
     const [status] = await ada.get('timelines/home');
     expect(schemaViolationsOf('GET', '/api/v1/timelines/home', 200, [{ ...status, mentions: null }])).toHaveLength(1);

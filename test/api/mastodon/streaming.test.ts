@@ -24,34 +24,34 @@ afterAll(async () => {
   await service?.close();
 });
 
-async function person(name: string) {
+async function createUser(name: string) {
   const [app, { token: session }] = await Promise.all([newApp(url), register(url, `a_${name}`)]);
   const token = await app.logIn(session);
-  async function ask(line: string, sent?: object) {
+  async function request(line: string, sent?: object) {
     const { status, body } = await requestAsApp(url, line.replace(/ (?!\/)/, ' /api/v1/'), token, sent);
     if (status !== 200) throw new Error(`${line}: ${status} ${body.error}`);
     return body;
   }
-  const { id } = await ask('GET accounts/verify_credentials');
-  const post = async (status: string, more = {}): Promise<string> => (await ask('POST statuses', { status, ...more })).id;
+  const { id } = await request('GET accounts/verify_credentials');
+  const post = async (status: string, more = {}): Promise<string> => (await request('POST statuses', { status, ...more })).id;
   return {
     id,
     token,
-    ask,
+    request,
     post,
     revoke: () => app.revoke(token),
     tokenFor: async (scope: string) => (await newApp(url, scope)).logIn(session),
   };
 }
 
-/** At the other gateway. */
+/** Connects to the second gateway, whereas writes go to the first. */
 async function listen(query: string, { protocol = [] as string[], headers = {} } = {}) {
   const socket = new WebSocket(`${system.urls[1]}/api/v1/streaming${query}`, protocol, { headers, origin: 'https://app.example' });
   const frames: { stream?: string[]; event?: string; payload: string; status?: number }[] = [];
   socket.on('message', (data: Buffer) => frames.push(JSON.parse(data.toString())));
   await once(socket, 'open');
   onTestFinished(() => socket.terminate());
-  const told = () =>
+  const summaries = () =>
     frames.map(({ stream, event, payload, status }) => {
       if (stream === undefined) return String(status);
       const { type, last_status: last, id } = event === 'delete' ? { type: null, last_status: null, id: payload } : JSON.parse(payload);
@@ -60,16 +60,16 @@ async function listen(query: string, { protocol = [] as string[], headers = {} }
   return {
     socket,
     send: (stream: string, more = {}) => socket.send(JSON.stringify({ type: 'subscribe', stream, ...more })),
-    /** Exactly these have come since the last call. */
-    async gets(...wanted: string[]) {
-      await expect.poll(() => told().toSorted(), { timeout: 15_000, interval: 10 }).toEqual(wanted.toSorted());
+    /** Asserts that exactly these events have arrived since the last call. */
+    async expectEvents(...expected: string[]) {
+      await expect.poll(() => summaries().toSorted(), { timeout: 15_000, interval: 10 }).toEqual(expected.toSorted());
       return frames.splice(0);
     },
   };
 }
 
 describe('discovery', () => {
-  // Read in their sources, or seen against a mock.
+  // Taken from the clients' source code, or observed with a mock server.
   const firstRequests = {
     Phanpy:
       '/.well-known/oauth-authorization-server preferences /api/v2/instance /.well-known/nodeinfo timelines/home?limit=20 followed_tags?limit=200',
@@ -84,14 +84,14 @@ describe('discovery', () => {
     'pages about the server': 'instance/extended_description instance/privacy_policy /oauth/userinfo',
   };
 
-  test('what clients ask at first is answered as the schema says', async () => {
-    const { ask, id } = await person('first');
-    for (const { account } of await ask('GET timelines/public?limit=3')) await ask(`POST accounts/${account.id}/follow`);
-    for (const path of Object.values(firstRequests).join(' ').split(' ')) await ask(`GET ${path.replace('ME', id)}`);
-    await expect(ask('GET push/subscription')).rejects.toThrow('404 Record not found');
+  test("responses to the clients' first requests match the schema", async () => {
+    const { request, id } = await createUser('first');
+    for (const { account } of await request('GET timelines/public?limit=3')) await request(`POST accounts/${account.id}/follow`);
+    for (const path of Object.values(firstRequests).join(' ').split(' ')) await request(`GET ${path.replace('ME', id)}`);
+    await expect(request('GET push/subscription')).rejects.toThrow('404 Record not found');
   });
 
-  test('the documents tell where streams are, who may join and who lives here', async () => {
+  test('reports the streaming URL, registration mode and user count, and supports WebFinger', async () => {
     const { host } = new URL(url);
     await system.setRegistration('INVITED');
     const { body } = await requestAsApp(url, 'GET /api/v1/instance', 'an ended token');
@@ -109,74 +109,76 @@ describe('discovery', () => {
 });
 
 describe('streaming', () => {
-  test('each stream of a socket gets its own once, and nothing that is closed or muted', async () => {
-    const [ada, bob, cy] = await Promise.all([person('ada'), person('bob'), person('cy')]);
-    await ada.ask(`POST accounts/${bob.id}/follow`);
-    const { id: list } = await ada.ask('POST lists', { title: 'Near' });
-    await ada.ask(`POST lists/${list}/accounts`, { account_ids: [bob.id] });
-    const { socket, send, gets } = await listen('', { protocol: [ada.token] });
+  test('delivers each event once to each matching stream, except for private and muted content', async () => {
+    const [ada, bob, cy] = await Promise.all([createUser('ada'), createUser('bob'), createUser('cy')]);
+    await ada.request(`POST accounts/${bob.id}/follow`);
+    const { id: list } = await ada.request('POST lists', { title: 'Near' });
+    await ada.request(`POST lists/${list}/accounts`, { account_ids: [bob.id] });
+    const { socket, send, expectEvents } = await listen('', { protocol: [ada.token] });
     for (const stream of ['user', 'user', 'direct', 'public:local', 'public:remote', 'public:media', 'hashtag', 'list'])
       send(stream, { tag: 'Cats', list });
     await untilSubscribed(url, 'listTimeline', 1);
 
     const post = await bob.post('#cats');
-    const [first] = await gets(...['user', 'public:local', 'hashtag/Cats', `list/${list}`].map((stream) => `${stream} update ${post}`));
-    expect(JSON.parse(first!.payload.replaceAll(system.urls[1], url))).toEqual(await ada.ask(`GET statuses/${post}`));
+    const [first] = await expectEvents(
+      ...['user', 'public:local', 'hashtag/Cats', `list/${list}`].map((stream) => `${stream} update ${post}`),
+    );
+    expect(JSON.parse(first!.payload.replaceAll(system.urls[1], url))).toEqual(await ada.request(`GET statuses/${post}`));
     send('list', { type: 'unsubscribe', list });
     await untilSubscribed(url, 'listTimeline', 0);
     await cy.post('#cats for my followers', { visibility: 'private' });
     await cy.post('@a_bob #cats', { visibility: 'direct' });
-    await ada.ask(`POST accounts/${cy.id}/mute`);
+    await ada.request(`POST accounts/${cy.id}/mute`);
     await cy.post('@a_ada #cats');
-    await bob.ask(`PUT statuses/${post}`, { status: '#cats!' });
-    await gets(`user status.update ${post}`);
-    const far = await (await person('far')).post('from afar', { visibility: 'unlisted' });
-    const repost = (await bob.ask(`POST statuses/${far}/reblog`)).id;
-    await gets(`user update ${repost}`);
-    await bob.ask(`DELETE statuses/${post}`);
-    await bob.ask(`POST statuses/${far}/unreblog`);
-    await bob.ask(`POST accounts/${ada.id}/follow`);
-    await gets(`user delete ${post}`, `user delete ${repost}`, 'user notification follow');
+    await bob.request(`PUT statuses/${post}`, { status: '#cats!' });
+    await expectEvents(`user status.update ${post}`);
+    const far = await (await createUser('far')).post('from afar', { visibility: 'unlisted' });
+    const repost = (await bob.request(`POST statuses/${far}/reblog`)).id;
+    await expectEvents(`user update ${repost}`);
+    await bob.request(`DELETE statuses/${post}`);
+    await bob.request(`POST statuses/${far}/unreblog`);
+    await bob.request(`POST accounts/${ada.id}/follow`);
+    await expectEvents(`user delete ${post}`, `user delete ${repost}`, 'user notification follow');
     const message = await bob.post('@a_ada psst', { visibility: 'direct' });
-    await gets(`direct conversation ${message}`, 'user notification mention');
-    await bob.ask(`DELETE statuses/${message}`);
-    await gets(`direct delete ${message}`, `user delete ${message}`);
+    await expectEvents(`direct conversation ${message}`, 'user notification mention');
+    await bob.request(`DELETE statuses/${message}`);
+    await expectEvents(`direct delete ${message}`, `user delete ${message}`);
 
     const [[code]] = await Promise.all([once(socket, 'close'), ada.revoke()]);
     expect(code).toBe(1008);
     for (const field of ['homeTimelineChanges', 'notifications', 'postChanges', 'messageChanges']) await untilSubscribed(url, field, 0);
   });
 
-  test('a token comes in query or header too, and is held to its scopes; mistakes leave the socket open', async () => {
-    const [dee, eve] = await Promise.all([person('dee'), person('eve')]);
+  test('accepts a token in the query or a header, enforces its scopes, and keeps the socket open after errors', async () => {
+    const [dee, eve] = await Promise.all([createUser('dee'), createUser('eve')]);
     for (const query of ['', '?access_token=none']) await expect(listen(query)).rejects.toThrow('401');
     const posts = await listen(`/?stream=user&access_token=${await dee.tokenFor('read:statuses')}`, { protocol: ['any'] });
-    const news = await listen('?stream=user:notification', {
+    const notifications = await listen('?stream=user:notification', {
       headers: { authorization: `Bearer ${await dee.tokenFor('read:notifications')}` },
     });
-    const { id: list } = await eve.ask('POST lists', { title: 'Mine' });
+    const { id: list } = await eve.request('POST lists', { title: 'Mine' });
     for (const stream of ['user:notification', 'constructor', 'hashtag', 'list']) posts.send(stream, { list });
     posts.socket.send('{');
-    for (const stream of ['user', 'direct']) news.send(stream);
-    await posts.gets('403', '400', '400', '404', '400');
-    await eve.ask(`POST accounts/${dee.id}/follow`);
-    await news.gets('403', '403', 'user:notification notification follow');
-    await posts.gets(`user update ${await dee.post('still here')}`);
+    for (const stream of ['user', 'direct']) notifications.send(stream);
+    await posts.expectEvents('403', '400', '400', '404', '400');
+    await eve.request(`POST accounts/${dee.id}/follow`);
+    await notifications.expectEvents('403', '403', 'user:notification notification follow');
+    await posts.expectEvents(`user update ${await dee.post('still here')}`);
     for (let at = 0; at < limits.subscriptionsPerSocketMax; at++) posts.send('hashtag', { tag: `t${at}` });
-    await posts.gets('429');
+    await posts.expectEvents('429');
   });
 
-  test('server-sent events come until the client leaves or its token ends', async () => {
-    const fay = await person('fay');
+  test('sends server-sent events until the client disconnects or its token is revoked', async () => {
+    const fay = await createUser('fay');
     const open = (path: string, token = fay.token) =>
       fetch(`${system.urls[1]}/api/v1/streaming${path}`, { headers: { authorization: `Bearer ${token}` } });
-    const refused = await Promise.all([
+    const rejected = await Promise.all([
       open(''),
       open('/user', 'none'),
       open('/user', await fay.tokenFor('write')),
       open('/hashtag?tag=!'),
     ]);
-    expect(refused.map(({ status }) => status)).toEqual([404, 401, 403, 400]);
+    expect(rejected.map(({ status }) => status)).toEqual([404, 401, 403, 400]);
     expect(await (await open('/health', 'none')).text()).toBe('OK');
     await (await open('/public/local')).body!.cancel();
     await untilSubscribed(url, 'publicTimeline', 0);
@@ -190,35 +192,41 @@ describe('streaming', () => {
   });
 });
 
-test.each([true, false])('an app is pushed what it has chosen, from whom it has chosen (standard: %s)', async (standard) => {
-  const [me, friend, stranger] = await Promise.all([person(`me_${standard}`), person(`friend_${standard}`), person(`far_${standard}`)]);
-  await me.ask(`POST accounts/${friend.id}/follow`);
+test.each([true, false])("Web Push respects an app's alert types and policy (standard: %s)", async (standard) => {
+  const [me, friend, stranger] = await Promise.all([
+    createUser(`me_${standard}`),
+    createUser(`friend_${standard}`),
+    createUser(`far_${standard}`),
+  ]);
+  await me.request(`POST accounts/${friend.id}/follow`);
   const [mine, theirs] = [await me.post('mine'), await friend.post('theirs')];
-  await me.ask(`POST statuses/${theirs}/reblog`);
-  const device = service.newDevice((await me.ask('GET /api/v2/instance')).configuration.vapid.public_key);
+  await me.request(`POST statuses/${theirs}/reblog`);
+  const device = service.newDevice((await me.request('GET /api/v2/instance')).configuration.vapid.public_key);
   const { endpoint, p256dh, auth } = device.subscription;
   const subscription = { endpoint, standard, keys: { p256dh, auth: Buffer.from(auth, 'base64url').toString('base64') } };
-  await expect(me.ask('POST push/subscription', { subscription: { ...subscription, endpoint: url } })).rejects.toThrow('public host name');
-  await me.ask('POST push/subscription', {
+  await expect(me.request('POST push/subscription', { subscription: { ...subscription, endpoint: url } })).rejects.toThrow(
+    'public host name',
+  );
+  await me.request('POST push/subscription', {
     subscription,
     data: { alerts: { favourite: true, mention: true, update: true, status: true } },
   });
-  expect(await me.ask('PUT push/subscription', { policy: 'followed' })).toMatchObject({
+  expect(await me.request('PUT push/subscription', { policy: 'followed' })).toMatchObject({
     standard,
     alerts: { mention: true, status: false },
   });
 
-  await friend.ask(`POST statuses/${mine}/reblog`);
-  for (const other of [stranger, friend]) await other.ask(`POST statuses/${mine}/favourite`);
-  await friend.ask(`PUT statuses/${theirs}`, { status: 'edited' });
+  await friend.request(`POST statuses/${mine}/reblog`);
+  for (const other of [stranger, friend]) await other.request(`POST statuses/${mine}/favourite`);
+  await friend.request(`PUT statuses/${theirs}`, { status: 'edited' });
   await friend.post(`@a_me_${standard} secret`, { visibility: 'direct' });
-  await eventually(() => device.received.length >= 3, 'the pushes have come');
+  await eventually(() => device.received.length >= 3, 'the notifications have arrived');
   expect(device.encoding).toBe(standard ? 'aes128gcm' : 'aesgcm');
   expect(device.received.toSorted((a, b) => a.body.localeCompare(b.body))).toMatchObject([
     { notification_type: 'update', body: 'edited' },
     { notification_type: 'favourite', title: `a_friend_${standard} liked your post`, notification_id: expect.any(Number) },
     { notification_type: 'mention', body: 'New message' },
   ]);
-  await me.ask('DELETE push/subscription');
-  await expect(me.ask('PUT push/subscription', {})).rejects.toThrow('404');
+  await me.request('DELETE push/subscription');
+  await expect(me.request('PUT push/subscription', {})).rejects.toThrow('404');
 });
