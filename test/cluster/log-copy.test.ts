@@ -378,7 +378,7 @@ describe('a log address', () => {
     expect(town).toMatchObject({ engine: 'jetstream', space: 'town', replicas: 3 });
     expect(formatLogAddress(town)).toBe('jetstream:town');
     expect(() => parseLogAddress('jetstream:town', config)).toThrow(/needs NATS_URL/);
-    expect(() => parseLogAddress('kafka:x', config)).toThrow(/"kafka:" is not a supported event log: lmdb:DIRECTORY/);
+    expect(() => parseLogAddress('kafka:x', config)).toThrow(/"kafka:" is not a supported event log: use lmdb:DIRECTORY/);
     expect(() => parseLogAddress('lmdb:', config)).toThrow(/"lmdb:" is not a valid log address/);
   });
 });

@@ -103,7 +103,7 @@ test('verify works with a replica or a read-only role, and leaves nothing behind
   const scratches = async () => (await readdir(TMPDIR)).filter((name) => name.startsWith('starling-node-'));
 
   const { output } = await runStarling(['verify', '--data', data], { env: { TMPDIR, DATABASE_URL: url('starling', replica) } });
-  expect(output.match(/^ {2}network5\..*/gm), output).toEqual([expect.stringMatching(/users \(handle u1, .*another bio/)]);
+  expect(output.match(/^ {2}network5\..*/gm), output).toEqual([expect.stringMatching(/users \(handle u1, .*differs from the log in bio/)]);
   expect(await scratches()).toEqual([]);
 
   const { child } = launchStarling(['verify', '--data', data], { TMPDIR, DATABASE_URL: url('reader', primary) });

@@ -118,7 +118,9 @@ describe('an operator', () => {
     await expect(createUserJob.run(node, { handle: 'no-handle', password: 'correct horse' }, job)).rejects.toThrow('is not a valid handle');
     await expect(createUserJob.run(node, { handle: 'x', name: 'a\nb', password: 'correct horse' }, job)).rejects.toThrow('line breaks');
     await expect(createUserJob.run(node, { handle: 'x' }, job)).rejects.toThrow('argument "password" is required');
-    await expect(createUserJob.run(node, { bio: 'x' }, job)).rejects.toThrow('argument "bio" is not known: handle, name, password are');
+    await expect(createUserJob.run(node, { bio: 'x' }, job)).rejects.toThrow(
+      'argument "bio" is unknown (supported arguments: handle, name, password)',
+    );
   });
 
   test('sets a password, which ends all sessions', async () => {
