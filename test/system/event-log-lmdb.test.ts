@@ -411,7 +411,7 @@ describe('concurrent access to the LMDB log', () => {
     const following = (async () => {
       for await (const batch of reader.subscribe('start', ending.signal)) seen.push(...batch.map(({ commit }) => commit));
     })();
-    await expect(reader.append(stream, 'no-stream', commitOf('x'))).rejects.toThrow('read only');
+    await expect(reader.append(stream, 'no-stream', commitOf('x'))).rejects.toThrow('read-only');
     await run(process.execPath, writerArguments(directory, '4', '25'));
     await eventually(() => seen.length === 100, 'the reader has seen every commit');
     expect(seen).toEqual(Array.from({ length: 100 }, (_, n) => n + 1));

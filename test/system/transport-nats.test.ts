@@ -120,7 +120,7 @@ describe('when the connection breaks', () => {
     await there.respond('t.slow', 'q', () => new Promise(() => {}));
     const losses = [here.losses(), there.losses()];
     const pending = here.request('t.slow', message('lost'), { timeoutMs: 60_000 });
-    const rejected = expect(pending).rejects.toThrow(new RequestTimeout('no answer on t.slow: the connection to NATS was lost'));
+    const rejected = expect(pending).rejects.toThrow(new RequestTimeout('no reply on t.slow: the connection to NATS was lost'));
     await here.request('t.nobody', message('so that the first one has left'), inTime).catch(() => {});
     await nats.kill();
     await rejected;
