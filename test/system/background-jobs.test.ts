@@ -69,7 +69,7 @@ test(
     const killed = await beginReplay();
     process.kill(killed.loader, 'SIGKILL');
     expect(await killed.ended).toBe(1);
-    expect(killed.output()).toContain('the process that loads the rows ended (SIGKILL): run it again');
+    expect(killed.output()).toContain('the process that loads the rows exited unexpectedly (SIGKILL): run the command again');
 
     const cancelled = await beginReplay();
     cancelled.child.kill('SIGINT');
